@@ -115,3 +115,10 @@ describe('gliding', () => {
     expect(c.screenX(10)).toBeCloseTo(40 + 740 / 2)
   })
 })
+
+it('adds up zooms that come before the last one has ended', () => {
+  const c = camera()
+  for (const now of [0, 10, 20]) c.zoomAt(400, 300, 2, now, 180)
+  c.step(200)
+  expect(c.scale / c.fitted).toBeCloseTo(8)
+})

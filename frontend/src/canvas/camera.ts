@@ -143,9 +143,10 @@ export class Camera {
     this.set({ scale: this.scale, x: this.x + dx, y: this.y + dy })
   }
 
-  zoomAt(px: number, py: number, factor: number): void {
-    this.flight = null
-    this.set(zoomed(this, px, py, this.clamp(this.scale * factor) / this.scale))
+  zoomAt(px: number, py: number, factor: number, now = 0, lasts = 0): void {
+    // Quick clicks add up: each goes on from where the one before leads.
+    const from = (lasts > 0 && this.flight?.to) || this
+    this.glide(zoomed(from, px, py, this.clamp(from.scale * factor) / from.scale), now, lasts)
   }
 
   glide(to: Frame, now: number, lasts: number): void {

@@ -111,9 +111,7 @@ export class Viewpoint {
   /** Zooms smoothly, for buttons and keys. */
   zoomAround(x: number, y: number, factor: number): void {
     this.touch()
-    const { scale, x: ox, y: oy } = this.camera
-    const to = { scale: scale * factor, x: x + (ox - x) * factor, y: y + (oy - y) * factor }
-    this.camera.glide(to, performance.now(), this.lasts(180))
+    this.camera.zoomAt(x, y, factor, performance.now(), this.lasts(180))
   }
 
   zoomTo(nodes: Iterable<number>): void {
