@@ -82,7 +82,7 @@ export class TimelineView {
     this.surface.tabIndex = 0
     this.surface.role = 'slider'
     this.surface.ariaLabel = 'Moment shown'
-    this.surface.ariaValueMin = '0'
+    this.surface.ariaValueMin = this.surface.ariaValueNow = '0'
     if (getComputedStyle(host).position === 'static') host.style.position = 'relative'
     host.prepend(this.surface)
     this.layer = new Layer(this.surface, 'timeline', { overscan: OVERSCAN })

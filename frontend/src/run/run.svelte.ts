@@ -4,6 +4,7 @@
  * `model` holds typed arrays for the pictures. Frames write into them about twenty times a second; they are not
  * reactive. The `$state` fields hold small summaries for the panels, updated at most ten times a second.
  */
+import { untrack } from 'svelte'
 import { OVERLAYS } from '../canvas/overlay/overlays'
 import { Attachments } from './attachments'
 import { PendingCommands } from './pendingCommands'
@@ -195,12 +196,14 @@ export class Run {
 
   addViewer(viewer: Viewer): () => void {
     this.viewers.add(viewer)
-    if (this.welcomed) {
+    // An effect that adds a viewer must not run again for what is read here: it would replace a picture while it is dragged.
+    untrack(() => {
+      if (!this.welcomed) return
       viewer.world?.()
       viewer.history?.()
       viewer.marks?.()
       if (!this.cleared) this.restoreDeliveries()
-    }
+    })
     return () => this.viewers.delete(viewer)
   }
 
