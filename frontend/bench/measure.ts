@@ -9,6 +9,7 @@ import { gzipSync } from 'node:zlib'
 import { chromium, type CDPSession, type Page } from '@playwright/test'
 import { createServer } from 'vite'
 import { ARGUMENTS, findBrowser } from '../../e2e/browser.ts'
+import { Server } from '../../e2e/server.ts'
 import { timeSeeks } from './seek.ts'
 
 const root = resolve(import.meta.dirname, '..')
@@ -88,6 +89,21 @@ const wait = (page: Page, count: number): Promise<void> =>
     count,
   )
 
+/** The first example beside flooding, with the real server. */
+async function timeComparison(page: Page, session: CDPSession): Promise<void> {
+  const real = await Server.start()
+  try {
+    await page.goto(real.url)
+    await page.getByRole('button', { name: 'Skip introduction' }).click()
+    await page.getByRole('button', { name: 'Compare', exact: true }).click()
+    await page.getByRole('button', { name: /^Flooding/ }).click()
+    await page.getByTestId('figures').waitFor()
+    await time(page, session, 'two runs of 210 nodes side by side', 17, () => wait(page, 600))
+  } finally {
+    await real.dispose()
+  }
+}
+
 /** Bytes, compressed, of the scripts that the built page loads before anything else. */
 function initialScript(): number | null {
   const index = join(root, 'dist/index.html')
@@ -134,6 +150,7 @@ try {
   await open('n=10000&messages=0')
   await time(page, session, '10,000 nodes, at rest', 20, () => wait(page, 200))
   await time(page, session, '10,000 nodes, panning', 50, () => pan(page, 4000))
+  await timeComparison(page, session)
   await page.close()
   const seeks = await timeSeeks(browser)
   report('another moment of ten minutes of 210 nodes', median(seeks.times), 200, 'ms')
