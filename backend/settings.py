@@ -67,7 +67,7 @@ class Settings(BaseModel):
     max_nodes_pairwise: int = Field(
         500, ge=1, description="nodes in a session whose protocol makes each node know any others"
     )
-    max_sessions: int = Field(64, ge=1, description="sessions in memory at a time")
+    max_sessions: int = Field(128, ge=1, description="sessions in memory at a time")
     max_parked: int = Field(2_000, ge=1, description="sessions kept on disk")
     max_viewers: int = Field(400, ge=1, description="viewers of one session")
     max_body: int = Field(5_000_000, ge=1_000, description="bytes in a request body")

@@ -1,10 +1,15 @@
 """What the processes of sessions share: the program, loaded once. Only the process that makes the others imports this."""
 
 import gc
+import os
+from importlib import import_module
 
 from backend.http.players import player
 
 __all__ = ["player"]
+
+os.environ["OPENBLAS_NUM_THREADS"] = "1"  # no engine needs its threads, and a copy would not have them
+import_module("numpy")  # the engine imports it late, which would be half of the start of each session
 
 gc.collect()
 gc.freeze()  # the garbage collector would touch, and thereby copy, the shared memory
