@@ -4,7 +4,7 @@ import argparse
 
 
 def add_address(parser: argparse.ArgumentParser) -> None:
-    """Add --host, --class and --port."""
+    """Add --host, --class, --port and --https."""
     where = parser.add_mutually_exclusive_group()
     where.add_argument(
         "--host", default="127.0.0.1", help="address to listen on (default: %(default)s, this machine only)"
@@ -18,6 +18,9 @@ def add_address(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument(
         "--port", type=_port, default=8000, help="port; 0 chooses a free one (default: %(default)s)"
+    )
+    parser.add_argument(
+        "--https", action="store_true", help="encrypt, with a certificate that the server makes for itself"
     )
 
 

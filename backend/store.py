@@ -206,6 +206,12 @@ class Store:
         db.execute("DELETE FROM commands WHERE session = ?", (id,))
         db.execute("DELETE FROM progress WHERE session = ?", (id,))
 
+    def delete(self, id: str) -> None:
+        """Forget a session for good."""
+        with self._transaction() as db:
+            self._forget_progress(db, id)
+            db.execute("DELETE FROM sessions WHERE id = ?", (id,))
+
     def has_session(self, id: str) -> bool:
         """Whether there is a session of this id."""
         with self._lock:

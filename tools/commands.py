@@ -97,10 +97,10 @@ def _run(rest: Sequence[str]) -> int:
         stdout=DEVNULL,
         stderr=DEVNULL,
     )
-    serve = [str(PYTHON), "-m", "backend.cli", "serve", "--host", args.host]
+    serve = [str(PYTHON), "-m", "backend.cli", "serve", *rest]
     sys.stdout.flush()
     env = {"RINGCAST_COMPILE_AHEAD": "1"} | environment()  # compiles the protocols in the background
-    os.execve(serve[0], [*serve, "--port", str(args.port)], env)
+    os.execve(serve[0], serve, env)
 
 
 def _check_port(host: str, port: int) -> None:

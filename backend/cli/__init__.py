@@ -15,7 +15,7 @@ from typing import NoReturn
 
 from backend.address import add_address
 from backend.cli import compile as compiling
-from backend.cli import documents, figure, lesson, page, play, study, worst
+from backend.cli import documents, figure, lesson, operator, page, play, study, worst
 from backend.errors import Refusal
 from backend.extras import MissingExtra, require
 from backend.http.players import fork_server
@@ -50,6 +50,7 @@ def parser() -> argparse.ArgumentParser:
     add_address(serve)
     serve.set_defaults(run=_serve)
 
+    operator.add_to(commands)
     play.add_to(commands)
     documents.add_to(commands)
     lesson.add_to(commands)
@@ -70,7 +71,7 @@ def _serve(args: argparse.Namespace) -> int:
         fork_server.start()
     from backend.cli.serve import serve  # imports the web server, which no other command needs
 
-    return serve(args.host, args.port)
+    return serve(args.host, args.port, args.https)
 
 
 def _start_spark_command(argv: Sequence[str]) -> NoReturn:

@@ -12,13 +12,14 @@ if sys.platform != "win32":
     import fcntl
 
 NAME = "server.lock"
+CERTIFICATE = "https.pem"
 
 
 @contextlib.contextmanager
-def claimed(folder: Path) -> Iterator[Callable[[str], None]]:
+def claimed(folder: Path) -> Iterator[Callable[[str, str], None]]:
     """Hold the folder for the time of a with block; the system lets go when the process dies.
 
-    Yields a function that notes where the server is, for others who want the folder. Raises ScenarioError.
+    Yields a function that notes the server's address and its operator's key: see `noted`. Raises ScenarioError.
     """
     try:
         folder.mkdir(parents=True, exist_ok=True)
@@ -31,15 +32,24 @@ def claimed(folder: Path) -> Iterator[Callable[[str], None]]:
             try:
                 fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             except BlockingIOError:
-                raise _taken(folder, file.read(200).decode("utf-8", "replace")) from None
+                raise _taken(folder, noted(folder)[0]) from None
 
-        def note(address: str) -> None:
+        def note(address: str, key: str) -> None:
             with contextlib.suppress(OSError):  # a full disk
                 file.seek(0)
                 file.truncate()
-                file.write(address.encode())
+                file.write(f"{address} {key}".encode())
 
         yield note
+
+
+def noted(folder: Path) -> tuple[str, str]:
+    """The address of the latest server on this folder, and its operator's key; both empty if there was none."""
+    try:
+        address, _, key = (folder / NAME).read_text("utf-8", "replace").partition(" ")
+    except FileNotFoundError:
+        return "", ""
+    return address, key
 
 
 def _taken(folder: Path, address: str) -> ScenarioError:

@@ -7,13 +7,16 @@ import errno
 import logging
 import os
 import socket
+from contextlib import suppress
+from pathlib import Path
 
 import uvicorn
 from starlette.types import ASGIApp
 
+from backend.cli import certificate
 from backend.cli.connections import AbortingProtocol, PatientProtocol, allow_many_files
-from backend.cli.data_folder import claimed
-from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
+from backend.cli.data_folder import CERTIFICATE, claimed
+from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host, own_names
 from backend.http.app import create_app, state_of
 from backend.settings import PREFIX, Settings
 from engine.core.errors import ScenarioError
@@ -23,21 +26,25 @@ BACKLOG = 1_000
 """Connections that may wait to be accepted, as when a class opens a link."""
 
 
-def serve(host: str, port: int) -> int:
+def serve(host: str, port: int, https: bool) -> int:
     """Serve until told to stop. Raises ScenarioError for a port or a data folder that cannot be used."""
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
     settings = Settings.from_env({f"{PREFIX}PROCESSES": "1", **os.environ})
     allow_many_files()
-    with claimed(settings.data) as note_address, listening(host, port) as sock:
-        note_address(http_url(host, sock.getsockname()[1]))
-        server = make_server(settings, host, sock)
-        server.run(sockets=[sock])
+    with claimed(settings.data) as note_server, listening(host, port) as sock:
+        server = make_server(settings, host, sock, https)
+        note_server(_own_url(host, sock.getsockname()[1], https), server.state.operator_key)
+        with suppress(KeyboardInterrupt):  # uvicorn raises it again after its clean stop
+            server.run(sockets=[sock])
         return 0 if server.started else 1
 
 
-def make_server(settings: Settings, host: str, sock: socket.socket) -> Server:
+def make_server(settings: Settings, host: str, sock: socket.socket, https: bool = False) -> Server:
     """A server for this socket, not yet running."""
     app = create_app(settings, host=host)
+    pem = settings.data / CERTIFICATE if https else None
+    if pem is not None:
+        certificate.ensure(pem, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host})
     config = uvicorn.Config(
         app,
         log_level="warning",
@@ -48,24 +55,39 @@ def make_server(settings: Settings, host: str, sock: socket.socket) -> Server:
         ws_max_size=4
         * settings.max_message,  # beyond `max_message` the server answers itself; this is for far larger ones
         ws_per_message_deflate=False,
+        ssl_certfile=pem,
         server_header=False,
         timeout_graceful_shutdown=GRACE_S,
     )
-    return Server(config, app, where(host, sock.getsockname()[1]))
+    greeting = where(host, sock.getsockname()[1], https)
+    return Server(config, app, greeting if pem is None else f"{greeting}\n{_about_warning(pem)}")
 
 
-def where(host: str, port: int) -> str:
+def _about_warning(pem: Path) -> str:
+    return (
+        "Browsers warn once, because the server made its certificate itself. Go on if its SHA-256 fingerprint is\n"
+        + certificate.fingerprint(pem)
+    )
+
+
+def _own_url(host: str, port: int, https: bool) -> str:
+    """Where this machine reaches the server."""
+    return http_url("127.0.0.1" if host in ALL_ADDRESSES else host, port, https)
+
+
+def where(host: str, port: int, https: bool = False) -> str:
     """Tells where to open the page, here and on other machines."""
+    here = f"Ringcast is at {_own_url(host, port, https)}/"
     if host not in ALL_ADDRESSES:
-        return f"Ringcast is at {http_url(host, port)}/"
+        return here
     lan = lan_host(host)
     others = (
-        f"\nOthers on your network open\n\n    {http_url(lan, port)}/\n\n"
+        f"\nOthers on your network open\n\n    {http_url(lan, port, https)}/\n\n"
         "or scan the code that the key Q shows on the page: it leads them to your run."
         if lan
         else "This machine's address on the network was not found; name it for others to connect: --host ADDRESS"
     )
-    return f"Ringcast is at {http_url('127.0.0.1', port)}/\n{others}"
+    return f"{here}\n{others}"
 
 
 class Server(uvicorn.Server):

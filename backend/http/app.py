@@ -13,7 +13,7 @@ from backend.http import errors
 from backend.http.guard import Guard, policy
 from backend.http.precompile import Precompiler
 from backend.http.rate_limits import Rates
-from backend.http.routes import catalogue, lessons, links, page, sessions, socket, sweeps
+from backend.http.routes import catalogue, lessons, links, operator, page, sessions, socket, sweeps
 from backend.http.services import State
 from backend.jobs.jobs import Jobs
 from backend.live.sessions import Sessions
@@ -76,7 +76,7 @@ def create_app(
     )
     app.state.ringcast = state
     errors.install(app)
-    for routes in (catalogue, sessions, lessons, links, socket, sweeps, page):
+    for routes in (catalogue, sessions, lessons, links, socket, sweeps, operator, page):
         app.include_router(routes.router)
     divided: ASGIApp = app
     if settings.processes:

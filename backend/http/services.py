@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import secrets
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Annotated
 
@@ -31,6 +32,8 @@ class State:
     jobs: Jobs
     host: str
     """Where the server listens."""
+    operator_key: str = field(default_factory=secrets.token_urlsafe)
+    """Whoever has it may end any session or sweep. `ringcast serve` writes it into the data folder."""
     cards: dict[str, Card] = field(default_factory=dict)
     previews: dict[str, bytes] = field(default_factory=dict)
     """What chats have shown for short links lately: words and pictures."""

@@ -66,6 +66,10 @@ class Saving:
         if late:
             await self._write(late, partial(self.store.save_progress, list(map(progress_of, late))))
 
+    async def delete(self, id: str) -> None:
+        """Delete a session, after all that is being written of it."""
+        await self._write([], partial(self.store.delete, id))
+
     async def _write(self, sessions: list[Session], write: Callable[[], None]) -> bool:
         progress = list(map(progress_of, sessions))
         try:

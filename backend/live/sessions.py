@@ -74,6 +74,9 @@ class Sessions:
     def viewers(self) -> int:
         return sum(len(session.viewers) for session in self.live.values())
 
+    def viewers_by_session(self) -> dict[str, int]:
+        return {id: len(session.viewers) for id, session in self.live.items()}
+
     def uptime(self) -> float:
         """Seconds since the server came up."""
         return time.monotonic() - self.started
@@ -86,7 +89,7 @@ class Sessions:
         Raises ScenarioError for what cannot be played, Refusal when there is no room.
         """
         async with self._place():
-            id, token = secrets.token_urlsafe(9), secrets.token_urlsafe(24)
+            id, token = secrets.token_hex(8), secrets.token_urlsafe(24)
             run, start, key = await self._begin(scenario, start, example)
             session = Session(
                 id, token, run, self.settings, start, self.load, prepared=self.prepared, replay_key=key
@@ -259,6 +262,13 @@ class Sessions:
             if not await self.saving.park(session, snapshot=True):
                 session.notice()  # better in memory than lost; the next try is a while off
                 self._admit(session)
+
+    async def delete(self, id: str, reason: str) -> None:
+        """End a session for good, and tell its viewers why."""
+        async with self._lock(id):
+            if (session := self.live.pop(id, None)) is not None:
+                await session.stop(reason, Close.ENDED)
+            await self.saving.delete(id)
 
     async def _look_after(self) -> None:
         saved = pruned = time.monotonic()

@@ -49,6 +49,11 @@ class Serving:
         """The server's own sessions, to look at."""
         return self.server.state.sessions
 
+    @property
+    def as_operator(self) -> dict[str, str]:
+        """The headers of the operator's requests."""
+        return {"Authorization": f"Bearer {self.server.state.operator_key}"}
+
     def create(self, body: dict[str, Any] | None = None, **changes: Any) -> dict[str, Any]:
         """A new session: {id, token, ws, note}."""
         response = self.http.post(

@@ -184,6 +184,16 @@ def test_what_somebody_started_others_can_look_at_and_no_more(own_server: Callab
     assert server.http.delete(f"/api/sweeps/{id}").json() == {"id": id}
 
 
+def test_the_operator_stops_any_sweep(own_server: Callable[..., Serving]) -> None:
+    server = own_server()
+    id = post(server, "wait")["id"]
+    with httpx2.Client(base_url=server.http.base_url, headers=server.as_operator) as operator:
+        assert [(work["id"], work["kind"]) for work in operator.get("/api/work").json()] == [(id, "sweep")]
+        assert operator.delete(f"/api/work/{id}").status_code == 200
+        until(server, id, "cancelled")
+        assert operator.get("/api/work").json() == []
+
+
 def test_a_table_of_an_earlier_version_is_taken_over(tmp_path: Path) -> None:
     store = Store(tmp_path)
     with store.database() as db:

@@ -63,6 +63,9 @@ class Players:
     def viewers(self) -> int:
         return sum(len(process.sockets) for process in self._all)
 
+    def viewers_by_session(self) -> dict[str, int]:
+        return {id: len(process.sockets) for id, process in self.live.items()}
+
     # --- processes
 
     def start(self) -> None:
@@ -111,6 +114,14 @@ class Players:
 
     async def _stop(self, process: PlayerProcess) -> None:
         await process.stop(self.state.settings.stop_s + PATIENCE_S)
+
+    async def delete(self, id: str, reason: str) -> None:
+        """End a session for good, even if it hangs, and tell its viewers why."""
+        async with self._locks.setdefault(id, asyncio.Lock()):
+            if (process := self.live.get(id)) is not None:
+                process.end(reason, Close.ENDED)
+                await asyncio.wait([process.task])
+            await self.state.sessions.saving.delete(id)
 
     async def close(self) -> None:
         """Have all sessions put on disk."""

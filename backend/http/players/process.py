@@ -60,6 +60,7 @@ class PlayerProcess:
         self.settings, self.on_end = settings, on_end
         self._arguments = settings, host, server
         self.fault = ""  # why it was ended, or died; empty: it was asked to stop
+        self._close_code = Close.GOING_AWAY
         self.idle_since: float | None = None  # it has no session in memory, and nobody asks for one
         self.sockets: dict[int, Messages] = {}
         self.left_at = time.monotonic()  # when the last viewer went
@@ -110,7 +111,7 @@ class PlayerProcess:
             if not future.done():
                 future.set_exception(Ended(self.fault or ON_DISK))
         for queue in self.sockets.values():
-            queue.put_nowait(("ended", self.fault or ON_DISK, Close.GOING_AWAY))
+            queue.put_nowait(("ended", self.fault or ON_DISK, self._close_code))
         self.on_end(self)
 
     def _note_state(self, empty: bool, out_of_memory: bool) -> None:
@@ -131,10 +132,10 @@ class PlayerProcess:
             if time.monotonic() - self._heard_at > limit + PING_S:
                 self.end(f"one step of this run took more than {limit:g} s, so the server has ended it")
 
-    def end(self, fault: str) -> None:
+    def end(self, fault: str, close_code: int = Close.GOING_AWAY) -> None:
         """Kill it. Its viewers are told why."""
         if not self.fault:
-            self.fault = fault
+            self.fault, self._close_code = fault, close_code
             log.error("player %s was killed: %s", self.pid, fault)
             self._process.kill()
 
@@ -178,7 +179,7 @@ class PlayerProcess:
         queue: Messages = asyncio.Queue()
         self.sockets[id] = queue
         if self.task.done():
-            queue.put_nowait(("ended", self.fault or ON_DISK, Close.GOING_AWAY))
+            queue.put_nowait(("ended", self.fault or ON_DISK, self._close_code))
         self._pipe.send("open", id, _address(scope), _headers(scope))
         listener = asyncio.create_task(self._listen(id, receive, queue))
         try:

@@ -48,7 +48,7 @@ async def health(server: Server, request: Request) -> Health:
         sessions=len(playing.live),
         viewers=playing.viewers,
         uptime_s=round(server.sessions.uptime(), 1),
-        lan_url=http_url(lan, request.scope["server"][1]) if lan else None,
+        lan_url=http_url(lan, request.scope["server"][1], request.url.is_secure) if lan else None,
         page_file=server.settings.page_file.is_file(),
     )
 

@@ -1,0 +1,65 @@
+"""The self-signed certificate of `--https`. It is kept, so that a browser warns once and not in every lecture."""
+
+import ipaddress
+import os
+from collections.abc import Collection
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+
+from backend.http.addresses import is_address
+
+VALID = timedelta(days=365)
+MARGIN = timedelta(days=7)
+"""It is valid so long before it was made, for clocks that are wrong, and is replaced so long before it expires."""
+
+
+def ensure(file: Path, hosts: Collection[str]) -> None:
+    """Write a key and a certificate for these names and addresses, unless the file has a valid one."""
+    names = [
+        x509.IPAddress(ipaddress.ip_address(host)) if is_address(host) else x509.DNSName(host)
+        for host in sorted(hosts)
+        if host.isascii()
+    ]
+    if not _covers(file, names):
+        with os.fdopen(os.open(file, os.O_CREAT | os.O_WRONLY | os.O_TRUNC, 0o600), "wb") as out:
+            out.write(_make(names))
+
+
+def fingerprint(file: Path) -> str:
+    """The SHA-256 of the certificate, as browsers show it."""
+    return x509.load_pem_x509_certificate(file.read_bytes()).fingerprint(hashes.SHA256()).hex()
+
+
+def _covers(file: Path, names: list[x509.GeneralName]) -> bool:
+    try:
+        certificate = x509.load_pem_x509_certificate(file.read_bytes())
+        covered = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except (FileNotFoundError, ValueError, x509.ExtensionNotFound):
+        return False
+    return set(names) <= set(covered) and datetime.now(UTC) + MARGIN < certificate.not_valid_after_utc
+
+
+def _make(names: list[x509.GeneralName]) -> bytes:
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
+    subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "Ringcast")])
+    certificate = (
+        x509.CertificateBuilder()
+        .subject_name(subject)
+        .issuer_name(subject)
+        .public_key(key.public_key())
+        .serial_number(x509.random_serial_number())
+        .not_valid_before(now - MARGIN)
+        .not_valid_after(now + VALID)
+        .add_extension(x509.SubjectAlternativeName(names), critical=False)
+        # Whoever trusts it trusts this server only: it can sign for no other.
+        .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
+        .add_extension(x509.ExtendedKeyUsage([x509.OID_SERVER_AUTH]), critical=False)
+        .sign(key, hashes.SHA256())
+    )
+    pem = serialization.Encoding.PEM
+    private = key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
+    return private + certificate.public_bytes(pem)

@@ -1,0 +1,71 @@
+"""`ringcast list` and `ringcast end`: what keeps the server on this machine busy, and ending it."""
+
+from __future__ import annotations
+
+import argparse
+import json
+from contextlib import closing
+from typing import Any
+from urllib.parse import quote, urlsplit
+
+from backend.cli.data_folder import CERTIFICATE, noted
+from backend.settings import Settings
+from engine.core.errors import ScenarioError
+
+LIST = "list the sessions and sweeps of the running server"
+END = "end a session or a sweep of the running server, whoever started it"
+TIMEOUT_S = 60
+
+
+def add_to(commands: argparse._SubParsersAction[Any]) -> None:
+    """Add both commands."""
+    commands.add_parser("list", help=LIST, description=LIST).set_defaults(run=_list)
+    end = commands.add_parser("end", help=END, description=END)
+    end.add_argument("id", help="from `ringcast list`")
+    end.set_defaults(run=_end)
+
+
+def _list(args: argparse.Namespace) -> int:
+    rows = _ask("GET")
+    for row in rows:
+        # Visitors choose names, so control characters must not reach the terminal.
+        print(f"{row['id']:18} {row['kind']:8} {row['about']:40} {row['name']!r}")
+    if not rows:
+        print("No session or sweep is running.")
+    return 0
+
+
+def _end(args: argparse.Namespace) -> int:
+    print(_ask("DELETE", args.id))
+    return 0
+
+
+def _ask(method: str, id: str = "") -> Any:
+    """The answer of the server that uses the data folder. Raises ScenarioError."""
+    import ssl  # slow to import, and no other command needs them
+    from http.client import HTTPConnection, HTTPException, HTTPSConnection
+
+    folder = Settings.from_env().data
+    address, key = noted(folder)
+    no_server = ScenarioError(
+        "RINGCAST_DATA", str(folder), "the folder of a running server", "no server answers"
+    )
+    if not address:
+        raise no_server
+    url = urlsplit(address)
+    connection = HTTPConnection(url.netloc, timeout=TIMEOUT_S)
+    if url.scheme == "https":
+        context = ssl.create_default_context(cafile=folder / CERTIFICATE)
+        connection = HTTPSConnection(url.netloc, timeout=TIMEOUT_S, context=context)
+    try:
+        with closing(connection):
+            path = f"/api/work/{quote(id)}" if id else "/api/work"
+            connection.request(method, path, headers={"Authorization": f"Bearer {key}"})
+            response = connection.getresponse()
+            answer = json.load(response)
+    except (OSError, HTTPException, ValueError):
+        raise no_server from None
+    if response.status != 200:
+        error = answer["error"]
+        raise ScenarioError(error["path"], id, error["allowed"], error["message"])
+    return answer

@@ -1,0 +1,57 @@
+"""For whoever runs the server: see what keeps it busy, and end any of it. `ringcast list` and `ringcast end` ask here."""
+
+import asyncio
+import secrets
+from typing import Annotated, Literal
+
+from fastapi import APIRouter, Depends, Header, Path
+from pydantic import BaseModel
+
+from backend.errors import Refusal
+from backend.http.errors import refusals
+from backend.http.services import Server
+
+
+class Work(BaseModel):
+    """A session in memory, or a sweep that has not ended."""
+
+    id: str
+    kind: Literal["session", "sweep"]
+    about: str
+    name: str
+
+
+async def _check_key(server: Server, authorization: Annotated[str, Header()] = "") -> None:
+    if not secrets.compare_digest(authorization.encode(), f"Bearer {server.operator_key}".encode()):
+        allowed = "`ringcast list` and `ringcast end`, by the user who started the server"
+        raise Refusal(403, "Authorization", "", allowed, "only the operator can do that")
+
+
+router = APIRouter(prefix="/api/work", tags=["operator"], dependencies=[Depends(_check_key)])
+
+
+@router.get("", responses=refusals(403))
+async def all_work(server: Server) -> list[Work]:
+    """Sessions and sweeps. Sessions are read from disk, since one that hangs would not answer."""
+    found = []
+    for id, viewers in (server.players or server.sessions).viewers_by_session().items():
+        if (saved := await asyncio.to_thread(server.store.load, id, False)) is not None:
+            protocol, nodes = saved.scenario["protocol"]["name"], saved.extra["nodes"]
+            about = f"{protocol} on {nodes:,} nodes, {viewers} watching"
+            found.append(Work(id=id, kind="session", about=about, name=saved.scenario["name"]))
+    for entry in (job.entry for job in server.jobs.all.values() if not job.ended):
+        about = f"{entry.state}, {entry.done:,} of {entry.runs:,} runs"
+        found.append(Work(id=entry.id, kind="sweep", about=about, name=entry.name))
+    return found
+
+
+@router.delete("/{id}", responses=refusals(403, 404))
+async def end(server: Server, id: Annotated[str, Path(max_length=100)]) -> str:
+    """Cancel a sweep, or end a session and delete it. The answer says which."""
+    if id in server.jobs.all:
+        await server.jobs.cancel(id)
+        return "The sweep is stopped. Its finished runs are kept."
+    if not await asyncio.to_thread(server.store.has_session, id):
+        raise Refusal(404, "id", id, "an id from `ringcast list`", "there is no such session or sweep")
+    await (server.players or server.sessions).delete(id, "the operator of the server has ended this run")
+    return "The session is ended and deleted."
