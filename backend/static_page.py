@@ -2,6 +2,9 @@
 
 frontend/bundle/page.ts builds the file. It holds the program's parts as `data:` addresses in a JSON document. In a folder
 they are files, so that the page itself comes first, and browsers keep the rest.
+
+A folder also has the page under the number of its version, with parts of its own. A newer version leaves them alone, so
+what was embedded or cited stays as it was.
 """
 
 import base64
@@ -11,6 +14,8 @@ import json
 import re
 from pathlib import Path
 from typing import Any
+
+from engine import ENGINE_VERSION
 
 DOCUMENT = re.compile(
     r'(?<=<script type="application/json" id="ringcast-server">).*?(?=</script>)', re.DOTALL
@@ -31,7 +36,7 @@ def publish(file: Path, out: Path, address: str = "") -> None:
     found = DOCUMENT.search(page)
     assert found is not None
     document: dict[str, Any] = json.loads(found[0])
-    (out / "python").mkdir(parents=True, exist_ok=True)
+    (out / "python" / ENGINE_VERSION).mkdir(parents=True, exist_ok=True)
     (out / "ringcast.html").write_text(page, "utf-8")
     (out / "python" / "LICENSES.txt").write_text(document["licences"], "utf-8")
     document["worker"] = _write(out, "worker.js", _content(document["worker"]))
@@ -42,9 +47,9 @@ def publish(file: Path, out: Path, address: str = "") -> None:
         # Not .gz, for some servers would have browsers unpack it.
         part["url"] = _write(out, name if name == WASM else f"{Path(name).stem}.bin", content)
         part["bytes"] = len(content)
-    (out / "index.html").write_text(
-        page[: found.start()] + _in_script(document) + page[found.end() :], "utf-8"
-    )
+    page = page[: found.start()] + _in_script(document) + page[found.end() :]
+    for name in ("index", ENGINE_VERSION):
+        (out / f"{name}.html").write_text(page, "utf-8")
 
 
 def _content(url: str) -> bytes:
@@ -53,8 +58,9 @@ def _content(url: str) -> bytes:
 
 def _write(out: Path, name: str, content: bytes) -> str:
     """Write a part, and return its address, which changes with the content."""
-    (out / "python" / name).write_bytes(content)
-    return f"python/{name}?{hashlib.sha256(content).hexdigest()[:8]}"
+    path = f"python/{ENGINE_VERSION}/{name}"
+    (out / path).write_bytes(content)
+    return f"{path}?{hashlib.sha256(content).hexdigest()[:8]}"
 
 
 def _in_script(value: object) -> str:

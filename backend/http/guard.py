@@ -11,7 +11,7 @@ import re
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from starlette.datastructures import Headers, MutableHeaders
+from starlette.datastructures import Headers, MutableHeaders, QueryParams
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
@@ -53,6 +53,12 @@ def same_origin(headers: Headers, settings: Settings) -> bool:
         return False
 
 
+def is_embedded(scope: Scope) -> bool:
+    """Whether other sites may show this in a frame: an embedded page has no sweeps, and no run of the visitor's own."""
+    path = scope["path"]
+    return (path == "/" or path.startswith("/page/")) and "embed" in QueryParams(scope["query_string"])
+
+
 class Guard:
     """Refuses requests that are not meant for this server, and sets the security headers of every answer."""
 
@@ -77,7 +83,7 @@ class Guard:
 
         async def send_with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
-                self._add_headers(MutableHeaders(scope=message), scope["path"])
+                self._add_headers(MutableHeaders(scope=message), scope)
             await send(message)
 
         if problem is not None:
@@ -140,15 +146,17 @@ class Guard:
         except TimeoutError:
             pass
 
-    def _add_headers(self, headers: MutableHeaders, path: str) -> None:
+    def _add_headers(self, headers: MutableHeaders, scope: Scope) -> None:
         headers.setdefault("Content-Security-Policy", self.policy)
         headers.setdefault("X-Content-Type-Options", "nosniff")
-        headers.setdefault("X-Frame-Options", "DENY")
+        if not is_embedded(scope):
+            headers["Content-Security-Policy"] += "; frame-ancestors 'none'"
+            headers.setdefault("X-Frame-Options", "DENY")
         headers.setdefault("Referrer-Policy", "no-referrer")
         headers.setdefault("Cross-Origin-Opener-Policy", "same-origin")
         headers.setdefault("Cross-Origin-Resource-Policy", "same-origin")
         headers.setdefault("Permissions-Policy", "camera=(), geolocation=(), microphone=()")
-        if path.startswith("/api/"):
+        if scope["path"].startswith("/api/"):
             headers.setdefault("Cache-Control", "no-store")
 
 
@@ -186,5 +194,5 @@ def policy(index: Path, more: str = "") -> str:
     return (
         f"default-src 'none'; script-src 'self'{hashes}{more}; style-src 'self' 'unsafe-inline'; "
         "img-src 'self' data: blob:; font-src 'self'; connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; "
-        "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+        "base-uri 'none'; form-action 'none'"
     )

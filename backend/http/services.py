@@ -37,8 +37,8 @@ class State:
     cards: dict[str, Card] = field(default_factory=dict)
     previews: dict[str, bytes] = field(default_factory=dict)
     """What chats have shown for short links lately: words and pictures."""
-    page_policy: str = ""
-    """The content security policy of the page that plays its runs itself, once its folder is written."""
+    page_policies: dict[str, str] = field(default_factory=dict)
+    """The content security policy of each page that plays its runs itself, by file, once their folder is written."""
     writes_page: asyncio.Lock = field(default_factory=asyncio.Lock)
     players: Players | None = None
     """The processes that play the sessions; None: this one does."""

@@ -1,5 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
+  import EmbedBar from './embed/EmbedBar.svelte'
+  import { embedding, showsPanel } from './embed/embedding'
   import { expose } from './hook'
   import { introduction } from './introduction.svelte'
   import { loadLessons, loadSweep, loadWhy } from './laterPanels'
@@ -39,7 +41,7 @@
       if (!readSweepPath(location.pathname)) void opening.start()
     }
     addEventListener('hashchange', again)
-    const leave = inPage ? keepRun() : null
+    const leave = inPage && !embedding ? keepRun() : null
     return () => {
       removeEventListener('hashchange', again)
       leave?.()
@@ -99,7 +101,7 @@
         return true
       case 'w':
       case 'W':
-        if (inPage) return false
+        if (inPage || embedding) return false
         if (sweepPage.sweep) sweepPage.leave()
         else sweepPage.open(null)
         return true
@@ -172,10 +174,11 @@
     'page',
     learning && (media.compact && !media.flat ? 'learning-below' : 'learning'),
     media.flat && !sweepPage.sweep && !learning && 'flat',
+    embedding && 'embedded',
     ui.presenting && 'presenting',
   ]}
 >
-  {#if !ui.presenting}<TopBar />{/if}
+  {#if !ui.presenting}{#if embedding}<EmbedBar />{:else}<TopBar />{/if}{/if}
   {#if sweepPage.sweep}
     {#await loadSweep() then { default: Sweep }}
       <Sweep id={sweepPage.sweep.id} />
@@ -202,8 +205,8 @@
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
     </main>
     {#if introduction.shows('layers') && !ui.presenting && !(learning && media.compact)}
-      <Timeline />
-      {#if media.phone || media.flat}<Tabs />{/if}
+      {#if showsPanel('timeline')}<Timeline />{/if}
+      {#if (media.phone || media.flat) && showsPanel('inspector')}<Tabs />{/if}
     {/if}
   {/if}
   <Keys />
@@ -221,6 +224,9 @@
     height: 100dvh;
     display: grid;
     grid-template: 52px minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  .embedded {
+    grid-template-rows: 40px minmax(0, 1fr);
   }
   /* A phone on its side has no room for the layers: only the buttons, beside the tabs. */
   .flat {

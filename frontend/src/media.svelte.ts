@@ -1,3 +1,5 @@
+import { embedding } from './embed/embedding'
+
 /** The sizes that the page adapts to. */
 class Media {
   phone = $state(false)
@@ -10,8 +12,8 @@ class Media {
 
   constructor() {
     this.follow('(max-width: 640px)', (is) => (this.phone = is))
-    this.follow('(max-width: 1099px), (max-height: 499px)', (is) => (this.compact = is))
-    this.follow('(max-height: 499px)', (is) => (this.flat = is))
+    this.follow('(max-width: 1099px), (max-height: 499px)', (is) => (this.compact = is || embedding !== null))
+    this.follow('(max-height: 499px)', (is) => (this.flat = is && !embedding))
     this.follow('(max-width: 1320px)', (is) => (this.narrow = is))
     this.follow('(max-height: 760px)', (is) => (this.low = is))
   }

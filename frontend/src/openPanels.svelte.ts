@@ -1,5 +1,6 @@
 /** Which panels and menus are open. */
 import type { Point, Via } from './canvas/types'
+import { embedding } from './embed/embedding'
 import { media } from './media.svelte'
 import type { CommandName } from './run/commands'
 
@@ -24,7 +25,7 @@ class Ui {
   menu = $state.raw<{ target: { node: number } | { link: number }; at: Point; via: Via } | null>(null)
   keys = $state(false)
   legend = $state(false)
-  pane = $state<Pane>(media.phone ? 'network' : 'both')
+  pane = $state<Pane>(media.phone && !embedding ? 'network' : 'both')
   tab = $state<Tab>('run')
   view = $state<View>('overlay')
   /** On the phone: the sheet shows everything about the node. */

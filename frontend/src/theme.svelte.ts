@@ -1,4 +1,5 @@
 /** Light or dark: as chosen on the page, else as the system says. */
+import { embedding } from './embed/embedding'
 
 export type ThemeName = 'light' | 'dark'
 
@@ -15,7 +16,7 @@ function stored(): ThemeName | null {
 }
 
 class Theme {
-  private chosen = $state<ThemeName | null>(stored())
+  private chosen = $state<ThemeName | null>(embedding ? embedding.theme : stored())
   private dark = $state(system.matches)
   readonly name: ThemeName = $derived(this.chosen ?? (this.dark ? 'dark' : 'light'))
 

@@ -112,3 +112,32 @@ def test_prepared_examples_survive_in_a_file(tmp_path: Path) -> None:
     read.load(tmp_path / "prepared.bin")
     again, same_curves = read.example("ours", 5.0, lambda: pytest.fail("it is played again"))
     assert (again.digest, again.now, same_curves) == (run.digest, 5.0, curves)
+
+
+def test_an_earlier_version_stays_as_it_was(
+    own_server: Callable[..., Serving], page: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    old = tmp_path / "old.html"
+    worker = "data:;base64," + base64.b64encode(b"old").decode()
+    old.write_text(page.read_text().replace("ä", "old()").replace(str(CONTENT["worker"]), worker))
+    with monkeypatch.context() as then:
+        then.setattr("backend.static_page.ENGINE_VERSION", "0.9.0")
+        publish(old, tmp_path / "data" / "page")
+    http = own_server(page_file=page).http
+    latest, pinned = http.get("/page/"), http.get("/page/0.9.0.html")
+    assert http.get(f"/page/{document(pinned.text)['worker']}").content == b"old"
+    assert http.get(f"/page/{document(latest.text)['worker']}").content == b"onmessage"
+    assert pinned.headers["content-security-policy"] != latest.headers["content-security-policy"]
+
+
+def test_only_an_embedded_page_may_stand_in_a_frame(own_server: Callable[..., Serving], page: Path) -> None:
+    http = own_server(page_file=page).http
+    for path, allowed in {
+        "/?embed=": True,
+        "/page/?embed=overlay": True,
+        "/": False,
+        "/sweep?embed=": False,
+    }.items():
+        headers = http.get(path).headers
+        assert ("frame-ancestors 'none'" not in headers["content-security-policy"]) == allowed, path
+        assert ("x-frame-options" not in headers) == allowed, path

@@ -121,12 +121,19 @@ async def own_page(server: Server, path: str) -> Response:
     """The page that needs no server, as a folder: its runs play in the visitor's browser."""
     folder = server.settings.data / "page"
     async with server.writes_page:
-        if not server.page_policy:
-            await asyncio.to_thread(publish, _page_file(server), folder)
-            server.page_policy = policy(folder / "index.html", " 'wasm-unsafe-eval'")
+        if not server.page_policies:
+            server.page_policies = await asyncio.to_thread(_publish, _page_file(server), folder)
     found = _file(folder, path or "index.html", "python")
-    found.headers["Content-Security-Policy"] = server.page_policy
+    found.headers["Content-Security-Policy"] = server.page_policies.get(
+        path, server.page_policies["index.html"]
+    )
     return found
+
+
+def _publish(file: FilePath, folder: FilePath) -> dict[str, str]:
+    """Write the folder, and return the policy of each page in it: those of earlier versions have other scripts."""
+    publish(file, folder)
+    return {page.name: policy(page, " 'wasm-unsafe-eval'") for page in folder.glob("*.html")}
 
 
 @router.api_route("/{path:path}", methods=READ)

@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import { embedding } from '../embed/embedding'
   import { introduction } from '../introduction.svelte'
   import { notices } from '../notices.svelte'
   import { ui } from '../openPanels.svelte'
@@ -60,7 +61,7 @@
 </div>
 {#if !ui.placing && !notice}
   {#if introduction.chapter}<Introduction />
-  {:else if run.moment}<SharedMoment />
+  {:else if run.moment && (!embedding || run.moment.question)}<SharedMoment />
   {:else}
     {#if ui.lesson === null}<NobodyListens />{/if}
     {#if !ui.offering}{@render children()}{/if}

@@ -4,6 +4,7 @@
 -->
 <script lang="ts">
   import { OVERLAYS } from '../canvas/overlay/overlays'
+  import { showsPanel } from '../embed/embedding'
   import { introduction } from '../introduction.svelte'
   import { media } from '../media.svelte'
   import { ui } from '../openPanels.svelte'
@@ -36,7 +37,7 @@
   const compares = $derived(run.compared.length > 0)
   /** A phone on its side; beside a lesson there is room for one column only. */
   const flat = $derived(media.flat && ui.lesson === null)
-  const overlay = $derived(overlayOf(run))
+  const overlay = $derived(showsPanel('overlay') ? overlayOf(run) : undefined)
   const panes = $derived<[Pane, string][]>([
     ['network', 'Network'],
     ['overlay', OVERLAYS[overlay ?? '']?.title ?? ''],
@@ -58,6 +59,7 @@
     !introduction.shows('healing') && 'calm',
     ui.presenting && 'presenting',
     compares && 'compares',
+    !showsPanel('inspector') && 'bare',
   ]}
   aria-label="Run"
 >
@@ -121,9 +123,10 @@
     {:else if introduction.chapter === 'healing' && media.compact}<Words />{/if}
     <Advice>
       {#if ui.presenting}<PresentStrip />{:else if !media.compact}<Legend
-        />{:else if !run.selection && !compares && ui.lesson === null}<Words />{/if}
+        />{:else if !run.selection && !compares && ui.lesson === null && showsPanel('inspector')}<Words
+        />{/if}
     </Advice>
-    {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers')}<Tabs
+    {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
       />{/if}
   </div>
   {#if media.compact && ui.tab === 'events'}<div class="over events"><EventLog /></div>{/if}
@@ -177,6 +180,11 @@
     background: none !important;
     border: 0 !important;
     min-height: 48px !important;
+  }
+  .bare .below:not(:has(:global(.sheet))) {
+    min-height: 0;
+    padding-block: 0;
+    border: 0;
   }
   /* Read from the back row. */
   .presenting {

@@ -1,5 +1,6 @@
 <!-- On small screens: the run, its events, and everything else. -->
 <script lang="ts">
+  import { embedding } from '../embed/embedding'
   import { ui } from '../openPanels.svelte'
   import type { Tab } from '../openPanels.svelte'
   import Icon from './Icon.svelte'
@@ -8,8 +9,8 @@
   const TABS: [Tab, string, IconName][] = [
     ['run', 'Run', 'net'],
     ['events', 'Events', 'list'],
-    ['more', 'More', 'more'],
   ]
+  if (!embedding) TABS.push(['more', 'More', 'more'])
 </script>
 
 <nav aria-label="Sections">

@@ -1,6 +1,7 @@
 /** Opens runs: from links, from saved sessions, on a first visit, and from the forms. */
 import { ApiError, OWN_PAGE, api, asProblem, playsHere } from '../wire/api'
 import { home, inPage, sharedRun } from '../wire/connection'
+import { embedding } from '../embed/embedding'
 import { introduction } from '../introduction.svelte'
 import { notices } from '../notices.svelte'
 import { ui } from '../openPanels.svelte'
@@ -78,7 +79,7 @@ class Opening {
 
   /** A reload ends a run in the page, so it is played again to where it was. */
   private async startInPage(address: Address): Promise<void> {
-    const kept = readKeptRun(addressKey(address))
+    const kept = !embedding && readKeptRun(addressKey(address))
     if (kept) await this.openAsIs(kept.fragment, address, kept.playing)
     else if (address.kind === 'watch') this.obstacle = { kind: 'needs-server' }
     else await this.openAddress(address)
@@ -107,7 +108,7 @@ class Opening {
   async firstVisit(): Promise<void> {
     clearAddress()
     this.still = FIRST_NETWORK
-    introduction.begin()
+    if (!embedding) introduction.begin()
     this.openCreated(await api.create({ example: FIRST_VISIT }), { kind: 'none' })
   }
 
@@ -126,7 +127,7 @@ class Opening {
     } else await this.openAsIs(fragment, address)
   }
 
-  async openAsIs(fragment: string, address: Address, play: boolean | null = null): Promise<void> {
+  async openAsIs(fragment: string, address: Address, play = embedding?.play ?? null): Promise<void> {
     try {
       this.openCreated(await api.create({ link: fragment, play }), address)
     } catch (error) {
@@ -263,8 +264,8 @@ class Opening {
 }
 
 function clearAddress(): void {
-  // While a sweep is shown, the address is the sweep's.
-  if (readSweepPath(location.pathname)) return
+  // While a sweep is shown, the address is the sweep's. An embedded page needs its address to start again.
+  if (embedding || readSweepPath(location.pathname)) return
   if (location.pathname !== home || location.hash) history.replaceState(null, '', home)
 }
 

@@ -1,5 +1,6 @@
 /** Reads addresses, and saves this tab's session. Links hold the run after the #, out of server logs. */
 
+import { embedding } from '../embed/embedding'
 import { inPage } from '../wire/connection'
 
 export type Address =
@@ -113,8 +114,8 @@ export function saveWatched(path: string): void {
   }
 }
 
-/** null: its sessions end with the page. */
-const storage = (): Storage | null => (inPage ? null : tabStorage())
+/** null: its sessions end with the page, or it is embedded, and all frames of a tab would share one. */
+const storage = (): Storage | null => (inPage || embedding ? null : tabStorage())
 
 function tabStorage(): Storage | null {
   try {

@@ -1,6 +1,7 @@
 <!-- A link to the moment shown, and below it the other ways to share a run, one at a time. -->
 <script lang="ts">
   import { onMount } from 'svelte'
+  import EmbedCode from '../embed/EmbedCode.svelte'
   import { momentText } from '../format'
   import { ui } from '../openPanels.svelte'
   import CopyField from '../panels/CopyField.svelte'
@@ -15,7 +16,7 @@
 
   /** While somebody types, wait so long for the next letter. */
   const TYPING_MS = 300
-  const WAYS = { ...(inPage ? {} : { live: 'Watch live' }), picture: 'Picture', cite: 'Cite' }
+  const WAYS = { ...(inPage ? {} : { live: 'Watch live' }), picture: 'Picture', embed: 'Embed', cite: 'Cite' }
 
   let origin = $state(location.origin)
   /** The run up to the moment when this was opened. */
@@ -135,6 +136,13 @@
         > (Q)
       </p>
     {:else if way === 'picture'}<Pictures title={question} />
+    {:else if way === 'embed' && whole}
+      {#if address}<EmbedCode {address} {whole} {moment} />
+      {:else}<p class="help">
+          Other pages cannot load a file from your disk. Publish it first: <code
+            >ringcast page --out FOLDER</code
+          >.
+        </p>{/if}
     {:else if way === 'cite'}<Cite link={moment} />{/if}
     {#if file}
       <p class="help">

@@ -144,6 +144,12 @@ export async function playsHere(
   return !isLoopback(hostname) && nodes <= MOST_NODES_HERE && (await api.health()).page_file
 }
 
+/** The page of one version, which stays when a newer one is published at `address`; null: none can play so many nodes. */
+export async function pinnedPage(address: string, version: string, nodes: number): Promise<string | null> {
+  if (!inPage && (nodes > MOST_NODES_HERE || !(await api.health()).page_file)) return null
+  return new URL(`${inPage ? '' : OWN_PAGE}${version}.html`, address).href
+}
+
 /** Whether only this computer can open the host. */
 export const isLoopback = (hostname: string): boolean =>
   /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(hostname)

@@ -1,0 +1,45 @@
+<!-- In place of the top bar, when the page is inside another one. -->
+<script lang="ts">
+  import Icon from '../panels/Icon.svelte'
+  import { opening } from '../run/open.svelte'
+  import { run } from '../run/run.svelte'
+  import { showsPanel } from './embedding'
+
+  const playing = $derived(run.state?.playing ?? false)
+</script>
+
+<header>
+  <h1><b>{run.protocol?.title ?? 'Ringcast'}</b> <span class="mute">{run.scenario?.name}</span></h1>
+  {#if !showsPanel('timeline')}
+    <button
+      class="icon"
+      aria-label={playing ? 'Pause' : 'Play'}
+      disabled={!run.live}
+      onclick={() => run.toggle()}><Icon name={playing ? 'pause' : 'play'} /></button
+    >
+  {/if}
+  <button class="icon" aria-label="Start again" title="Start again" onclick={() => void opening.start()}
+    ><Icon name="back" /></button
+  >
+  <a class="link" href={location.pathname + location.hash} target="_blank">Open in Ringcast</a>
+</header>
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    padding: 0 16px;
+    white-space: nowrap;
+    background: var(--panel);
+    border-bottom: 1px solid var(--line);
+  }
+  h1 {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  b {
+    margin-right: 6px;
+  }
+</style>

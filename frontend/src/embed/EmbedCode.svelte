@@ -1,0 +1,57 @@
+<!-- The <iframe> code of a moment, for slides and course pages. -->
+<script lang="ts">
+  import CopyField from '../panels/CopyField.svelte'
+  import { run } from '../run/run.svelte'
+  import { pinnedPage } from '../wire/api'
+  import type { SharedLink } from '../wire/messages.gen'
+  import { PANELS, embeddingQuery } from './embedding'
+  import type { Embedding } from './embedding'
+
+  /** `address`: where others open this page. `moment` begins three seconds before the end of `whole`. */
+  let { address, whole, moment }: { address: string; whole: SharedLink; moment: SharedLink } = $props()
+
+  const chosen = $state<Embedding>({ panels: ['overlay'], theme: null, play: true })
+  const rest = $derived(`${embeddingQuery(chosen)}#${(chosen.play ? moment : whole).fragment}`)
+
+  function code(src: string): string {
+    const height = chosen.panels.includes('timeline') ? '780' : '540'
+    const title = run.scenario?.name || 'Ringcast'
+    const attributes = { title, width: '100%', height, loading: 'lazy', src }
+    return Object.assign(document.createElement('iframe'), attributes).outerHTML
+  }
+</script>
+
+<div class="choices">
+  {#each Object.entries(PANELS) as [panel, title] (panel)}
+    <label><input type="checkbox" value={panel} bind:group={chosen.panels} />{title}</label>
+  {/each}
+  <label><input type="checkbox" bind:checked={chosen.play} />Play at once</label>
+</div>
+<select class="input" aria-label="Theme" bind:value={chosen.theme}>
+  <option value={null}>Light or dark, as the reader prefers</option>
+  <option value="light">Light</option>
+  <option value="dark">Dark</option>
+</select>
+{#await pinnedPage(address, whole.engine, run.world.n).catch(() => null) then pinned}
+  {@const src = (pinned ?? address) + rest}
+  <CopyField url={code(src)} label="Code to embed" testid="embed-code" />
+  <p class="help">
+    {#if pinned}It plays in the reader's browser, and stays with version {whole.engine} after an update.
+    {:else}It plays on this server. After an update it says that it was made with version {whole.engine}.{/if}
+    <a href={src} target="_blank">Preview</a>
+  </p>
+{/await}
+
+<style>
+  .choices {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 30px;
+    accent-color: var(--ink);
+  }
+</style>

@@ -1,0 +1,38 @@
+/** How the page looks inside another one, as its address says: `?embed=overlay,timeline&theme=dark&play=0`. */
+import type { ThemeName } from '../theme.svelte'
+
+/** What can be shown beside the map, with its title. */
+export const PANELS = {
+  overlay: 'Ring or other overlay',
+  timeline: 'Time line',
+  inspector: 'Words and events',
+}
+export type Panel = keyof typeof PANELS
+
+export interface Embedding {
+  panels: Panel[]
+  /** null: as the reader's system says. */
+  theme: ThemeName | null
+  /** null: as the link says. */
+  play: boolean | null
+}
+
+const isPanel = (name: string): name is Panel => Object.hasOwn(PANELS, name)
+
+/** null: the page stands alone. */
+export function readEmbedding(search: string): Embedding | null {
+  const { embed, theme, play } = Object.fromEntries(new URLSearchParams(search))
+  if (embed === undefined) return null
+  return {
+    panels: embed.split(',').filter(isPanel),
+    theme: theme === 'light' || theme === 'dark' ? theme : null,
+    play: play === undefined ? null : play !== '0',
+  }
+}
+
+export const embeddingQuery = ({ panels, theme, play }: Embedding): string =>
+  `?embed=${panels.join(',')}${theme ? `&theme=${theme}` : ''}${play === null ? '' : `&play=${Number(play)}`}`
+
+export const embedding = readEmbedding(globalThis.location?.search ?? '')
+
+export const showsPanel = (panel: Panel): boolean => embedding?.panels.includes(panel) ?? true
