@@ -73,7 +73,7 @@ def document(number: int) -> Any:
 def _mutate(value: Any, r: Random) -> Any:
     """Change one place, however deep."""
     if not isinstance(value, dict | list) or not value or r.random() < 0.1:
-        return r.choice(ODD)
+        return deepcopy(r.choice(ODD))
     keys: list[Any] = list(value) if isinstance(value, dict) else list(range(len(value)))
     key = r.choice(keys)
     what = r.random()
