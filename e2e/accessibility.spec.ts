@@ -76,6 +76,16 @@ const VIEWS: Record<string, (page: Page) => Promise<void>> = {
     await page.getByRole('list', { name: 'Branches' }).getByRole('button').click()
   },
   'moments to jump to': (page) => page.getByRole('button', { name: 'Jump to' }).click(),
+  'a question to the hall': async (page) => {
+    await page.keyboard.press('a')
+    await page.getByRole('button', { name: 'A choice' }).click()
+  },
+  'a hidden fault': async (page) => {
+    await page.getByRole('button', { name: 'Act', exact: true }).click()
+    await page.getByRole('button', { name: 'Hide a fault' }).click()
+    await page.getByRole('button', { name: 'The root is lost' }).click()
+    await expect(page.getByRole('button', { name: 'Give up' })).toBeVisible()
+  },
   'a comparison': async (page) => {
     await page.getByRole('button', { name: 'Compare', exact: true }).click()
     await page.getByRole('button', { name: /^Flooding/ }).click()

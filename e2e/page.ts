@@ -111,6 +111,14 @@ export async function openMesh(page: Page, url = ''): Promise<void> {
   await page.getByRole('button', { name: 'Play' }).click()
 }
 
+/** Another tab that watches the run of this one. */
+export async function watcherOf(page: Page): Promise<Page> {
+  const watcher = await page.context().newPage()
+  await watcher.goto(`/#watch.${await page.evaluate(() => window.ringcast.session)}`)
+  await live(watcher)
+  return watcher
+}
+
 /** Opens a scenario by a link. */
 export async function openSession(page: Page, scenario: object, url = ''): Promise<void> {
   const made = await page.request.post(`${url}/api/sessions`, { data: { scenario } })

@@ -1,7 +1,7 @@
 /** Looking at the past, going on from there, and coming back. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, grown, menuItem, openMesh, speed, until } from './page.ts'
+import { clickNode, clickable, expect, grown, menuItem, openMesh, speed, until, watcherOf } from './page.ts'
 
 interface Moment {
   t: number
@@ -33,7 +33,7 @@ const isNow = (page: Page): Promise<void> => until(page, () => window.ringcast.p
 const alive = (page: Page, id: string, wanted: boolean): Promise<unknown> =>
   page.waitForFunction(([node, is]) => window.ringcast.node(node)?.alive === is, [id, wanted] as const)
 
-test('drag back, continue from there, and return', async ({ page, context }) => {
+test('drag back, continue from there, and return', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   const victim = await clickable(page)
@@ -45,9 +45,7 @@ test('drag back, continue from there, and return', async ({ page, context }) => 
   await page.waitForFunction((t) => window.ringcast.t > t + 10, before)
   const now = await hold(page)
 
-  const watcher = await context.newPage()
-  await watcher.goto(`/#watch.${await page.evaluate(() => window.ringcast.session)}`)
-  await until(watcher, () => window.ringcast?.live === true)
+  const watcher = await watcherOf(page)
 
   // The playhead stands at the present, the right end of what was played.
   const timeline = await page.getByRole('slider', { name: 'Moment shown' }).boundingBox()

@@ -1,13 +1,10 @@
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { expect, live, node, openMesh, rested } from './page.ts'
+import { expect, node, openMesh, rested, watcherOf } from './page.ts'
 
-test('one key presents: large type, and a light that watchers see, too', async ({ page, context }) => {
+test('one key presents: large type, and a light that watchers see, too', async ({ page }) => {
   await openMesh(page)
-  const session = await page.evaluate(() => window.ringcast.session)
-  const watcher = await context.newPage()
-  await watcher.goto(`/#watch.${session}`)
-  await live(watcher)
+  const watcher = await watcherOf(page)
 
   const figure = page.getByTestId('stopwatch')
   const before = await figure.boundingBox()
@@ -39,12 +36,9 @@ test('one key presents: large type, and a light that watchers see, too', async (
   await expect(light).toBeHidden()
 })
 
-test('watchers see the same part of the map, until they move it', async ({ page, context }) => {
+test('watchers see the same part of the map, until they move it', async ({ page }) => {
   await openMesh(page)
-  const session = await page.evaluate(() => window.ringcast.session)
-  const watcher = await context.newPage()
-  await watcher.goto(`/#watch.${session}`)
-  await live(watcher)
+  const watcher = await watcherOf(page)
   const apart = async (of: Page): Promise<number> => {
     const [a, b] = [(await node(of, 'G')).screen, (await node(of, 'K')).screen]
     return a && b ? Math.hypot(a.x - b.x, a.y - b.y) : 0

@@ -19,7 +19,7 @@ MARGIN = timedelta(days=7)
 
 def ensure(file: Path, hosts: Collection[str]) -> None:
     """Write a key and a certificate for these names and addresses, unless the file has a valid one."""
-    names = [
+    names: list[x509.GeneralName] = [
         x509.IPAddress(ipaddress.ip_address(host)) if is_address(host) else x509.DNSName(host)
         for host in sorted(hosts)
         if host.isascii()

@@ -68,7 +68,6 @@ class Broadcast:
         self.frames = Frames()
         self.jumps = 0
         self.saved = True
-        self.looked = messages.Looked(box=None)
         self.replace_run(run)
 
     def replace_run(self, run: Run) -> None:
@@ -86,7 +85,7 @@ class Broadcast:
         """Show this run from now on: the present one, or another that is at a moment of its past."""
         self.run = run
         self.reader = TraceReader(run)
-        self.frames.replace_run(run, self.looks_back)
+        self.frames.replace_run(run, self.present)
         self._run_state_due = 0.0
         self._warned_of: Any = None
         self._warnings: list[str] = []
@@ -139,8 +138,6 @@ class Broadcast:
                 compared=compared,
             )
         )
-        if viewer.role == "watcher":
-            viewer.send(self.looked)
         viewer.send_frame(self.frames.for_newcomers(), full=True)
         self._trace()
 
@@ -168,29 +165,6 @@ class Broadcast:
                 raise ScenarioError("show.messages", name, ", ".join(kinds), "there is no such message")
         viewer.show = frozenset([*(kinds[name] for name in names), *((EVERY_LOSS,) if losses else ())])
         self._trace()
-
-    def point(self, owner: Viewer, x: float | None, y: float | None) -> None:
-        """Show everybody else where the owner points."""
-        self._send_others(owner, messages.Pointed(x=x, y=y), "pointed")
-
-    def look(self, owner: Viewer, box: list[float] | None) -> None:
-        """Show everybody else which part of the network the owner's map shows."""
-        self.looked = messages.Looked(box=box)
-        self._send_others(owner, self.looked, "looked")
-
-    def _send_others(self, owner: Viewer, message: BaseModel, key: str) -> None:
-        text = message.model_dump_json()
-        for viewer in self.viewers:
-            if viewer is not owner:
-                viewer.send(text, key)
-
-    def follow(self, watcher: Viewer, follows: bool) -> None:
-        """Note whether a watcher's map follows the owner's, and tell the owner how many do."""
-        watcher.follows = follows
-        state = self.run_state()
-        for viewer in self.viewers:
-            if viewer.role == "owner":
-                viewer.send(state, "run")
 
     def _trace(self) -> None:
         """Have the run trace what somebody may want to see, and no more."""
@@ -226,6 +200,7 @@ class Broadcast:
             redoable=len(self.branches.undone),
             jumps=self.jumps,
             saved=self.saved,
+            hunt=run_messages.hunt(self.present),
             warnings=self._latest_warnings(),
         )
 

@@ -6,6 +6,8 @@ from backend.live import limits
 from backend.live.compared_run import ComparedRun
 from backend.live.messages import (
     WATCHERS_MAY,
+    Ask,
+    ClosePoll,
     Command,
     Compare,
     Delete,
@@ -13,6 +15,7 @@ from backend.live.messages import (
     ErrorMessage,
     Follow,
     Fork,
+    Lead,
     Look,
     Pause,
     Play,
@@ -27,6 +30,7 @@ from backend.live.messages import (
     Switch,
     Undo,
     Until,
+    Vote,
 )
 from backend.live.session import Session
 from backend.live.viewer import Viewer
@@ -106,11 +110,19 @@ async def handle(run: Session | ComparedRun, viewer: Viewer, message: Any) -> No
             case Show(messages=names, losses=losses):
                 run.broadcast.show(viewer, names, losses)
             case Point(x=x, y=y):
-                session.broadcast.point(viewer, x, y)
+                session.hall.point(x, y)
             case Look(box=box):
-                session.broadcast.look(viewer, box)
+                session.hall.look(box)
             case Follow(value=follows):
-                session.broadcast.follow(viewer, follows)
+                session.hall.follow(viewer, follows)
+            case Lead(session=other):
+                session.hall.lead(other)
+            case Ask():
+                session.hall.ask(message)
+            case Vote():
+                session.hall.vote(viewer, message)
+            case ClosePoll(forget=forget):
+                session.hall.close_poll(forget)
     except ScenarioError as error:
         viewer.send(ErrorMessage(ref=ref, **error.as_dict()))
 

@@ -9,6 +9,7 @@ from backend.live.messages import MAX_SENDS, World
 from backend.live.trace_reader import TRAFFIC, TraceBatch
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, Record
 from engine.run import views
+from engine.run.hunt import hunt_of
 from engine.run.run import Run
 
 Shown = frozenset[int]
@@ -25,9 +26,9 @@ class Frames:
         self.number = 0
         self._world: World | None = None  # None: no frame was taken yet
 
-    def replace_run(self, run: Run, looks_back: bool) -> None:
-        """Show this run from now on. `looks_back`: at moments of the past; complete frames then say what was wrong."""
-        self.run, self._looks_back = run, looks_back
+    def replace_run(self, run: Run, present: Run) -> None:
+        """Show this run from now on. If it is a past moment of `present`, complete frames say what was wrong."""
+        self.run, self._present = run, present
         self._kinds = {m.type: k for k, m in enumerate(run.protocol.messages)}
         self.traffic = frozenset(k for k, m in enumerate(run.protocol.messages) if m.shape in TRAFFIC)
         delay_s = run.scenario.radio.constant_delay_s
@@ -68,6 +69,8 @@ class Frames:
             view, network = self.run.view, self.run.network
             places = None if view.movement is None else (list(network.x), list(network.y))
             columns, links, lists = views.node_columns(view), view.link_bytes(), views.lists(view)
+            if (hunt := hunt_of(self._present)) is not None:
+                columns["flags"], links = hunt.hide(self.run, columns["flags"], links)
             self._state = State(self.run.now, columns, links, lists, places)
         return self._state
 
@@ -95,7 +98,7 @@ class Frames:
             state, path = self.state, self._latest_path()
             drawn = set(path)
             flying = [row for row in self._in_flight if row[0] + row[1] >= state.t and row not in drawn]
-            samples = self.run.samples[-1:] if self._looks_back else []
+            samples = self.run.samples[-1:] if self.run is not self._present else []
             events = binary_frames.events(self._layers, [*path, *flying], samples=samples)
             self._newcomers = self._frame(True, [*state.full(), *events], 0)
         return self._newcomers

@@ -188,6 +188,40 @@ class Follow(Strict):
     value: bool
 
 
+class Lead(Strict):
+    """The owner goes on in another session, and watchers should come along."""
+
+    type: Literal["lead"]
+    session: Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,64}$")]
+
+
+class Ask(Strict):
+    """Ask all watchers a question, in place of any earlier one."""
+
+    type: Literal["ask"]
+    question: Annotated[Short, Field(min_length=1)]
+    about: Literal["link", "node", "option"] = Field(description="what an answer is")
+    options: Annotated[list[Short], Field(max_length=8)] = []
+
+
+class Vote(Strict):
+    """Answer the question, in place of an earlier answer of the same voter."""
+
+    type: Literal["vote"]
+    poll: Short = Field(description="its id")
+    voter: Short = Field(description="random, and new for each poll; it outlasts a lost connection")
+    answer: Annotated[
+        list[Short], Field(max_length=2, description="an option, a node id, or the ends of a link")
+    ]
+
+
+class ClosePoll(Strict):
+    """Take no more answers, and show them to everybody."""
+
+    type: Literal["close-poll"]
+    forget: bool = Field(default=False, description="remove question and answers instead")
+
+
 class Ping(Strict):
     """Answered by `pong`."""
 
@@ -216,11 +250,15 @@ ClientMessage: TypeAlias = Annotated[
     | Point
     | Look
     | Follow
+    | Lead
+    | Ask
+    | Vote
+    | ClosePoll
     | Ping,
     Field(discriminator="type"),
 ]
 CLIENT: tuple[type[Strict], ...] = get_args(get_args(ClientMessage)[0])
-WATCHERS_MAY = (Hello, Select, Show, Follow, Ping)
+WATCHERS_MAY = (Hello, Select, Show, Follow, Vote, Ping)
 
 parse_client: TypeAdapter[ClientMessage] = TypeAdapter(ClientMessage)
 
@@ -280,6 +318,16 @@ class Travel(Outgoing):
     access: int = Field(description="hops between clients and their routers")
 
 
+class Hunt(Outgoing):
+    """The hunt for the latest hidden fault. While it is open, frames show neither the fault nor which nodes are wrong."""
+
+    t: float = Field(description="when it was hidden")
+    state: Literal["open", "found", "given up"]
+    guesses: int
+    latest: list[str] = Field(description="the latest guess: a node id, or the ends of a link")
+    close: bool = Field(description="that guess has a node in common with the fault")
+
+
 class RunState(Outgoing):
     """How the run stands."""
 
@@ -322,6 +370,7 @@ class RunState(Outgoing):
         True, description="false: the server's disk refuses, so that a restart would lose the run"
     )
     recovery: Recovery
+    hunt: Hunt | None = None
     warnings: list[Short] = Field(
         [], description="what parameters do, by themselves or to this network now, that one might not expect"
     )
@@ -612,6 +661,36 @@ class Looked(Outgoing):
     box: Box | None
 
 
+class Led(Outgoing):
+    """For watchers: the owner has gone on in another session."""
+
+    type: Literal["led"] = "led"
+    session: str
+
+
+class Tally(Outgoing):
+    """How many gave one answer."""
+
+    answer: list[str]
+    votes: int
+
+
+class Poll(Outgoing):
+    """A question to all watchers."""
+
+    id: str
+    asked: Ask
+    votes: int = Field(description="only the owner is told of each new one")
+    result: list[Tally] | None = Field(description="the most frequent first; null: it still takes answers")
+
+
+class Polled(Outgoing):
+    """The poll has begun, changed or gone."""
+
+    type: Literal["polled"] = "polled"
+    poll: Poll | None
+
+
 class Pong(Outgoing):
     """Answers `ping`."""
 
@@ -687,6 +766,8 @@ ServerMessage: TypeAlias = Annotated[
     | Bye
     | Pointed
     | Looked
+    | Led
+    | Polled
     | Pong,
     Field(discriminator="type"),
 ]

@@ -17,6 +17,7 @@ from backend.live.messages import (
 from backend.live.state_machine import Playback, State
 from engine.networks.network import components
 from engine.run import deliveries, views
+from engine.run.hunt import hunt_of
 from engine.run.recoveries import rounds
 from engine.run.run import Run
 
@@ -59,6 +60,7 @@ def run_state(
     redoable: int,
     jumps: int,
     saved: bool,
+    hunt: messages.Hunt | None,
     warnings: list[str],
 ) -> RunState:
     """How the run stands."""
@@ -93,7 +95,23 @@ def run_state(
             seconds=seconds,
             rounds=[rounds(s, round_s) for s in seconds],
         ),
+        hunt=hunt,
         warnings=warnings,
+    )
+
+
+def hunt(run: Run) -> messages.Hunt | None:
+    """How the hunt for a hidden fault stands."""
+    found = hunt_of(run)
+    if found is None:
+        return None
+    guesses = [list(where) for where in found.guesses]
+    return messages.Hunt(
+        t=found.plant.t,
+        state=found.state,
+        guesses=len(guesses),
+        latest=guesses[-1] if guesses else [],
+        close=found.is_close,
     )
 
 

@@ -25,6 +25,7 @@ from backend.live.breakpoint import Breakpoint
 from backend.live.broadcast import Broadcast
 from backend.live.clock import Load, Slices, cpu_time
 from backend.live.comparison import Comparison
+from backend.live.hall import Hall
 from backend.live.prepared import Prepared, PreparedRun, key_of
 from backend.live.saving import Saving
 from backend.live.snapshots import LAST_S, Snapshots, commands_given
@@ -88,6 +89,7 @@ class Session(Actor):
         self.branches = Branches(Branch(run.scenario, run.now, self.first_command, curves=start.curves))
         stored_branches.restore(self.branches, start.branches)
         self.broadcast = Broadcast(run, self.playback, self.branches, self.first_command, self.expected)
+        self.hall = Hall(self.broadcast)
         self.snapshots = Snapshots(int(settings.snapshots_mb * 1e6), self.first_command, run.events_per_s)
         if run.now > 0.0:
             self.snapshots.played(START_S)
@@ -355,6 +357,7 @@ class Session(Actor):
             set_back=self.set_back,
             compared=self.comparison.infos(),
         )
+        self.hall.join(viewer)
         self._send_state()
 
     def notice(self) -> None:

@@ -96,6 +96,11 @@ class Command(Part):
         return self.effect != "none"
 
     @property
+    def corrupts(self) -> bool:
+        """Whether it can fill a node's tables with nonsense."""
+        return self.symbol == "corrupted"
+
+    @property
     def new_nodes(self) -> float:
         """How many nodes it adds at most; of a random number, what that will hardly exceed."""
         return 0

@@ -18,6 +18,7 @@ from engine.commands.losses import LossBurst, LossBurstOver, SetLoss
 from engine.commands.move_node import MoveNode
 from engine.commands.note import Note
 from engine.commands.partition import Partition, RestoreAll
+from engine.commands.plant import Guess, Plant
 from engine.commands.publish import Publish
 from engine.commands.remove_node import RemoveNode
 from engine.commands.storm import Storm
@@ -47,6 +48,8 @@ AnyCommand: TypeAlias = Annotated[
     | Halt
     | Go
     | Storm
+    | Plant
+    | Guess
     | Note,
     Field(discriminator="do"),
 ]

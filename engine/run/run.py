@@ -20,9 +20,6 @@ from typing import TYPE_CHECKING, Any
 
 from engine import ENGINE_VERSION
 from engine.commands.command import Command
-from engine.commands.corrupt import Corrupt
-from engine.commands.corrupt_messages import CorruptMessages
-from engine.commands.inject import Inject
 from engine.commands.publish import Publish
 from engine.commands.registry import AnyCommand
 from engine.commands.subscribe import Subscribe, Unsubscribe
@@ -52,7 +49,6 @@ if TYPE_CHECKING:
 
 NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
 WORTH_COMPILING = 300_000  # events; below this the interpreted engine has ended before the code is loaded
-MEMORY_FAULTS = Corrupt | CorruptMessages | Inject
 MORE_RECORDS = 64  # room for subscriptions that are yet to come
 CHANNELS = 8  # room for them, where the protocol has no parameter for that
 
@@ -271,7 +267,7 @@ class Run:
     def _check_tables(self) -> None:
         """Raises ScenarioError when a table was too small, unless a memory fault may have filled it."""
         error = self.simulation.too_small()
-        if error is not None and not any(isinstance(self.event(k)[1], MEMORY_FAULTS) for k in self.applied):
+        if error is not None and not any(self.event(k)[1].corrupts for k in self.applied):
             raise error
 
     def step_event(self) -> bool:

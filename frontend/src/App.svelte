@@ -26,13 +26,17 @@
 
   let stage = $state<ReturnType<typeof Stage>>()
   let dragging = $state(0)
-  /** A lesson beside the run, or the list of them. */
+  const polling = $derived(ui.asking || run.poll !== null)
+  /** A poll, a lesson or the list of lessons stands beside the run. */
   const learning = $derived(
-    ui.lesson !== null && !(ui.presenting && media.compact) && !sweepPage.sweep && ui.why === null,
+    (polling || (ui.lesson !== null && !(ui.presenting && media.compact))) &&
+      !sweepPage.sweep &&
+      ui.why === null,
   )
   const title = $derived(sweepPage.sweep ? sweepPage.title : run.scenario?.name)
 
   run.onError = (problem) => notices.showError('That was refused', problem)
+  run.onLed = (session) => location.replace(watchPath(session))
 
   onMount(() => {
     expose()
@@ -99,6 +103,11 @@
         if (inPage) return false
         void showWatchCode()
         return true
+      case 'a':
+      case 'A':
+        if (inPage || embedding || !run.owner) return false
+        ui.asking = !ui.asking
+        return true
       case 'w':
       case 'W':
         if (inPage || embedding) return false
@@ -119,6 +128,7 @@
   function escape(): void {
     if (ui.code) ui.code = null
     else if (ui.placing) ui.placing = null
+    else if (ui.asking) ui.asking = false
     else if (ui.keys) ui.keys = false
     else if (ui.why !== null) ui.why = null
     else if (ui.menu) ui.menu = null
@@ -193,14 +203,19 @@
     {/await}
   {:else}
     {#if learning}
-      {#await loadLessons() then { default: Lessons }}
-        <Lessons />
+      {#await polling ? import('./hall/Hall.svelte') : loadLessons() then { default: Panel }}
+        <Panel />
       {:catch}
         {@render unloaded()}
       {/await}
     {/if}
     <main class="work">
-      <Stage bind:this={stage} />
+      <div class="middle">
+        {#if run.welcomed && run.state?.hunt}
+          {#await import('./hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
+        {/if}
+        <Stage bind:this={stage} />
+      </div>
       {#if !media.compact && !ui.presenting && introduction.shows('overlay')}<Inspector />{/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
     </main>
@@ -246,13 +261,13 @@
   .learning > :global(header) {
     grid-column: 1 / -1;
   }
-  .learning > :global(.lessons) {
+  .learning > :global(aside) {
     grid-area: 2 / 1 / span 2 / 2;
   }
   .learning-below {
     grid-template-rows: 52px minmax(0, 1fr) minmax(0, 1fr);
   }
-  .learning-below > :global(.lessons) {
+  .learning-below > :global(aside) {
     grid-row: 3;
   }
   .learning-below :global(.below) {
@@ -265,7 +280,7 @@
   .learning.presenting {
     grid-template-columns: clamp(380px, 30vw, 640px) minmax(0, 1fr);
   }
-  .presenting > :global(.lessons) {
+  .presenting > :global(aside) {
     --t0: 17px;
     --t1: 19px;
     --t2: 23px;
@@ -281,6 +296,12 @@
     min-height: 0;
     min-width: 0;
     position: relative;
+  }
+  .middle {
+    flex: 1;
+    min-width: 0;
+    display: flex;
+    flex-direction: column;
   }
   .dropping {
     position: absolute;

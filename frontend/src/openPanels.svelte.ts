@@ -43,6 +43,8 @@ class Ui {
   lesson = $state.raw<LessonAsked | 'all' | null>(null)
   /** Ids of the nodes that the lesson is about. */
   pointed = $state.raw<readonly string[]>([])
+  /** The presenter writes a question to the hall. */
+  asking = $state(false)
   /** The panel "No subscribers yet" is shown. */
   offering = $state(false)
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { media } from '../media.svelte'
   import Icon from '../panels/Icon.svelte'
+  import { run } from '../run/run.svelte'
   import Challenge from './Challenge.svelte'
   import type { OpenLesson } from './lesson.svelte'
   import Inline from './Inline.svelte'
@@ -64,6 +65,11 @@
         <p class="verdict" role="status">{choice === right ? 'You were right.' : 'Not quite.'}</p>
       {/if}
     </fieldset>
+    {#if phase === 'before' && (run.state?.viewers ?? 0) > 1}
+      <button class="outline" onclick={() => run.send({ type: 'ask', about: 'option', question, options })}
+        >Ask the hall</button
+      >
+    {/if}
   {/if}
   {#if phase === 'after'}
     <div bind:this={result} class="result"><Prose paragraphs={step.after} /></div>

@@ -6,6 +6,8 @@
   import { stopsOrStarts } from '../run/mobility'
   import { run } from '../run/run.svelte'
   import { ui } from '../openPanels.svelte'
+  import { embedding } from '../embed/embedding'
+  import { inPage } from '../wire/connection'
   import ChannelChoice from './ChannelChoice.svelte'
   import Icon from './Icon.svelte'
   import LossField from './LossField.svelte'
@@ -16,9 +18,14 @@
   let open = $state(false)
   let k = $state(8)
   let storming = $state(false)
+  let hiding = $state(false)
   const layers = $derived(run.protocol?.layers ?? [])
   const walking = $derived(stopsOrStarts(run.scenario, run.state?.t ?? 0))
   const valid = $derived(Number.isInteger(k) && k >= 1 && k <= Math.max(1, run.world.n))
+
+  $effect(() => {
+    if (!open) hiding = false
+  })
 
   function then(action: () => unknown): void {
     open = false
@@ -28,7 +35,12 @@
 
 <Popover label="Act on the network" bind:open align="right" width={328} buttonClass="acts-button">
   {#snippet button()}<Icon name="bolt" /><span class="wide">Act</span><Icon name="chevron" small />{/snippet}
-  <div class="list">
+  {#if hiding}
+    {#await import('../hall/HideFault.svelte') then { default: HideFault }}
+      <HideFault ondone={() => (open = false)} />
+    {/await}
+  {/if}
+  <div class="list" hidden={hiding}>
     <div class="row head">
       <b>On the whole network</b>{#if run.offers('subscribe') || run.offers('publish')}<ChannelChoice />{/if}
     </div>
@@ -97,6 +109,12 @@
     <button class="item" onclick={() => then(restoreAll)}
       ><GlyphIcon name="restore" />Restore everything that failed</button
     >
+    <hr />
+    <button class="item" onclick={() => (hiding = true)}><Icon name="search" />{COMMANDS.plant.title}…</button
+    >
+    {#if !inPage && !embedding}<button class="item" onclick={() => then(() => (ui.asking = true))}
+        ><Icon name="present" />Ask the hall…</button
+      >{/if}
   </div>
 </Popover>
 

@@ -14,6 +14,10 @@
       action.keys[0].split('+'),
       action.title,
     ])
+  const IN_CLASS: [string[], string][] = [
+    [['Q'], 'a QR code to watch live'],
+    [['A'], 'ask the hall a question'],
+  ]
   const SWEEP: [string, [string[], string][]] = [
     'Sweep',
     [
@@ -37,7 +41,7 @@
         [['Shift', 'arrows'], 'pan'],
         [['/'], 'find a node by its name'],
         [['T'], 'present: large type, for a projector'],
-        ...(inPage ? [] : [[['Q'], 'a QR code to watch live'] as [string[], string]]),
+        ...(inPage ? [] : IN_CLASS),
         [['Esc'], 'deselect, close, cancel'],
       ],
     ],

@@ -60,7 +60,7 @@
     }
     run.select(hit)
     // On the phone the sheet is the menu.
-    ui.menu = menu = hit && !media.compact ? { target: hit, at, via } : null
+    ui.menu = menu = hit && !media.compact && (run.owner || !run.poll) ? { target: hit, at, via } : null
     if (media.compact && hit) ui.tab = 'run'
     place()
   }
@@ -185,7 +185,8 @@
     if (!summary) return ''
     return (
       `${count(world.n)} nodes, ${count(summary.alive)} up; ${count(summary.links)} links; ${summary.subscribers} subscribe; ` +
-      `${summary.wrong} nodes have something wrong. Arrow keys move between nodes, Enter opens the menu, ? lists the keys.`
+      (run.hunting ? 'a fault is hidden. ' : `${summary.wrong} nodes have something wrong. `) +
+      'Arrow keys move between nodes, Enter opens the menu, ? lists the keys.'
     )
   })
 
@@ -216,6 +217,11 @@
     <CallToAct find={(node) => view!.screenOf(node)} {width} />
   {/if}
   {#if view}{#each ui.pointed as id (id)}<NodeRing {id} find={(node) => view!.screenOf(node)} />{/each}{/if}
+  {#if view && run.poll?.result && run.poll.asked.about !== 'option'}
+    {#await import('../hall/HeatMap.svelte') then { default: HeatMap }}
+      <HeatMap find={(node) => view!.screenOf(node)} />
+    {/await}
+  {/if}
   {#if ui.menu && ui.menu === menu}<NodeMenu x={anchor.x} y={anchor.y} {width} {height} />{/if}
 </section>
 

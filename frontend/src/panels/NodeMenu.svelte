@@ -88,7 +88,7 @@
         {#if action.key}<kbd class="kbd">{action.key.toUpperCase()}</kbd>{/if}
       </button>
     {/each}
-    {#if !run.owner}<p class="help note">You are watching. Fork the run to act.</p>{/if}
+    {#if !run.owner}<p class="help note">You are watching. Make your own copy to act.</p>{/if}
     {#if 'node' in target}
       <button
         role="menuitem"

@@ -35,9 +35,10 @@
   type Maps = Pick<ReturnType<typeof NetworkPane>, 'placeAtSelection' | 'zoomBy' | 'fit'>
   let network = $state<Maps>()
   const compares = $derived(run.compared.length > 0)
-  /** A phone on its side; beside a lesson there is room for one column only. */
-  const flat = $derived(media.flat && ui.lesson === null)
-  const overlay = $derived(showsPanel('overlay') ? overlayOf(run) : undefined)
+  const alone = $derived(ui.lesson === null && !ui.asking && !run.poll)
+  /** A phone on its side; beside a lesson or a poll there is room for one column only. */
+  const flat = $derived(media.flat && alone)
+  const overlay = $derived(showsPanel('overlay') && !run.poll ? overlayOf(run) : undefined)
   const panes = $derived<[Pane, string][]>([
     ['network', 'Network'],
     ['overlay', OVERLAYS[overlay ?? '']?.title ?? ''],
@@ -59,6 +60,7 @@
     !introduction.shows('healing') && 'calm',
     ui.presenting && 'presenting',
     compares && 'compares',
+    run.poll && 'polling',
     !showsPanel('inspector') && 'bare',
   ]}
   aria-label="Run"
@@ -117,14 +119,13 @@
     <OnDisk />
   </div>
   <div class="below">
-    {#if media.compact && run.selection && !ui.presenting}<NodeSheet />{/if}
+    {#if media.compact && run.selection && !ui.presenting && !run.poll}<NodeSheet />{/if}
     {#if !introduction.shows('healing')}
       <button class="link" onclick={() => void opening.growFromNothing()}>Watch it grow from nothing</button>
     {:else if introduction.chapter === 'healing' && media.compact}<Words />{/if}
     <Advice>
       {#if ui.presenting}<PresentStrip />{:else if !media.compact}<Legend
-        />{:else if !run.selection && !compares && ui.lesson === null && showsPanel('inspector')}<Words
-        />{/if}
+        />{:else if !run.selection && !compares && alone && showsPanel('inspector')}<Words />{/if}
     </Advice>
     {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
       />{/if}
@@ -141,6 +142,7 @@
   .stage {
     flex: 1;
     min-width: 0;
+    min-height: 0;
     position: relative;
     display: grid;
     grid-template: 72px minmax(0, 1fr) 48px / minmax(0, 1fr);
@@ -220,6 +222,13 @@
   .presenting .below {
     grid-column: 1 / -1;
     padding: 12px 28px 16px;
+  }
+  /* The question is the headline. */
+  .presenting.polling:not(.compares) {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .presenting.polling:not(.compares) .head {
+    display: none;
   }
   .presenting.compares {
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);

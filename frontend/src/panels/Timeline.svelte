@@ -66,7 +66,7 @@
       phone: media.phone,
       delivery: delivers,
       onMark: (mark) => {
-        if (mark.effect === 'none') ui.why = run.deliveryRatio.numberAt(mark.t)
+        if (mark.symbol === 'pub') ui.why = run.deliveryRatio.numberAt(mark.t)
         if (ui.why !== null) return
         if (mark.node >= 0) run.select({ node: mark.node })
         if (run.owner) run.seek(mark.t)

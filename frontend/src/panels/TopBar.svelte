@@ -64,7 +64,7 @@
   }
 </script>
 
-<header class="top">
+<header class={['top', (!run.owner || opening.watched) && 'in-class']}>
   <h1 class="aloud">Ringcast</h1>
   <div class="brand">
     <Popover label="About Ringcast" width={460} buttonClass="about-ringcast" buttonLabel="About Ringcast">
@@ -316,6 +316,15 @@
     /* Chosen from the last tab. */
     .top :global(.pick.more) {
       display: none;
+    }
+  }
+  /* The way to a copy and back needs the room. The tab More has these choices. */
+  @media (max-width: 640px) {
+    .in-class :global(.pick) {
+      display: none;
+    }
+    .in-class .outline {
+      margin-inline: 8px;
     }
   }
 </style>

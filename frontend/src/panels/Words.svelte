@@ -17,13 +17,13 @@
   const sentences = $derived(
     summary
       ? [
-          ...stateSentences(summary, kind),
+          ...(run.hunting ? [] : stateSentences(summary, kind)),
           ...(latest && run.offers('publish') ? [publicationSentence(latest, summary.t)] : []),
         ]
       : [],
   )
   const parts = $derived(
-    summary?.checked && summary.stopwatch.phase !== 'unjudged' && summary.parts.length > 1
+    !run.hunting && summary?.checked && summary.stopwatch.phase !== 'unjudged' && summary.parts.length > 1
       ? summary.parts
       : [],
   )

@@ -43,5 +43,6 @@ export function describeNode(v: number): string {
     const touches = world.from[k] === v || world.to[k] === v
     if (touches && byte & (LINK.forth | LINK.back) && !(byte & LINK.away)) neighbours++
   }
-  return `${name}, ${plural(neighbours, 'neighbour')}, ${has(v, FLAG.anyWrong) ? 'not correct yet' : 'all correct'}`
+  const verdict = has(v, FLAG.anyWrong) ? ', not correct yet' : ', all correct'
+  return `${name}, ${plural(neighbours, 'neighbour')}${run.hunting ? '' : verdict}`
 }

@@ -134,8 +134,8 @@ export function press(key: string): boolean {
   return action !== undefined
 }
 
-/** Some of the nodes that are up, at random. The choice becomes part of the document, so it replays. */
-function sample(nodes: number[], k: number): number[] {
+/** Some of the nodes or links, at random. The choice becomes part of the document, so it replays. */
+export function sample(nodes: number[], k: number): number[] {
   const pool = [...nodes]
   const chosen: number[] = []
   while (chosen.length < k && pool.length)

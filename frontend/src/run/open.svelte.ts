@@ -57,6 +57,8 @@ class Opening {
   previousRuns = $state.raw<PreviousRun[]>([])
   /** Play the previous run when it is connected again. */
   private resumePlaying = false
+  /** Somebody has watched a run of this tab. */
+  private hasClass = false
 
   /** Opens the run of the address; without one, the session of this tab, else the first example. */
   async start(): Promise<void> {
@@ -236,6 +238,10 @@ class Opening {
   private connect(session: { id: string; token: string | null }, address: Address): void {
     this.obstacle = null
     this.fromLink = address.kind === 'link' || address.kind === 'short'
+    // A class comes along to the presenter's next run.
+    this.hasClass ||= run.owner && (run.state?.viewers ?? 0) > 1
+    if (this.hasClass && run.owner && session.token && session.id !== run.session)
+      run.send({ type: 'lead', session: session.id })
     run.open(session)
   }
 

@@ -42,6 +42,7 @@ import type {
   EventMessage,
   History,
   Inspect,
+  Poll,
   Problem,
   Protocol,
   Publication,
@@ -147,6 +148,8 @@ export class Run {
   lossesShown = $state(false)
   /** Where the owner points, in the network's coordinates. */
   spotlight = $state.raw<{ x: number; y: number } | null>(null)
+  /** The presenter's question to all watchers. */
+  poll = $state.raw<Poll | null>(null)
   /** The run was changed, so it is no longer the one of its link. */
   diverged = $state(false)
 
@@ -159,6 +162,8 @@ export class Run {
     const t = this.state?.t ?? 0
     return this.looksBack ? this.lines.filter((line) => line.t <= t) : this.lines
   })
+  /** A hidden fault has yet to be found, so nothing says which nodes are wrong. */
+  readonly hunting = $derived(this.state?.hunt?.state === 'open')
   readonly owner = $derived(this.role === 'owner')
   readonly live = $derived(this.link.state === 'live')
   readonly topics = $derived(
@@ -339,7 +344,8 @@ export class Run {
     return planned?.content ? { content: planned.content } : parseTopic(words)
   }
 
-  private send(message: Parameters<Socket['send']>[0]): boolean {
+  /** false: there is no connection. */
+  send(message: Parameters<Socket['send']>[0]): boolean {
     return this.socket?.send(message) ?? false
   }
 
@@ -349,6 +355,9 @@ export class Run {
 
   /** Called with errors that answer no command. */
   onError: (problem: Problem) => void = () => undefined
+
+  /** Called when the presenter has gone on in another session. */
+  onLed: (session: string) => void = () => undefined
 
   // ── What the server says ──────────────────────────────────────────────────────────────────────
 
@@ -361,6 +370,7 @@ export class Run {
     this.setBack = message.set_back
     this.expected = message.expected_digest
     if (!again) this.moment = message.moment
+    this.poll = null
     this.presenterMap.connected(again)
     this.diverged = message.run.undoable > 0
     this.scenario = asScenario(message.scenario)
@@ -516,6 +526,11 @@ export class Run {
         return
       case 'looked':
         return this.presenterMap.receive(message)
+      case 'led':
+        return this.onLed(message.session)
+      case 'polled':
+        this.poll = message.poll
+        return
       case 'log':
         this.newLines.push(...message.lines)
         this.summaryStale = true

@@ -30,6 +30,8 @@ export interface ScenarioEvent {
   from?: string
   message?: string
   text?: string
+  fault?: 'one-way-link' | 'silent-node' | 'wrong-table'
+  where?: string[]
 }
 
 export interface Topology {

@@ -426,6 +426,35 @@ export const COMMANDS = {
     ],
     "menu": null
   },
+  "plant": {
+    "title": "Hide a fault",
+    "subject": "a fault",
+    "present": "is hidden",
+    "past": "was hidden",
+    "many": "faults are hidden",
+    "symbol": "cross",
+    "effect": "fault",
+    "service": false,
+    "fields": [
+      "fault",
+      "where"
+    ],
+    "menu": null
+  },
+  "guess": {
+    "title": "Guess",
+    "subject": "an answer",
+    "present": "is given",
+    "past": "was given",
+    "many": "answers are given",
+    "symbol": "halt",
+    "effect": "none",
+    "service": false,
+    "fields": [
+      "where"
+    ],
+    "menu": null
+  },
   "note": {
     "title": "Note",
     "subject": "note:",

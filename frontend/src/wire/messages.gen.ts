@@ -1,6 +1,15 @@
 // Written by tools/gen_wire.py from the models in backend/. Do not edit.
 /* eslint-disable */
 
+/** Ask all watchers a question, in place of any earlier one. */
+export interface Ask {
+  type: 'ask';
+  question: string;
+  /** what an answer is */
+  about: 'link' | 'node' | 'option';
+  options?: string[];
+}
+
 /** Since when nodes have been with which broker, in the order of time; empty where nobody needs one. */
 export interface Attached {
   t: number[];
@@ -95,6 +104,13 @@ export interface Checked {
 export interface Choice {
   value: string;
   title: string;
+}
+
+/** Take no more answers, and show them to everybody. */
+export interface ClosePoll {
+  type: 'close-poll';
+  /** remove question and answers instead */
+  forget?: boolean;
 }
 
 /** A scenario event without `t`: takes effect now and is appended to the document. */
@@ -380,6 +396,18 @@ export interface History {
   log: (SendLine | ReceiveLine | LossLine | DeliveryLine | LayerLine | PublicationLine | CompletionLine)[];
 }
 
+/** The hunt for the latest hidden fault. While it is open, frames show neither the fault nor which nodes are wrong. */
+export interface Hunt {
+  /** when it was hidden */
+  t: number;
+  state: 'open' | 'found' | 'given up';
+  guesses: number;
+  /** the latest guess: a node id, or the ends of a link */
+  latest: string[];
+  /** that guess has a node in common with the fault */
+  close: boolean;
+}
+
 /** The selected node from inside. */
 export interface Inspect {
   type: 'inspect';
@@ -457,6 +485,18 @@ export interface LayerMessages {
   until: number;
   /** in the order in which they ended */
   hops: MessageHop[];
+}
+
+/** The owner goes on in another session, and watchers should come along. */
+export interface Lead {
+  type: 'lead';
+  session: string;
+}
+
+/** For watchers: the owner has gone on in another session. */
+export interface Led {
+  type: 'led';
+  session: string;
 }
 
 /** A lesson, played once by the engine. */
@@ -662,6 +702,22 @@ export interface Pointed {
   type: 'pointed';
   x: number | null;
   y: number | null;
+}
+
+/** A question to all watchers. */
+export interface Poll {
+  id: string;
+  asked: Ask;
+  /** only the owner is told of each new one */
+  votes: number;
+  /** the most frequent first; null: it still takes answers */
+  result: Tally[] | null;
+}
+
+/** The poll has begun, changed or gone. */
+export interface Polled {
+  type: 'polled';
+  poll: Poll | null;
 }
 
 /** Answers `ping`. */
@@ -871,6 +927,7 @@ export interface RunState {
   /** false: the server's disk refuses, so that a restart would lose the run */
   saved: boolean;
   recovery: Recovery;
+  hunt: Hunt | null;
   /** what parameters do, by themselves or to this network now, that one might not expect */
   warnings: string[];
 }
@@ -1142,6 +1199,12 @@ export interface Table {
   note: string;
 }
 
+/** How many gave one answer. */
+export interface Tally {
+  answer: string[];
+  votes: number;
+}
+
 /** What messages between any two nodes cost, in messages. */
 export interface Travel {
   /** sent by a rule of the protocol */
@@ -1198,6 +1261,17 @@ export interface UploadedNetwork {
   workload: Record<string, unknown>;
   /** of a movement file: how nodes move, of kind `trace`, ready for a scenario document */
   mobility: Record<string, unknown> | null;
+}
+
+/** Answer the question, in place of an earlier answer of the same voter. */
+export interface Vote {
+  type: 'vote';
+  /** its id */
+  poll: string;
+  /** random, and new for each poll; it outlasts a lost connection */
+  voter: string;
+  /** an option, a node id, or the ends of a link */
+  answer: string[];
 }
 
 /** Everything a viewer needs to start; replaces whatever it knew. */
@@ -1348,6 +1422,10 @@ export type ClientMessage =
   | Point
   | Look
   | Follow
+  | Lead
+  | Ask
+  | Vote
+  | ClosePoll
   | Ping;
 
 export type ServerMessage =
@@ -1367,6 +1445,8 @@ export type ServerMessage =
   | Bye
   | Pointed
   | Looked
+  | Led
+  | Polled
   | Pong;
 
 export type Line =

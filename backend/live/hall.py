@@ -1,0 +1,117 @@
+"""What a presenter shares with the watchers beside the run: pointer, map, the way to the next run, and polls.
+
+None of it is part of the document, and none is written to disk.
+"""
+
+import secrets
+from collections import Counter
+from weakref import WeakKeyDictionary
+
+from pydantic import BaseModel
+
+from backend.live.broadcast import Broadcast
+from backend.live.messages import Ask, Led, Looked, Pointed, Poll, Polled, Tally, Vote
+from backend.live.viewer import Viewer
+from engine.core.errors import ScenarioError
+
+MOST_VOTES = 5_000
+
+
+class Hall:
+    """The presenter and the watchers of one session."""
+
+    def __init__(self, broadcast: Broadcast) -> None:
+        self._broadcast = broadcast
+        self._looked = Looked(box=None)
+        self._led: Led | None = None
+        self._poll: Poll | None = None
+        self._answers: dict[str, tuple[str, ...]] = {}  # by voter
+        self._voters: WeakKeyDictionary[Viewer, str] = WeakKeyDictionary()
+
+    def join(self, viewer: Viewer) -> None:
+        """Tell a viewer what it has missed."""
+        if viewer.role == "owner":
+            self._led = None  # the presenter is back
+        else:
+            viewer.send(self._led or self._looked)
+        if self._poll is not None:
+            viewer.send(Polled(poll=self._poll), "polled")
+
+    def _send(self, role: str, message: BaseModel, key: str) -> None:
+        text = message.model_dump_json()
+        for viewer in self._broadcast.viewers:
+            if viewer.role == role:
+                viewer.send(text, key)
+
+    # --- following
+
+    def point(self, x: float | None, y: float | None) -> None:
+        """Show the watchers where the presenter points."""
+        self._send("watcher", Pointed(x=x, y=y), "pointed")
+
+    def look(self, box: list[float] | None) -> None:
+        """Show them which part of the network the presenter's map shows."""
+        self._looked = Looked(box=box)
+        self._send("watcher", self._looked, "looked")
+
+    def follow(self, watcher: Viewer, follows: bool) -> None:
+        """Note whether a watcher's map follows, and tell the presenter how many do."""
+        watcher.follows = follows
+        self._send("owner", self._broadcast.run_state(), "run")
+
+    def lead(self, session: str) -> None:
+        """Send the watchers on to another session, also those who come later."""
+        self._led = Led(session=session)
+        self._send("watcher", self._led, "led")
+
+    # --- polls
+
+    def ask(self, asked: Ask) -> None:
+        """Begin a poll. Raises ScenarioError."""
+        if asked.about == "option" and not 2 <= len(set(asked.options)) == len(asked.options):
+            raise ScenarioError(
+                "ask.options", asked.options, "two or more, all different", "nothing to choose from"
+            )
+        self._show(Poll(id=secrets.token_hex(4), asked=asked, votes=0, result=None))
+
+    def vote(self, viewer: Viewer, vote: Vote) -> None:
+        """Count an answer. A connection has one vote, whatever voters it names. Raises ScenarioError."""
+        poll = self._poll
+        if poll is None or poll.id != vote.poll or poll.result is not None or poll.votes >= MOST_VOTES:
+            raise ScenarioError(
+                "vote.poll", vote.poll, "an open question", "this question takes no more answers"
+            )
+        if not self._is_answer(poll.asked, vote.answer):
+            raise ScenarioError(
+                "vote.answer", vote.answer, f"one {poll.asked.about}", "no answer to this question"
+            )
+        self._answers[self._voters.setdefault(viewer, vote.voter)] = tuple(sorted(vote.answer))
+        poll.votes = len(self._answers)
+        self._send("owner", Polled(poll=poll), "polled")
+
+    def _is_answer(self, asked: Ask, answer: list[str]) -> bool:
+        network = self._broadcast.run.network
+        match asked.about, answer:
+            case "option", [option]:
+                return option in asked.options
+            case "node", [node]:
+                return node in network
+            case "link", [a, b] if a in network and b in network:
+                return network.link(network.index(a), network.index(b)) is not None
+        return False
+
+    def close_poll(self, forget: bool) -> None:
+        """Show everybody the answers, or remove the poll."""
+        if forget:
+            self._show(None)
+        elif self._poll is not None and self._poll.result is None:
+            counts = Counter(self._answers.values()).most_common()
+            self._poll.result = [Tally(answer=list(answer), votes=votes) for answer, votes in counts]
+            self._show(self._poll)
+
+    def _show(self, poll: Poll | None) -> None:
+        """Send everybody the poll, and forget who answered what."""
+        self._poll = poll
+        self._answers.clear()
+        self._voters.clear()
+        self._broadcast.send(Polled(poll=poll), "polled")

@@ -1,0 +1,97 @@
+"""A fault that the page does not show, and guesses where it is. `engine.run.hunt` judges them."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Literal, Self
+
+from pydantic import Field, model_validator
+
+from engine.commands.command import Command, Wording
+from engine.commands.corrupt import Corrupt
+from engine.commands.fail_link import FailLink
+from engine.commands.fail_node import FailNode
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
+from engine.documents.field_types import NodeId, invalid
+
+if TYPE_CHECKING:
+    from engine.commands.node_registry import NodeRegistry
+    from engine.run.simulation import Simulation
+
+
+class Plant(Command):
+    """A hidden fault. It acts as `fail-link` with `oneway`, as `fail-node`, or as `corrupt` of a routing table."""
+
+    title = "Hide a fault"
+    wording = Wording("a fault", "is hidden", "was hidden", "faults are hidden")
+    symbol, effect = "cross", "fault"
+
+    do: Literal["plant"]
+    fault: Literal["one-way-link", "silent-node", "wrong-table"]
+    where: tuple[NodeId, ...] = Field(description="a node; of a link, the sender and who no longer hears it")
+
+    @model_validator(mode="after")
+    def _fits(self) -> Self:
+        if len(self.where) != (2 if self.fault == "one-way-link" else 1):
+            raise invalid("`where` does not fit the fault", "two node ids for a link, else one")
+        return self
+
+    @property
+    def corrupts(self) -> bool:
+        return self.fault == "wrong-table"
+
+    def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
+        if self.fault == "wrong-table" and not _table_layer(spec):
+            problem = f"{spec.title} has no routing table"
+            raise ScenarioError(f"{path}.fault", self.fault, "another fault, or another protocol", problem)
+
+    def check_network(self, registry: NodeRegistry, path: str) -> None:
+        _check_place(self.where, registry, path)
+
+    def follow(self, registry: NodeRegistry) -> None:
+        self._command().follow(registry)
+
+    def apply(self, simulation: Simulation, index: int) -> None:
+        self._command(_table_layer(simulation.spec)).apply(simulation, index)
+
+    def _command(self, table_layer: str = "") -> Command:
+        """The same fault, not hidden."""
+        match self.fault:
+            case "one-way-link":
+                return FailLink.at(self.t, link=self.where, oneway=True)
+            case "silent-node":
+                return FailNode.at(self.t, node=self.where[0])
+            case "wrong-table":
+                return Corrupt.at(self.t, node=self.where[0], layer=table_layer)
+
+
+class Guess(Command):
+    """Where somebody thinks that the latest hidden fault is. It changes nothing in the network."""
+
+    title = "Guess"
+    wording = Wording("an answer", "is given", "was given", "answers are given")
+    symbol, effect = "halt", "none"
+
+    do: Literal["guess"]
+    where: tuple[NodeId, ...] = Field(
+        max_length=2, description="a node, or the ends of a link; empty: give up"
+    )
+
+    def check_network(self, registry: NodeRegistry, path: str) -> None:
+        _check_place(self.where, registry, path)
+
+    def apply(self, simulation: Simulation, index: int) -> None:
+        pass
+
+
+def _table_layer(spec: ProtocolSpec) -> str:
+    """The name of the layer with the routing table; empty: there is none."""
+    return next((layer.name for layer in spec.layers if layer.table is not None), "")
+
+
+def _check_place(where: tuple[str, ...], registry: NodeRegistry, path: str) -> None:
+    match where:
+        case (node,):
+            registry.check_node(node, f"{path}.where")
+        case (a, b):
+            registry.check_link((a, b), f"{path}.where")

@@ -1,0 +1,48 @@
+<!-- The answers of a poll on the map: the more votes a node or link has, the wider and darker its mark. -->
+<script lang="ts">
+  import { onTick } from '../animationLoop'
+  import type { Point } from '../canvas/types'
+  import { run } from '../run/run.svelte'
+
+  /** `find`: where a node is in the picture, px. */
+  let { find }: { find: (node: number) => Point } = $props()
+
+  const result = $derived(
+    (run.poll?.result ?? []).filter(({ answer }) => answer.every((id) => run.indexOf(id) >= 0)),
+  )
+  const paths = $state<string[]>([])
+
+  // A closed path of one point is a dot.
+  $effect(() =>
+    onTick(() =>
+      result.forEach(({ answer }, i) => {
+        const points = answer.map((id) => find(run.indexOf(id)))
+        paths[i] = `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}Z`
+      }),
+    ),
+  )
+</script>
+
+<svg aria-hidden="true" data-testid="heat-map">
+  {#each result as { answer, votes }, i (i)}
+    {@const share = votes / (result[0]?.votes ?? 1)}
+    <path d={paths[i]} stroke-width={(answer.length > 1 ? 6 : 28) + 24 * share} opacity={0.2 + 0.4 * share} />
+  {/each}
+</svg>
+
+<style>
+  svg {
+    position: absolute;
+    z-index: 3;
+    width: 100%;
+    height: 100%;
+    stroke: var(--run-b);
+    stroke-linecap: round;
+    stroke-linejoin: round;
+    pointer-events: none;
+    mix-blend-mode: multiply;
+  }
+  :global([data-theme='dark']) svg {
+    mix-blend-mode: screen;
+  }
+</style>

@@ -1,0 +1,97 @@
+<!-- Above the run while a hidden fault is looked for, and with the answer afterwards. -->
+<script lang="ts">
+  import { momentText, plural } from '../format'
+  import { ui } from '../openPanels.svelte'
+  import Icon from '../panels/Icon.svelte'
+  import { run } from '../run/run.svelte'
+  import { guess, placeName, selectedLinks, selectedPlace } from './places'
+
+  const hunt = $derived(run.state?.hunt)
+  const plant = $derived(
+    run.scenario?.events?.findLast((event) => event.do === 'plant' && event.t === hunt?.t),
+  )
+  const selected = $derived(selectedPlace())
+  const suspects = $derived(selected ? [selected, ...selectedLinks()] : [])
+  let suspect = $derived(suspects[0])
+  /** The fault whose answer was closed. */
+  let dismissed = $state.raw<typeof plant>()
+
+  const answer = $derived.by(() => {
+    const [a, b] = (plant?.where ?? []).map((id) => run.name(id))
+    if (plant?.fault === 'one-way-link') return `${a} still heard ${b}, but ${b} no longer heard ${a}.`
+    return plant?.fault === 'silent-node' ? `${a} had failed.` : `${a} had nonsense in its routing table.`
+  })
+
+  $effect(() => {
+    if (run.hunting || dismissed === plant) return
+    ui.pointed = plant?.where ?? []
+    return () => (ui.pointed = [])
+  })
+</script>
+
+{#if hunt && (run.hunting || dismissed !== plant)}
+  <section class={[!run.hunting && 'over', ui.presenting && 'large']} aria-label="Hidden fault">
+    <p role="status">
+      {#if !run.hunting}
+        <b
+          >{hunt.state === 'found'
+            ? `Found with ${plural(hunt.guesses, 'guess', 'guesses')}.`
+            : 'Here it is.'}</b
+        >
+        {answer}
+      {:else}
+        {#if hunt.guesses}<b>Not {placeName(hunt.latest)}{hunt.close ? ', but close' : ''}.</b>
+        {:else}<b>Find the hidden fault.</b>{/if}
+        {#if run.owner}
+          What changed after <button class="link" onclick={() => run.seek(hunt.t)}
+            >{momentText(hunt.t)}</button
+          >? Publish, and look into nodes.
+        {:else if !run.poll}Make your own copy to look for it.{/if}
+      {/if}
+    </p>
+    {#if !run.hunting}
+      <button class="icon" aria-label="Close the answer" onclick={() => (dismissed = plant)}
+        ><Icon name="close" small /></button
+      >
+    {:else if run.owner}
+      <div class="row">
+        <select class="input" aria-label="Suspect" disabled={!selected} bind:value={suspect}>
+          {#each suspects as place (place)}
+            <option value={place}>{place.length > 1 ? 'Link' : 'Node'} {placeName(place)}</option>
+          {:else}<option value={undefined}>Select a node or link</option>{/each}
+        </select>
+        <button class="solid" disabled={!selected} onclick={() => suspect && guess(suspect)}>Guess</button>
+        <button class="ghost" onclick={() => guess([])}>Give up</button>
+      </div>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 16px;
+    min-height: 50px;
+    padding: 8px 14px 8px clamp(14px, 2vw, 22px);
+    background: var(--wrong-soft);
+  }
+  .over {
+    background: var(--legit-soft);
+  }
+  .large p {
+    font-size: var(--t3);
+  }
+  p {
+    flex: 1 1 260px;
+  }
+  b {
+    font-size: 1.15em;
+    font-weight: 650;
+    margin-right: 4px;
+  }
+  select {
+    width: 180px;
+  }
+</style>

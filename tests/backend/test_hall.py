@@ -1,0 +1,74 @@
+"""Polls, and a class that comes along to the next run."""
+
+from typing import Any
+
+import pytest
+
+from tests.backend.support import Serving, Viewer, kind
+
+
+def vote(viewer: Viewer, poll: str, voter: str, *answer: str) -> str:
+    """Vote, and wait until the session has handled it; the path of the error, if any."""
+    viewer.send(type="vote", poll=poll, voter=voter, answer=answer)
+    viewer.send(type="undo", ref=1)  # refused, after the vote
+    first = viewer.until("error")
+    if first["ref"] == 1:
+        return ""
+    viewer.until("error")
+    return str(first["path"])
+
+
+def result(viewer: Viewer) -> Any:
+    return viewer.until(lambda m: kind(m) == "polled" and m["poll"]["result"] is not None)["poll"]["result"]
+
+
+def test_everybody_has_one_vote_and_sees_the_answers_at_the_end(server: Serving) -> None:
+    session = server.create()
+    with server.viewer(session) as presenter, server.viewer(session, owner=False) as first:
+        presenter.send(type="ask", question="Which link?", about="link")
+        poll = first.until("polled")["poll"]["id"]
+        vote(first, poll, "a", "3", "4")
+        vote(first, poll, "another name", "1", "2")
+        for voter, link in [("b", "34"), ("c", "01"), ("b", "21")]:  # b loses the connection and comes back
+            with server.viewer(session, owner=False) as late:
+                assert late.until("polled")["poll"]["result"] is None
+                assert vote(late, poll, voter, *link) == ""
+        first.send(type="close-poll")
+        assert first.until("error")["message"] == "only the owner can do that"
+        presenter.send(type="close-poll")
+        assert (
+            result(first)
+            == result(presenter)
+            == [{"answer": ["1", "2"], "votes": 2}, {"answer": ["0", "1"], "votes": 1}]
+        )
+        assert vote(first, poll, "a", "0", "1") == "vote.poll"
+        presenter.send(type="close-poll", forget=True)
+        assert first.until("polled")["poll"] is None
+
+
+@pytest.mark.parametrize(
+    ("about", "right", "wrong"),
+    [("link", "12", ["", "1", "11", "13", "1x"]), ("node", "1", ["x", "12"]), ("option", "y", ["1", "yn"])],
+)
+def test_only_answers_to_the_question_count(
+    server: Serving, about: str, right: str, wrong: list[str]
+) -> None:
+    session = server.create()
+    with server.viewer(session) as presenter, server.viewer(session, owner=False) as watcher:
+        presenter.send(type="ask", question="?", about=about, options=["y", "n"])
+        poll = watcher.until("polled")["poll"]["id"]
+        assert vote(watcher, poll, "a", *right) == ""
+        assert vote(watcher, "an earlier one", "a", *right) == "vote.poll"
+        assert {vote(watcher, poll, "a", *answer) for answer in wrong} == {"vote.answer"}
+
+
+def test_watchers_are_led_on_until_the_presenter_is_back(server: Serving) -> None:
+    session = server.create()
+    with server.viewer(session) as presenter, server.viewer(session, owner=False) as watcher:
+        presenter.send(type="lead", session="next")
+        assert watcher.until("led")["session"] == "next"
+    with server.viewer(session, owner=False) as late:
+        assert late.until("led")["session"] == "next"
+    with server.viewer(session), server.viewer(session, owner=False) as late:
+        late.until("looked")
+        assert not late.all("led")

@@ -1,0 +1,72 @@
+"""Hidden faults act as open ones, and the map shows them only when they are found."""
+
+from typing import Any
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.run import views
+from engine.run.hunt import Hunt, hunt_of
+from engine.run.run import Run
+from tests.engine.support import play, scenario, subscribe
+
+RING = {"kind": "ring", "n": 6}
+FAULTS = [
+    ("one-way-link", ["3", "2"], {"do": "fail-link", "link": ["3", "2"], "oneway": True}),
+    ("silent-node", ["2"], {"do": "fail-node", "node": "2"}),
+    ("wrong-table", ["2"], {"do": "corrupt", "node": "2", "layer": "pubsub"}),
+]
+
+
+def after(command: dict[str, Any]) -> Run:
+    return play(scenario(RING, [subscribe("4"), {"t": 30, **command}]), 30.0)
+
+
+def hunt(run: Run) -> Hunt:
+    found = hunt_of(run)
+    assert found is not None
+    return found
+
+
+def picture(run: Run) -> tuple[list[int], list[int]]:
+    """Flags of the nodes, and which ways the links work."""
+    flags, links = views.node_columns(run.view)["flags"], run.view.link_bytes()
+    if (found := hunt_of(run)) is not None:
+        flags, links = found.hide(run, flags, links)
+    return flags, [byte & 3 for byte in links]
+
+
+@pytest.mark.parametrize(("fault", "where", "command"), FAULTS)
+def test_a_fault_is_hidden_until_it_is_found(fault: str, where: list[str], command: dict[str, Any]) -> None:
+    hidden, shown = after({"do": "plant", "fault": fault, "where": where}), after(command)
+    calm = picture(after({"do": "note", "text": "nothing"}))
+    for guess, close in [(["5"], False), (["1", "2"], True)]:
+        hidden.command({"do": "guess", "where": guess})
+        assert (hunt(hidden).state, hunt(hidden).is_close, picture(hidden)) == ("open", close, calm)
+    hidden.command({"do": "guess", "where": where[::-1]})
+    assert (hunt(hidden).state, len(hunt(hidden).guesses)) == ("found", 3)
+    assert picture(hidden) == picture(shown) != calm
+    for run in (hidden, shown):
+        run.advance(60.0)
+    assert hidden.counts == shown.counts
+
+
+def test_who_has_given_up_cannot_find_it() -> None:
+    run = after({"do": "plant", "fault": "silent-node", "where": ["2"]})
+    assert hunt_of(Run(run.scenario)) is None, "not before its time"
+    for where in ([], ["2"]):
+        run.command({"do": "guess", "where": where})
+        assert hunt(run).state == "given up"
+
+
+@pytest.mark.parametrize(
+    ("fault", "where", "problem"),
+    [
+        ("silent-node", [], "does not fit"),
+        ("one-way-link", ["1", "3"], "no such link"),
+        ("wrong-table", ["x"], "unknown node"),
+    ],
+)
+def test_a_fault_needs_a_place(fault: str, where: list[str], problem: str) -> None:
+    with pytest.raises(ScenarioError, match=problem):
+        after({"do": "plant", "fault": fault, "where": where})
