@@ -89,6 +89,8 @@ def _run(rest: Sequence[str]) -> int:
     _check_port(args.host, args.port)  # before anything that takes long
     install.install(tools=False, spark=False)
     install.build()
+    if args.host != parser.get_default("host"):
+        _build_for_class()
     # Spark can be prepared while the page is used. Ctrl-C ends this, too.
     subprocess.Popen(
         [sys.executable, "-E", "-m", "tools.boot", "spark"],
@@ -101,6 +103,14 @@ def _run(rest: Sequence[str]) -> int:
     sys.stdout.flush()
     env = {"RINGCAST_COMPILE_AHEAD": "1"} | environment()  # compiles the protocols in the background
     os.execve(serve[0], serve, env)
+
+
+def _build_for_class() -> None:
+    """Build the page that plays in the students' browsers. A lecture can begin without it, as in a hall without internet."""
+    try:
+        static_page.build()
+    except Stop as stop:
+        show(f"{stop}\nWithout that page, the copies of students play on this computer.")
 
 
 def _check_port(host: str, port: int) -> None:
