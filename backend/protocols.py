@@ -84,6 +84,7 @@ class Protocol(Declared):
     services: list[Literal["subscribe", "unsubscribe", "publish"]] = Field(
         description="events by which an application asks its node for something"
     )
+    has_table: bool = Field(description="whether nodes show a routing table")
     by_content: bool = Field(
         description="whether subscriptions and publications may name attributes in place of a channel"
     )

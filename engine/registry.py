@@ -139,6 +139,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
         "stabilises": spec.stabilises,
         "compiled": spec.compiled,
         "services": list(spec.services),
+        "has_table": any(layer.table is not None for layer in spec.layers),
         "by_content": spec.by_content,
         "params": [_param(p, "") for p in spec.params]
         + [_param(p, layer.name) for layer in spec.layers for p in layer.params],

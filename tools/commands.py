@@ -106,7 +106,7 @@ def _run(rest: Sequence[str]) -> int:
 
 
 def _build_for_class() -> None:
-    """Build the page that plays in the students' browsers. A lecture can begin without it, as in a hall without internet."""
+    """Build the page that plays in the students' browsers. Without internet, the lecture begins without it."""
     try:
         static_page.build()
     except Stop as stop:

@@ -110,9 +110,9 @@ async def handle(run: Session | ComparedRun, viewer: Viewer, message: Any) -> No
             case Show(messages=names, losses=losses):
                 run.broadcast.show(viewer, names, losses)
             case Point(x=x, y=y):
-                session.hall.point(x, y)
+                session.hall.point(viewer, x, y)
             case Look(box=box):
-                session.hall.look(box)
+                session.hall.look(viewer, box)
             case Follow(value=follows):
                 session.hall.follow(viewer, follows)
             case Lead(session=other):

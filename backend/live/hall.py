@@ -1,6 +1,6 @@
 """What a presenter shares with the watchers beside the run: pointer, map, the way to the next run, and polls.
 
-None of it is part of the document, and none is written to disk.
+None of it is part of the document, and only the way to the next run is written to disk.
 """
 
 import secrets
@@ -20,10 +20,10 @@ MOST_VOTES = 5_000
 class Hall:
     """The presenter and the watchers of one session."""
 
-    def __init__(self, broadcast: Broadcast) -> None:
+    def __init__(self, broadcast: Broadcast, led: Led | None) -> None:
         self._broadcast = broadcast
         self._looked = Looked(box=None)
-        self._led: Led | None = None
+        self.led = led
         self._poll: Poll | None = None
         self._answers: dict[str, tuple[str, ...]] = {}  # by voter
         self._voters: WeakKeyDictionary[Viewer, str] = WeakKeyDictionary()
@@ -31,28 +31,28 @@ class Hall:
     def join(self, viewer: Viewer) -> None:
         """Tell a viewer what it has missed."""
         if viewer.role == "owner":
-            self._led = None  # the presenter is back
+            self.led = None  # the presenter is back
         else:
-            viewer.send(self._led or self._looked)
+            viewer.send(self.led or self._looked)
         if self._poll is not None:
             viewer.send(Polled(poll=self._poll), "polled")
 
-    def _send(self, role: str, message: BaseModel, key: str) -> None:
+    def _send(self, role: str | None, message: BaseModel, key: str, but: Viewer | None = None) -> None:
         text = message.model_dump_json()
         for viewer in self._broadcast.viewers:
-            if viewer.role == role:
+            if role in (None, viewer.role) and viewer is not but:
                 viewer.send(text, key)
 
     # --- following
 
-    def point(self, x: float | None, y: float | None) -> None:
-        """Show the watchers where the presenter points."""
-        self._send("watcher", Pointed(x=x, y=y), "pointed")
+    def point(self, presenter: Viewer, x: float | None, y: float | None) -> None:
+        """Show everybody else where the presenter points."""
+        self._send(None, Pointed(x=x, y=y), "pointed", but=presenter)
 
-    def look(self, box: list[float] | None) -> None:
+    def look(self, presenter: Viewer, box: list[float] | None) -> None:
         """Show them which part of the network the presenter's map shows."""
         self._looked = Looked(box=box)
-        self._send("watcher", self._looked, "looked")
+        self._send(None, self._looked, "looked", but=presenter)
 
     def follow(self, watcher: Viewer, follows: bool) -> None:
         """Note whether a watcher's map follows, and tell the presenter how many do."""
@@ -61,8 +61,8 @@ class Hall:
 
     def lead(self, session: str) -> None:
         """Send the watchers on to another session, also those who come later."""
-        self._led = Led(session=session)
-        self._send("watcher", self._led, "led")
+        self.led = Led(session=session)
+        self._send("watcher", self.led, "led")
 
     # --- polls
 
@@ -77,7 +77,7 @@ class Hall:
     def vote(self, viewer: Viewer, vote: Vote) -> None:
         """Count an answer. A connection has one vote, whatever voters it names. Raises ScenarioError."""
         poll = self._poll
-        if poll is None or poll.id != vote.poll or poll.result is not None or poll.votes >= MOST_VOTES:
+        if poll is None or poll.id != vote.poll or poll.result is not None:
             raise ScenarioError(
                 "vote.poll", vote.poll, "an open question", "this question takes no more answers"
             )
@@ -86,6 +86,11 @@ class Hall:
                 "vote.answer", vote.answer, f"one {poll.asked.about}", "no answer to this question"
             )
         self._answers[self._voters.setdefault(viewer, vote.voter)] = tuple(sorted(vote.answer))
+        if (
+            len(self._answers) > MOST_VOTES
+        ):  # somebody connects again and again; those who are here still count
+            present = {self._voters.get(each) for each in self._broadcast.viewers}
+            self._answers = {voter: answer for voter, answer in self._answers.items() if voter in present}
         poll.votes = len(self._answers)
         self._send("owner", Polled(poll=poll), "polled")
 

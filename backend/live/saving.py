@@ -112,6 +112,7 @@ def parked(session: Session, snapshot: bool) -> Parked:
         expected_digest=session.expected,
         moment=session.moment,
         first_command=session.first_command,
+        led=session.hall.led,
         curves=current.curves,
         branches=stored_branches.store(session.branches),
     )

@@ -89,7 +89,7 @@ class Session(Actor):
         self.branches = Branches(Branch(run.scenario, run.now, self.first_command, curves=start.curves))
         stored_branches.restore(self.branches, start.branches)
         self.broadcast = Broadcast(run, self.playback, self.branches, self.first_command, self.expected)
-        self.hall = Hall(self.broadcast)
+        self.hall = Hall(self.broadcast, start.led)
         self.snapshots = Snapshots(int(settings.snapshots_mb * 1e6), self.first_command, run.events_per_s)
         if run.now > 0.0:
             self.snapshots.played(START_S)

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from pydantic import TypeAdapter
 
 from backend.live.history import Curves
+from backend.live.messages import Led
 from backend.live.stored_branches import StoredBranches
 from engine.run.run import Run
 
@@ -40,7 +41,7 @@ class Start:
     """`goal`: a virtual time to replay to first. `play`: play from there as soon as somebody watches.
 
     `moment`: what the session is about. `first_command`: how many events the document had before the owner gave
-    commands; None: all of them.
+    commands; None: all of them. `led`: where the owner has gone on.
     """
 
     note: str | None = None
@@ -50,6 +51,7 @@ class Start:
     expected_digest: ExpectedDigest | None = None
     moment: Moment | None = None
     first_command: int | None = None
+    led: Led | None = None
     curves: Curves = field(default_factory=Curves)
     branches: StoredBranches = field(default_factory=StoredBranches)
 

@@ -32,8 +32,8 @@ class Plant(Command):
 
     @model_validator(mode="after")
     def _fits(self) -> Self:
-        if len(self.where) != (2 if self.fault == "one-way-link" else 1):
-            raise invalid("`where` does not fit the fault", "two node ids for a link, else one")
+        if not len(self.where) == len(set(self.where)) == (2 if self.fault == "one-way-link" else 1):
+            raise invalid("`where` does not fit the fault", "two different node ids for a link, else one")
         return self
 
     @property

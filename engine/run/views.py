@@ -31,6 +31,15 @@ def wrong_bits(simulation: Simulation) -> list[int]:
     return bits + [0] * (simulation.sim.n - len(bits))
 
 
+def believes_root(simulation: Simulation, v: int) -> bool:
+    """Whether node v takes itself for the root of the tree."""
+    return _is_top(simulation.overlay("tree", "parent"), simulation.overlay("tree", "root"), v)
+
+
+def _is_top(parent: list[int] | None, root: list[int] | None, v: int) -> bool:
+    return parent is not None and parent[v] == NONE and (root is None or root[v] == v)
+
+
 def node_columns(simulation: Simulation) -> dict[str, list[int]]:
     """The node columns of the wire; see docs/wire.md."""
     sim, wrong = simulation.sim, wrong_bits(simulation)
@@ -44,10 +53,9 @@ def node_columns(simulation: Simulation) -> dict[str, list[int]]:
         subscribers = {v for v, channels in enumerate(wants) if channels}
     flags = []
     for v in range(sim.n):
-        top = parent is not None and parent[v] == NONE and (root is None or root[v] == v)
         bits = ALIVE if sim.alive[v] else 0
         bits |= SUBSCRIBER if v in subscribers else 0
-        bits |= ROOT if top and sim.alive[v] else 0
+        bits |= ROOT if sim.alive[v] and _is_top(parent, root, v) else 0
         bits |= CORRUPTED if v in simulation.corrupted else 0
         bits |= PUBLISHER if v in publishers else 0
         flags.append(bits | wrong[v] << WRONG)

@@ -52,6 +52,11 @@
     }
   })
 
+  // Why? would cover a poll, and is about one run only.
+  $effect(() => {
+    void [polling, run.session]
+    ui.why = null
+  })
   $effect(() => {
     if (run.diverged) opening.onDiverged()
   })

@@ -1,10 +1,11 @@
 """Polls, and a class that comes along to the next run."""
 
+from collections.abc import Callable
 from typing import Any
 
 import pytest
 
-from tests.backend.support import Serving, Viewer, kind
+from tests.backend.support import Serving, Viewer, kind, wait_for
 
 
 def vote(viewer: Viewer, poll: str, voter: str, *answer: str) -> str:
@@ -62,11 +63,13 @@ def test_only_answers_to_the_question_count(
         assert {vote(watcher, poll, "a", *answer) for answer in wrong} == {"vote.answer"}
 
 
-def test_watchers_are_led_on_until_the_presenter_is_back(server: Serving) -> None:
+def test_watchers_are_led_on_until_the_presenter_is_back(own_server: Callable[..., Serving]) -> None:
+    server = own_server(park_s=0.5)
     session = server.create()
     with server.viewer(session) as presenter, server.viewer(session, owner=False) as watcher:
         presenter.send(type="lead", session="next")
         assert watcher.until("led")["session"] == "next"
+    wait_for(lambda: not server.sessions.live, "the session to be put on disk")
     with server.viewer(session, owner=False) as late:
         assert late.until("led")["session"] == "next"
     with server.viewer(session), server.viewer(session, owner=False) as late:

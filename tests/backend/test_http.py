@@ -381,7 +381,7 @@ def test_answers_have_the_fields_the_description_promises(server: Serving) -> No
     for path, methods in spec["paths"].items():
         if "get" in methods and not path.startswith("/api/sweeps/"):  # these: test_sweeps_http
             address = path.format(**values, name=names.get(path, "")) + queries.get(path, "")
-            response = server.http.get(address)
+            response = server.http.get(address, headers=server.as_operator if path == "/api/work" else {})
             assert response.status_code == 200, address
             schema = methods["get"]["responses"]["200"]["content"]["application/json"]["schema"]
             _conforms(response.json(), schema, spec, address)

@@ -13,7 +13,7 @@ from tests.engine.support import play, scenario, subscribe
 RING = {"kind": "ring", "n": 6}
 FAULTS = [
     ("one-way-link", ["3", "2"], {"do": "fail-link", "link": ["3", "2"], "oneway": True}),
-    ("silent-node", ["2"], {"do": "fail-node", "node": "2"}),
+    ("silent-node", ["1"], {"do": "fail-node", "node": "1"}),
     ("wrong-table", ["2"], {"do": "corrupt", "node": "2", "layer": "pubsub"}),
 ]
 
@@ -63,6 +63,7 @@ def test_who_has_given_up_cannot_find_it() -> None:
     ("fault", "where", "problem"),
     [
         ("silent-node", [], "does not fit"),
+        ("one-way-link", ["1", "1"], "does not fit"),
         ("one-way-link", ["1", "3"], "no such link"),
         ("wrong-table", ["x"], "unknown node"),
     ],

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { LinkKind, linkKind } from '../canvas/tree'
   import { act, alive, isClient, sample } from '../run/actions'
+  import { fits } from '../run/commands'
   import { FLAG } from '../run/model'
   import { run } from '../run/run.svelte'
   import type { ScenarioEvent } from '../run/scenario'
@@ -40,7 +41,7 @@
 <div class="faults" {@attach (box) => box.querySelector('button')?.focus()}>
   <b>Hide a fault</b>
   {#each choices as [title, fault, where] (title)}
-    {#if where.length === (fault === 'one-way-link' ? 2 : 1)}
+    {#if where.length === (fault === 'one-way-link' ? 2 : 1) && fits({ do: 'plant', fault }, run.protocol)}
       <button class="outline" onclick={() => hide(fault, where)}>{title}</button>
     {/if}
   {/each}

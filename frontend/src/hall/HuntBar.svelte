@@ -13,8 +13,8 @@
   const selected = $derived(selectedPlace())
   const suspects = $derived(selected ? [selected, ...selectedLinks()] : [])
   let suspect = $derived(suspects[0])
-  /** The fault whose answer was closed. */
-  let dismissed = $state.raw<typeof plant>()
+  /** The time of the fault whose answer was closed. */
+  let dismissed = $state<number>()
 
   const answer = $derived.by(() => {
     const [a, b] = (plant?.where ?? []).map((id) => run.name(id))
@@ -23,13 +23,13 @@
   })
 
   $effect(() => {
-    if (run.hunting || dismissed === plant) return
+    if (run.hunting || dismissed === hunt?.t) return
     ui.pointed = plant?.where ?? []
     return () => (ui.pointed = [])
   })
 </script>
 
-{#if hunt && (run.hunting || dismissed !== plant)}
+{#if hunt && (run.hunting || dismissed !== hunt?.t)}
   <section class={[!run.hunting && 'over', ui.presenting && 'large']} aria-label="Hidden fault">
     <p role="status">
       {#if !run.hunting}
@@ -50,7 +50,7 @@
       {/if}
     </p>
     {#if !run.hunting}
-      <button class="icon" aria-label="Close the answer" onclick={() => (dismissed = plant)}
+      <button class="icon" aria-label="Close the answer" onclick={() => (dismissed = hunt?.t)}
         ><Icon name="close" small /></button
       >
     {:else if run.owner}

@@ -110,7 +110,8 @@
       ><GlyphIcon name="restore" />Restore everything that failed</button
     >
     <hr />
-    <button class="item" onclick={() => (hiding = true)}><Icon name="search" />{COMMANDS.plant.title}…</button
+    <button class="item" disabled={run.hunting} onclick={() => (hiding = true)}
+      ><Icon name="search" />{COMMANDS.plant.title}…</button
     >
     {#if !inPage && !embedding}<button class="item" onclick={() => then(() => (ui.asking = true))}
         ><Icon name="present" />Ask the hall…</button

@@ -113,7 +113,8 @@
               aria-label="{fact.value}: who set this?"
               onclick={() => (asked = asked === key ? '' : key)}>{fact.value}</button
             >
-            {#if seen.up && judged.has(fact.layer)}<i title={fact.wrong ? 'wrong' : 'correct'}
+            {#if seen.up && judged.has(fact.layer) && (fact.wrong || !run.hunting)}<i
+                title={fact.wrong ? 'wrong' : 'correct'}
                 ><GlyphIcon name={fact.wrong ? 'bad' : 'ok'} size={13} /></i
               >{/if}
           </dd>

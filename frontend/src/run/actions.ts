@@ -186,6 +186,7 @@ export async function cutInTwo(): Promise<void> {
 
 /** Brings back every failed node and link. */
 export async function restoreAll(): Promise<void> {
+  if (run.hunting) return notices.show('A fault is hidden', 'Find it first, or give up.')
   const { world, state } = run.model
   const bothWays = LINK.forth | LINK.back
   const events: ScenarioEvent[] = world.ids.flatMap((node, v) =>

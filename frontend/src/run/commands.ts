@@ -118,6 +118,7 @@ export function fits(event: ScenarioEvent, protocol: Protocol | null): boolean {
     (!COMMANDS[event.do].service || protocol.services.some((service) => service === event.do)) &&
     (layer === undefined || layer === '*' || found !== undefined) &&
     (field === undefined || found?.fields.some((f) => f.name === field) === true) &&
+    (event.fault !== 'wrong-table' || protocol.has_table) &&
     (message === undefined || protocol.messages.some((m) => m.name === message))
   )
 }

@@ -262,6 +262,7 @@ class Opening {
       return
     }
     saveSession(null)
+    if (code === CLOSE.ENDED) clearAddress() // its link would start the same run again
     await this.start()
     if (this.obstacle) return
     if (code === CLOSE.ENDED) notices.show('Your earlier run was ended', message)

@@ -193,7 +193,7 @@ export class Run {
     this.socket = null
     this.pending.refuseAll()
     this.welcomed = false
-    this.selection = this.hovered = this.inspect = null
+    this.selection = this.hovered = this.inspect = this.poll = null
     this.channel = this.shownPublication = null
     this.shownMessages = []
     this.compared = []

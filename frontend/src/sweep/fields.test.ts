@@ -65,6 +65,7 @@ const protocol = (name: string, title: string, rest: Partial<Protocol> = {}): Pr
   compiled: true,
   services: ['publish'],
   by_content: false,
+  has_table: true,
   overlays: {},
   layers: [
     { name: 'tree', title: 'Tree', summary: '', fields: [] },

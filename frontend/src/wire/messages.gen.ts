@@ -757,6 +757,8 @@ export interface Protocol {
   compiled: boolean;
   /** events by which an application asks its node for something */
   services: ('subscribe' | 'unsubscribe' | 'publish')[];
+  /** whether nodes show a routing table */
+  has_table: boolean;
   /** whether subscriptions and publications may name attributes in place of a channel */
   by_content: boolean;
   /** bottom up */
