@@ -92,3 +92,21 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
   await expect(friend.getByTestId('comparison').getByRole('heading')).toHaveText(['PSVR', 'Flooding'])
   await expect(friend.getByRole('button', { name: 'End comparison' })).toHaveCount(0)
 })
+
+test('each compared run tells why', async ({ page }) => {
+  await openMesh(page)
+  await speed(page, 20)
+  await until(page, () => window.ringcast.t > 25)
+  await speed(page, 1)
+  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await page.getByRole('button', { name: /^Flooding/ }).click()
+  for (const [title, hop] of [
+    ['Flooding', /→ [A-Q]\s*$/],
+    ['PSVR', /In the table of/],
+  ] as const) {
+    await page.getByRole('region', { name: title, exact: true }).getByRole('button', { name: 'Why?' }).click()
+    await expect(page.getByTestId('why')).toContainText(`${title}: p1`)
+    await expect(page.getByTestId('why-hop')).toContainText(hop)
+    await page.getByRole('button', { name: 'Back to the run' }).click()
+  }
+})

@@ -58,6 +58,9 @@
     ui.why = null
   })
   $effect(() => {
+    if (ui.why === null) ui.whyOf = null
+  })
+  $effect(() => {
     if (run.diverged) opening.onDiverged()
   })
   $effect(() => {
@@ -202,7 +205,7 @@
     {/await}
   {:else if ui.why !== null}
     {#await loadWhy() then { default: Why }}
-      <Why publication={ui.why} onleave={() => (ui.why = null)} />
+      <Why run={ui.whyOf ?? run} publication={ui.why} onleave={() => (ui.why = null)} />
     {:catch}
       {@render unloaded()}
     {/await}

@@ -21,6 +21,11 @@
     run.compared.find(({ id }) => id === of.session)?.problem ||
       of.scenario?.events?.findLast((event) => event.do === 'note' && (event.t ?? 0) <= run.present)?.text,
   )
+
+  function askWhy(): void {
+    ui.whyOf = of
+    ui.why = number ?? null
+  }
 </script>
 
 <header class={[ui.presenting && 'large']} data-testid="compared">
@@ -42,6 +47,7 @@
   <p class="figure">
     <b>{count(publication?.messages ?? sent)}</b>
     <span>{publication ? 'messages' : 'messages so far'}</span>
+    {#if publication}<button class="link" onclick={askWhy}>Why?</button>{/if}
   </p>
 </header>
 

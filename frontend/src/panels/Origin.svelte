@@ -5,6 +5,7 @@
   import { api, asProblem, patiently } from '../wire/api'
 
   interface Props {
+    session?: string
     node: string
     /** Of a fact. */
     layer?: string
@@ -15,9 +16,9 @@
     /** When it showed that; by default at the moment that the run shows. */
     t?: number
   }
-  let { node, layer, fact, entry, channel, t }: Props = $props()
+  let { session = run.session, node, layer, fact, entry, channel, t }: Props = $props()
 
-  const answer = $derived(patiently(() => api.origin(run.session, node, { layer, fact, entry, channel, t })))
+  const answer = $derived(patiently(() => api.origin(session, node, { layer, fact, entry, channel, t })))
 </script>
 
 <span aria-live="polite" data-testid="origin">

@@ -1,18 +1,19 @@
 <!-- The message diagram of the publication, or of a layer in the second after it. -->
 <script lang="ts">
-  import { run } from '../run/run.svelte'
+  import type { Run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'
   import type { Why } from '../wire/messages.gen'
   import Icon from '../panels/Icon.svelte'
   import MessageDiagram from './MessageDiagram.svelte'
 
   interface Props {
+    run: Run
     why: Why
     nameOf: (id: string) => string
     hop: number | null
     onhop: (hop: number) => void
   }
-  let { why, nameOf, hop, onhop }: Props = $props()
+  let { run, why, nameOf, hop, onhop }: Props = $props()
 
   /** Empty: the publication. */
   let layer = $state('')

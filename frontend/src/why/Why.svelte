@@ -5,7 +5,7 @@
   import Origin from '../panels/Origin.svelte'
   import { momentText } from '../format'
   import { latestFault } from '../run/history'
-  import { run } from '../run/run.svelte'
+  import type { Run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'
   import type { Why, WhyEntry } from '../wire/messages.gen'
   import { missed, question } from './waterfall'
@@ -14,7 +14,7 @@
   import WhyMap from './WhyMap.svelte'
   import WhyRing from './WhyRing.svelte'
 
-  let { publication, onleave }: { publication: number; onleave: () => void } = $props()
+  let { run, publication, onleave }: { run: Run; publication: number; onleave: () => void } = $props()
 
   let why = $state.raw<Why | null>(null)
   let problem = $state('')
@@ -81,7 +81,7 @@
     {#if why}
       <h1>{question(why)}</h1>
       <p class="mute">
-        {data ? `“${data}”` : `p${publication}`}, published at {momentText(why.t)} by {nameOf(
+        {run.protocol?.title}: {data ? `“${data}”` : `p${publication}`}, published at {momentText(why.t)} by {nameOf(
           why.node,
         )}{#if fault},
           {Math.round(why.t - fault.t)} s after {fault.subject}
@@ -106,7 +106,7 @@
         <button aria-pressed={view === 'messages'} onclick={() => (view = 'messages')}>Messages</button>
       </div>
       {#if view === 'ways'}<Waterfall {why} {nameOf} {row} {hop} onpick={pick} />
-      {:else}<Messages {why} {nameOf} {hop} onhop={pickHop} />{/if}
+      {:else}<Messages {run} {why} {nameOf} {hop} onhop={pickHop} />{/if}
       <div class="hop" data-testid="why-hop">
         {#if entry}
           <dl class={[entry.wrong && 'wrong']}>
@@ -122,7 +122,13 @@
           {#if lit}<b>{nameOf(lit.sender)} → {lit.receiver === null ? 'all' : nameOf(lit.receiver)}</b>{/if}
           {#if entry}
             In the table of {nameOf(entry.node)}.
-            <Origin node={entry.node} entry={entry.key} channel={why.channel} t={entry.t} />
+            <Origin
+              session={run.session}
+              node={entry.node}
+              entry={entry.key}
+              channel={why.channel}
+              t={entry.t}
+            />
           {/if}
         </p>
       </div>

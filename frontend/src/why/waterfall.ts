@@ -40,7 +40,9 @@ export function ticks(end: number): number[] {
 /** The question that the page answers. */
 export function question(why: Why): string {
   const lost = why.rows.filter(missed).length
-  if (lost) return `Why did ${lost} of ${why.expected} miss it?`
+  const waiting = why.rows.filter(({ kind }) => kind === 'on-its-way').length
+  if (waiting && waiting === lost) return `It is still on its way to ${waiting} of ${why.expected}`
+  if (lost) return `Why did ${lost - waiting} of ${why.expected} miss it?`
   return why.expected ? `How it reached ${plural(why.expected, 'node')}` : 'Nobody had subscribed'
 }
 
