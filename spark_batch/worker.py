@@ -171,6 +171,9 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
     try:
         session = connect(master, conf)
     except ScenarioError as error:
+        if "JAVA_GATEWAY_EXITED" in error.problem:  # it may have been killed; the server tries again
+            sys.stderr.write(f"{error.problem}\n")
+            return 1
         out.write(json.dumps({"is": "trouble", "reason": str(error)}) + "\n")
         out.flush()
         return 1

@@ -71,6 +71,29 @@ class Victim:
             state = self.http.post(f"/api/sweeps/{sweep}/resume").raise_for_status().json()
         return state
 
+    def start_sweep(self, number: int) -> str:
+        """The id of a sweep that differs from those with other numbers."""
+        response = self.http.post("/api/sweeps", json=SWEEP | {"repetitions": 2_000 + number})
+        return str(response.raise_for_status().json()["id"])
+
+    def wait_for_runs(self, sweep: str) -> bool:
+        """Wait until the sweep has got further. False: it is done."""
+        before = self.go_on_with(sweep)["done"]
+        while (state := self.go_on_with(sweep))["state"] != "done":
+            if state["done"] > before:
+                return True
+            time.sleep(0.2)
+        return False
+
+    def count_runs(self, sweep: str) -> int:
+        """The runs of a sweep, when it is done. Each must be there once."""
+        while self.wait_for_runs(sweep):
+            pass
+        runs = int(self.go_on_with(sweep)["runs"])
+        rows = csv.DictReader(io.StringIO(self.http.get(f"/api/sweeps/{sweep}/rows.csv").text))
+        assert [int(row["run"]) for row in rows] == list(range(runs))
+        return runs
+
     def pids(self, part: str) -> list[int]:
         """The processes that are this part."""
         if part == "server":
@@ -141,10 +164,14 @@ def main(kills: int, port: int = 8799) -> int:
         victim = Victim(Path(name), port)
         try:
             session = victim.http.post("/api/sessions", json={"scenario": scenario()}).json()
-            sweep = SWEEP | {"repetitions": 40 * kills}
-            job = victim.http.post("/api/sweeps", json=sweep).raise_for_status().json()["id"]
+            job, runs = victim.start_sweep(kills), 0
             for number in range(kills):
                 part = PARTS[number % len(PARTS)]
+                if number % 3 == 0:  # else Spark would always be killed while it starts
+                    victim.wait_for_runs(job)
+                if victim.go_on_with(job)["state"] == "done":
+                    runs += victim.count_runs(job)
+                    job = victim.start_sweep(number)
                 give_commands(victim, session, time.monotonic() + r.uniform(0.2, 3.0))
                 victim.kill(part)
                 document = victim.ask(f"/api/sessions/{session['id']}/scenario")
@@ -153,18 +180,13 @@ def main(kills: int, port: int = 8799) -> int:
                 assert not missing, f"lost after the {part} was killed: {sorted(missing)}"
                 state = victim.go_on_with(job)
                 say(f"{number + 1}: {part}, {len(kept)} commands, {state['done']} of {state['runs']} runs")
-            while (state := victim.go_on_with(job))["state"] != "done":
-                time.sleep(1.0)
-            rows = csv.DictReader(io.StringIO(victim.http.get(f"/api/sweeps/{job}/rows.csv").text))
-            assert [int(row["run"]) for row in rows] == list(range(state["runs"]))
+            runs += victim.count_runs(job)
         finally:
             victim.process.terminate()
             victim.process.wait(60)
             victim.http.close()
             victim.log.close()
-    say(
-        f"{kills} kills: {len(victim.confirmed)} confirmed commands and {state['runs']} runs are there, each once"
-    )
+    say(f"{kills} kills: {len(victim.confirmed)} confirmed commands and {runs} runs are there, each once")
     return 0
 
 
