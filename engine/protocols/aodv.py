@@ -5,6 +5,8 @@ beginning, as if from a file: the parameter `subscribers`. A node that does not 
 
 An event takes as many messages as there are links on the ways to all subscribers, and the searches for these ways.
 Stabilises: no.
+
+Weaknesses, kept on purpose: publishers must know all subscribers, and searches flood the network.
 """
 
 from typing import Annotated, NamedTuple, Protocol

@@ -23,6 +23,8 @@ Deviations:
   infinitely long.
 - A broker may have applications too, and is then their broker.
 - t survives a restart of the subscriber, as its subscriptions do.
+
+Weakness, kept on purpose: after many moves brokers have old routes, and events wait for newer ones.
 """
 
 from collections import Counter

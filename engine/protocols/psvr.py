@@ -11,6 +11,9 @@ Deviations, each an erratum of the print:
      `update = old-candidates`.
   4. A SUB also carries whether it is on its way down. While a tree is being repaired, nodes disagree about parents, and
      without this SUBs multiply in circles; with it a SUB climbs, then descends, and ends.
+
+Weaknesses: with very few subscribers a publication takes more messages than on a tree. After a fault, entries for old
+ring positions stay until they expire; `psvr2` mends that.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol

@@ -18,6 +18,9 @@ below need nothing of this, so there is no circle.
 
 A publication that nobody acknowledged comes back, and goes to the next best neighbour: one that is ahead, but not as far.
 Each attempt covers less of the ring, so attempts end. No subscriber is passed: the next one lies beyond all of them.
+
+Weaknesses: upkeep takes more messages than on a tree alone. While the ring is being numbered anew, a publication can
+miss subscribers or arrive twice.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol

@@ -13,6 +13,8 @@ next(d) is `next[v][d]`.
 
 Deviations: by Fig. 7 a CBR goes to all but the one it came from, so that it bounces between the peers of a zone. Here it
 names its targets. Fig. 6 leaves out the copies for the zone, which the text has.
+
+Weakness, kept on purpose: routes are long, because rows and columns ignore the links of the network.
 """
 
 from collections.abc import Callable
