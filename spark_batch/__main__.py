@@ -9,10 +9,10 @@ from spark_batch import archive, bench, calls, cluster, sweep, worker
 from spark_batch.session import add_options, conf
 
 
-def main() -> int:
-    """Run a command. Exit codes: 0, 2 for the user's mistakes, 1 for our own."""
-    parser = ArgumentParser(prog="ringcast", description="Sweeps on Spark.")
-    commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
+def parser() -> ArgumentParser:
+    """The parser of all commands."""
+    top = ArgumentParser(prog="ringcast", description="Sweeps on Spark.")
+    commands = top.add_subparsers(dest="command", required=True, metavar="COMMAND")
     text = "play a scenario with many parameters and seeds, and write the results into a folder"
     sweep.add_options(commands.add_parser("sweep", help=text, description=text))
     add_options(commands.add_parser("worker", help="run the sweeps that standard input names"))
@@ -23,7 +23,12 @@ def main() -> int:
         "archive", help="write the class archive for quicker starts; takes half a minute, once"
     )
     bench.add_options(commands.add_parser("bench", help="compare Spark with a pool of processes"))
-    args = parser.parse_args()
+    return top
+
+
+def main() -> int:
+    """Run a command. Exit codes: 0, 2 for the user's mistakes, 1 for our own."""
+    args = parser().parse_args()
     try:
         match args.command:
             case "sweep":

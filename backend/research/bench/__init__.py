@@ -17,17 +17,22 @@ from importlib import import_module
 PARTS = ("interpreted", "classroom", "engine", "kernels", "moving", "radio", "spark", "steps")
 
 
+def parser(part: str | None) -> argparse.ArgumentParser:
+    """The parser of one benchmark; None: of the default one."""
+    module = import_module(f"backend.research.bench.{part or PARTS[0]}")
+    others = ", ".join(f"ringcast bench {other}" for other in PARTS[1:])
+    options = argparse.ArgumentParser(
+        prog=f"ringcast bench {part}" if part else "ringcast bench",
+        description=(module.__doc__ or "").splitlines()[0].partition(": ")[2],
+        epilog="" if part else f"Other benchmarks, each with its own --help: {others}.",
+    )
+    module.add_options(options)
+    return options
+
+
 def main(argv: list[str]) -> int:
     """Run one of the benchmarks."""
-    named = argv[:1] != [] and argv[0] in PARTS
-    part = argv[0] if named else PARTS[0]
-    module = import_module(f"backend.research.bench.{part}")
-    others = ", ".join(f"ringcast bench {other}" for other in PARTS[1:])
-    parser = argparse.ArgumentParser(
-        prog=f"ringcast bench {part}" if named else "ringcast bench",
-        description=(module.__doc__ or "").splitlines()[0].partition(": ")[2],
-        epilog="" if named else f"Other benchmarks, each with its own --help: {others}.",
-    )
-    module.add_options(parser)
-    code: int = module.measure(parser.parse_args(argv[1:] if named else argv))
+    part = argv[0] if argv and argv[0] in PARTS else None
+    args = parser(part).parse_args(argv[1:] if part else argv)
+    code: int = import_module(f"backend.research.bench.{part or PARTS[0]}").measure(args)
     return code
