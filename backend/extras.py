@@ -2,6 +2,10 @@
 
 from importlib.util import find_spec
 
+from engine import ENGINE_VERSION
+
+WHEEL = f"ringcast-{ENGINE_VERSION}-py3-none-any.whl"
+"""The file, not the name of the package: a package of that name on PyPI is not ours."""
 MODULES = {"research": "matplotlib", "spark": "pyspark"}
 """One module of each extra in pyproject.toml. The extra is installed if this module is."""
 
@@ -14,7 +18,7 @@ def missing(extra: str) -> str | None:
     """How to install an extra; None if it is installed."""
     if find_spec(MODULES[extra]) is not None:
         return None
-    return f"needs packages that are not installed: pip install 'ringcast[{extra}]'"
+    return f"needs packages that are not installed: pip install '{WHEEL}[{extra}]'"
 
 
 def require(extra: str, command: str) -> None:

@@ -270,7 +270,7 @@ def test_a_missing_extra_is_named(
     call: Call, argv: list[str], extra: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(extras.MODULES, extra, "not_installed")
-    assert mistake(call(*argv)).endswith(f"pip install 'ringcast[{extra}]'\n")
+    assert mistake(call(*argv)).endswith(f".whl[{extra}]'\n")
 
 
 def test_bad_documents_are_told_in_one_line(call: Call) -> None:

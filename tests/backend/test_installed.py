@@ -73,4 +73,4 @@ def test_a_missing_extra_is_named_with_the_command(
         check=False,
     )
     assert done.returncode == 2
-    assert f"pip install 'ringcast[{extra}]'" in done.stderr
+    assert f".whl[{extra}]'" in done.stderr

@@ -1,16 +1,14 @@
 <!-- What a page without a server is, and what the installed program has besides. -->
 <script lang="ts">
   import { licences } from '../wire/connection'
-
-  const COMMANDS = 'pip install ringcast\nringcast serve'
 </script>
 
 <p>The whole program runs in this page. Nothing that you do leaves your computer.</p>
 <p>
   Installed on a computer, Ringcast also repeats a run with other settings (sweeps), lets others watch live,
-  and makes short links. It needs Python 3.11 or newer:
+  and makes short links. It needs Python 3.11 or newer. In the folder with its source code:
 </p>
-<pre>{COMMANDS}</pre>
+<pre>./run</pre>
 <details>
   <summary>Licences of the programs in this page</summary>
   <pre class="licences">{licences()}</pre>
