@@ -1,4 +1,4 @@
-.PHONY: setup test page wheel bench
+.PHONY: setup test page docs wheel bench
 
 setup:
 	$(or $(PYTHON),python3) -E -m tools.boot setup
@@ -10,6 +10,10 @@ test:
 # will be published.
 page:
 	$(or $(PYTHON),python3) -E -m tools.boot page --address "$(ADDRESS)"
+
+# build/docs/index.html opens by a double click. `make page` includes the site, and ./run serves it.
+docs:
+	$(or $(PYTHON),python3) -E -m tools.boot docs
 
 # For `pip install build/wheel/ringcast-….whl`, then `ringcast serve`.
 wheel:

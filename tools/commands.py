@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from subprocess import DEVNULL
 
 from backend.address import add_address
-from tools import install, locks, static_page, suites, wheel
+from tools import docs, install, locks, static_page, suites, wheel
 from tools.console import ROOT, Stop, say, show
 from tools.steps import PYTHON, environment
 
@@ -29,6 +29,7 @@ LOCK = (
 )
 SETUP = "Install everything and build the page."
 WHEEL = "Build the wheel for `pip install`, with the built page in it."
+DOCS = "Build the documentation, build/docs, and the file that plays its runs."
 PAGE = "Build the page that needs no server: build/ringcast.html, and build/page for a static host."
 
 
@@ -51,6 +52,13 @@ def main(argv: Sequence[str]) -> int:
                 parser.add_argument("--address", default="", help="where the folder will be published")
                 static_page.make(parser.parse_args(rest).address)
                 return 0
+            case ["docs", *rest]:
+                argparse.ArgumentParser(prog="make docs", description=DOCS).parse_args(rest)
+                install.install(tools=True, spark=False)
+                docs.build()
+                static_page.build()
+                say("build/docs/index.html opens by a double click; ./run serves it at /docs/")
+                return 0
             case ["wheel", *rest]:
                 argparse.ArgumentParser(prog="make wheel", description=WHEEL).parse_args(rest)
                 wheel.make()
@@ -65,7 +73,7 @@ def main(argv: Sequence[str]) -> int:
                 )
                 locks.lock(upgrade=parser.parse_args(rest).upgrade)
                 return 0
-        raise Stop("expected one of: run, test, setup, page, wheel, lock")
+        raise Stop("expected one of: run, test, setup, page, docs, wheel, lock")
     except Stop as stop:
         print(f"error: {stop}", file=sys.stderr)
         return stop.code

@@ -67,10 +67,15 @@ def prepare_spark() -> None:
         _ready_spark(ROOT / ("requirements-dev.lock" if _has_tools() else "requirements.lock"))
 
 
+def sources(*folders: str) -> list[Path]:
+    """The files in these folders of the clone, without those that are built."""
+    paths = (path for name in folders for path in files(ROOT / name))
+    return [path for path in paths if DIST not in path.parents and path.suffix != ".pyc"]
+
+
 def build() -> None:
     """Build the page if its sources changed."""
-    sources = [path for path in files(ROOT / "frontend") if DIST not in path.parents]
-    key = digest([*sources, ROOT / "package-lock.json"])
+    key = digest([*sources("frontend"), ROOT / "package-lock.json"])
 
     def vite() -> None:
         command: list[str | Path] = [MODULES / ".bin" / "vite", "build", "frontend", "--logLevel", "warn"]

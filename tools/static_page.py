@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from tools import install
+from tools import docs, install
 from tools.console import CACHE, ROOT, say
-from tools.steps import BIN, PYTHON, alone, carry_out, digest, files, step
+from tools.steps import BIN, PYTHON, alone, carry_out, digest, step
 
 LOCK = "requirements-page.lock"
 PYTHON_VERSION = "3.14"
@@ -15,9 +15,10 @@ FILE = ROOT / "build" / "ringcast.html"
 
 
 def make(address: str) -> None:
-    """Build the file, and a folder for a static host from it."""
-    install.install(tools=False)
+    """Build the file, and a folder for a static host with it and the documentation."""
+    install.install(tools=True, spark=False)
     build()
+    docs.build()
     folder = FILE.parent / "page"
     carry_out(
         "write the folder",
@@ -29,12 +30,7 @@ def make(address: str) -> None:
 
 def build() -> None:
     """Build the file if anything in it has changed."""
-    sources = [
-        path
-        for name in ("backend", "engine", "examples", "frontend")
-        for path in files(ROOT / name)
-        if install.DIST not in path.parents and path.suffix != ".pyc"
-    ]
+    sources = install.sources("backend", "engine", "examples", "frontend")
     own = [ROOT / LOCK, ROOT / "package-lock.json", ROOT / "tools" / "pack_page.py"]
 
     def work() -> None:

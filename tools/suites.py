@@ -17,7 +17,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from tools import static_page
+from tools import docs, static_page
 from tools.console import CACHE, ROOT, Stop, run_logged, say, show, stopping
 from tools.install import build
 from tools.steps import COMPILED, LOGS, MODULES, VENV, environment
@@ -292,12 +292,13 @@ def _excerpt(log: Path) -> str:
 
 
 def _page_builds(note: Callable[[Check, Counts, float, Path | None], None]) -> bool:
-    """Build both pages as a check of their own: a broken page must not keep the other suites from running."""
+    """Build both pages and the documentation as a check: a broken build must not keep the other suites from running."""
     started = time.monotonic()
     check = Check("build", [])
     try:
         build()
         static_page.build()
+        docs.build()
     except Stop as stop:
         show(str(stop))
         note(check, Counts(failed=1), time.monotonic() - started, None)

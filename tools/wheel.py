@@ -1,9 +1,9 @@
-"""Builds the wheel that `pip install ringcast` installs, with the built pages in it."""
+"""Builds the wheel for `pip install`, with the built pages and the documentation in it."""
 
 import shutil
 from pathlib import Path
 
-from tools import install, static_page
+from tools import docs, install, static_page
 from tools.console import CACHE, ROOT, say
 from tools.steps import PYTHON, carry_out
 
@@ -12,10 +12,11 @@ OUT = ROOT / "build" / "wheel"
 
 
 def make() -> Path:
-    """Build both pages, then the wheel, and return its path."""
-    install.install(tools=False)
+    """Build both pages and the documentation, then the wheel, and return its path."""
+    install.install(tools=True, spark=False)
     install.build()
     static_page.build()
+    docs.build()
     return pack()
 
 
@@ -30,6 +31,8 @@ def pack() -> Path:
     _copy(install.DIST, built / "page")
     _copy(ROOT / "examples" / "sweeps", built / "sweeps")
     _copy(static_page.FILE, built / "ringcast.html")
+    if docs.SITE.is_dir():
+        _copy(docs.SITE, built / "docs")
     options = ["--no-deps", "--no-build-isolation", "--no-index"]
     carry_out("build the wheel", [PYTHON, "-m", "pip", "wheel", *options, "-w", OUT, copy], ours=True)
     (wheel,) = OUT.glob("*.whl")

@@ -1,0 +1,44 @@
+"""The reference of the command line, from its parsers. argparse has no public way to read a parser."""
+
+import argparse
+from argparse import Action, ArgumentParser
+
+from backend import cli
+from backend.research import bench
+from docs_site.markup import blocks, plain, sentence, table
+from spark_batch.__main__ import parser as spark_parser
+
+COLUMNS = 88
+
+
+def reference() -> str:
+    """A section for each command."""
+    spark = _commands(spark_parser())
+    delegated = {name: [spark[name]] for name in cli.SPARK_COMMANDS}
+    delegated["bench"] = [bench.parser(part) for part in bench.PARTS]
+    commands = _commands(cli.parser())
+    return blocks(*(_section(p) for name, parser in commands.items() for p in delegated.get(name, [parser])))
+
+
+def _commands(parser: ArgumentParser) -> dict[str, ArgumentParser]:
+    return next((a.choices for a in parser._actions if isinstance(a, argparse._SubParsersAction)), {})
+
+
+def _section(parser: ArgumentParser) -> str:
+    formatter = argparse.HelpFormatter(parser.prog, width=COLUMNS)
+    actions = [a for a in parser._actions if a.dest != "help" and a.help != argparse.SUPPRESS]
+    formatter.add_usage(None, actions, parser._mutually_exclusive_groups, prefix="")
+    return blocks(
+        f"## {parser.prog}",
+        plain(sentence(parser.description)) if parser.description else "",
+        f"```text\n{formatter.format_help().strip()}\n```",
+        table(("argument", "meaning"), [_argument(action) for action in actions]),
+        plain(parser.epilog or ""),
+        *map(_section, _commands(parser).values()),
+    )
+
+
+def _argument(action: Action) -> tuple[str, str]:
+    name = ", ".join(action.option_strings) or action.metavar or action.dest
+    meaning = plain((action.help or "") % vars(action))
+    return f"`{name}`", meaning or ", ".join(f"`{choice}`" for choice in action.choices or ())

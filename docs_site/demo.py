@@ -1,0 +1,68 @@
+"""A run in a page: first its picture, and after a click the program itself (theme/assets/site.js)."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from backend import examples
+from docs_site import picture
+from docs_site.markup import PROGRAM
+from engine import ENGINE_VERSION
+from engine.run.deliveries import Publication
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from engine.scenario.share_link import Shared, encode
+
+TRAVEL_S = 7.0
+"""From the start of a demo to its picture: time for a publication to arrive."""
+LEGEND = {"publisher": "publishes", "delivered": "got it", "subscriber": "did not get it", "root": "root"}
+
+
+@dataclass(frozen=True)
+class Demo:
+    """A run that was played: its address in the program, its picture, and what that shows."""
+
+    href: str
+    picture: str
+    title: str
+    result: str
+
+    def figure(self) -> str:
+        """As HTML. Without scripts the link still opens the run."""
+        legend = " ".join(
+            f"<span>{picture.symbol(role)}{meaning}</span>"
+            for role, meaning in LEGEND.items()
+            if f'class="{role}"' in self.picture
+        )
+        return (
+            f'<figure class="demo" data-search-exclude>{self.picture}<figcaption>'
+            f'<small>{self.title}</small><b>{self.result}</b><span class="legend">{legend}</span>'
+            f'<button type="button" class="md-button md-button--primary">Run it here</button>'
+            f'<a href="{self.href}">Open in Ringcast</a></figcaption></figure>'
+        )
+
+
+def play(document: dict[str, Any], from_s: float) -> Demo:
+    """Play a scenario, and picture its first publication from `from_s` on."""
+    run = Run(load_scenario(document), trace="none", judged=False)
+    run.advance(from_s + TRAVEL_S)
+    publication = next((p for p in run.publications if p.t >= from_s), None)
+    title = f"{run.protocol.title} on {len(run.network.ids)} nodes"
+    return Demo(href(document, from_s), picture.draw(run, publication), title, _result(publication))
+
+
+def example(name: str) -> str:
+    """One of the program's examples, as HTML."""
+    return play(examples.scenario(name), examples.from_s(name)).figure()
+
+
+def href(document: dict[str, Any], from_s: float) -> str:
+    """The address at which the program plays a scenario from this time on."""
+    return f"{PROGRAM}#{encode(Shared(load_scenario(document), ENGINE_VERSION, end_s=from_s, lead_s=0.0))}"
+
+
+def _result(publication: Publication | None) -> str:
+    if publication is None:
+        return "Nobody publishes here."
+    subscribers = publication.expected | publication.out_of_reach
+    reached = len(subscribers & publication.delivered.keys())
+    return f"Reaches {reached} of {len(subscribers)} subscribers with {publication.messages}\u00a0messages."

@@ -1,0 +1,39 @@
+"""The reproduced figures with their verdicts, a page for each paper. `ringcast figure` has written the files."""
+
+import json
+
+from backend.research.figures import FIGURES
+from backend.settings import ROOT
+from docs_site.markup import blocks, plain
+
+PAPERS = {"psvr": "PSVR", "ringps": "RingPS", "hash": "Hash", "spine": "SPINE", "mft": "MFT-PubSub"}
+"""By how the names of their figures begin."""
+
+
+def pages() -> dict[str, str]:
+    """Markdown by path."""
+    return {
+        f"figures/{prefix}.md": blocks(
+            f"# Figures of {title}",
+            "Below each figure are the claims that it tests. [How they are measured](README.md#how-they-are-measured).",
+            *(_figure(name) for name in FIGURES if name.startswith(prefix)),
+        )
+        for prefix, title in PAPERS.items()
+    }
+
+
+def _figure(name: str) -> str:
+    verdicts = json.loads((ROOT / "docs" / "figures" / f"{name}.verdict.json").read_text("utf-8"))
+    return blocks(
+        f"## {name}",
+        f"[![The figure {name}]({name}.svg)]({name}.svg)",
+        f"`ringcast figure {name} --scale full --out docs/figures` · [All numbers as CSV]({name}.csv)",
+        *map(_verdict, verdicts),
+    )
+
+
+def _verdict(entry: dict[str, str]) -> str:
+    verdict = entry["verdict"]
+    details = [f"- {key.capitalize()}: {plain(entry[key])}" for key in ("measured", "why") if entry.get(key)]
+    label = f'<span class="verdict {verdict}">{verdict.replace("-", " ")}</span>'
+    return blocks(f"{label} **{plain(entry['claim'])}** ({plain(entry['source'])})", "\n".join(details))

@@ -1,0 +1,27 @@
+"""The lessons as cards that open them in the program."""
+
+from itertools import takewhile
+from pathlib import Path
+
+from backend.lessons import FOLDER
+from backend.lessons.document import LessonFile
+from backend.lessons.play import Player
+from docs_site import picture
+from docs_site.markup import PROGRAM, card, cards
+
+
+def overview() -> str:
+    """All lessons in their order, each with a picture of its first run."""
+    return cards(_card(number, path) for number, path in enumerate(sorted(FOLDER.glob("*.md")), 1))
+
+
+def _card(number: int, path: Path) -> str:
+    file = LessonFile(path.name, path.read_text("utf-8"))
+    challenge = file.steps.pop().title.text
+    file.steps = list(takewhile(lambda step: step.scenario is None, file.steps))
+    player = Player(file)
+    lesson, run = player.lesson, player.runs[0]
+    drawing = picture.draw(run, run.publications[-1] if run.publications else None)
+    return card(
+        f"{PROGRAM}#lesson.{lesson.name}", drawing, f"{number}. {lesson.title}", lesson.summary, challenge
+    )

@@ -1,0 +1,50 @@
+"""Small pieces of Markdown and HTML that all generated pages use."""
+
+import re
+from collections.abc import Iterable, Sequence
+from html import escape
+
+SITE = "@site/"
+"""In an `href`, the root of the site. `hooks.py` makes it relative to each page."""
+PROGRAM = f"{SITE}../index.html"
+"""The program is one folder above the site, on a static host and on a server."""
+
+
+def plain(text: str) -> str:
+    """Text from the code as one line of Markdown, in which only `code` has a meaning."""
+    parts = re.split(r"(`[^`]*`)", " ".join(text.split()))
+    parts[::2] = [re.sub(r"[\\*_\[\]|]", r"\\\g<0>", escape(part, quote=False)) for part in parts[::2]]
+    return "".join(parts)
+
+
+def sentence(text: str) -> str:
+    """The text with a capital and a full stop."""
+    return text[:1].upper() + text[1:].removesuffix(".") + "."
+
+
+def blocks(*parts: str) -> str:
+    """Paragraphs, headings or tables below each other; empty ones are left out."""
+    return "\n\n".join(part for part in parts if part)
+
+
+def section(heading: str, *parts: str) -> str:
+    """A heading and its parts; nothing if they are all empty."""
+    return blocks(heading, *parts) if any(parts) else ""
+
+
+def table(columns: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
+    """A table; nothing if it has no rows."""
+    body = list(rows)
+    lines = [columns, ["---"] * len(columns), *body] if body else []
+    return "\n".join(f"| {' | '.join(cells)} |" for cells in lines)
+
+
+def card(href: str, picture: str, title: str, text: str, note: str) -> str:
+    """A link with a picture, for `cards`."""
+    words = f"<b>{escape(title)}</b> <span>{escape(text)}</span> <small>{escape(note)}</small>"
+    return f'<a href="{href}">{picture}{words}</a>'
+
+
+def cards(links: Iterable[str]) -> str:
+    """A grid of cards."""
+    return f'<div class="cards">{" ".join(links)}</div>'

@@ -1,0 +1,140 @@
+"""A page for each system in the registry, from its declaration and the docstring of its module."""
+
+import sys
+from functools import cache
+from types import ModuleType
+
+from backend import examples
+from docs_site import demo, docstring
+from docs_site.families import FAMILIES, FROM_S
+from docs_site.markup import SITE, blocks, card, cards, plain, section, table
+from engine.core.declare import Field, Layer, Message, Param, ProtocolSpec, fields
+from engine.registry import PROTOCOLS
+
+AXES = {
+    "slot": "neighbours",
+    "pos": "own positions",
+    "near": "their positions",
+    "channel": "channels",
+    "node": "nodes",
+}
+"""All other axes are a number, or the name of a parameter."""
+
+
+def pages() -> dict[str, str]:
+    """Markdown by path."""
+    return {_path(name): page(spec) for name, spec in PROTOCOLS.items()}
+
+
+def navigation() -> list[dict[str, list[str]]]:
+    """The pages by family, as mkdocs.yml would list them."""
+    return [{family.title: [_path(name) for name in family.names]} for family in FAMILIES]
+
+
+def overview() -> str:
+    """All systems with their pictures."""
+    return blocks(*(section(f"## {f.title}", f.summary, cards(map(_card, f.names))) for f in FAMILIES))
+
+
+def sources() -> str:
+    """The source of each system."""
+    rows = [(f"[{plain(spec.title)}]({_path(name)})", plain(spec.source)) for name, spec in PROTOCOLS.items()]
+    return table(("system", "source"), rows)
+
+
+def page(spec: ProtocolSpec) -> str:
+    """The page of one system."""
+    module = _module(spec)
+    description = docstring.read(module.__doc__ or "")
+    file = module.__name__.replace(".", "/") + ".py"
+    facts = {
+        "Source": plain(spec.source),
+        "Self-stabilising": "yes" if spec.stabilises else "no",
+        "Subscriptions": "none" if not spec.services else "by content" if spec.by_content else "by channel",
+        "Name in scenarios": f"`{spec.name}`",
+        "Code": f"[{plain(file)}](../../{file})",
+    }
+    layers = spec.layers[::-1]
+    stack = table(("layer", "what it does"), [(plain(layer.title), plain(layer.summary)) for layer in layers])
+    messages = [_message(m) for m in spec.messages if m.shape != "local"]
+    return blocks(
+        f"# {spec.title}",
+        f"{plain(spec.summary)}\n{{.lead}}",
+        played(spec.name).figure(),
+        *(f"{term}\n: {value}" for term, value in facts.items()),
+        section("## How it works", stack, *description.algorithm),
+        section("## Errata and deviations", *description.deviations),
+        section("## Weaknesses", *description.weaknesses),
+        section("## Examples", _examples(spec)),
+        section("## Messages", table(("message", "meaning", "fields"), messages)),
+        section("## State", "What each node keeps, from the top layer down.", *map(_state, layers)),
+        section(
+            "## Parameters",
+            _parameters(spec.params),
+            *(section(f"### {layer.title}", _parameters(layer.params)) for layer in layers),
+        ),
+    )
+
+
+@cache
+def played(name: str) -> demo.Demo:
+    """A system in the scenario of its family."""
+    family = next(family for family in FAMILIES if name in family.names)
+    return demo.play(family.document(PROTOCOLS[name]), FROM_S)
+
+
+def _path(name: str) -> str:
+    return f"systems/{name}.md"
+
+
+def _card(name: str) -> str:
+    spec, run = PROTOCOLS[name], played(name)
+    return card(f"{SITE}systems/{name}.html", run.picture, spec.title, spec.summary, run.result)
+
+
+def _module(spec: ProtocolSpec) -> ModuleType:
+    """The module that declares a system."""
+    modules = (module for name, module in sys.modules.items() if name.startswith("engine.protocols."))
+    return next(module for module in modules if any(value is spec for value in vars(module).values()))
+
+
+def _examples(spec: ProtocolSpec) -> str:
+    items = []
+    for example in examples.listed(sweeps=False):
+        document = examples.scenario(example.name)
+        if document["protocol"]["name"] == spec.name:
+            href = demo.href(document, examples.from_s(example.name))
+            items.append(f'- <a href="{href}">{plain(example.title)}</a>. {plain(example.summary)}')
+    return "\n".join(items)
+
+
+def _message(message: Message) -> tuple[str, ...]:
+    return f"`{message.name}`", plain(message.doc), " ".join(f"`{f.name}`" for f in fields(message.type))
+
+
+def _state(layer: Layer) -> str:
+    variables = table(("variable", "meaning", "entries"), map(_variable, fields(layer.state)))
+    return section(f"### {layer.title}", variables)
+
+
+def _variable(field: Field) -> tuple[str, ...]:
+    unit = f" ({field.kind.unit})" if field.kind.unit else ""
+    axes = " × ".join(AXES.get(axis, axis) for axis in field.axes)
+    return f"`{field.name}`", plain(field.kind.label + unit), plain(axes or "1")
+
+
+def _parameters(params: tuple[Param, ...]) -> str:
+    return table(("parameter", "default", "meaning"), map(_parameter, params))
+
+
+def _parameter(param: Param) -> tuple[str, ...]:
+    symbol = f" ({param.symbol})" if param.symbol else ""
+    meaning = f"**{plain(param.title + symbol)}.** {plain(param.help)}"
+    if param.kind in ("int", "float"):
+        unit = f"&nbsp;{param.unit}" if param.unit else ""
+        default = f"{param.default:,.12g}{unit}"
+        meaning += f" From {param.lo:,.12g} to {param.hi:,.12g}{unit}."
+    else:
+        default = f"`{param.default}`" if param.default else "empty"
+        meaning += "".join(f"<br>`{value}`: {plain(title)}" for value, title in param.choices)
+    return f"`{param.name}`", default, meaning

@@ -1,0 +1,92 @@
+"""The documentation site: it builds strictly, says what the code declares, and has no broken link."""
+
+import json
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from backend import cli, lessons
+from backend.research.figures import FIGURES
+from docs_site import docstring, figures, links
+from docs_site.markup import plain
+from engine.core.declare import fields
+from engine.registry import PROTOCOLS
+from engine.scenario import share_link
+from tools.console import ROOT
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The built site. A broken link or anchor fails the build."""
+    folder = tmp_path_factory.mktemp("site")
+    command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--site-dir", str(folder)]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    return folder
+
+
+@pytest.mark.parametrize("name", PROTOCOLS)
+def test_a_system_has_a_page_with_its_declaration_and_its_run(site: Path, name: str) -> None:
+    spec, page = PROTOCOLS[name], (site / "systems" / f"{name}.html").read_text("utf-8")
+    declared = {p.name for p in spec.all_params()} | {m.name for m in spec.messages if m.shape != "local"}
+    declared |= {field.name for layer in spec.layers for field in fields(layer.state)}
+    assert declared <= set(re.findall(r"<td><code>([^<]+)</code>", page))
+    fragment = re.findall(r'href="../../index.html#([^"]+)"', page)[0]
+    assert share_link.decode(fragment).scenario.protocol.name == name
+    if spec.services:
+        assert 'id="weaknesses"' in page
+        ((reached, subscribers),) = re.findall(r"Reaches (\d+) of (\d+)", page)
+        assert (reached == subscribers) == (name != "simple-routing")  # which loses subscribers that walk
+
+
+def test_every_lesson_and_figure_is_listed(site: Path) -> None:
+    linked = re.findall(r'#lesson\.([\w-]+)"', (site / "lessons.html").read_text("utf-8"))
+    assert linked == [title.name for title in lessons.titles()]
+    assert set(re.findall(r"\n## (.+)", "".join(figures.pages().values()))) == set(FIGURES)
+
+
+def test_the_search_knows_every_command(site: Path) -> None:
+    index = json.loads((site / "search" / "search_index.json").read_text("utf-8"))["docs"]
+    indexed = {entry["title"].split()[1] for entry in index if "command-line.html#" in entry["location"]}
+    assert indexed == set(re.findall(r"^    (\w+)", cli.parser().format_help(), re.MULTILINE))
+
+
+@pytest.mark.parametrize(
+    ("tag", "address", "problem"),
+    [
+        ("a href", "gone.html", "is missing"),
+        ("img src", "gone.png", "is missing"),
+        ("a href", "page.html#gone", "names a missing anchor"),
+        ("a href", "#gone", "names a missing anchor"),
+        ("a href", "../index.html#lesson.gone", "is no run and no lesson"),
+        ("a href", "../index.html#s1.cut", "is no run and no lesson"),
+        ("link href", "https://fonts.example/a.css", "is loaded from another host"),
+    ],
+)
+def test_a_broken_link_is_found(tmp_path: Path, tag: str, address: str, problem: str) -> None:
+    good = '<a id="top" href="#top"><a href="https://mesh.example"><a href="../index.html#lesson.leases">'
+    (tmp_path / "page.html").write_text(f'{good}<{tag}="{address}">')
+    assert links.problems(tmp_path) == [f"page.html: {address} {problem}"]
+
+
+@pytest.mark.parametrize("name", ["README.md", "CONTRIBUTING.md"])
+def test_files_outside_the_site_link_to_files_that_exist(name: str) -> None:
+    targets = re.findall(r"\]\((?!http)([^)#]+)", (ROOT / name).read_text("utf-8"))
+    assert targets
+    assert [target for target in targets if not (ROOT / target).exists()] == []
+
+
+def test_a_docstring_is_divided_by_its_labels() -> None:
+    text = "Title.\n\nSource: X. Deviations:\n  1. One,\n     more.\n\n  SUB, UNSUB  go\n    up.\nWeakness, kept: slow."
+    assert docstring.read(text) == docstring.Description(
+        ["**Source:** X.", "- **SUB, UNSUB**: go up."],
+        ["1. One, more."],
+        ["Kept: slow."],
+    )
+
+
+def test_text_from_the_code_is_no_markup() -> None:
+    assert plain("<b> s* | `a_b`") == r"&lt;b&gt; s\* \| `a_b`"
