@@ -12,15 +12,23 @@ import gzip
 import hashlib
 import json
 import re
+import shutil
 from pathlib import Path
 from typing import Any
 
+from backend.settings import ROOT, built
 from engine import ENGINE_VERSION
 
 DOCUMENT = re.compile(
     r'(?<=<script type="application/json" id="ringcast-server">).*?(?=</script>)', re.DOTALL
 )
 WASM = "pyodide.asm.wasm"
+DOCS = built("docs", ROOT / "build" / "docs")
+
+
+def docs() -> Path | None:
+    """The folder of the documentation; None if `make docs` has not built it."""
+    return DOCS if (DOCS / "index.html").is_file() else None
 
 
 def with_values(page: str, **values: str) -> str:
@@ -30,15 +38,21 @@ def with_values(page: str, **values: str) -> str:
     return page
 
 
-def publish(file: Path, out: Path, address: str = "") -> None:
-    """Write a folder for a static host, with the one file in it."""
+def publish(file: Path, out: Path, address: str = "", site: Path | None = None) -> None:
+    """Write a folder for a static host, with the one file in it. `site`: the documentation, which is copied."""
     page = with_values(file.read_text("utf-8"), address=address)
+    if site is not None and address:  # the one file is passed on without its folder
+        page = with_values(page, docs=address.removesuffix("index.html").rstrip("/") + "/docs/index.html")
     found = DOCUMENT.search(page)
     assert found is not None
     document: dict[str, Any] = json.loads(found[0])
     (out / "python" / ENGINE_VERSION).mkdir(parents=True, exist_ok=True)
     (out / "ringcast.html").write_text(page, "utf-8")
     (out / "python" / "LICENSES.txt").write_text(document["licences"], "utf-8")
+    if site is not None:
+        document["docs"] = "docs/index.html"
+        if (out / "docs").resolve() != site.resolve():
+            shutil.copytree(site, out / "docs", dirs_exist_ok=True)
     document["worker"] = _write(out, "worker.js", _content(document["worker"]))
     for name, part in document["files"].items():
         content = _content(part["url"])

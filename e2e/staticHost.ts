@@ -13,6 +13,8 @@ const ROOT = resolve(import.meta.dirname, '..')
 /** `./test` and `make page` build it. */
 export const PAGE_FILE = join(ROOT, 'build', 'ringcast.html')
 const TYPES: Record<string, string> = {
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.wasm': 'application/wasm',

@@ -6,7 +6,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from backend.settings import Settings
-from backend.static_page import publish
+from backend.static_page import docs, publish
 from engine.core.errors import ScenarioError
 
 HELP = "write the page that needs no server, as a folder for a static host and as one file"
@@ -34,7 +34,7 @@ def _page(args: argparse.Namespace) -> int:
         raise ScenarioError(
             "page", str(file), "the built page; in a clone, `make page` builds it", "it is missing"
         )
-    publish(file, args.out, args.address)
+    publish(file, args.out, args.address, docs())
     print(
         f"{args.out / 'index.html'} is for a static host; {args.out / 'ringcast.html'} opens by a double click"
     )

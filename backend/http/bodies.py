@@ -199,3 +199,4 @@ class Health(BaseModel):
     page_file: bool = Field(
         description="whether /ringcast.html is there: the page as a file without a server"
     )
+    docs: bool = Field(description="whether /docs/ is there: the documentation")

@@ -56,7 +56,9 @@ def same_origin(headers: Headers, settings: Settings) -> bool:
 def is_embedded(scope: Scope) -> bool:
     """Whether other sites may show this in a frame: an embedded page has no sweeps, and no run of the visitor's own."""
     path = scope["path"]
-    return (path == "/" or path.startswith("/page/")) and "embed" in QueryParams(scope["query_string"])
+    return (path in ("/", "/index.html") or path.startswith("/page/")) and "embed" in QueryParams(
+        scope["query_string"]
+    )
 
 
 class Guard:

@@ -92,6 +92,7 @@ sizes.push(['page.js', gzipSync(text('page.js')).length])
 const contents = JSON.stringify({
   address: '',
   run: '',
+  docs: '',
   worker: embed('worker.js', 'text/javascript', Buffer.from(String(worker['worker.js']))),
   files: {
     'pyodide.asm.wasm': pack('pyodide.asm.wasm', readFileSync(join(PYODIDE, 'pyodide.asm.wasm'))),

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 
+from backend import static_page
 from backend.cli import main
 from backend.live.prepared import Prepared
 from backend.static_page import DOCUMENT, publish
@@ -26,6 +27,7 @@ PARTS = {"pyodide.asm.wasm": b"wasm" * 99, "python_stdlib.zip": b"library", "ser
 CONTENT = {
     "address": "",
     "run": "",
+    "docs": "",
     "worker": embedded(b"onmessage"),
     "files": {name: {"url": embedded(gzip.compress(part)), "bytes": 1} for name, part in PARTS.items()},
     "answers": {},
@@ -103,6 +105,38 @@ def test_a_server_also_serves_it_for_runs_in_the_visitors_browser(
     assert "immutable" in worker.headers["cache-control"]
     assert server.http.get("/page/%2e%2e/ringcast.sqlite3").status_code == 404
     assert own_server(page_file=page.parent / "nothing.html").http.get("/page/").status_code == 404
+
+
+@pytest.fixture
+def docs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    folder = tmp_path / "docs"
+    folder.mkdir()
+    (folder / "index.html").write_text("<script>start()</script>")
+    monkeypatch.setattr(static_page, "DOCS", folder)
+    return folder
+
+
+@pytest.mark.parametrize(
+    ("address", "in_file"), [("", ""), ("https://mesh.example/a", "https://mesh.example/a/docs/index.html")]
+)
+def test_a_folder_has_the_documentation(
+    page: Path, docs: Path, tmp_path: Path, address: str, in_file: str
+) -> None:
+    out = tmp_path / "site"
+    publish(page, out, address, docs)
+    assert (out / document((out / "index.html").read_text())["docs"]).is_file()
+    assert document((out / "ringcast.html").read_text())["docs"] == in_file
+
+
+def test_a_server_has_the_documentation_if_it_is_built(server: Serving, page: Path, docs: Path) -> None:
+    assert server.http.get("/api/health").json()["docs"] is True
+    index = server.http.get("/docs", follow_redirects=True)
+    assert index.text == (docs / "index.html").read_text()
+    assert "'sha256-" in index.headers["content-security-policy"]
+    assert server.http.get(f"/docs/%2e%2e/{page.name}").status_code == 404
+    (docs / "index.html").unlink()
+    assert server.http.get("/api/health").json()["docs"] is False
+    assert "make docs" in server.http.get("/docs/").text
 
 
 def test_prepared_examples_survive_in_a_file(tmp_path: Path) -> None:

@@ -25,6 +25,7 @@ from backend.http.errors import refusals
 from backend.http.services import Server
 from backend.live.limits import build
 from backend.protocols import Protocol
+from backend.static_page import docs
 from engine import ENGINE_VERSION
 from engine.documents.limits import MAX_COORDINATE
 from engine.documents.wording import one_of
@@ -50,6 +51,7 @@ async def health(server: Server, request: Request) -> Health:
         uptime_s=round(server.sessions.uptime(), 1),
         lan_url=http_url(lan, request.scope["server"][1], request.url.is_secure) if lan else None,
         page_file=server.settings.page_file.is_file(),
+        docs=docs() is not None,
     )
 
 

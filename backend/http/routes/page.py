@@ -6,13 +6,13 @@ from pathlib import Path as FilePath
 from typing import Annotated
 
 from fastapi import APIRouter, Path, Query, Request
-from fastapi.responses import FileResponse, HTMLResponse, Response
+from fastapi.responses import FileResponse, HTMLResponse, RedirectResponse, Response
 
 from backend.errors import Refusal
 from backend.http import preview
 from backend.http.guard import policy
 from backend.http.services import Server, State
-from backend.static_page import publish, with_values
+from backend.static_page import docs, publish, with_values
 from backend.store import Store
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link
@@ -134,6 +134,26 @@ def _publish(file: FilePath, folder: FilePath) -> dict[str, str]:
     """Write the folder, and return the policy of each page in it: those of earlier versions have other scripts."""
     publish(file, folder)
     return {page.name: policy(page, " 'wasm-unsafe-eval'") for page in folder.glob("*.html")}
+
+
+@router.api_route("/docs", methods=READ)
+async def to_documentation() -> Response:
+    """The links of the documentation are relative to its folder."""
+    return RedirectResponse("/docs/")
+
+
+@router.api_route("/docs/{path:path}", methods=READ)
+def documentation(path: str) -> Response:
+    """A file of the documentation. Its pages show the program in frames."""
+    folder = docs()
+    if folder is None:
+        raise Refusal(404, "/docs/", "", "the documentation, after `make docs`", "it has not been built")
+    if not path or path.endswith("/"):
+        path += "index.html"
+    response = _file(folder, path, "assets/javascripts")
+    if path.endswith(".html"):
+        response.headers["Content-Security-Policy"] = f"{policy(folder / path)}; frame-src 'self'"
+    return response
 
 
 @router.api_route("/{path:path}", methods=READ)

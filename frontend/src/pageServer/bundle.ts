@@ -11,6 +11,8 @@ export interface Bundle {
   address: string
   /** The run to open, as a link; empty: the first example. */
   run: string
+  /** The address of the documentation; empty: there is none. */
+  docs: string
   /** Those of the programs in the page. */
   licences: string
 }

@@ -11,6 +11,7 @@ const BUNDLE: Bundle = {
   answers: { '/api/networks': ['leipzig'] },
   address: '',
   run: '',
+  docs: '',
   licences: '',
 }
 

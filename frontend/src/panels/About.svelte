@@ -1,6 +1,6 @@
 <!-- What this is: papers, licence, citation. -->
 <script lang="ts">
-  import { api } from '../wire/api'
+  import { api, docsAddress } from '../wire/api'
   import { run } from '../run/run.svelte'
   import { TERMS } from '../run/terms'
   import type { Term } from '../run/terms'
@@ -12,6 +12,13 @@
 
 <h2>See, break and measure publish/subscribe protocols</h2>
 <p>Every node runs the real protocol. Nothing on the page is drawn ahead.</p>
+{#await docsAddress().catch(() => '') then href}
+  {#if href}
+    <p>
+      <a {href} target="_blank"><b>Documentation</b></a>: a tour, every protocol, and how to add your own.
+    </p>
+  {/if}
+{/await}
 <h3>Please cite</h3>
 <p>{CITATION}</p>
 <p class="mute">

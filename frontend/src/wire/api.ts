@@ -1,5 +1,5 @@
 /** The HTTP API. All errors are ApiErrors with a Problem to show. */
-import { inPage, request as ask } from './connection'
+import { inPage, publishedDocs, request as ask } from './connection'
 import type { Schema } from './schema'
 import type { StaticNetwork } from '../canvas/staticNetwork'
 import type {
@@ -129,6 +129,12 @@ export async function pageFile(fragment: string): Promise<string | null> {
   if (inPage) return location.protocol === 'file:' ? null : 'ringcast.html'
   if (!(await api.health()).page_file) return null
   return fragment.length > LONGEST_RUN ? '/ringcast.html' : `/ringcast.html?run=${part(fragment)}`
+}
+
+/** The address of the documentation; empty: it has not been built. */
+export async function docsAddress(): Promise<string> {
+  if (inPage) return publishedDocs()
+  return (await api.health()).docs ? '/docs/' : ''
 }
 
 /** The page of this server whose runs play in the browser. */

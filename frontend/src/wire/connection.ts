@@ -25,6 +25,9 @@ export const sharedRun = (): string => (inPage ? pageServer().bundle.run : '')
 export const pageAddress = (): string =>
   pageServer().bundle.address || (location.protocol === 'file:' ? '' : location.origin + location.pathname)
 
+/** The documentation that was published with this page; empty: none. */
+export const publishedDocs = (): string => pageServer().bundle.docs
+
 /** The licences of the programs in the page. */
 export const licences = (): string => pageServer().bundle.licences
 

@@ -372,6 +372,8 @@ export interface Health {
   lan_url: string | null;
   /** whether /ringcast.html is there: the page as a file without a server */
   page_file: boolean;
+  /** whether /docs/ is there: the documentation */
+  docs: boolean;
 }
 
 /** Must come first. The owner's token makes an owner, none a watcher. */
