@@ -20,6 +20,7 @@ nav:
       - write-a-lesson.md
   - Systems:
       - All systems: systems/README.md
+      - Compared: comparison.md
   - Measure:
       - sweeps.md
       - Notebook: notebooks/a-sweep.md

@@ -6,7 +6,14 @@ from backend.research.figures import FIGURES
 from backend.settings import ROOT
 from docs_site.markup import blocks, plain
 
-PAPERS = {"psvr": "PSVR", "ringps": "RingPS", "hash": "Hash", "spine": "SPINE", "mft": "MFT-PubSub"}
+PAPERS = {
+    "psvr": "PSVR",
+    "ringps": "RingPS",
+    "hash": "Hash",
+    "spine": "SPINE",
+    "mft": "MFT-PubSub",
+    "systems": "all systems",
+}
 """By how the names of their figures begin."""
 
 

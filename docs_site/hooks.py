@@ -15,12 +15,13 @@ from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
 from backend.settings import ROOT
-from docs_site import command_line, demo, figures, lessons, links, listings, systems
+from docs_site import command_line, comparison, demo, figures, lessons, links, listings, systems
 from docs_site.markup import SITE
 
 MARKER = re.compile(r"^<!-- generated: (.+) -->$", re.MULTILINE)
 PARTS: dict[str, Callable[..., str]] = {
     "commands": command_line.reference,
+    "comparison": comparison.tables,
     "example": demo.example,
     "lessons": lessons.overview,
     "sources": systems.sources,

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from backend.cli import main
-from backend.research.figures import FIGURES, psvr_7, psvr_9, psvr_10, ringps_flooding, routes
+from backend.research.figures import FIGURES, psvr_7, psvr_9, psvr_10, ringps_flooding, routes, systems
 from backend.research.figures.result import Cell, Verdict, cell, quantile
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "hash-", "spine-", "mft-")  # other files test these
@@ -23,6 +23,7 @@ def small(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(psvr_10.NETWORKS, "quick", 25)
     monkeypatch.setitem(ringps_flooding.WORKLOADS, "quick", 8)
     monkeypatch.setitem(ringps_flooding.UNTIL_S, "quick", 50.0)
+    monkeypatch.setattr(systems, "SYSTEMS", {"psvr2": "PSVR 2", "flooding": "Flooding"})
     monkeypatch.setattr(ringps_flooding, "RANGES", {4: 1.0, 20: 5.0})
     monkeypatch.setattr(ringps_flooding, "COLOURS", {4: "#0072B2", 20: "#D55E00"})
 
