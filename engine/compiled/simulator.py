@@ -90,6 +90,7 @@ class CompiledSimulator:
         self._truth_columns = storage.make(declared, env, self.links, self.par)
         self._structure, self._whole = legitimacy.blank(self.links), legitimacy.blank(self.links)
         self.truth = self.stack.truth(*self._structure, **storage.tables(own, self._truth_columns))
+        self._most = int(getattr(self.par, self.spec.name_of(Role.MOST_NEIGHBOURS), self.n))
         self.structure_valid = False  # whether `truth` fits the present network
         kinds = [(c.data.dtype.str, c.data.strides) for c in (*self.columns, *self._truth_columns)]
         # The types of the arguments of compiled code depend on this alone.
@@ -305,21 +306,26 @@ class CompiledSimulator:
         works = self.judged_links()
         if not self.structure_valid or (self.by_use and not np.array_equal(works, self._judged)):
             self.structure_valid, self._judged = True, works
-            most = int(getattr(self.par, self.spec.name_of(Role.MOST_NEIGHBOURS), self.n))
-            self._structure.works.data[:], self._structure.alive[:] = works, self.net.alive  # type: ignore[attr-defined]
-            legitimacy.kernel()(self._structure, self.env.root, most)
+            self._work_out(self._structure, works, self.env.root, self._most)
             for column in self._truth_columns:
                 column.data[:] = column.field.kind.initial(self.env, 0)
         return self._structure
+
+    def judged_structure(self) -> Truth:
+        """The same for readers: it leaves alone what the judges hold. The next call overwrites it, as does `parts`."""
+        return self._work_out(self._whole, self.judged_links(), self.env.root, self._most)
 
     def parts(self) -> list[int]:
         """Per node: its connected part, over all links that work."""
         if not self.by_use:
             return self.legitimate_structure().part.tolist()  # type: ignore[attr-defined]
-        whole = self._whole
-        whole.works.data[:], whole.alive[:] = self._open_links(), self.net.alive  # type: ignore[attr-defined]
-        legitimacy.kernel()(whole, NONE, self.n)
-        return whole.part.tolist()  # type: ignore[attr-defined]
+        return self._work_out(self._whole, self._open_links(), NONE, self.n).part.tolist()  # type: ignore[attr-defined]
+
+    def _work_out(self, truth: Truth, works: NDArray[np.int8], root: int, most: int) -> Truth:
+        """Fill in `truth` for these links: see `engine.layers.truth.work_out`."""
+        truth.works.data[:], truth.alive[:] = works, self.net.alive  # type: ignore[attr-defined]
+        legitimacy.kernel()(truth, root, most)
+        return truth
 
     def _open_links(self) -> NDArray[np.int8]:
         """Per slot, whether the link works."""

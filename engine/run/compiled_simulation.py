@@ -11,7 +11,7 @@ from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
 from engine.core.simulator import Simulator
 from engine.run.deliveries import DeliveryLog
-from engine.run.simulation import Simulation
+from engine.run.simulation import Simulation, Trees
 
 
 class CompiledSimulation(Simulation):
@@ -115,6 +115,14 @@ class CompiledSimulation(Simulation):
     def digest(self) -> str:
         found: str = self.sim.digest_hex()
         return found
+
+    def overlay(self, name: str, part: str) -> list[Any] | None:
+        column: Any = super().overlay(name, part)
+        return None if column is None else column.lists()
+
+    def trees(self) -> Trees:
+        found = self.sim.judged_structure()
+        return Trees(found.part.tolist(), found.root.tolist(), found.dist.tolist())
 
     def view(self) -> Simulation:
         if self._view is None:

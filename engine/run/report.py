@@ -5,18 +5,18 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
-from engine.layers.truth import parts as connected_parts
 from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries, rounds
 from engine.run.run import Run
-from engine.run.simulation import Simulation
-from engine.run.views import dropped, positions
+from engine.run.simulation import Simulation, Trees
+from engine.run.views import dropped, positions, wrong_bits
 from engine.scenario.scenario import as_document
 
 
 def run_report(run: Run) -> dict[str, Any]:
     """The run report of the contract: what was sent, who got what, how legitimate each layer is."""
-    simulation = run.view
+    simulation = run.simulation  # not its view: that copy needs more memory than a compiled run itself
+    published, trees = run.publications, simulation.trees()
     latest = run.samples[-1][1] if run.samples else (0,) * len(run.layers)
     return {
         "engine": ENGINE_VERSION,
@@ -27,22 +27,22 @@ def run_report(run: Run) -> dict[str, Any]:
         "messages": run.counts,
         **({"travel": run.travel} if run.protocol.by_content else {}),
         "dropped": dropped(simulation),
-        "publications": [publication(simulation, p) for p in simulation.deliveries.all],
+        "publications": [publication(simulation, p) for p in published],
         "legitimacy": {
             name: {"wrong": wrong, "since_s": None if since is None else round(since, 9)}
             for name, wrong, since in zip(run.layers, latest, run.since, strict=True)
         },
         "stabilisation": {
             "round_s": run.round_s,
-            "faults": faults(simulation, run.recoveries, run.round_s),
+            "faults": faults(simulation, published, run.recoveries, run.round_s),
         },
         "written_out": [
             {"of": x.of, "event": x.event.model_dump(mode="json", by_alias=True, exclude_none=True)}
             for x in run.schedule.written
         ],
-        "parts": parts(simulation),
+        "parts": parts(simulation, trees),
         "warnings": run.warnings(),
-        "ring": ring(simulation),
+        "ring": ring(simulation, trees),
     }
 
 
@@ -74,9 +74,11 @@ def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
     }
 
 
-def faults(simulation: Simulation, recoveries: Recoveries, round_s: float) -> list[dict[str, Any]]:
+def faults(
+    simulation: Simulation, published: list[Publication], recoveries: Recoveries, round_s: float
+) -> list[dict[str, Any]]:
     """What followed each fault: how long each layer took, what was sent meanwhile, and what was delivered."""
-    published, names = simulation.deliveries.all, simulation.legitimacy.layers
+    names = simulation.legitimacy.layers
     times = [p.t for p in published]
     kept = list(recoveries.all)
     found = []
@@ -107,27 +109,27 @@ def faults(simulation: Simulation, recoveries: Recoveries, round_s: float) -> li
     return found
 
 
-def parts(simulation: Simulation) -> list[dict[str, Any]]:
+def parts(simulation: Simulation, trees: Trees) -> list[dict[str, Any]]:
     """The connected parts, largest first: how many nodes, the true root, the wrong variables of each layer in it."""
-    truth, bits, sim = simulation.truth(), simulation.legitimacy.bits, simulation.sim
-    found = []
-    for nodes in connected_parts(truth):
-        if simulation.is_client(nodes[0]):
-            continue
-        named = {
-            name: sum(bits[v] >> k & 1 for v in nodes if v < len(bits))
-            for k, name in enumerate(simulation.legitimacy.layers)
+    bits, layers = wrong_bits(simulation), simulation.legitimacy.layers
+    by_root: dict[int, list[int]] = {}
+    for v, root in enumerate(trees.root):
+        if root != NONE and not simulation.is_client(root):
+            by_root.setdefault(root, []).append(v)
+    return [
+        {
+            "nodes": len(nodes),
+            "root": simulation.network.ids[root],
+            "wrong_nodes": {name: sum(bits[v] >> k & 1 for v in nodes) for k, name in enumerate(layers)},
         }
-        found.append(
-            {"nodes": len(nodes), "root": simulation.network.ids[truth.root[nodes[0]]], "wrong_nodes": named}
-        )
-    return found if sim.n else []
+        for root, nodes in sorted(by_root.items(), key=lambda entry: trees.part[entry[0]])
+    ]
 
 
-def ring(simulation: Simulation) -> dict[str, Any]:
+def ring(simulation: Simulation, trees: Trees) -> dict[str, Any]:
     """The ring as the nodes believe it is; its length as the root of the largest part has it."""
-    truth, ids = simulation.truth(), simulation.network.ids
-    top = truth.root[truth.part.index(0)] if 0 in truth.part else NONE
+    ids = simulation.network.ids
+    top = trees.root[trees.part.index(0)] if 0 in trees.part else NONE
     length = simulation.overlay("ring", "length")
     return {
         "length": length[top] if length is not None and top != NONE else 0,

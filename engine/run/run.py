@@ -436,7 +436,7 @@ class Run:
 
     def warnings(self) -> list[str]:
         """What the parameters do, by themselves or to this network as it is now, that one might not expect: in words."""
-        return warnings(self.protocol, self.params) + views.warnings(self.view)
+        return warnings(self.protocol, self.params) + views.warnings(self.simulation)
 
     # --- keeping
 

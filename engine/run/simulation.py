@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from engine.commands.losses import Burst, link_loss, set_losses
 from engine.core.declare import NONE, ProtocolSpec, Role, TooSmall, fields
@@ -24,6 +24,14 @@ from engine.run.topics import Channels
 
 if TYPE_CHECKING:
     from engine.run.movement import Movement
+
+
+class Trees(NamedTuple):
+    """Per node: its connected part, its root and the hops to it, as in `engine.layers.truth.Truth`."""
+
+    part: list[int]
+    root: list[int]
+    dist: list[int]
 
 
 class Simulation:
@@ -186,6 +194,11 @@ class Simulation:
         """The legitimate structure right now."""
         sim = self.sim
         return self.legitimacy.look(sim.st, sim.peers, self._counted(), sim.alive)
+
+    def trees(self) -> Trees:
+        """The part of `truth` that a report needs."""
+        truth = self.truth()
+        return Trees(truth.part, truth.root, truth.dist)
 
     def _counted(self) -> list[list[bool]]:
         """The links that the truth is about: those that work, or those of them that both ends use."""

@@ -250,11 +250,11 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
 
 def warnings(simulation: Simulation) -> list[str]:
     """What limits among the parameters do to the network as it is now."""
-    truth, sim, par = simulation.truth(), simulation.sim, simulation.par
+    sim, par = simulation.sim, simulation.par
     neighbours, depth = simulation.spec.name_of(Role.MOST_NEIGHBOURS), simulation.spec.name_of(Role.MAX_DEPTH)
     most, deepest = getattr(par, neighbours, sim.n), getattr(par, depth, sim.n)
     found = []
-    if any(len(row) > most for row in sim.in_reach):
+    if any(sum(row) > most for row in sim.works):
         cut, free = (
             1 + max(structure(sim.peers, sim.works, sim.alive, root=NONE, most=limit).part, default=NONE)
             for limit in (most, sim.n)
@@ -263,7 +263,7 @@ def warnings(simulation: Simulation) -> list[str]:
             found.append(
                 f"{neighbours} = {most} cuts the network into {cut} parts; without this limit there would be {free}"
             )
-    lost = sum(dist > deepest for dist in truth.dist)
+    lost = sum(dist > deepest for dist in simulation.trees().dist)
     if lost and simulation.overlay("tree", "depth") is not None:
         found.append(
             f"{depth} = {deepest} is less than the tree is deep: {lost} of the nodes are farther from their root"

@@ -12,6 +12,7 @@ from engine.compiled.kernel import IS_HEAP
 from engine.core.errors import OutsideSubset, ProtocolBug
 from engine.registry import PROTOCOLS
 from engine.run import views
+from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine import odd
@@ -243,3 +244,10 @@ def test_room_for_words_is_made_even_where_no_chunk_is_full() -> None:
     sim.make_room()
     assert len(sim.net.words) >= need + 9
     assert sim.net.words[:9].tolist() == list(range(9))
+
+
+def test_a_report_needs_no_interpreted_copy(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("engine.compiled.convert.to_interpreted", lambda _: pytest.fail("copied"))
+    run = Run(load_scenario(document("psvr")), engine="compiled")
+    run.advance(30.0)
+    assert run_report(run)["ring"]["length"] == 6
