@@ -1,5 +1,6 @@
 """Built-in networks, and networks read from files."""
 
+from collections.abc import Mapping
 from typing import Any
 
 from pydantic import BaseModel, Field
@@ -124,6 +125,16 @@ def _described(opened: OpenedFile, most_nodes: int) -> UploadedNetwork:
 
 def _plain(topology: Explicit) -> dict[str, Any]:
     return topology.model_dump(mode="json", exclude_none=True)
+
+
+def node_count(topology: Mapping[str, Any]) -> int:
+    """The number of nodes, as far as the document has it: 0 for a built-in network."""
+    if "n" in topology:
+        return int(topology["n"])
+    if isinstance(groups := topology.get("groups"), Mapping):
+        return sum(size for size in groups.values() if isinstance(size, int))
+    routers = int(topology.get("Z", 0)) ** 2 + int(topology.get("rows", 0)) * int(topology.get("cols", 0))
+    return len(topology.get("nodes", ())) + routers + int(topology.get("clients", 0))
 
 
 def facts(network: Network) -> NetworkFacts:

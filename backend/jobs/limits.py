@@ -7,6 +7,7 @@ from typing import Any
 
 from backend.errors import Refusal
 from backend.extras import missing
+from backend.networks import node_count
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep, load_sweep
@@ -42,14 +43,6 @@ def check_nodes(document: Mapping[str, Any], settings: Settings) -> None:
     if nodes > settings.max_nodes:
         allowed = f"at most {settings.max_nodes:,} nodes on this server"
         raise ScenarioError("base.topology", nodes, allowed, "too many nodes")
-
-
-def node_count(topology: Mapping[str, Any]) -> int:
-    """The number of nodes, as far as the document has it: 0 for a built-in network."""
-    if "n" in topology:
-        return int(topology["n"])
-    routers = int(topology.get("Z", 0)) ** 2 + int(topology.get("rows", 0)) * int(topology.get("cols", 0))
-    return len(topology.get("nodes", ())) + routers + int(topology.get("clients", 0))
 
 
 def check_spark() -> None:

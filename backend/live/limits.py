@@ -1,5 +1,6 @@
 """How many nodes a session may have, so that none of its steps holds up the others."""
 
+from backend.networks import node_count
 from backend.settings import Settings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -27,6 +28,8 @@ def _pairwise(spec: ProtocolSpec) -> bool:
 def build(scenario: Scenario, settings: Settings) -> Run:
     """The run of a new session; for worker threads. Raises ScenarioError, also for a network that is too large."""
     spec = protocol(scenario.protocol.name)
+    clients = 0 if scenario.clients is None else scenario.clients.count or 0
+    _check(node_count(scenario.topology.model_dump(exclude_none=True)) + clients, spec, settings)
     if _pairwise(spec):  # the state of a large network takes long to build
         network = scenario.network(drawn=False)
         _check(network.n, spec, settings)

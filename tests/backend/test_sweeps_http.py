@@ -14,7 +14,7 @@ import pytest
 
 from backend import extras
 from backend.jobs import estimate, networks, results, schemas, worker_process
-from backend.jobs.limits import node_count
+from backend.networks import node_count
 from engine.core.errors import ScenarioError
 from engine.run import views
 from engine.run.batch import play_one
@@ -378,6 +378,7 @@ def test_too_many_sweeps_from_one_address(own_server: Callable[..., Serving]) ->
         ({"kind": "line", "n": 7}, 7),
         ({"kind": "grid", "rows": 3, "cols": 4}, 12),
         ({"kind": "zones", "Z": 3, "clients": 5}, 14),
+        ({"kind": "geometric", "groups": {"b": 4, "s": 2}, "range_m": 9}, 6),
         ({"kind": "explicit", "nodes": [{"id": "a"}, {"id": "b"}], "links": []}, 2),
         ({"kind": "builtin", "name": "leipzig"}, 0),
     ],
