@@ -165,6 +165,20 @@ def hops_from(start: int, adjacency: Sequence[Sequence[int]]) -> dict[int, int]:
     return hops
 
 
+def depths(adjacency: Sequence[Sequence[int]], roots: Sequence[int]) -> list[int]:
+    """Per node: the hops from the first of `roots` in its connected part, or else from the smallest node there."""
+    hops = [-1] * len(adjacency)
+    for root in (*roots, *range(len(adjacency))):
+        if hops[root] < 0:
+            hops[root], order = 0, [root]
+            for v in order:
+                for w in adjacency[v]:
+                    if hops[w] < 0:
+                        hops[w] = hops[v] + 1
+                        order.append(w)
+    return hops
+
+
 def levels(start: int, adjacency: Sequence[Sequence[int]]) -> Iterator[set[int]]:
     """The nodes 0, 1, 2 … hops away."""
     level, seen = {start}, {start}

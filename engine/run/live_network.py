@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import cached_property
 from typing import Any
 
 from engine.networks.network import Network, Position
@@ -54,7 +55,11 @@ class LiveNetwork:
         self.chosen: dict[str, frozenset[int]] = {}
         """By parameter that chooses nodes: those that are meant."""
         self._index = {name: v for v, name in enumerate(ids)}
-        self._link = {pair: k for k, pair in enumerate(links)}
+
+    @cached_property
+    def _link(self) -> dict[tuple[int, int], int]:
+        """The number of each link. Most runs never ask for one."""
+        return {pair: k for k, pair in enumerate(self.links)}
 
     @classmethod
     def of(cls, network: Network, link_quality: LinkQuality | None) -> LiveNetwork:

@@ -30,7 +30,7 @@ from engine.core.simulator import JITTER
 from engine.core.trace import COMMAND, SEND, Record
 from engine.layers.truth import structure
 from engine.mobility.mobility import Ways
-from engine.networks.network import Network, central_node
+from engine.networks.network import Network, central_node, depths
 from engine.networks.node_choice import choose
 from engine.registry import as_tuple, parameters, protocol, warnings
 from engine.run import snapshot, views
@@ -522,8 +522,11 @@ def _deepest(network: Network, root: int, most: int, ways: Ways) -> int:
     (left, top), (right, bottom) = ways.corners
     across = ceil(sqrt((right - left) ** 2 + (bottom - top) ** 2) / (network.range_m or inf))
     near = network.adjacency
-    truth = structure(near, [[1] * len(row) for row in near], [1] * network.n, root=root, most=most)
-    return 2 * max(across, *truth.dist) + 8
+    if max(map(len, near)) <= most:  # all links are used, so a plain search finds the same, and far sooner
+        dist = depths(near, [] if root == NONE else [root])
+    else:
+        dist = structure(near, [[1] * len(row) for row in near], [1] * network.n, root=root, most=most).dist
+    return 2 * max(across, *dist) + 8
 
 
 def _topics(scenario: Scenario, workload: Sequence[Command]) -> Contents:

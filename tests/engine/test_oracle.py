@@ -10,6 +10,8 @@ from hypothesis import strategies as some
 from engine.core.declare import NONE
 from engine.layers.next_subscribers import find_next
 from engine.layers.truth import Truth, first_closer, parts, structure
+from engine.networks.network import depths
+from engine.networks.random_networks import Gnp
 from engine.run.report import run_report
 from tests.engine.cases import differences, seen
 from tests.engine.support import converge, legitimate, play, publish, rings, scenario, subscribe
@@ -127,3 +129,10 @@ def test_when_all_subscribe_the_tree_is_used_exactly() -> None:
     topology = {"kind": "gnp", "n": 20, "mean_degree": 6}
     run = play(scenario(topology, [*(subscribe(str(v)) for v in range(20)), publish("7", 30)]), 31.0)
     assert run.publications[0].messages == 19
+
+
+@pytest.mark.parametrize("root", [NONE, 0, 17, 59])
+def test_a_plain_search_finds_the_same_depths(root: int) -> None:
+    near = Gnp(kind="gnp", n=60, mean_degree=1.5, allow_disconnected=True).build(drawn=False).adjacency
+    truth = structure(near, [[1] * len(row) for row in near], [1] * 60, root=root, most=60)
+    assert depths(near, [] if root == NONE else [root]) == truth.dist
