@@ -2,10 +2,12 @@
 
 import sys
 from argparse import ArgumentTypeError
+from math import ceil
 
 from engine.documents.limits import MAX_SEED, MAX_TIME_S
 
 MAX_COUNT = 10_000_000
+MAX_GB = 100_000
 BAR_WIDTH = 24
 
 
@@ -26,13 +28,22 @@ def seed(text: str) -> int:
 
 def seconds(text: str) -> float:
     """Argument type: virtual seconds."""
+    return _positive(text, MAX_TIME_S, "seconds")
+
+
+def gigabytes(text: str) -> int:
+    """Argument type: GB, as bytes."""
+    return ceil(_positive(text, MAX_GB, "GB") * 1e9)
+
+
+def _positive(text: str, most: float, unit: str) -> float:
     try:
         value = float(text)
     except ValueError:
         value = -1.0
-    if 0.0 < value <= MAX_TIME_S:
+    if 0.0 < value <= most:
         return value
-    raise ArgumentTypeError(f"{text!r}; allowed are more than 0 and at most {MAX_TIME_S:,.0f} seconds")
+    raise ArgumentTypeError(f"{text!r}; allowed are more than 0 and at most {most:,.0f} {unit}")
 
 
 def _whole_number(text: str, least: int, most: int, most_text: str) -> int:

@@ -107,6 +107,8 @@ def main(argv: Sequence[str] | None = None) -> int:
     except Refusal as refusal:
         e = refusal.error
         return _user_mistake(f"{e.path}: {e.message} (found {e.value}); allowed: {e.allowed}")
+    except MemoryError:
+        return _user_mistake("out of memory; try a smaller network or a shorter run")
     except KeyboardInterrupt:
         clear_progress()
         print("stopped", file=sys.stderr)

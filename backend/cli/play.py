@@ -13,10 +13,11 @@ from typing import Any
 
 from backend.cli.files import open_output, read_file
 from backend.cli.networks import find_network
-from backend.terminal import clear_progress, is_terminal, seconds, show_progress
+from backend.memory import available_bytes
+from backend.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
-from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.mobility.formats.registry import read_movements
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -59,6 +60,12 @@ def add_to(commands: Any) -> None:
         help="auto (default) chooses the engine that finishes sooner; both give the same results, but only "
         "interpreted writes traces",
     )
+    run.add_argument(
+        "--memory",
+        metavar="GB",
+        type=gigabytes,
+        help="refuse a run that is estimated to need more (default: what is available on this machine)",
+    )
     run.set_defaults(run=_run)
 
     text = "play a scenario to its end and print its share link, the part after #"
@@ -79,8 +86,8 @@ def _run(args: argparse.Namespace) -> int:
         allowed = "auto or interpreted beside --trace"
         raise ScenarioError("--engine", "compiled", allowed, "the compiled engine keeps no trace")
     engine = "interpreted" if args.trace else args.engine
-    run = _load(args.file, "all" if args.trace else "none", engine, args.mobility, args.topology)
-    with ExitStack() as files:
+    with by_memory(args.memory or available_bytes()), ExitStack() as files:
+        run = _load(args.file, "all" if args.trace else "none", engine, args.mobility, args.topology)
         write_trace = _ignore
         if args.trace:
             out = files.enter_context(open_output(args.trace))
@@ -142,9 +149,11 @@ def _load(
         ids = scenario.topology.for_moving_nodes().build(scenario.seed, drawn=False).ids
         mobility = read_movements(read_file(movement_file, MAX_DOCUMENT), movement_file, ids).mobility
         scenario = scenario.model_copy(update={"mobility": mobility})
+    # A layout takes long. It matters only where nodes move, or join beside others.
+    drawn = scenario.mobility.moves or any(event.new_nodes for event in scenario.events)
     with CompilationNotice() as notice:
         try:
-            return Run(scenario, trace=trace, engine=engine, compiling=notice.begin)
+            return Run(scenario, trace=trace, engine=engine, compiling=notice.begin, drawn=drawn)
         except OutsideSubset as outside:
             allowed = "auto or interpreted for this protocol"
             raise ScenarioError("--engine", engine, allowed, "; ".join(outside.breaches)) from None

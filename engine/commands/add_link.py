@@ -20,6 +20,7 @@ class AddLink(Command):
     title = "Link"
     wording = Wording("{link}", "are linked", "were linked", "links are added")
     symbol, effect = "join", "change"
+    reshapes = True
     menu = Menu("node", "k", when="router")
 
     do: Literal["add-link"]

@@ -9,7 +9,7 @@ from pydantic import Field
 from engine.commands.command import ANY, Command, Wording
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Coordinate, NodeId
-from engine.documents.limits import MAX_NODES
+from engine.documents.limits import MAX_NODES, most_nodes
 
 if TYPE_CHECKING:
     from engine.commands.node_registry import NodeRegistry
@@ -22,6 +22,7 @@ class AddNode(Command):
     title = "Add a node"
     wording = Wording("{id}", "joins", "joined", "nodes join")
     symbol, effect = "join", "change"
+    reshapes = True
 
     do: Literal["add-node"]
     id: NodeId
@@ -39,8 +40,8 @@ class AddNode(Command):
             raise ScenarioError(f"{path}.id", self.id, "an id that no node has yet", "id already taken")
         if self.id == ANY:
             raise ScenarioError(f"{path}.id", self.id, 'another id; "*" means every node', "reserved id")
-        if len(registry.ids()) >= MAX_NODES:
-            raise ScenarioError(path, self.id, f"at most {MAX_NODES:,} nodes", "too many nodes")
+        if len(registry.ids()) >= most_nodes():
+            raise ScenarioError(path, self.id, f"at most {most_nodes():,} nodes", "too many nodes")
         if registry.network.range_m is not None and self.links:
             allowed = "no links: here they follow from the range"
             problem = "links on a network with a range"

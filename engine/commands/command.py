@@ -63,6 +63,8 @@ class Command(Part):
     menu: ClassVar[Menu | None] = None
     service: ClassVar[bool] = False
     """Whether it needs a protocol with a service of the same name."""
+    reshapes: ClassVar[bool] = False
+    """Whether it may call `Simulation.reshape`, for which a compiled run needs memory for an interpreted copy."""
 
     t: Time
     do: str

@@ -22,6 +22,7 @@ class CorruptMessages(Command):
         "{share} of the messages in flight", "are corrupted", "were corrupted", "corruptions of messages"
     )
     symbol, effect = "corrupted", "fault"
+    reshapes = True
 
     do: Literal["corrupt-messages"]
     share: Fraction

@@ -19,6 +19,7 @@ class MoveNode(Command):
     title = "Move"
     wording = Wording("{node}", "moves", "moved", "nodes move")
     symbol, effect = "move", "change"
+    reshapes = True
     menu = Menu("node", "m", when="router")
 
     do: Literal["move-node"]

@@ -232,7 +232,8 @@ class _Writer:
         """A node joins beside one that works: on a link of it where links follow from places, else linked to it."""
         by_place, reach = self.registry.by_place, self.registry.network.range_m or inf
         first = self._pick(stream, self.nodes, lambda v: self._works(v, t) and self._at(v)[2] < reach)
-        if first is None or len(self.nodes) >= MAX_NODES:
+        # A network that a server can play remains one. Memory must not decide here: a run is the same everywhere.
+        if first is None or self.registry.network.n <= MAX_NODES <= len(self.nodes):
             return
         node = f"{self.prefix}-{len(self.index_by_id) + 1}"
         while self.registry.has(node) or node in self.taken:

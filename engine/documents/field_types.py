@@ -5,13 +5,14 @@ JSON schema still gets the plain `minimum`, `maximum`, `maxLength`.
 """
 
 import math
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Annotated, Any
 
 from pydantic import BaseModel, ConfigDict, GetCoreSchemaHandler, GetJsonSchemaHandler
 from pydantic_core import CoreSchema, PydanticCustomError, core_schema
 
-from engine.documents.limits import MAX_COORDINATE, MAX_ID, MAX_NODES, MAX_TIME_S
+from engine.documents.limits import MAX_COORDINATE, MAX_ID, MAX_TIME_S, most_nodes, reason
 
 
 class Part(BaseModel):
@@ -111,6 +112,27 @@ class WholeNumber(FieldType):
 
 
 @dataclass(frozen=True)
+class NetworkSize(FieldType):
+    """A whole number from `low` to a limit that may depend on memory: see `engine.documents.limits`."""
+
+    low: int
+    unit: str = ""
+    high: Callable[[], int] = most_nodes
+
+    def _range(self) -> WholeNumber:
+        return WholeNumber(self.low, self.high(), (self.unit + reason()).strip())
+
+    def allowed(self) -> str:
+        return self._range().allowed()
+
+    def check(self, value: object) -> object:
+        return self._range().check(value)
+
+    def limits(self) -> dict[str, Any]:
+        return self._range().limits()
+
+
+@dataclass(frozen=True)
 class Text(FieldType):
     """Text of `shortest` to `longest` characters; `printable` leaves out line breaks and the like."""
 
@@ -194,7 +216,7 @@ Duration = Annotated[float, Number(0, MAX_TIME_S, "seconds", open_low=True)]
 Fraction = Annotated[float, Number(0, 1)]
 Coordinate = Annotated[float, Number(-MAX_COORDINATE, MAX_COORDINATE)]
 Metres = Annotated[float, Number(0, MAX_COORDINATE, "metres", open_low=True)]
-NodeCount = Annotated[int, WholeNumber(1, MAX_NODES)]
+NodeCount = Annotated[int, NetworkSize(1)]
 Boolean = Annotated[bool, Flag()]
 
 

@@ -1,4 +1,12 @@
-"""How big a document, a file or a network may be; one place for all of them."""
+"""How big a document, a file or a network may be; one place for all of them.
+
+The constants hold unless a caller asks for `by_memory`. A server never does, so it refuses a larger network when it reads
+the document.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 
 MAX_NODES = 20_000
 MAX_LINKS = 400_000
@@ -21,3 +29,42 @@ MAX_STATE = 1_000_000_000
 
 MAX_TIME_S = 1e6
 MAX_COORDINATE = 1e7
+
+NODE_BYTES, LINK_BYTES = 1_500, 500
+"""About what a run needs with the smallest protocol. Building the network alone needs less."""
+
+_memory: ContextVar[int | None] = ContextVar("memory", default=None)
+
+
+@contextmanager
+def by_memory(size: int) -> Iterator[None]:
+    """In this block, and in this thread only, a run may be as large as fits into `size` bytes.
+
+    Networks in files and lists in documents keep their limits.
+    """
+    token = _memory.set(size)
+    try:
+        yield
+    finally:
+        _memory.reset(token)
+
+
+def memory() -> int | None:
+    """The bytes that a run may take; None: the constants limit it."""
+    return _memory.get()
+
+
+def most_nodes() -> int:
+    """How many nodes a generated network may have."""
+    return max(MAX_NODES, (memory() or 0) // NODE_BYTES)
+
+
+def most_links() -> int:
+    """How many links a generated network may have."""
+    return max(MAX_LINKS, (memory() or 0) // LINK_BYTES)
+
+
+def reason() -> str:
+    """Where these two limits come from, as the end of an error message."""
+    size = memory()
+    return "" if size is None else f" with {size / 1e9:.3g} GB of memory"

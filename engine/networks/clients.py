@@ -12,7 +12,7 @@ from pydantic import Field, model_validator
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.documents.field_types import NodeCount, Part, invalid
-from engine.documents.limits import MAX_NODES
+from engine.documents.limits import most_nodes
 from engine.networks import regular_layout
 from engine.networks.network import Network, sorted_links
 from engine.networks.node_choice import REST, NodeChoice, choose
@@ -41,8 +41,8 @@ class Clients(Part):
         draw = Stream(seed, "clients")
         routers = [] if self.at is None else choose(self.at, network, draw, "clients.at")
         count = self.count or len(routers)
-        if network.n + count > MAX_NODES:
-            allowed = f"at most {MAX_NODES - network.n:,} in a network of {network.n:,} routers"
+        if network.n + count > most_nodes():
+            allowed = f"at most {most_nodes() - network.n:,} in a network of {network.n:,} routers"
             raise ScenarioError("clients.count", count, allowed, "too many clients")
         return attach(
             network, [routers[k % len(routers)] if routers else draw.below(network.n) for k in range(count)]

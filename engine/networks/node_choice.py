@@ -7,7 +7,7 @@ from pydantic import Field
 
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
-from engine.documents.field_types import FieldType, NodeId, Number, Part, WholeNumber, invalid
+from engine.documents.field_types import FieldType, NetworkSize, NodeId, Number, Part, invalid
 from engine.documents.limits import MAX_ID, MAX_NODES
 from engine.documents.wording import listed
 from engine.networks.network import Network
@@ -44,7 +44,7 @@ class _NodeChoice(FieldType):
             if value.keys() != {"share"}:
                 raise invalid("not a choice of nodes", self.allowed())
             SHARE.check(value["share"])
-        return WholeNumber(1, MAX_NODES, "nodes").check(value) if isinstance(value, int) else value
+        return NetworkSize(1, "nodes").check(value) if isinstance(value, int) else value
 
 
 Ids = Annotated[tuple[NodeId, ...], Field(min_length=1, max_length=MAX_NODES)]

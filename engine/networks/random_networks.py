@@ -12,7 +12,7 @@ from pydantic import Field, model_validator
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.documents.field_types import Boolean, FieldType, Metres, NodeCount, Number, invalid
-from engine.documents.limits import MAX_LINKS, MAX_NODES
+from engine.documents.limits import most_links, most_nodes, reason
 from engine.documents.variant import Preset
 from engine.networks.layout import lay_out
 from engine.networks.network import Network, Pairs, linked_within, numbered
@@ -80,8 +80,8 @@ class Geometric(Source):
     def _one_density(self) -> Geometric:
         if (self.n is None) == (self.groups is None):
             raise invalid("neither or both of n and groups", "exactly one of n and groups")
-        if self.count > MAX_NODES:
-            raise invalid(f"{self.count:,} nodes in all groups", f"at most {MAX_NODES:,} nodes")
+        if self.count > most_nodes():
+            raise invalid(f"{self.count:,} nodes in all groups", f"at most {most_nodes():,} nodes{reason()}")
         if (self.mean_degree is None) == (self.range_m is None):
             raise invalid(
                 "neither or both of mean_degree and range_m", "exactly one of mean_degree and range_m"
@@ -111,7 +111,7 @@ class Geometric(Source):
             draw = Stream(seed, "geometric", k)
             positions = [(round(draw.uniform() * side, 3), round(draw.uniform() * side, 3)) for _ in range(n)]
             x, y = tuple(x for x, _ in positions), tuple(y for _, y in positions)
-            return linked_within(x, y, reach, most=MAX_LINKS)
+            return linked_within(x, y, reach, most=most_links())
 
         links = _connected(attempt, n, self.allow_disconnected, field, given)
         made = replace(numbered(links, (x, y)), range_m=reach, metric=True)
@@ -162,9 +162,10 @@ def _check_degree(n: int, mean_degree: float) -> None:
         raise invalid(
             f"mean_degree {mean_degree:g} with {n:,} nodes", f"mean_degree of at most n - 1 = {n - 1:,}"
         )
-    if n * mean_degree / 2 > MAX_LINKS:
+    if n * mean_degree / 2 > most_links():
         raise invalid(
-            f"{n * mean_degree / 2:,.0f} links", f"n · mean_degree / 2 of at most {MAX_LINKS:,} links"
+            f"{n * mean_degree / 2:,.0f} links",
+            f"n · mean_degree / 2 of at most {most_links():,} links{reason()}",
         )
 
 

@@ -9,8 +9,8 @@ from typing import Annotated, Literal
 from pydantic import model_validator
 
 from engine.core.rng import Stream
-from engine.documents.field_types import NodeCount, WholeNumber, invalid
-from engine.documents.limits import MAX_NODES
+from engine.documents.field_types import NetworkSize, NodeCount, invalid
+from engine.documents.limits import most_nodes, reason
 from engine.documents.variant import Preset
 from engine.networks import regular_layout
 from engine.networks.clients import attach
@@ -39,7 +39,7 @@ class Ring(Source):
     presets = (Preset("Circle", "Nodes in a circle: one link too many for a tree.", {"n": 24}),)
 
     kind: Literal["ring"]
-    n: Annotated[int, WholeNumber(3, MAX_NODES)]
+    n: Annotated[int, NetworkSize(3)]
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """See Source."""
@@ -54,7 +54,7 @@ class Star(Source):
     presets = (Preset("Star", "One centre and leaves: the flattest tree.", {"n": 24}),)
 
     kind: Literal["star"]
-    n: Annotated[int, WholeNumber(2, MAX_NODES)]
+    n: Annotated[int, NetworkSize(2)]
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """See Source."""
@@ -80,13 +80,13 @@ class Grid(Source):
 
     @model_validator(mode="after")
     def _size(self) -> Grid:
-        allowed = f"either rows and cols (at most {MAX_NODES:,} nodes in all), or n"
+        allowed = f"either rows and cols (at most {most_nodes():,} nodes in all{reason()}), or n"
         if self.n is not None:
             if self.rows is not None or self.cols is not None:
                 raise invalid("n beside rows or cols", allowed)
         elif self.rows is None or self.cols is None:
             raise invalid("no size", allowed)
-        elif self.rows * self.cols > MAX_NODES:
+        elif self.rows * self.cols > most_nodes():
             raise invalid(f"{self.rows * self.cols:,} nodes", allowed)
         return self
 
@@ -113,15 +113,15 @@ class Zones(Source):
     )
 
     kind: Literal["zones"]
-    Z: Annotated[int, WholeNumber(1, 141, "zones a side")]
-    clients: Annotated[int, WholeNumber(0, MAX_NODES)] = 0
+    Z: Annotated[int, NetworkSize(1, "zones a side", lambda: math.isqrt(most_nodes()))]
+    clients: Annotated[int, NetworkSize(0)] = 0
 
     @model_validator(mode="after")
     def _size(self) -> Zones:
-        if self.Z**2 + self.clients > MAX_NODES:
+        if self.Z**2 + self.clients > most_nodes():
             raise invalid(
                 f"{self.Z**2 + self.clients:,} nodes",
-                f"Z·Z routers and clients, at most {MAX_NODES:,} in all",
+                f"Z·Z routers and clients, at most {most_nodes():,} in all{reason()}",
             )
         return self
 

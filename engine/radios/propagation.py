@@ -23,6 +23,7 @@ from pydantic import Field
 from engine.core.errors import ScenarioError
 from engine.core.medium import DECAY, MAX_HAZARD, Medium, Physical, survival
 from engine.core.rng import GOLD, MASK, UNIT, mix, stream_base
+from engine.documents import limits
 from engine.documents.field_types import Number
 from engine.networks.network import Network, Position
 from engine.radios import scalar
@@ -40,6 +41,7 @@ LOWEST_DB, HIGHEST_DB = -20.0, 20.0  # its ends: nothing survives below, everyth
 BELOW_NOISE_DB = 6.0  # weaker signals than this below the noise are left out
 TYPICAL_BYTES = 30  # of the frame by which the quality of a link is measured
 LEAST_QUALITY = 0.1  # below this there is no link
+PAIR_BYTES = 500  # of memory, for two nodes that may hear each other
 
 Decibels = Annotated[float, Number(0.0, 30.0, "dB")]
 Power = Annotated[float, Number(-150.0, 50.0, "dBm")]
@@ -229,7 +231,8 @@ class Propagation(SharedMedium):
         weakest_dbm = self.noise_dbm - BELOW_NOISE_DB
         reach = self.reach_m(self.tx_dbm + 4.0 * self.shadowing_db - weakest_dbm)
         x, y, z = positions.T
-        a, b = vectorised.pairs_within(x, y, z, reach, np.flatnonzero(changed))
+        most = (limits.memory() or math.inf) / PAIR_BYTES
+        a, b = vectorised.pairs_within(x, y, z, reach, np.flatnonzero(changed), most)
         pairs: Any = np.array((a, b)).T
         mw = np.array(self.mean_powers(seed, positions, pairs), float)
         heard = mw >= milliwatts(weakest_dbm)

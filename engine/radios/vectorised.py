@@ -9,6 +9,7 @@ from typing import Any, TypeAlias
 
 import numpy as np
 
+from engine.core.errors import ScenarioError
 from engine.core.medium import DECAY_STEPS
 from engine.core.portable_math import LN2_HIGH, LN2_LOW, LN10
 
@@ -96,11 +97,20 @@ def milliwatts(dbm: Array) -> Array:
     return exp(dbm / 10.0 * LN10)
 
 
-def pairs_within(x: Array, y: Array, z: Array, reach: float, nodes: Array) -> tuple[Array, Array]:
-    """All pairs of one of `nodes` and another point at most `reach` apart: each pair once, as an index in two arrays."""
-    others, near = np.ones(len(x), bool), [nodes[:0]]
+def pairs_within(
+    x: Array, y: Array, z: Array, reach: float, nodes: Array, most: float
+) -> tuple[Array, Array]:
+    """All pairs of one of `nodes` and another point at most `reach` apart: each pair once, as an index in two arrays.
+
+    Raises: ScenarioError when there are more than `most`.
+    """
+    others, near, count = np.ones(len(x), bool), [nodes[:0]], 0
     for v in nodes.tolist():
         others[v] = False
         dx, dy, dz = x - x[v], y - y[v], z - z[v]
         near.append(np.flatnonzero(others & (dx * dx + dy * dy + dz * dz <= reach * reach)))
+        if (count := count + len(near[-1])) > most:
+            allowed = f"at most {most:,.0f} pairs: fewer nodes, a larger area, or less power"
+            problem = "not enough memory for all pairs of nodes that may hear each other"
+            raise ScenarioError("radio", f"{len(x):,} nodes", allowed, problem)
     return np.repeat(nodes, [len(row) for row in near[1:]]), np.concatenate(near)

@@ -2,8 +2,10 @@
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
+from engine.commands.command import Command
+from engine.commands.publish import Publish
 from engine.core.declare import NONE, Env, Input, Layer, ProtocolSpec, fields
 from engine.core.errors import ScenarioError
 from engine.core.storage import entries
@@ -11,27 +13,70 @@ from engine.documents import limits
 
 ENTRY = 8
 """Bytes of an entry in a list; in the compiled engine it takes that or less."""
+PROGRAM = 300_000_000
+"""Bytes of Python, the packages and the compiler."""
 
 
-def check_memory(spec: ProtocolSpec, degrees: Sequence[int], channels: int, par: Any, path: str) -> None:
-    """Refuse a network, given by the number of neighbours of each node, whose state is too large. Raises ScenarioError."""
+class Bytes(NamedTuple):
+    """What a part of a run takes at its peak, measured and rounded up."""
+
+    node: int
+    slot: int = 0
+    entry: int = 0  # of the state
+    route: int = 0  # from one node to another, where messages go to far nodes
+
+
+COMPILED = Bytes(node=1_800, slot=250, entry=8, route=2)
+INTERPRETED = Bytes(node=16_000, slot=600, entry=24, route=8)
+MEDIUM = Bytes(node=500, slot=250)
+PUBLICATION = 9
+"""Bytes for each node and publication in the compiled engine, while its log is being enlarged."""
+
+
+def parts_of(commands: Sequence[Command], *, compiled: bool, medium: bool) -> list[Bytes]:
+    """What takes memory in a run with these commands."""
+    parts = [MEDIUM] if medium else []
+    if compiled:
+        parts += [COMPILED, Bytes(node=PUBLICATION * sum(isinstance(c, Publish) for c in commands))]
+    if not compiled or any(c.reshapes or c.new_nodes for c in commands):
+        parts.append(INTERPRETED)
+    return parts
+
+
+def check_memory(
+    spec: ProtocolSpec,
+    degrees: Sequence[int],
+    channels: int,
+    par: Any,
+    path: str,
+    parts: Sequence[Bytes] = (INTERPRETED,),
+) -> None:
+    """Refuse a network, given by the number of neighbours of each node, that is too large. Raises ScenarioError.
+
+    Within `limits.by_memory` all `parts` of the run count, else only its state.
+    """
+    limit, program = limits.memory(), PROGRAM
+    if limit is None:
+        limit, program, parts = limits.MAX_STATE, 0, [Bytes(node=0, entry=ENTRY)]
 
     def needed(rows: Sequence[int]) -> int:
-        return ENTRY * entries(spec, rows, Env(len(rows), NONE, channels), par)
+        n, slots, state = len(rows), sum(rows), entries(spec, rows, Env(len(rows), NONE, channels), par)
+        routes = n * n if spec.has_far_messages else 0
+        return program + sum(x.node * n + x.slot * slots + x.entry * state + x.route * routes for x in parts)
 
     def smaller(n: int) -> int:
         """The same for a network of n nodes of the same kind: every so many-th node, those with most links first."""
         return needed([min(n - 1, ranked[k * len(ranked) // n]) for k in range(n)])
 
-    if (size := needed(degrees)) <= limits.MAX_STATE:
+    if (size := needed(degrees)) <= limit:
         return
     ranked = sorted(degrees, reverse=True)
-    fits = bisect_right(range(1, len(ranked)), limits.MAX_STATE, key=smaller)
+    fits = bisect_right(range(1, len(ranked)), limit, key=smaller)
     raise ScenarioError(
         path,
         f"{len(degrees):,} nodes",
         f"about {fits:,} nodes in a network of this kind, or another protocol",
-        f"{spec.title} needs {size / 1e9:,.1f} GB for this network, the limit is {limits.MAX_STATE / 1e9:g} GB",
+        f"{spec.title} needs {size / 1e9:,.1f} GB for this network, the limit is {limit / 1e9:.3g} GB",
     )
 
 

@@ -28,6 +28,7 @@ from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.rng import Stream
 from engine.core.simulator import JITTER
 from engine.core.trace import COMMAND, SEND, Record
+from engine.documents.limits import MAX_NODES
 from engine.layers.truth import structure
 from engine.mobility.mobility import Ways
 from engine.networks.network import Network, central_node, depths
@@ -37,7 +38,7 @@ from engine.run import snapshot, views
 from engine.run.deliveries import Publication
 from engine.run.inputs import knows_places
 from engine.run.live_network import LiveNetwork
-from engine.run.memory import check_memory
+from engine.run.memory import check_memory, parts_of
 from engine.run.recoveries import Recoveries
 from engine.run.simulation import Simulation
 from engine.run.topics import Channels, Contents
@@ -48,6 +49,7 @@ if TYPE_CHECKING:
     from engine.run.movement import Movement
 
 NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
+RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be judged for minutes
 WORTH_COMPILING = 300_000  # events; below this the interpreted engine has ended before the code is loaded
 MORE_RECORDS = 64  # room for subscriptions that are yet to come
 CHANNELS = 8  # room for them, where the protocol has no parameter for that
@@ -118,7 +120,7 @@ class Run:
                 steps, stands = state["walked"]
                 movement.go_on(steps, stands, state["simulation"]["sim"]["peers"])
             movement.put(self.network)
-        more = max(1, ceil(len(network.ids) / NODES_PER_SAMPLE))
+        more = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
         self.sample_s = scenario.radio.sample_s * more if judged else inf
         self.schedule = Schedule(scenario, network)
         timers = [self.params[name] for layer in spec.layers for name in layer.every.values()]
@@ -143,8 +145,13 @@ class Run:
         """The simulation on the chosen engine."""
         spec, par = self.protocol, as_tuple(self.protocol, self.params)
         reused = None if movement is None else movement.slots
-        peers = self.network.peers() if reused is None else reused.peers
-        check_memory(spec, list(map(len, peers)), self._room, par, "topology")
+        degrees = list(map(len, self.network.peers() if reused is None else reused.peers))
+        planned, medium = self.schedule.planned, self.scenario.radio.constant_delay_s is None
+
+        def check(*, compiled: bool) -> None:
+            parts = parts_of([*planned, *self.scenario.events], compiled=compiled, medium=medium)
+            check_memory(spec, degrees, self._room, par, "topology", parts)
+
         simulate = partial(
             Simulation,
             spec,
@@ -154,12 +161,13 @@ class Run:
             channels=self._room,
             seed=self.scenario.seed,
             radio=self.scenario.radio,
-            topics=_topics(self.scenario, self.schedule.planned) if spec.by_content else Channels(),
+            topics=_topics(self.scenario, planned) if spec.by_content else Channels(),
             movement=movement,
             measured={} if movement is not None and not movement.of_clients else self._measured,
         )
-        is_long = self.events_per_s * self.scenario.duration_s > WORTH_COMPILING
+        is_long = self.events_per_s * self.scenario.duration_s > WORTH_COMPILING or len(degrees) > MAX_NODES
         if engine == "compiled" or (engine == "auto" and spec.compiled and is_long):
+            check(compiled=True)
             # Importing numba takes half a second, so only runs that need it do.
             from engine.run.compiled_simulation import CompiledSimulation
 
@@ -170,6 +178,7 @@ class Run:
             except OutsideSubset:
                 if engine == "compiled":
                     raise
+        check(compiled=False)
         return simulate()
 
     def _chosen(self, name: str, network: Network) -> list[int]:

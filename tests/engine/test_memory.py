@@ -4,12 +4,15 @@ from typing import Any
 
 import pytest
 
+from engine.commands import storm
 from engine.core import storage
 from engine.core.errors import ScenarioError
 from engine.documents import limits
 from engine.registry import protocols
 from engine.run.batch import play_one
+from engine.run.memory import PROGRAM
 from engine.run.run import Run
+from engine.run.simulation import Simulation
 from engine.scenario.scenario import load_scenario
 
 
@@ -64,3 +67,57 @@ def test_what_is_said_to_fit_does_and_one_more_node_does_not(monkeypatch: pytest
     later["events"] = [{"t": 0.5, "do": "add-node", "id": "late", "x": 0, "y": 0, "links": ["0"]}]
     with pytest.raises(ScenarioError, match=r"events\[0\].*the limit is"):
         Run(load_scenario(later)).advance(1.0)
+
+
+# --- limited by memory
+
+
+def test_memory_replaces_the_constants_only_within_its_block() -> None:
+    with limits.by_memory(10**10):
+        assert load_scenario(document("psvr", 20_001, "line")).network().n == 20_001
+        with pytest.raises(ScenarioError, match="with 10 GB of memory"):
+            load_scenario(document("psvr", 10**8, "line"))
+    with pytest.raises(ScenarioError, match=r"1 to 20,000$"):
+        load_scenario(document("psvr", 20_001, "line"))
+
+
+@pytest.mark.parametrize(
+    ("engine", "changes"),
+    [
+        ("interpreted", {}),
+        ("compiled", {"events": [{"t": 1, "do": "add-link", "link": ["0", "9"]}]}),
+        ("compiled", {"events": [{"t": 0, "do": "storm", "duration_s": 1, "joins_per_s": 1}]}),
+        ("compiled", {"workload": {"start_s": 0, "rate_per_s": 1_000}}),
+        ("compiled", {"protocol": {"name": "source-trees"}}),
+    ],
+)
+def test_all_that_takes_memory_counts_before_a_run_begins(
+    monkeypatch: pytest.MonkeyPatch, engine: str, changes: dict[str, Any]
+) -> None:
+    def allocate(*args: Any, **given: Any) -> None:
+        raise NotImplementedError
+
+    monkeypatch.setattr(Simulation, "__init__", allocate)
+    plain = document("psvr", 1_000, "line")
+    with limits.by_memory(PROGRAM + 8_000_000):
+        with pytest.raises(NotImplementedError):
+            Run(load_scenario(plain), engine="compiled")
+        with pytest.raises(ScenarioError, match=r"the limit is.*about \d+ nodes"):
+            Run(load_scenario(plain | changes), engine=engine)
+
+
+def test_too_many_signals_are_refused() -> None:
+    topology = {"kind": "geometric", "n": 100, "side_m": 10, "range_m": 10}
+    scenario = load_scenario(document("psvr", 1) | {"topology": topology, "radio": {"kind": "log-distance"}})
+    with limits.by_memory(1_000_000), pytest.raises(ScenarioError, match="all pairs of nodes"):
+        scenario.network()
+
+
+def test_nodes_join_a_network_beyond_the_constant(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(storm, "MAX_NODES", 6)
+    events = [{"t": 0, "do": "storm", "duration_s": 1, "joins_per_s": 10}]
+    within, beyond = (Run(load_scenario(document("flooding", n) | {"events": events})) for n in (5, 7))
+    within.advance(1.0)
+    beyond.advance(1.0)
+    assert len(within.network.ids) == 6
+    assert len(beyond.network.ids) > 7
