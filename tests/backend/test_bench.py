@@ -241,3 +241,10 @@ def test_moving_costs_something_beside_standing(
     for _, standing, walking, ratio in rows:
         costs = [float(ns.replace(",", "")) for ns in (standing, walking)]
         assert costs[1] / costs[0] == pytest.approx(float(ratio), rel=0.02)
+
+
+def test_scale_plays_until_the_network_is_legitimate(tmp_path: Path) -> None:
+    assert main(["scale", "--nodes", "100", "--write", str(tmp_path)]) == 0
+    assert re.search(
+        r"^\| 100 +\| 17\.9 +\| 64,916 ", (tmp_path / "performance.md").read_text(), re.MULTILINE
+    )

@@ -7,6 +7,7 @@
 - `kernels`: the static kernels beside networkx, or with `--prove` beside the event engine.
 - `moving`: what it costs that nodes move.
 - `radio`: both engines on positions of a testbed under a real radio.
+- `scale`: time and memory of PSVR on 100 to 1,000,000 nodes.
 - `spark`: sweeps on Spark beside a plain pool of processes.
 - `steps`: the longest steps of live sessions on large networks, for each protocol and command.
 """
@@ -14,7 +15,7 @@
 import argparse
 from importlib import import_module
 
-PARTS = ("interpreted", "classroom", "engine", "kernels", "moving", "radio", "spark", "steps")
+PARTS = ("interpreted", "classroom", "engine", "kernels", "moving", "radio", "scale", "spark", "steps")
 
 
 def parser(part: str | None) -> argparse.ArgumentParser:

@@ -1,0 +1,103 @@
+"""`ringcast bench scale`: time and memory of PSVR from power-on to legitimacy, on 100 to 1,000,000 nodes.
+
+Each network has a process of its own, which does what `ringcast run` does: it sets a run up, plays it with digest and
+judges, and writes the report. It stops when all layers are legitimate and one publication has reached all subscribers.
+"""
+
+import argparse
+import gc
+import json
+import os
+import time
+from concurrent.futures import ProcessPoolExecutor
+from multiprocessing import get_context
+from typing import NamedTuple
+
+from backend.memory import available_bytes
+from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
+from backend.terminal import clear_progress, count, show_progress
+from engine.compiled.storage import LARGE
+from engine.documents import limits
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+SIZES = (100, 1_000, 10_000, 100_000, 1_000_000)
+MARK = "ringcast bench scale --write docs"
+HEAD = ("nodes", "legitimate at, s", "events", "set-up, s", "play, s", "report, s", "ns/event", "peak MB")
+GIVE_UP_S, DELIVERY_S = 300, 2.0  # virtual
+
+
+class Cost(NamedTuple):
+    """What one run took. `legitimate_s` is virtual time, the others are CPU time."""
+
+    nodes: int
+    legitimate_s: float
+    events: int
+    setup_s: float
+    play_s: float
+    report_s: float
+    peak_mb: float
+
+    def row(self) -> tuple[str, ...]:
+        """The cells under `HEAD`."""
+        times = (f"{s:,.2f}" for s in (self.setup_s, self.play_s, self.report_s))
+        rest = map(three_digits, (self.play_s / self.events * 1e9, self.peak_mb))
+        return (f"{self.nodes:,}", f"{self.legitimate_s:.1f}", f"{self.events:,}", *times, *rest)
+
+
+def set_up(nodes: int) -> Run:
+    """PSVR with its defaults and ten subscribers, on a random network."""
+    document = {
+        "version": 1,
+        "topology": {"kind": "gnp", "n": nodes, "mean_degree": 8, "allow_disconnected": True},
+        "protocol": {"name": "psvr"},
+        "workload": {"subscribers": 10, "start_s": GIVE_UP_S},
+        "duration_s": GIVE_UP_S,
+    }
+    with limits.by_memory(available_bytes()):
+        return Run(load_scenario(document), trace="none", engine="compiled", drawn=False)
+
+
+def cost(nodes: int) -> Cost:
+    """Play one network in this process. Raises RuntimeError if PSVR fails on it."""
+    begin = time.process_time()
+    run = set_up(nodes)
+    ready = time.process_time()
+    while None in run.since:
+        if run.now >= GIVE_UP_S:
+            raise RuntimeError(f"{nodes:,} nodes are not legitimate after {GIVE_UP_S} s")
+        show_progress(f"{nodes:,} nodes, {run.now:.0f} s ")
+        run.advance(run.now + 1.0)
+    legitimate_s = max(since or 0.0 for since in run.since)
+    run.command({"do": "publish", "node": run.network.ids[run.root], "channel": "c1"})
+    run.advance(run.now + DELIVERY_S)
+    played = time.process_time()
+    with open(os.devnull, "w", encoding="utf-8") as file:
+        json.dump(run_report(run), file, indent=2)
+    report_s = time.process_time() - played
+    (publication,) = run.publications
+    if not publication.delivered or publication.missing() or publication.duplicates:
+        raise RuntimeError(f"on {nodes:,} nodes the publication did not reach every subscriber once")
+    return Cost(nodes, legitimate_s, run.events, ready - begin, played - ready, report_s, peak_mb())
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """The command's options."""
+    parser.add_argument(
+        "--nodes", type=count, nargs="+", default=SIZES, help="sizes (default 100 … 1,000,000)"
+    )
+    parser.add_argument("--write", metavar="FOLDER", help="also update performance.md in this folder")
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Run the benchmark and print the table."""
+    for nodes in {min(*args.nodes, LARGE + 1), min(max(args.nodes), LARGE + 1)}:
+        set_up(nodes)  # compiles: large networks have machine code of their own
+    with ProcessPoolExecutor(
+        1, get_context("spawn"), gc.set_threshold, gc.get_threshold(), max_tasks_per_child=1
+    ) as pool:
+        rows = [pool.submit(cost, nodes).result().row() for nodes in args.nodes]
+    clear_progress()
+    publish(f"Machine: {machine()}.\n\n{table(HEAD, rows)}\n", MARK, args.write)
+    return 0
