@@ -72,7 +72,7 @@ export class OpenLesson {
     const document = solution ? this.lesson.challenge?.solution : this.lesson.scenarios[this.step.run]
     const scenario = document as unknown as Scenario
     try {
-      await opening.replace({ scenario, from_s: this.step.start, play: solution })
+      if (!(await opening.replace({ scenario, from_s: this.step.start, play: solution }))) return
     } catch (error) {
       notices.showError('The lesson cannot go on', asProblem(error))
       return

@@ -59,6 +59,7 @@ class Opening {
   private resumePlaying = false
   /** Somebody has watched a run of this tab. */
   private hasClass = false
+  private latestAsked: NewSession | null = null
 
   /** Opens the run of the address; without one, the session of this tab, else the first example. */
   async start(): Promise<void> {
@@ -173,8 +174,12 @@ class Opening {
     await this.replace({ example: name })
   }
 
-  /** Starts another run in place of the present one. Raises ApiError, and then keeps that. */
-  async replace(asked: NewSession): Promise<void> {
+  /**
+   * Starts another run in place of the present one; false: a later request has overtaken it. Raises ApiError, and
+   * then keeps the run.
+   */
+  async replace(asked: NewSession): Promise<boolean> {
+    this.latestAsked = asked
     this.busy = true
     try {
       const previousRuns = run.token && {
@@ -183,12 +188,14 @@ class Opening {
         playing: run.state?.playing ?? false,
       }
       const created = await api.create(asked)
+      if (this.latestAsked !== asked) return false
       notices.clearOffers()
       clearAddress()
       this.openCreated(created, { kind: 'none' })
       if (previousRuns) this.previousRuns = [...this.previousRuns, previousRuns].slice(-MAX_PREVIOUS_RUNS)
+      return true
     } finally {
-      this.busy = false
+      if (this.latestAsked === asked) this.busy = false
     }
   }
 
