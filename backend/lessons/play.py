@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 from contextlib import nullcontext
 from dataclasses import replace
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal, NamedTuple, TypeVar
 
 from backend import examples
 from backend.errors import Refusal
@@ -35,6 +35,20 @@ _NUMBER = re.compile(r"\d[\d,]*(?:\.\d+)?")
 T = TypeVar("T")
 
 
+class Judged(NamedTuple):
+    """How far a run of the challenge has been judged. The page asks again and again while it plays."""
+
+    scenario: Scenario
+    t: float
+    saved: bytes
+
+    def leads_to(self, scenario: Scenario, end_s: float) -> bool:
+        """Whether that run was the same up to here."""
+        known = len(self.scenario.events)
+        same = scenario.events[:known] == self.scenario.events and scenario.protocol == self.scenario.protocol
+        return same and self.t <= end_s and all(event.t > self.t for event in scenario.events[known:])
+
+
 class Player:
     """Plays one lesson to its end. Raises ScenarioError with file, line and remedy."""
 
@@ -49,6 +63,7 @@ class Player:
         self.challenge: Challenge | None = None
         self.goal = self.score = ""
         self.challenged, self.saved = self._now(0.0), b""
+        self._judged: Judged | None = None
         for step in lesson.steps:
             if step.scenario is not None:
                 self._start(step)
@@ -222,20 +237,19 @@ class Player:
         unit = "s" if self.score in SECONDS else unit.removesuffix("s" if value == 1 else "")
         return Result(state=state, value=value, text=f"{in_words(value)} {unit}")
 
-    def look(self, run: Run) -> Result:
-        """How a run of the challenge is doing now."""
-        if self.challenge is None or not self._is_challenge(run.scenario):
-            return OTHER
-        return self._result(replace(self.challenged, run=run))
-
     def judge(self, scenario: Scenario, end_s: float) -> Result:
-        """The result of such a run when it was first solved: plays it again from where the challenge begins."""
-        if not self._is_challenge(scenario) or end_s > self.challenged.begin + LONGEST_S:
+        """The result of a run of the challenge when it was first solved, else at `end_s`.
+
+        It plays the run again, since a goal may hold for a moment only.
+        """
+        if not self.goal or not self._is_challenge(scenario) or end_s > self.challenged.begin + LONGEST_S:
             return OTHER
-        run = Run(scenario, saved=self.saved)
+        latest = self._judged
+        run = Run(scenario, saved=latest.saved if latest and latest.leads_to(scenario, end_s) else self.saved)
         now = replace(self.challenged, run=run)
-        while run.now < end_s and not holds(self.goal, now):
-            run.advance(min(end_s, round(run.now + LOOK_S, 2)))
+        while not holds(self.goal, now) and (t := round(run.now + LOOK_S, 2)) <= end_s:
+            run.advance(t)
+        self._judged = Judged(scenario, run.now, run.kept())
         return self._result(now)
 
     def _is_challenge(self, scenario: Scenario) -> bool:

@@ -157,3 +157,15 @@ def test_the_engine_judges_a_challenge(server: Serving) -> None:
     assert server.http.post("/api/lessons/shortcuts/results", json=body).json() == challenge.best.model_dump()
     other = server.create()
     assert server.http.get(f"/api/sessions/{other['id']}/lessons/shortcuts").json()["state"] == "other run"
+
+
+def test_a_goal_counts_however_seldom_the_page_asks() -> None:
+    player = lessons.played("healing")  # its goal no longer holds when the network has healed
+    assert player.challenge is not None
+    solution, begin = load_scenario(player.challenge.solution), player.challenged.begin
+    first_fault = solution.model_copy(update={"events": solution.events[:-3]})
+    assert player.judge(first_fault, begin + 5).text == "1 fault"
+    assert player.judge(solution, begin + 100) == player.challenge.best
+    assert player.judge(solution, begin + 10).state == "open"
+    assert player.judge(first_fault, begin + 40).state == "open"
+    assert player.judge(solution, begin + 100) == player.challenge.best

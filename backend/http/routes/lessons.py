@@ -33,11 +33,7 @@ async def lesson(server: Server, request: Request, name: Name) -> Lesson:
 async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: Name) -> Result:
     """Whether a session has solved the challenge of a lesson, and how well."""
     player = await asyncio.to_thread(lessons.played, name)
-    found, scenario, now_s = await server.sessions.on(
-        id, lambda session: (player.look(session.run), session.run.scenario, session.run.now)
-    )
-    if found.state != "solved":
-        return found
+    scenario, now_s = await server.sessions.on(id, lambda session: (session.run.scenario, session.run.now))
     return await asyncio.to_thread(player.judge, scenario, now_s)
 
 
