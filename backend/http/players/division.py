@@ -28,8 +28,15 @@ if TYPE_CHECKING:
 log = logging.getLogger("ringcast")
 
 SESSIONS = "/api/sessions"
-CHECKS = ("/api/scenarios/check", "/api/unlink", "/api/moments", "/api/networks", "/api/mobility")
-"""POST requests with documents that may be heavy; all of them share a process."""
+CHECKS = (
+    "/api/scenarios/check",
+    "/api/unlink",
+    "/api/moments",
+    "/api/networks",
+    "/api/mobility",
+    "/api/lessons",
+)
+"""How the paths of POST requests begin whose documents may be heavy; all of them share a process."""
 FREE = ("/api/unlink", "/api/moments")
 """Those that need not be counted."""
 COUNTED = ("/why", "/origin")
@@ -186,7 +193,7 @@ class Players:
         try:
             if posted and path == SESSIONS:
                 await self._create(scope, receive, send)
-            elif posted and path in CHECKS:
+            elif posted and path.startswith(CHECKS):
                 if path not in FREE:
                     self.state.rates.take(Request(scope))
                 body = await Request(scope, receive).body()
