@@ -7,6 +7,7 @@ of message from its declaration.
 """
 
 import inspect
+import re
 import textwrap
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -194,6 +195,7 @@ def _explain(text: str) -> str:
 
     numba reports problems from the outside in and places from the inside out, and underlines the statement.
     """
+    text = re.sub(r"\x1b\[[\d;]*m", "", text)  # numba adds colours where colorama is installed
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     places = [i for i, line in enumerate(lines) if line.startswith('File "')]
     written = [i for i in places if not lines[i].startswith('File "<')]  # not made up here
