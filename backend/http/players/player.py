@@ -12,8 +12,9 @@ import os
 import signal
 import socket
 import sys
+import threading
 from collections import Counter
-from typing import Any
+from typing import Any, NoReturn
 
 from backend.http.app import create_app, state_of
 from backend.http.players.pipe import Pipe
@@ -36,7 +37,14 @@ def main(sock: socket.socket, settings: Settings, host: str, server: str) -> Non
     if sys.platform != "win32":
         limit = int(settings.session_mb * 1e6)
         resource.setrlimit(resource.RLIMIT_DATA, (limit, limit))
+    logging.getLogger("concurrent.futures").addFilter(_on_lost_thread)
+    threading.excepthook = _on_lost_thread
     asyncio.run(Player(settings, host, server).work(sock))
+
+
+def _on_lost_thread(report: object) -> NoReturn:
+    """A worker thread passes every error on, unless it has no memory for that. Its request would wait in vain."""
+    os._exit(NO_MEMORY)
 
 
 def _on_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
