@@ -8,11 +8,13 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import mmap
 import os
 import signal
 import socket
 import sys
 import threading
+import time
 from collections import Counter
 from typing import Any, NoReturn
 
@@ -26,6 +28,10 @@ if sys.platform != "win32":
 
 NO_MEMORY = 77
 """Exit code of a process that needed more memory than it may have."""
+RESERVE = 16_000_000
+"""Bytes below the limit of memory at which the process ends itself."""
+BUSY_S, IDLE_S = 0.01, 0.2
+"""Time between two checks of that reserve."""
 ON_THE_WAY = 8
 """Messages of one connection that the server has not passed on yet; then the sender waits, as on a network."""
 
@@ -45,6 +51,17 @@ def main(sock: socket.socket, settings: Settings, host: str, server: str) -> Non
 def _on_lost_thread(report: object) -> NoReturn:
     """A worker thread passes every error on, unless it has no memory for that. Its request would wait in vain."""
     os._exit(NO_MEMORY)
+
+
+def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
+    """End shortly before the limit of memory, and check again soon. At the limit itself Python may abort."""
+    try:
+        mmap.mmap(-1, RESERVE, mmap.MAP_PRIVATE).close()
+    except OSError:
+        os._exit(NO_MEMORY)
+    cpu = time.process_time()
+    pause_s = BUSY_S if cpu - cpu_before > waited_s / 10 else IDLE_S
+    asyncio.get_running_loop().call_later(pause_s, _check_reserve, cpu, pause_s)
 
 
 def _on_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
@@ -78,6 +95,7 @@ class Player:
         await self._server.start()
         if sys.platform != "win32":  # as when the system stops, which tells all processes at once
             asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, self._begin_to_stop)
+            _check_reserve()
         async for name, *arguments in self._pipe.messages():
             self._handle(name, arguments)
         os._exit(1)  # the server has died
