@@ -1,5 +1,6 @@
 """A server shared by the tests that change nothing about it, and one of its own for those that do."""
 
+import signal
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from pathlib import Path
@@ -8,6 +9,13 @@ from typing import Any
 import pytest
 
 from tests.backend.support import Serving, serving, settings_for
+
+
+@pytest.fixture(autouse=True)
+def survive_closed_pipes() -> Iterator[None]:
+    """`backend.cli.main` lets a closed pipe end the process. Later tests have a server in it, which writes to some."""
+    yield
+    signal.signal(signal.SIGPIPE, signal.SIG_IGN)
 
 
 @pytest.fixture(scope="session")
