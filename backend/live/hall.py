@@ -86,9 +86,8 @@ class Hall:
                 "vote.answer", vote.answer, f"one {poll.asked.about}", "no answer to this question"
             )
         self._answers[self._voters.setdefault(viewer, vote.voter)] = tuple(sorted(vote.answer))
-        if (
-            len(self._answers) > MOST_VOTES
-        ):  # somebody connects again and again; those who are here still count
+        if len(self._answers) > MOST_VOTES:
+            # Somebody votes from ever new connections. Keep the votes of those who are connected.
             present = {self._voters.get(each) for each in self._broadcast.viewers}
             self._answers = {voter: answer for voter, answer in self._answers.items() if voter in present}
         poll.votes = len(self._answers)

@@ -36,7 +36,7 @@ CHECKS = (
     "/api/mobility",
     "/api/lessons",
 )
-"""How the paths of POST requests begin whose documents may be heavy; all of them share a process."""
+"""Path prefixes of POST requests whose documents may be heavy; all of them share a process."""
 FREE = ("/api/unlink", "/api/moments")
 """Those that need not be counted."""
 COUNTED = ("/why", "/origin")

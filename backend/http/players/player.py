@@ -49,7 +49,7 @@ def main(sock: socket.socket, settings: Settings, host: str, server: str) -> Non
 
 
 def _on_lost_thread(report: object) -> NoReturn:
-    """A worker thread passes every error on, unless it has no memory for that. Its request would wait in vain."""
+    """End the process. A worker thread dies only without memory, and its request would get no answer."""
     os._exit(NO_MEMORY)
 
 
