@@ -14,8 +14,8 @@ Point = tuple[int, int]
 
 def draw(run: Run, publication: Publication | None) -> str:
     """The network as it is now, and the way that a publication has taken. Words beside it must say what it shows."""
-    points, columns = _fitted(run), views.node_columns(run.view)
-    neighbours = [[w for w, _ in row] for row in run.view.sim.receivers]
+    points, columns = _fitted(run), views.node_columns(run.simulation)
+    neighbours = [[w for w, _ in row] for row in run.simulation.sim.receivers]
     links = {_pair(v, w) for v, row in enumerate(neighbours) for w in row}
     links |= {_pair(v, router) for v, router in enumerate(run.network.home) if v != router}
     tree = {_pair(v, parent) for v, parent in enumerate(columns.get("parent", []))} & links

@@ -129,6 +129,7 @@ _COMPILED = [
     "tests/backend/test_bench.py",
     "tests/backend/test_compile.py",
     "tests/backend/test_figures_radio.py",
+    "tests/backend/test_large.py",
     "tests/backend/test_studies.py",
 ]
 

@@ -82,12 +82,8 @@ def _run(args: argparse.Namespace) -> int:
     if args.trace == "-" and args.report == "-":
         allowed = "a file for one of them: --report F or --trace F.jsonl"
         raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
-    if args.trace and args.engine == "compiled":
-        allowed = "auto or interpreted beside --trace"
-        raise ScenarioError("--engine", "compiled", allowed, "the compiled engine keeps no trace")
-    engine = "interpreted" if args.trace else args.engine
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
-        run = _load(args.file, "all" if args.trace else "none", engine, args.mobility, args.topology)
+        run = _load(args.file, "all" if args.trace else "none", args.engine, args.mobility, args.topology)
         write_trace = _ignore
         if args.trace:
             out = files.enter_context(open_output(args.trace))

@@ -78,7 +78,7 @@ def _last_s(now: Moment) -> float:
 
 
 MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
-    "nodes": ("nodes that are up", lambda now: sum(now.run.view.sim.alive)),
+    "nodes": ("nodes that are up", lambda now: sum(now.run.simulation.sim.alive)),
     "links": ("links of the network", lambda now: len(now.run.network.links)),
     "wrong": (
         "wrong variables in all layers; 0: all correct",
@@ -88,7 +88,7 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
     "faults": ("faults since the step began", _faults),
     "healing": ("seconds from the latest fault until all was correct, or until now", _healing_s),
     "broken": ("seconds for which something has been wrong without a pause", _broken_s),
-    "ring": ("numbers on the ring", lambda now: sum(map(len, views.positions(now.run.view)))),
+    "ring": ("numbers on the ring", lambda now: sum(map(len, views.positions(now.run.simulation)))),
     "subscribers": (
         "nodes that subscribe",
         lambda now: len(set[int]().union(*now.run.simulation.topics.subscribers.values())),
@@ -136,23 +136,23 @@ def _sent(now: Moment, name: str) -> Value:
 
 
 def _positions(now: Moment, v: int) -> str:
-    return listed([str(p) for p in views.positions(now.run.view)[v]])
+    return listed([str(p) for p in views.positions(now.run.simulation)[v]])
 
 
 def _parent(now: Moment, v: int) -> str:
-    parent = now.run.view.parent(v)
+    parent = now.run.simulation.parent(v)
     return now.run.network.names[parent] if parent != NONE else "nobody"
 
 
 def _kept(now: Moment, v: int) -> int:
-    kept = views.node_columns(now.run.view).get("kept")
+    kept = views.node_columns(now.run.simulation).get("kept")
     return 0 if kept is None else kept[v]
 
 
 OF_NODE: dict[str, tuple[str, Callable[[Moment, int], Value]]] = {
     "positions": ("its numbers on the ring", _positions),
     "parent": ("its parent in the tree", _parent),
-    "neighbours": ("how many nodes it reaches", lambda now, v: len(now.run.view.sim.peers[v])),
+    "neighbours": ("how many nodes it reaches", lambda now, v: len(now.run.simulation.sim.peers[v])),
     "kept": ("publications that it keeps for others", _kept),
 }
 """The same about a node: `positions d`."""

@@ -87,10 +87,10 @@ class Broadcast:
         self.reader = TraceReader(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = 0.0
-        self._warned_of: Any = None
+        self._warned_of: int | None = None
         self._warnings: list[str] = []
         self._note_progress()
-        self._trace()
+        self.trace()
 
     @property
     def looks_back(self) -> bool:
@@ -139,12 +139,12 @@ class Broadcast:
             )
         )
         viewer.send_frame(self.frames.for_newcomers(), full=True)
-        self._trace()
+        self.trace()
 
     def leave(self, viewer: Viewer) -> None:
         """Send nothing more to a viewer."""
         self.viewers.remove(viewer)
-        self._trace()
+        self.trace()
 
     def select(self, viewer: Viewer, node: str | None, channel: str | None) -> None:
         """Send `inspect` messages about this node from now on. Raises ScenarioError."""
@@ -153,7 +153,7 @@ class Broadcast:
         viewer.selected = None if node is None else self.run.network.index(node)
         viewer.channel = channel
         viewer.inspected = 0.0
-        self._trace()
+        self.trace()
         if viewer.selected is not None:
             viewer.send(self._inspect(viewer.selected, channel), "inspect")
 
@@ -164,20 +164,20 @@ class Broadcast:
             if name not in kinds:
                 raise ScenarioError("show.messages", name, ", ".join(kinds), "there is no such message")
         viewer.show = frozenset([*(kinds[name] for name in names), *((EVERY_LOSS,) if losses else ())])
-        self._trace()
+        self.trace()
 
-    def _trace(self) -> None:
+    def trace(self) -> None:
         """Have the run trace what somebody may want to see, and no more."""
-        kinds = self.run.protocol.messages
-        traced = {m.name for m in kinds if m.shape == "subscription"}
-        if self.looks_back or not self.playback.replaying:
-            shown = frozenset().union(*(viewer.show for viewer in self.viewers))
-            selected = any(viewer.selected is not None for viewer in self.viewers)
-            if selected or EVERY_LOSS in shown or len(self.run.network.ids) <= TRACE_ALL:
-                traced = {"all"}
-            else:
-                traced |= {kinds[k].name for k in shown}
-        self.run.watch(",".join(sorted(traced)))
+        run, kinds = self.run, self.run.protocol.messages
+        selected = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
+        shown = frozenset().union(*(viewer.show for viewer in self.viewers))
+        if self.playback.replaying and (run.engine == "compiled" or not self.looks_back):
+            run.watch("publications", selected if self.looks_back else ())
+        elif EVERY_LOSS in shown or len(run.network.ids) <= TRACE_ALL:
+            run.watch("all", selected)
+        else:
+            names = [m.name for k, m in enumerate(kinds) if k in shown or m.shape == "subscription"]
+            run.watch(",".join(names), selected)
 
     # --- everything, for one viewer or all
 
@@ -205,10 +205,10 @@ class Broadcast:
         )
 
     def _latest_warnings(self) -> list[str]:
-        """The run's warnings, which can only change with its legitimate structure."""
-        structure = self.run.view.truth()
-        if structure is not self._warned_of:
-            self._warned_of, self._warnings = structure, self.run.warnings()
+        """The run's warnings, which can only change with its network."""
+        changes = self.run.simulation.changes
+        if changes != self._warned_of:
+            self._warned_of, self._warnings = changes, self.run.warnings()
         return self._warnings
 
     def _history(self) -> messages.History:
@@ -235,7 +235,7 @@ class Broadcast:
     def resync(self, now: float, *, history: bool = True) -> None:
         """Everything to everybody, after a jump in time. `history`: the present has another one than before."""
         self._read()
-        self._trace()
+        self.trace()
         self.jumps += 1
         self.frames.forget()
         self.send(self.run_state())  # first, so that viewers know what the rest is about
@@ -293,7 +293,7 @@ class Broadcast:
         self._inspections(now, at_once)
 
     def take_in(self) -> None:
-        """Take notice of what the run has done, before another one replaces it at the same moment."""
+        """Take notice of what the run has done, without telling anybody."""
         self._read()
 
     def _read(self) -> TraceBatch:
@@ -302,7 +302,7 @@ class Broadcast:
         if not self.looks_back:
             for t, wrong in batch.samples:
                 self.branches.current.curves.add(t, wrong)
-            if (brokers := views.brokers(self.run.view)) is not None:
+            if (brokers := views.brokers(self.run.simulation)) is not None:
                 self.branches.current.curves.follow(self.run.now, brokers)
         return batch
 

@@ -17,7 +17,7 @@ from backend.live.adapted_document import AdaptedDocument
 from backend.live.branches import Branch, Branches, common_events
 from backend.live.broadcast import Broadcast
 from backend.live.clock import Slices, cpu_time
-from backend.live.snapshots import LAST_S, LONG_EVENTS, Snapshots
+from backend.live.snapshots import LAST_S, LONG_EVENTS, Snapshots, is_passing
 from backend.live.state_machine import State
 from backend.live.viewer import Viewer
 from engine.commands.registry import AnyCommand
@@ -41,7 +41,7 @@ class ComparedRun:
         branch = Branch(run.scenario, run.now, session.first_command)
         self.broadcast = Broadcast(run, session.playback, Branches(branch), session.first_command, None)
         size = int(session.settings.snapshots_mb * 1e6)
-        self.snapshots = Snapshots(size, session.first_command, run.events_per_s)
+        self.snapshots = Snapshots(size, session.first_command, run)
         self._source = session.present.scenario  # the session's document, as far as it was taken over
         self._slices = Slices(session.settings.slice_s, session.load)
         self._replay: asyncio.Task[Run] | None = None
@@ -131,7 +131,10 @@ class ComparedRun:
                 self.broadcast.emit(self.session.clock(), at_once=True)
             return True
         self._source = present.scenario
-        if (present.now - now) * self.present.events_per_s > LONG_EVENTS:
+        if (
+            self.present.engine == "interpreted"
+            and (present.now - now) * self.present.events_per_s > LONG_EVENTS
+        ):
             self._replay_present(now)
             return False
         return not self._advance(self.present, present.now)
@@ -228,9 +231,9 @@ class ComparedRun:
 
         def play() -> Run:
             run = self.snapshots.compiled(scenario, since, t) or self.snapshots.run_towards(scenario, since)
-            if run.engine == "compiled":
+            if is_passing(run):
                 run.advance(max(0.0, t - LAST_S))
-                run = Run(scenario, trace="none", saved=run.kept())
+                run.leave_compiled()
             run.advance(t)
             return run
 

@@ -66,7 +66,7 @@ class Frames:
     def state(self) -> State:
         """The state as of the last frame."""
         if self._state is None:
-            view, network = self.run.view, self.run.network
+            view, network = self.run.simulation, self.run.network
             places = None if view.movement is None else (list(network.x), list(network.y))
             columns, links, lists = views.node_columns(view), view.link_bytes(), views.lists(view)
             if (hunt := hunt_of(self._present)) is not None:
@@ -119,7 +119,7 @@ class Frames:
         """A message as it is drawn, once for each receiver."""
         goal = m.to if self.run.protocol.messages[kind].is_far else getattr(m, "goal", -1)
         fields = getattr(m, "from_pos", -1), goal, getattr(m, "publication", -1)
-        targets = (to,) if to >= 0 else views.receivers(self.run.view, v, kind)
+        targets = (to,) if to >= 0 else views.receivers(self.run.simulation, v, kind)
         return [(t, delay, v, w, *fields, kind) for w in targets]
 
     def _frame(self, complete: bool, sections: list[bytes], left_out: int) -> bytes:
@@ -136,7 +136,9 @@ class Frames:
         drops: list[Drop] = []
         left_out = 0
         for record in records:
-            if record[0] == self._takes_off:
+            if record[0] == self._takes_off and left_out:
+                left_out += 1  # at least: nobody needs its receivers
+            elif record[0] == self._takes_off:
                 _, t, _, until, v, to, kind, m = record
                 delay = until - t if record[0] == AIRBORNE else self._delay_s
                 rows = self._rows(t, delay, v, to, kind, m)

@@ -34,7 +34,7 @@ def build(scenario: Scenario, settings: Settings) -> Run:
         network = scenario.network(drawn=False)
         _check(network.n, spec, settings)
         _check_links(len(network.links), network.n, spec)
-    run = Run(scenario, trace="none")
+    run = Run(scenario, trace="none", engine="live")
     _check(len(run.network.ids), spec, settings)
     movement = run.simulation.movement
     if movement is not None and movement.slots is not None:

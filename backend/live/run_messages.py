@@ -136,7 +136,7 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
 
 def inspect(run: Run, v: int, channel: str | None, lines: list[messages.Line]) -> Inspect:
     """Node v from inside, with its latest log lines."""
-    return Inspect.model_validate({**views.inspect(run.view, v, channel), "messages": lines})
+    return Inspect.model_validate({**views.inspect(run.simulation, v, channel), "messages": lines})
 
 
 def branches(branches: Branches, run: Run) -> messages.Branches:

@@ -101,7 +101,10 @@ def progress_of(session: Session) -> Progress:
 
 
 def parked(session: Session, snapshot: bool) -> Parked:
-    """The session as it is stored. `snapshot`: with the state of the engine, so that it need not be replayed."""
+    """The session as it is stored. `snapshot`: with the state of the engine, so that it need not be replayed.
+
+    A compiled run is always replayed: another version of the program could not read its arrays.
+    """
     playback, run = session.playback, session.present
     replaying = playback.replaying and playback.present is None
     current = session.current_branch()
@@ -124,5 +127,5 @@ def parked(session: Session, snapshot: bool) -> Parked:
         t=progress_of(session).t,
         digest="" if replaying else run.digest,
         extra={**PLAIN_START.dump_python(start, mode="json"), "nodes": len(run.network.ids)},
-        snapshot=pack(run.snapshot()) if snapshot and not replaying else None,
+        snapshot=pack(run.snapshot()) if snapshot and not replaying and run.engine == "interpreted" else None,
     )

@@ -23,12 +23,12 @@ from backend.live.actor import Action, Actor
 from backend.live.branches import Branch, Branches
 from backend.live.breakpoint import Breakpoint
 from backend.live.broadcast import Broadcast
-from backend.live.clock import Load, Slices, cpu_time
+from backend.live.clock import MAX_LAG_S, Load, Slices, cpu_time
 from backend.live.comparison import Comparison
 from backend.live.hall import Hall
 from backend.live.prepared import Prepared, PreparedRun, key_of
 from backend.live.saving import Saving
-from backend.live.snapshots import LAST_S, Snapshots, commands_given
+from backend.live.snapshots import LAST_S, Snapshots, commands_given, is_passing
 from backend.live.start import Start
 from backend.live.state_machine import Playback, State, Trigger
 from backend.live.viewer import Viewer
@@ -90,7 +90,7 @@ class Session(Actor):
         stored_branches.restore(self.branches, start.branches)
         self.broadcast = Broadcast(run, self.playback, self.branches, self.first_command, self.expected)
         self.hall = Hall(self.broadcast, start.led)
-        self.snapshots = Snapshots(int(settings.snapshots_mb * 1e6), self.first_command, run.events_per_s)
+        self.snapshots = Snapshots(int(settings.snapshots_mb * 1e6), self.first_command, run)
         if run.now > 0.0:
             self.snapshots.played(START_S)
         self.changed = True  # since it was last written to disk
@@ -142,7 +142,7 @@ class Session(Actor):
                 if busy:
                     await asyncio.sleep(0)
                 else:
-                    await self.rest(self._next_frame - self.clock() if playing else None)
+                    await self.rest(min(self._next_frame - self.clock(), MAX_LAG_S / 2) if playing else None)
         except MemoryError:
             for viewer in self.viewers:
                 viewer.dismiss("this run needs more memory than a session may have", messages.Close.MISTAKE)
@@ -234,24 +234,13 @@ class Session(Actor):
                 self.broadcast.replace_run(run)
 
     async def _play_on(self) -> bool:
-        """Play a slice; True if there is more to do at once. The compiled engine only plays most of a replay."""
+        """Play a slice; True if there is more to do at once."""
         goal = self.playback.goal if self.playback.replaying else None
-        if self.run.engine == "compiled" and (goal is None or self.run.now >= goal - LAST_S):
-            await self._leave_compiled()
+        if is_passing(self.run) and (goal is None or self.run.now >= goal - LAST_S):
+            await self.load.build(self.run.leave_compiled)
+            self._slices.restart()
+            self.broadcast.trace()
         return self._play()
-
-    async def _leave_compiled(self) -> None:
-        """Go on with the interpreted engine, which alone traces messages and plays single events."""
-        before, is_present = self.run, not self.looks_back
-        self.broadcast.take_in()
-        run = await self.load.build(lambda: Run(before.scenario, trace="none", saved=before.kept()))
-        self._slices.restart()
-        self.run = run
-        if is_present:
-            self.present = run
-            self.broadcast.replace_run(run)
-        else:
-            self.broadcast.show_run(run)
 
     def _play(self) -> bool:
         """Play a slice towards where the run should be now; True if there is more to do at once."""
@@ -306,7 +295,7 @@ class Session(Actor):
         if expected is not None and not expected.is_due(self.run, until, self.first_command):
             expected = None
         stop = until if expected is None else expected.t
-        if self.run.engine == "compiled":
+        if is_passing(self.run):
             stop = min(stop, until - LAST_S)
         if self.playback.breakpoint is not None:
             stop = min(stop, max(self.run.now, self.playback.breakpoint.next_look(self.run.now)))
@@ -324,12 +313,12 @@ class Session(Actor):
 
     def emit(self, at_once: bool = False) -> None:
         """A frame to everybody. `at_once`: something was done, so that everything else is sent, too."""
-        now, start = self.clock(), time.perf_counter()
+        now = self.clock()
         if self.playback.state is State.PLAYING:
             self.playback.pace.mark(now, self.run.now)
         self.broadcast.emit(now, at_once)
         self.comparison.emit(now, at_once)
-        took = time.perf_counter() - start
+        took = self.clock() - now
         pause = REPLAY_FRAME_S if self.playback.replaying else self.settings.frame_s
         # On time with the last frame, so that the pace is even, but never right behind it.
         self._next_frame = max(self._next_frame + pause, now + max(0.6 * pause, FRAME_SHARE * took))
@@ -476,16 +465,17 @@ class Session(Actor):
 
     async def _step_back(self) -> None:
         """Show the run before its latest engine event, which may be within a moment."""
-        t, events = self.run.now, self.run.events - 1
+        t, events = self.run.now, self.run.simulation.sim.events_before
         if events < 0:
             return
         self.playback.look_back(t, self.present.now)
-        self.run = await self.load.build(lambda: self.snapshots.run_towards(self.present.scenario, t, events))
+        self.run = await self.load.build(lambda: self.snapshots.run_before(self.present.scenario, t, events))
         self.broadcast.show_run(self.run)
         while self.run.events < events:
-            self.run.step_event()
-            if self.run.events % EVENTS_AT_ONCE == 0:
-                await asyncio.sleep(0)
+            pause_at = min(events, self.run.events + EVENTS_AT_ONCE)
+            while self.run.events < pause_at:
+                self.run.step_event()
+            await asyncio.sleep(0)
         self.playback.reached(t)
         self._resync()
 
@@ -514,7 +504,7 @@ class Session(Actor):
         self.run.advance(self.run.now)  # the rest of this moment
         scenario = self.run.scenario
         events = scenario.events[: commands_given(self.run, self.first_command)]
-        then, saved = scenario.model_copy(update={"events": events}), self.run.snapshot()
+        then, saved = scenario.model_copy(update={"events": events}), self.run.kept()
         return await self.load.build(lambda: Run(then, trace="none", saved=saved))
 
     async def undo(self, done: Callable[[int], None]) -> None:

@@ -192,7 +192,9 @@ class Sessions:
         start = PLAIN_START.validate_python(parked.extra)
         run = await self._resume(parked)
         if run is None:
-            run = await self.load.build(lambda: Run(load_scenario(parked.scenario), trace="none"))
+            run = await self.load.build(
+                lambda: Run(load_scenario(parked.scenario), trace="none", engine="live")
+            )
             start.goal = parked.t
             if parked.engine != ENGINE_VERSION:
                 start.note = (

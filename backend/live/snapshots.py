@@ -6,34 +6,34 @@ Taking one takes as long as a slice or more, so the next one waits until playing
 they need too much memory, the one goes that leaves the smallest gap for its age: they are thinner in the long past.
 
 Where the way from the nearest snapshot is long, as in a session that was opened by a link, the compiled engine plays from
-the start: it is some twenty times as fast.
+the start: it is some twenty times as fast. A large network is played by the compiled engine all along, and its snapshots
+are arrays.
 """
 
 import zlib
 from bisect import insort
 from collections.abc import Iterable
 from dataclasses import dataclass
-from importlib.util import find_spec
 from math import inf
 
 from backend.live.clock import cpu_time
 from engine.commands.command import Command
 from engine.core.errors import OutsideSubset
-from engine.run.run import Run
+from engine.run.run import HAS_NUMBA, Run
 from engine.scenario.scenario import Scenario
 
-HAS_NUMBA = find_spec("numba") is not None
-"""Else there is no compiled engine, as in a browser."""
 REPLAY_S = 0.06
 """A replay from the nearest snapshot should not take longer than this, as far as memory allows."""
 COST, LONG_S = 5.0, 0.05
 """Playing between two snapshots takes at least `COST` times as long as taking one; more if that takes over `LONG_S`."""
-BYTES_A_NODE = 4_000
-"""Of a snapshot before it is compressed, at most."""
+BYTES_A_NODE = {"interpreted": 4_000, "compiled": 500}
+"""The room that snapshots need to be worth taking, by the engine that plays the session."""
 RECENT_S = 30.0
 """Gaps may be longer the older they are, from this age on."""
 LAST_S = 1.0
 """Of a way on the compiled engine, which the interpreted one plays."""
+STEPS = 10_000
+"""About so many events are played one by one to reach a certain event."""
 LONG_EVENTS, SPEED_UP = 200_000, 20.0
 """From so many events on, the compiled engine is worth its start, unless its way is so many times as long."""
 
@@ -59,11 +59,12 @@ class Snapshot:
 class Snapshots:
     """The snapshots of one session, by time; `most_bytes` in all of them together.
 
-    The first `planned` events of the document are the same on every branch. `events_per_s`: of the engine, about.
+    The first `planned` events of the document are the same on every branch. `run`: the first one.
     """
 
-    def __init__(self, most_bytes: int, planned: int, events_per_s: float) -> None:
-        self.most_bytes, self.planned, self.events_per_s = most_bytes, planned, events_per_s
+    def __init__(self, most_bytes: int, planned: int, run: Run) -> None:
+        self.most_bytes, self.planned, self.events_per_s = most_bytes, planned, run.events_per_s
+        self.engine = run.engine
         self.all: list[Snapshot] = []
         self._cost_s = 0.0
         self._played_s = 0.0
@@ -74,12 +75,13 @@ class Snapshots:
 
     def take(self, run: Run) -> None:
         """Take a snapshot if a replay from the latest one would take long."""
-        if self._played_s >= max(REPLAY_S, COST * self._cost_s * max(1.0, self._cost_s / LONG_S)):
+        rarer = 1.0 if self.engine == "compiled" else max(1.0, self._cost_s / LONG_S)
+        if self._played_s >= max(REPLAY_S, COST * self._cost_s * rarer):
             self.add(run)
 
     def add(self, run: Run) -> Snapshot | None:
         """Take a snapshot now, unless the network is too large for that."""
-        if BYTES_A_NODE * len(run.network.ids) > self.most_bytes:
+        if BYTES_A_NODE[self.engine] * len(run.network.ids) > self.most_bytes:
             return None
         start = cpu_time()
         given = commands_given(run, self.planned)
@@ -115,22 +117,35 @@ class Snapshots:
         """
         found = self.nearest(scenario, t, events)
         if run := self.compiled(scenario, 0.0 if found is None else found.t, t):
-            if events == inf:
-                return run
-            run.advance(max(0.0, t - LAST_S))
-            if run.events <= events:
-                self.add(run)
-                return Run(scenario, trace="none", saved=run.kept())
+            return run
         saved = None if found is None else zlib.decompress(found.data)
-        return Run(scenario, trace="none", judged=judged, saved=saved)
+        judged |= self.engine == "compiled"  # it may leave a snapshot
+        return Run(scenario, trace="none", engine=self.engine, judged=judged, saved=saved)
+
+    def run_before(self, scenario: Scenario, t: float, events: int) -> Run:
+        """A run shortly before it has played so many events, which it has by time t. For worker threads."""
+        before_s = STEPS / max(self.events_per_s, STEPS)
+        while True:
+            run = self.run_towards(scenario, t, events)
+            if run.engine == "compiled" and run.now < t - before_s:
+                run.advance(t - before_s)
+                self.add(run)
+            if run.events <= events:
+                break
+            before_s *= 10
+        if is_passing(run):
+            run.leave_compiled()
+        return run
 
     def compiled(self, scenario: Scenario, since: float, t: float) -> Run | None:
         """The run on the compiled engine, at its start; None if playing from `since` on the other is quicker.
 
-        Also None if the protocol would have to be compiled first. For worker threads.
+        Also None if the protocol would have to be compiled first, or if the session is compiled anyway. For worker threads.
         """
         way = t - since
-        if not HAS_NUMBA or way * self.events_per_s < LONG_EVENTS or way * SPEED_UP < t:
+        if self.engine == "compiled" or not HAS_NUMBA:
+            return None
+        if way * self.events_per_s < LONG_EVENTS or way * SPEED_UP < t:
             return None
 
         def refuse(title: str) -> None:
@@ -140,6 +155,11 @@ class Snapshots:
             return Run(scenario, trace="none", engine="compiled", compiling=refuse)
         except OutsideSubset:
             return None
+
+
+def is_passing(run: Run) -> bool:
+    """Whether the compiled engine only plays most of a long way, and the other one is to take over."""
+    return run.engine == "compiled" and not run.is_large
 
 
 def commands_given(run: Run, planned: int) -> int:

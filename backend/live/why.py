@@ -38,13 +38,12 @@ class Past:
     snapshots: Snapshots
 
     def start(self, t: float) -> Run:
-        """A run from the nearest snapshot at that time, or else from the start. Nothing in it is judged."""
+        """A run from the nearest snapshot at that time, or else from the start. It need not be judged."""
         run = self.snapshots.run_towards(self.scenario, t, judged=False)
-        if run.engine == "interpreted":
-            return run
-        run.advance(t)  # a long way, and no more: only the other engine traces
-        self.snapshots.add(run)
-        return Run(self.scenario, trace="none", judged=False, saved=run.kept())
+        if run.engine == "compiled" and run.now < t:  # far quicker than the engine that will watch the rules
+            run.advance(t)
+            self.snapshots.add(run)
+        return run
 
 
 @dataclass(frozen=True)

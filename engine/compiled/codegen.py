@@ -46,11 +46,11 @@ NOT_INLINE = {"forceinline": False, "_nrt": False}
 TRAVEL = {"ROUTED": ROUTED, "HOPS": HOPS, "ACCESS": ACCESS}
 NO_SHARED_MEDIUM = "@inlined\ndef end_flight(st, net, x):\n    pass\n"
 SHARED_MEDIUM = """
-from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION, return_frame
+from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION, return_frame, trace_airborne
 from engine.compiled.kernel import nearly_full as arrays_nearly_full
 from engine.core.medium import (
     ACKS, DELAYED, M_BITS, M_KIND, M_NODE, M_REASON, M_RECEIVED, M_SEQ, M_SLOT, M_STATE, TRANSMISSIONS, continue_frame,
-    finish_transmission, reception_loss,
+    finish_transmission, reception_loss, BIT_S, ON_AIR,
 )
 """
 
@@ -359,16 +359,16 @@ def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
         if layer.judge.at_node is None:
             text = """
                 for v in range(st.env.n):
-                    net.wrong[v] = 0
-                count_‹k›(st, truth, net.wrong)
+                    net.wrong[‹k›][v] = 0
+                count_‹k›(st, truth, net.wrong[‹k›])
                 """
             parts.append(_lines(text, 1, k=k))
-            count = "net.wrong[v]"
+            count = f"net.wrong[{k}][v]"
         text = """
             total = 0
             for v in range(st.env.n):
                 if net.alive[v]:
-                    wrong = ‹count›
+                    wrong = net.wrong[‹k›][v] = ‹count›
                     if wrong:
                         total += wrong
                         net.bits[v] |= ‹bit›
@@ -452,6 +452,7 @@ def _sender(net: Any, m: Any, args: str, *, on_medium: bool = True) -> Callable[
         words.append(f"for i in range(size):\n    add_word(net, m.{listed}[i])")
     if words:
         body.append("if net.k[OBSERVE] == 1:\n" + textwrap.indent("\n".join(words), "    "))
+    body.append("if net.k[TRACING] != OFF:\n    trace_send(net, f)")
     if stack.spec.messages[kind].shape == "publication" and "publication" in names:
         body.append("log_send(net, f, v, j, m.publication)")
     if shared:
@@ -501,7 +502,7 @@ def _forward(net: Any, v: Any, m: Any) -> Any:
     text = """
         j = next_slot(net, v, m.to)
         if j == NONE:
-            report_no_route(net, m.to)
+            report_no_route(net, v, np.int64(‹kind›), np.int64(m.to))
             return
         if j < NONE:
             net.send_over_access(v, j, m)

@@ -3,14 +3,17 @@
 Both directions go through the interpreted engine's checkpoint or its lists, so equal states give equal checkpoints.
 """
 
+from collections.abc import Callable
 from typing import Any
 
 import numpy as np
 
 from engine.compiled import arrays, kernel
 from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION
+from engine.compiled.lazy_rows import LazyRows
 from engine.compiled.simulator import CompiledSimulator
-from engine.core import checkpoint, frames_in_flight, storage
+from engine.compiled.storage import Column
+from engine.core import checkpoint, frames_in_flight
 from engine.core.declare import NONE
 from engine.core.medium import (
     FIFO,
@@ -31,8 +34,18 @@ PublicationFrames = dict[int, tuple[int, int]]
 """Frames that carry publications, by sequence number: publication, hops."""
 
 
-def to_interpreted(sim: CompiledSimulator) -> Simulator:
-    """The interpreted engine in the same state."""
+def reshape(sim: CompiledSimulator, change: Callable[[Simulator], object]) -> None:
+    """Let the interpreted engine make a change, such as a new link. Only the nodes that it touches are converted."""
+    before, columns = sim.columns, {c.path: LazyRows(c.table()) for c in sim.columns}
+    other = to_interpreted(sim, columns)
+    change(other)
+    _from_interpreted(sim, other)
+    for old, new in zip(before, sim.columns, strict=True):
+        _fill(new, old, columns[new.path].rows)
+
+
+def to_interpreted(sim: CompiledSimulator, columns: dict[str, Any] | None = None) -> Simulator:
+    """The interpreted engine in the same state; `columns`: instead of `column_lists`."""
     env = sim.env
     interpreted = Simulator(
         sim.spec,
@@ -46,6 +59,7 @@ def to_interpreted(sim: CompiledSimulator) -> Simulator:
         medium=sim.medium,
         home=sim.home,
         content=sim.content,
+        columns=columns or column_lists(sim),
     )
     if sim.reach is not None:
         interpreted.set_reach(sim.reach)
@@ -56,7 +70,7 @@ def to_interpreted(sim: CompiledSimulator) -> Simulator:
 
 def column_lists(sim: CompiledSimulator) -> dict[str, list[Any]]:
     """`layer.field` -> nested lists, as `engine.core.storage.plain` gives them."""
-    return {f"{c.layer}.{c.field.name}": c.table().lists() for c in sim.columns}
+    return {c.path: c.table().lists() for c in sim.columns}
 
 
 def publication_frames(sim: CompiledSimulator) -> PublicationFrames:
@@ -74,7 +88,7 @@ def publication_frames(sim: CompiledSimulator) -> PublicationFrames:
 
 
 def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
-    """The checkpoint that the interpreted engine would make in this state."""
+    """The checkpoint that the interpreted engine would make in this state, without the fields of the nodes."""
     sim.hash_words()
     net, k = sim.net, sim.k
     radio, numbers = (None, {}) if sim.medium is None else _radio(sim)
@@ -99,7 +113,7 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "frames_in_flight": [_frame(sim, i) for i in range(k[kernel.HEAD], k[kernel.TAIL])],
         "pending_receivers": None,
         "radio": radio,
-        "columns": column_lists(sim),
+        "columns": {},
     }
 
 
@@ -159,13 +173,20 @@ def _message(sim: CompiledSimulator, kind: int, numbers: list[int], entries: Any
 # --- from the interpreted engine
 
 
-def from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
-    """Continue from the state of an interpreted engine of the same stack and seed; the log of publications is kept."""
+def _fill(new: Column, old: Column, rows: dict[int, Any]) -> None:
+    """Fill a field with these parts of some nodes, and with the old parts of all others."""
+    changed = np.array(list(rows), np.int64)
+    same = np.setdiff1d(np.arange(len(old.table())), changed)
+    new.data[new.places(same)] = old.data[old.places(same)]
+    new.data[new.places(changed)] = list(_flat(rows.values(), len(new.offsets)))
+
+
+def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
+    """Take network and events from an interpreted engine of the same stack and seed; the log of publications is kept."""
     old, frames = sim.net, publication_frames(sim)
     reach, sim.reach = sim.reach, None
     sim.n, sim.peers = other.n, [list(row) for row in other.peers]
     sim.alive, sim.works = list(other.alive), [list(row) for row in other.works]
-    sim.loss = [list(row) for row in other.loss]
     sim.home = list(other.underlay.home)
     sim.create_state(sim.env._replace(n=other.n))
     _keep_logs(sim, old)
@@ -176,16 +197,12 @@ def from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     net.sent_by[:] = other.sent_by
     net.drawn[:] = [streams.drawn for streams in other.streams]
     net.alive[:] = sim.alive
-    for v, row in enumerate(sim.loss):
+    for v, row in enumerate(other.loss):
         net.loss[sim.links.offset[v] : sim.links.offset[v + 1]] = row
         sim.update_receivers(v)
-    if reach is not None and len(reach.near) == len(
-        sim.links.near
-    ):  # else nodes are new, and a new reach comes next
+    # Where nodes are new, a new reach comes next.
+    if reach is not None and len(reach.near) == len(sim.links.near):
         sim.set_reach(reach)
-    lists = storage.plain(other.st)
-    for column in sim.columns:
-        column.data[:] = list(_flat(lists[f"{column.layer}.{column.field.name}"], len(column.offsets)))
     sim.digest, words = other.digest.value, other.digest.words
     sim.net = arrays.doubled(sim.net, ("words",), len(words) + int(k[kernel.NEED_WORDS]))
     sim.net.words[: len(words)] = words
@@ -205,6 +222,7 @@ def _keep_logs(sim: CompiledSimulator, old: Any) -> None:
         kernel.SAMPLES,
         kernel.TICKS,
         kernel.SAMPLING,
+        kernel.EVENTS_BEFORE,
     ]
     sim.k[numbers] = old.k[numbers]
     logs = ("publication_counts", "publication_t", "deliveries", "deliveries_t", "sends", "sends_t")

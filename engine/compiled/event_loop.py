@@ -18,6 +18,7 @@ from engine.compiled.kernel import (
     E_SIZE,
     E_SLOT,
     EVENTS,
+    EVENTS_BEFORE,
     F_FIELDS,
     F_HOPS,
     F_KIND,
@@ -65,6 +66,7 @@ from engine.compiled.kernel import (
     nearly_full,
     not_inlined,
     push,
+    record_drop,
     remove_first,
     return_message,
     uniform,
@@ -200,33 +202,15 @@ def loss_reason(net: Any, e: int, v: int, tries: int) -> int:
 
 
 @inlined
-def record_outcome(net: Any, e: int, reason: int, count: int) -> int:
-    """Record whether a frame is received over link e; returns the number of receivers so far."""
-    link, observe = net.link[e], net.k[OBSERVE] == 1
-    if observe:
-        add_word(net, link[L_NODE])
-    if reason == NONE:
-        net.receivers[count][0] = link[L_NODE]
-        net.receivers[count][1] = link[L_SLOT]
-        return count + 1
-    net.dropped[reason] += 1
-    if observe:
-        add_word(net, ~reason)
-    return count
-
-
-@not_inlined
-def receive_over_access(net: Any, w: Int) -> int:
-    """Record whether node w receives what its client or router sent; returns the number of receivers."""
+def record_outcome(net: Any, frame: Any, w: Int, slot: Int, reason: Int, count: Int) -> Int:
+    """Record whether w receives a frame at its slot; returns the number of receivers so far."""
+    if reason != NONE:
+        record_drop(net, frame, w, reason)
+        return count
     if net.k[OBSERVE] == 1:
         add_word(net, w)
-    if net.alive[w]:
-        net.receivers[0][0], net.receivers[0][1] = w, NONE
-        return 1
-    net.dropped[DEAD_NODE] += 1
-    if net.k[OBSERVE] == 1:
-        add_word(net, ~DEAD_NODE)
-    return 0
+    net.receivers[count][0], net.receivers[count][1] = w, slot
+    return count + 1
 
 
 @inlined
@@ -243,11 +227,12 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
     gate = net.gates[kind]
     if k[OBSERVE] == 1:
         add_word(net, row[F_SEQ])
-    count = 0
+    count, frame = np.int64(0), (row[F_SEQ], v, kind)
     if FAR and j < NONE:
         k[EVENTS] += 1 - last + first
         last = first
-        count = receive_over_access(net, access_slot(j))
+        w = access_slot(j)
+        count = record_outcome(net, frame, w, np.int64(NONE), NONE if net.alive[w] else DEAD_NODE, count)
     for e in range(first, last):
         if j == NONE and net.link[e][L_WORKS] == AWAY:
             k[EVENTS] -= 1
@@ -255,13 +240,13 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
         reason = loss_reason(net, e, v, 1 if j == NONE else k[TRIES])
         if reason == NONE and gate >= 0 and not gate_opens(st, gate, net.link[e][L_BACK]):
             reason = FILTERED
-        count = record_outcome(net, e, reason, count)
+        count = record_outcome(net, frame, net.link[e][L_NODE], net.link[e][L_SLOT], reason, count)
         if j >= 0 and reason != NONE and reason != FILTERED and net.returned[kind] != NONE:
             fields = view(row, F_FIELDS, len(row))
             return_message(net, v, j, kind, fields, view(net.lists, row[F_LIST], row[F_LIST] + row[F_SIZE]))
     prefetch_frames(st, net)
     k[HANDLING] = 1
-    begin_handling(net, count, row[F_SEQ], row[F_PUBLICATION], row[F_HOPS])
+    begin_handling(net, count, frame, row[F_PUBLICATION], row[F_HOPS])
 
 
 @not_inlined
@@ -353,6 +338,7 @@ def advance(state: Any, arrays: Any, known: Any, until: float, sample_until: flo
                     return FULL
                 take_sample(st, net, truth, until)
             return DONE
+        k[EVENTS_BEFORE] = k[EVENTS]
         if f >= 0:
             receive_frame(st, net, f)
         else:

@@ -31,23 +31,29 @@ from engine.compiled.kernel import (
     FREE,
     L_BACK,
     L_NODE,
+    L_SLOT,
     L_WORKS,
     NO_SLOT,
     NOW,
     OBSERVE,
+    OFF,
     SEQ,
     TIMERS,
     TOO_MANY_LOCAL,
+    TRACING,
     Int,
     add_word,
     begin_frame,
     begin_handling,
+    bits_of_time,
     fault,
     inlined,
     mix,
     not_inlined,
     push,
+    record_drop,
     return_message,
+    trace_message,
     uniform,
 )
 from engine.compiled.memory import view
@@ -55,6 +61,7 @@ from engine.core import medium
 from engine.core.declare import NONE
 from engine.core.medium import (
     ACKS,
+    BIT_S,
     DELAYED,
     FIFO,
     FRAME_DUE,
@@ -67,6 +74,7 @@ from engine.core.medium import (
     M_SEQ,
     M_SLOT,
     M_STATE,
+    ON_AIR,
     ORDER,
     TRANSMISSIONS,
     UNUSED,
@@ -78,7 +86,7 @@ from engine.core.medium import (
     scheduler_delay_s,
 )
 from engine.core.rng import GOLD, P_LOSS
-from engine.core.trace import FILTERED
+from engine.core.trace import AIRBORNE, FILTERED
 
 FIELDS = (
     *("radio", "mac", "ratios", "bit_hazards", "decay", "fades", "fade_base"),
@@ -176,15 +184,12 @@ def is_addressed(net: Any, e: int, v: int, j: int) -> bool:
 @not_inlined
 def report_loss(net: Any, x: int) -> None:
     row = net.frames[x]
-    v, j, reason, observe = row[M_NODE], row[M_SLOT], row[M_REASON], net.k[OBSERVE] == 1
-    if observe:
+    v, j = row[M_NODE], row[M_SLOT]
+    if net.k[OBSERVE] == 1:
         add_word(net, row[M_SEQ])
     for e in range(net.offset[v], net.offset[v + 1]):
         if is_addressed(net, e, v, j):
-            net.dropped[reason] += 1
-            if observe:
-                add_word(net, net.link[e][L_NODE])
-                add_word(net, ~reason)
+            record_drop(net, (row[M_SEQ], v, row[M_KIND]), net.link[e][L_NODE], row[M_REASON])
     if j != NONE:
         return_frame(net, x, j)
 
@@ -226,7 +231,18 @@ def queue_frame(net: Any, f: int, numbers: int, carries: int) -> None:
         if is_addressed(net, e, v, j):
             x = new_flight(net, row, e - net.offset[v], numbers, carries)
             net.frames[x][M_STATE] = DELAYED
-            call_at(net, x, t + scheduler_delay_s(net, v, e, t))
+            arrival = t + scheduler_delay_s(net, v, e, t)
+            trace_airborne(net, x, arrival)
+            call_at(net, x, arrival)
+
+
+@not_inlined
+def trace_airborne(net: Any, x: int, until: float) -> None:
+    """Trace that frame x is transmitted from now until then."""
+    if net.k[TRACING] != OFF:
+        frame, row = net.frames[x], net.local[x]
+        header = (AIRBORNE, frame[M_SEQ], bits_of_time(until), frame[M_NODE], frame[M_SLOT], frame[M_KIND])
+        trace_message(net, header, view(row, E_SIZE + 1, len(row)), view(net.local_list[x], 0, row[E_SIZE]))
 
 
 @not_inlined
@@ -256,7 +272,7 @@ def loss_reason(net: Any, e: int, v: int, tries: int) -> int:
     raise NotImplementedError
 
 
-def record_outcome(net: Any, e: int, reason: int, count: int) -> int:
+def record_outcome(net: Any, frame: Any, w: Int, slot: Int, reason: Int, count: Int) -> Int:
     """See engine.compiled.event_loop."""
     raise NotImplementedError
 
@@ -290,9 +306,11 @@ def end_flight(st: Any, net: Any, x: int) -> None:
     """Continue frame x, which is due. If it ends, determine who receives it, in slot order; drops are recorded."""
     k, t = net.k, net.clock[NOW]
     place = x - k[TIMERS]
-    if continue_frame(net, place, t) == 0:
-        return
     frame = net.frames[place]
+    if continue_frame(net, place, t) == 0:
+        if frame[M_STATE] == ON_AIR:
+            trace_airborne(net, place, t + frame[M_BITS] * net.radio[BIT_S])
+        return
     v, j, kind, seq = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ]
     delayed, again = frame[M_STATE] == DELAYED, frame[M_RECEIVED] == 1
     awaited = not delayed and j != NONE and net.mac[ACKS] == 1
@@ -305,7 +323,7 @@ def end_flight(st: Any, net: Any, x: int) -> None:
     if observe and not awaited:
         add_word(net, seq)
     load_local(net, x)
-    count, heard = 0, 0
+    count, heard = np.int64(0), 0
     for e in range(first, last):
         link = net.link[e]
         if j == NONE and link[L_WORKS] == AWAY:
@@ -324,8 +342,8 @@ def end_flight(st: Any, net: Any, x: int) -> None:
                 add_word(net, seq)
         if reason == NONE and gate >= 0 and not gate_opens(st, gate, back):
             reason = FILTERED
-        count = record_outcome(net, e, reason, count)
+        count = record_outcome(net, (seq, v, kind), w, link[L_SLOT], reason, count)
         if delayed and reason != NONE and reason != FILTERED:
             return_frame(net, place, j)
-    begin_handling(net, count, seq, frame[M_PUBLICATION], frame[M_HOPS])
+    begin_handling(net, count, (seq, v, kind), frame[M_PUBLICATION], frame[M_HOPS])
     finish_transmission(net, place, first, t, heard)

@@ -19,8 +19,9 @@ from typing import Any, TypeAlias
 import numpy as np
 from numba.extending import register_jitable
 
+from engine.compiled.memory import view
 from engine.core.rng import GOLD, UNIT
-from engine.core.trace import DELIVER
+from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND
 
 FIELDS = (
     *("k", "clock", "periods", "streams", "drawn"),  # numbers and clock
@@ -30,6 +31,7 @@ FIELDS = (
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
     *("counts", "sent_by", "dropped", "travel"),  # counters
     "words",  # of the digest, not yet hashed
+    *("trace", "traced", "watched"),  # see engine.compiled.trace
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication
     # Logs: a row a first delivery, a frame with a publication.
     *("deliveries", "deliveries_t", "sends", "sends_t"),
@@ -44,7 +46,12 @@ FIELDS = (
 (SAMPLES, TICKS, SAMPLING, SAMPLE_NOW, FAULT, FAULT_KIND, FAULT_VALUE, FAULT_BOUND) = range(31, 39)
 PREFETCHED = 39  # the last bucket whose memory has been prefetched
 TRIES = 40  # how often a frame to a single receiver is sent until it is lost
-NUMBERS = 41
+TRACING, TRACE_END = range(41, 43)
+EVENTS_BEFORE = 43  # the latest frame or entry
+NUMBERS = 44
+
+OFF, BRIEF, COMPLETE = range(3)  # values of TRACING
+RECORD = 8  # numbers of a record in `trace`, without its message
 
 NOW, DELAY, INVERSE, SAMPLE_S = range(4)  # of clock; INVERSE: buckets a second
 F_SEQ, F_NODE, F_SLOT, F_KIND, F_PUBLICATION, F_HOPS, F_LIST, F_SIZE, F_FIELDS = range(9)  # of a frame's row
@@ -123,7 +130,7 @@ def nearly_full(net: Any) -> bool:
         return True
     if k[FREE] < k[NEED_LOCAL] or k[DELIVERIES] + k[NEED_FRAMES] > len(net.deliveries_t):
         return True
-    if k[SENDS] + k[NEED_FRAMES] > len(net.sends_t):
+    if k[SENDS] + k[NEED_FRAMES] > len(net.sends_t) or 2 * k[TRACE_END] > len(net.trace):
         return True
     if k[TAIL] == k[HEAD]:
         return k[NEED_LIST] > k[LIST_ROOM]
@@ -133,7 +140,77 @@ def nearly_full(net: Any) -> bool:
     return first - at <= k[NEED_LIST]
 
 
+# --- the trace
+
+
+@inlined
+def bits_of_time(t: float) -> Int:
+    """A time as a whole number, without loss."""
+    return np.float64(t).view(np.int64)
+
+
+@not_inlined
+def add_record(net: Any, numbers: Any, more: Int) -> Int:
+    """Add a record of this moment, given by its code and five numbers; returns where `more` numbers are to follow."""
+    at = net.k[TRACE_END]
+    if at + RECORD + more > len(net.trace):
+        fault(net, TOO_MANY_WORDS, 0, at, len(net.trace))
+    net.trace[at], net.trace[at + 1] = more, bits_of_time(net.clock[NOW])
+    for i in range(len(numbers)):
+        net.trace[at + 2 + i] = numbers[i]
+    net.k[TRACE_END] = at + RECORD + more
+    return at + RECORD
+
+
+@not_inlined
+def trace_message(net: Any, header: Any, fields: Any, entries: Any) -> None:
+    """Trace a SEND or AIRBORNE; `header`: the record without time and message, with a slot for the receiver."""
+    code, seq, detail, v, j, kind = header
+    if net.traced[kind] or net.watched[v]:
+        at = add_record(net, (code, seq, detail, v, receiver(net, v, j), kind), len(fields) + len(entries))
+        for i in range(len(fields)):
+            net.trace[at + i] = fields[i]
+        for i in range(len(entries)):
+            net.trace[at + len(fields) + i] = entries[i]
+
+
+@not_inlined
+def trace_send(net: Any, f: int) -> None:
+    """Trace that the frame in row f is sent."""
+    row = net.frame[f]
+    header = (SEND, row[F_SEQ], net.k[CAUSE], row[F_NODE], row[F_SLOT], row[F_KIND])
+    entries = view(net.lists, row[F_LIST], row[F_LIST] + row[F_SIZE])
+    trace_message(net, header, view(row, F_FIELDS, len(row)), entries)
+
+
+@not_inlined
+def trace_outcome(net: Any, frame: Any, w: Int, reason: Int) -> None:
+    """Trace that w receives a frame, or why not; `frame`: its sequence number, sender and kind."""
+    seq, v, kind = frame
+    is_lost = reason != NONE and reason != FILTERED
+    is_watched = 0 <= w < len(net.watched) and net.watched[w] == 1  # a corrupt message may be for anybody
+    if is_watched or (net.traced[kind] and (is_lost or net.k[TRACING] == COMPLETE)):
+        add_record(net, (RECV if reason == NONE else DROP, seq, w, v, kind, reason), np.int64(0))
+
+
+@inlined
+def record_drop(net: Any, frame: Any, w: Int, reason: Int) -> None:
+    """Record that w does not receive a frame, given as for `trace_outcome`."""
+    net.dropped[reason] += 1
+    if net.k[OBSERVE] == 1:
+        add_word(net, w)
+        add_word(net, ~reason)
+    if net.k[TRACING] != OFF:
+        trace_outcome(net, frame, w, np.int64(reason))
+
+
 # --- frames in flight
+
+
+@inlined
+def receiver(net: Any, v: Int, j: Int) -> Int:
+    """The node behind a slot or an access slot; NONE for a broadcast."""
+    return net.link[net.offset[v] + j][L_NODE] if j >= 0 else NONE - 1 - j
 
 
 @not_inlined
@@ -201,10 +278,13 @@ def hops_made(net: Any, v: int, publication: int) -> Int:
 
 
 @inlined
-def begin_handling(net: Any, count: int, seq: int, publication: int, depth: int) -> None:
+def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: int) -> None:
     """Prepare to handle a frame at the first `count` of `receivers`."""
     k = net.k
-    k[NEXT_RECEIVER], k[RECEIVERS], k[CAUSE], k[PUBLICATION], k[HOPS] = 0, count, seq, publication, depth
+    k[NEXT_RECEIVER], k[RECEIVERS], k[CAUSE], k[PUBLICATION], k[HOPS] = 0, count, frame[0], publication, depth
+    if k[TRACING] != OFF:
+        for i in range(count):
+            trace_outcome(net, frame, net.receivers[i][0], np.int64(NONE))
     if publication > 0:
         for i in range(count):
             v = net.receivers[i][0]
@@ -225,10 +305,7 @@ def log_send(net: Any, f: int, v: int, j: int, publication: int) -> None:
         if k[SENDS] == len(net.sends_t):
             fault(net, TOO_MANY_FRAMES, net.frame[f][F_KIND], k[SENDS] + 1, k[SENDS])
         row = net.sends[k[SENDS]]
-        row[0], row[1], row[3] = publication, v, net.frame[f][F_KIND]
-        row[2] = (
-            net.link[net.offset[v] + j][L_NODE] if j >= 0 else NONE - 1 - j
-        )  # of an access slot: its node
+        row[0], row[1], row[2], row[3] = publication, v, receiver(net, v, j), net.frame[f][F_KIND]
         for a in range(len(net.frame[0]) - F_FIELDS):
             row[4 + a] = net.frame[f][F_FIELDS + a]
         net.sends_t[k[SENDS]] = net.clock[NOW]
@@ -248,6 +325,8 @@ def deliver(net: Any, v: int, channel: int, publication: int) -> None:
         add_word(net, v)
         add_word(net, channel)
         add_word(net, publication)
+    if k[TRACING] != OFF:
+        add_record(net, (DELIVER, k[CAUSE], v, np.int64(channel), np.int64(publication), 0), np.int64(0))
     if publication < 1 or publication > k[PUBLICATIONS]:
         return
     net.publication_t[publication] = net.clock[NOW]
@@ -266,6 +345,8 @@ def deliver(net: Any, v: int, channel: int, publication: int) -> None:
 @not_inlined
 def count_routed(net: Any, v: int, publication: int) -> None:
     """Count that the system knows how to reach subscriber v with a publication."""
+    if net.k[TRACING] != OFF:
+        add_record(net, (ROUTE, net.k[CAUSE], v, np.int64(publication), 0, 0), np.int64(0))
     if 1 <= publication <= net.k[PUBLICATIONS]:
         net.routed[publication][v >> 3] |= 1 << (v & 7)
 

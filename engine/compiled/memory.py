@@ -383,8 +383,9 @@ class Ragged(Flat):
         return row
 
     def lists(self) -> list[Any]:
-        flat = self.data.tolist()
-        return [flat[a:b] for a, b in pairwise(self.offsets[0].tolist())]
+        offset = self.offsets[0]
+        flat = self.data[offset[0] : offset[-1]].tolist()
+        return [flat[a:b] for a, b in pairwise((offset - offset[0]).tolist())]
 
 
 class Ragged3(Flat):

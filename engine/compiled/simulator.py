@@ -3,19 +3,20 @@
     sim = CompiledSimulator(spec, peers, par, root=0, seed=1)
     sim.run(60.0)
 
-It keeps no trace and does not stop within a frame. For that, `engine.compiled.convert` makes an interpreted engine in the
+It does not stop within a frame. For that, `engine.compiled.convert` makes an interpreted engine in the
 same state, which also adds nodes and links. Faults change the arrays in place.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
-from engine.compiled import arrays, event_loop, frames_in_flight, kernel, legitimacy, signals, storage
+from engine.compiled import arrays, event_loop, frames_in_flight, kernel, legitimacy, signals, storage, trace
 from engine.compiled.codegen import Stack, stack_of
+from engine.compiled.memory import Ragged
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, Role, fields
 from engine.core.errors import ProtocolBug
 from engine.core.medium import FIFO, M_NODE, M_SLOT, Medium, clear_queue
@@ -62,10 +63,9 @@ class CompiledSimulator:
         self.content = content or Content([], [], [], [])
         self.alive = [True] * self.n
         self.works = [[True] * len(row) for row in self.peers]
-        self.loss = [[loss] * len(row) for row in self.peers]
-        self.trace: list[Record] = []  # always empty
+        self.trace: list[Record] = []
         self.digest = ""  # after the last full chunk of words
-        self.traced: list[bool] = []
+        self.watching: tuple[list[bool] | None, Collection[int] | None] = None, None
         self.create_state(Env(self.n, root, channels))
         self._start_timers()
         self.set_loss(loss)
@@ -102,6 +102,18 @@ class CompiledSimulator:
             self.stack, self.links, self.periods, longest, self.seed, self.delay_s, self.medium, self.home
         )
         self.k[kernel.TRIES] = self.tries
+        self.watch(*self.watching)
+
+    def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
+        """Trace these kinds of messages; None: nothing. With `nodes` the trace is brief: see `engine.compiled.trace`."""
+        self.watching = kinds, nodes
+        if kinds is None:
+            self.k[kernel.TRACING] = kernel.OFF
+            return
+        self.k[kernel.TRACING] = kernel.COMPLETE if nodes is None else kernel.BRIEF
+        self.net = arrays.doubled(self.net, ("trace",), trace.room(self.net))
+        self.net.traced[:], self.net.watched[:] = kinds, 0
+        self.net.watched[[v for v in nodes or () if v < self.n]] = 1
 
     def _content_arrays(self) -> Content:
         """The tables of `content`, which may grow between calls of `run`."""
@@ -167,6 +179,11 @@ class CompiledSimulator:
         self._works = works
 
     @property
+    def loss(self) -> list[list[float]]:
+        """Per node and slot, the probability that the link loses a frame."""
+        return Ragged(self.net.loss, self.links.offset).lists()
+
+    @property
     def now(self) -> float:
         """Virtual seconds."""
         return float(self.net.clock[kernel.NOW])
@@ -180,6 +197,11 @@ class CompiledSimulator:
     def events(self) -> int:
         """Engine events played."""
         return int(self.k[kernel.EVENTS])
+
+    @property
+    def events_before(self) -> int:
+        """The same before the latest `step`, or what would have been that."""
+        return min(int(self.k[kernel.EVENTS_BEFORE]), self.events - 1)
 
     @property
     def counts(self) -> list[int]:
@@ -231,12 +253,28 @@ class CompiledSimulator:
             self.st = self.st._replace(content=self._content_arrays())
         while True:
             reason = self._advance(float(until), float(sample_until))
+            if self.k[kernel.TRACE_END]:
+                self.trace += trace.take(self.stack, self.net)
             if reason == event_loop.DONE:
                 self.net.clock[kernel.NOW] = max(self.now, until)
                 return True
             if reason == event_loop.STOPPED:
                 return False
             self.make_room()
+
+    def next_time(self) -> float | None:
+        """When the next event is due; None: there is none."""
+        net, k, x = self.net, self.k, kernel.first_entry(self.net)
+        times = [] if x == NONE else [net.due[x, kernel.D_TIME]]
+        if k[kernel.TAIL] > k[kernel.HEAD]:
+            times.append(net.frame_t[k[kernel.HEAD] & (len(net.frame_t) - 1)])
+        return min(map(float, times), default=None)
+
+    def step(self) -> bool:
+        """Play a timer, a local message, or a frame with all its receivers; False if there is none left."""
+        if (t := self.next_time()) is not None:
+            self.run(t, 1)
+        return t is not None
 
     def make_room(self) -> None:
         """Hash the words if there are many; enlarge arrays that are nearly full."""
@@ -311,15 +349,11 @@ class CompiledSimulator:
                 column.data[:] = column.field.kind.initial(self.env, 0)
         return self._structure
 
-    def judged_structure(self) -> Truth:
-        """The same for readers: it leaves alone what the judges hold. The next call overwrites it, as does `parts`."""
-        return self._work_out(self._whole, self.judged_links(), self.env.root, self._most)
-
     def parts(self) -> list[int]:
         """Per node: its connected part, over all links that work."""
         if not self.by_use:
             return self.legitimate_structure().part.tolist()  # type: ignore[attr-defined]
-        return self._work_out(self._whole, self._open_links(), NONE, self.n).part.tolist()  # type: ignore[attr-defined]
+        return self._work_out(self._whole, self.open_links(), NONE, self.n).part.tolist()  # type: ignore[attr-defined]
 
     def _work_out(self, truth: Truth, works: NDArray[np.int8], root: int, most: int) -> Truth:
         """Fill in `truth` for these links: see `engine.layers.truth.work_out`."""
@@ -327,7 +361,7 @@ class CompiledSimulator:
         legitimacy.kernel()(truth, root, most)
         return truth
 
-    def _open_links(self) -> NDArray[np.int8]:
+    def open_links(self) -> NDArray[np.int8]:
         """Per slot, whether the link works."""
         if self.reach is not None:
             self._open = self.reach.works.astype(np.int8)
@@ -338,16 +372,16 @@ class CompiledSimulator:
     def judged_links(self) -> NDArray[np.int8]:
         """Per slot, whether the link counts for the legitimate structure: see `engine.run.simulation.Simulation`."""
         if not self.by_use:
-            return self._open_links()
+            return self.open_links()
         path = self.spec.overlays["neighbourhood"]["up"]
-        up = next(c.data for c in self.columns if f"{c.layer}.{c.field.name}" == path)
-        used: NDArray[np.int8] = self._open_links() & (up & up[self.links.back]).astype(np.int8)
+        up = next(c.data for c in self.columns if c.path == path)
+        used: NDArray[np.int8] = self.open_links() & (up & up[self.links.back]).astype(np.int8)
         return used
 
     def count_wrong(self) -> tuple[int, ...]:
         """The wrong variables of each judged layer right now."""
         self.k[kernel.SAMPLE_NOW] = 1
-        self.run(self.now)
+        self.run(-1.0)  # plays nothing, not even the rest of this moment
         self.k[kernel.SAMPLE_NOW] = 0
         self.k[kernel.SAMPLES] -= 1
         return tuple(self.net.sample[self.k[kernel.SAMPLES], : len(self.stack.judged)].tolist())
@@ -379,25 +413,20 @@ class CompiledSimulator:
         bits = np.unpackbits(self.net.routed[number], bitorder="little")
         return set(np.flatnonzero(bits).tolist())
 
-    def first_deliveries(self) -> list[tuple[int, int, float, int]]:
-        """(publication, node, time, hops) of every first delivery, in order."""
-        count = self.k[kernel.DELIVERIES]
-        rows, times = self.net.deliveries[:count].tolist(), self.net.deliveries_t[:count].tolist()
+    def first_deliveries(self, known: int) -> list[tuple[int, int, float, int]]:
+        """(publication, node, time, hops) of every first delivery, in order, but for the first `known` ones."""
+        new = slice(known, self.k[kernel.DELIVERIES])
+        rows, times = self.net.deliveries[new].tolist(), self.net.deliveries_t[new].tolist()
         return [(number, v, t, hops) for (number, v, hops), t in zip(rows, times, strict=True)]
 
-    def publication_sends(self) -> list[tuple[int, float, int, int, Any]]:
-        """(publication, time, from, to, message) of every message that carried one, in order."""
-        count = self.k[kernel.SENDS]
-        rows, times = self.net.sends[:count].tolist(), self.net.sends_t[:count].tolist()
+    def publication_sends(self, known: int) -> list[tuple[int, float, int, int, Any]]:
+        """(publication, time, from, to, message) of every message that carried one; `known` as above."""
+        new = slice(known, self.k[kernel.SENDS])
+        rows, times = self.net.sends[new].tolist(), self.net.sends_t[new].tolist()
         return [
-            (row[0], t, row[1], row[2], self._message(row[3], row[4:]))
+            (row[0], t, row[1], row[2], trace.message(self.stack, row[3], row[4:]))
             for row, t in zip(rows, times, strict=True)
         ]
-
-    def _message(self, kind: int, numbers: list[int]) -> Any:
-        message = self.spec.messages[kind].type
-        fields = numbers[: len(self.stack.fields[kind])]
-        return message(*fields, ()) if self.listed[kind] else message(*fields)
 
     # --- the digest
 
@@ -421,7 +450,8 @@ class CompiledSimulator:
         return chained(self.digest, self.net.words[: self.k[kernel.WORDS]])
 
     def record(self, entry: Record) -> None:
-        """Add a record to the digest."""
+        """Add a record to the trace and the digest."""
+        self.trace.append(entry)
         for x in entry:
             self.net.words[self.k[kernel.WORDS]] = int(x * 1e9) if isinstance(x, float) else x
             self.k[kernel.WORDS] += 1
@@ -453,7 +483,6 @@ class CompiledSimulator:
 
     def set_loss(self, share: float) -> None:
         """Set the probability that a receiver misses a frame, on all links."""
-        self.loss = [[share] * len(row) for row in self.peers]
         self.net.loss[:] = share
         self.k[kernel.LOSSY] = share > 0.0
 
@@ -461,9 +490,7 @@ class CompiledSimulator:
         """The same from one node to another; those without a link are left out."""
         for (v, w), share in losses.items():
             if w in self.peers[v]:
-                j = self.peers[v].index(w)
-                self.loss[v][j] = share
-                self.net.loss[self.links.offset[v] + j] = share
+                self.net.loss[self.links.offset[v] + self.peers[v].index(w)] = share
         self.k[kernel.LOSSY] = self.lossy or any(share > 0.0 for share in losses.values())
 
     def inject(self, v: int, m: Any, slot: int = LOCAL) -> None:

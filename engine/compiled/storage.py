@@ -121,6 +121,15 @@ class Column(NamedTuple):
     data: NDArray[Any]
     offsets: tuple[Offsets, ...]
 
+    @property
+    def path(self) -> str:
+        """`layer.field`."""
+        return f"{self.layer}.{self.field.name}"
+
+    def places(self, nodes: Ints) -> Ints:
+        """Where the entries of these nodes are."""
+        return _places(*self.spans(nodes))
+
     def spans(self, nodes: Ints) -> tuple[Ints, Ints]:
         """The first entry of each of these nodes, and their number."""
         if not self.offsets:

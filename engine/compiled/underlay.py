@@ -5,7 +5,7 @@ from typing import Any
 import numpy as np
 from numba.extending import register_jitable
 
-from engine.compiled.kernel import L_BACK, L_NODE, L_WORKS, OBSERVE, WORKS, Int, add_word, not_inlined
+from engine.compiled.kernel import L_BACK, L_NODE, L_WORKS, SEQ, WORKS, Int, not_inlined, record_drop
 from engine.core.declare import NONE
 from engine.core.trace import DEAD_LINK
 from engine.core.underlay import access_slot
@@ -74,9 +74,6 @@ def next_slot(net: Any, v: Int, w: Int) -> Int:
 
 
 @not_inlined
-def report_no_route(net: Any, w: Int) -> None:
-    """A message for node w cannot be sent on."""
-    net.dropped[DEAD_LINK] += 1
-    if net.k[OBSERVE] == 1:
-        add_word(net, w)
-        add_word(net, ~DEAD_LINK)
+def report_no_route(net: Any, v: Int, kind: Int, w: Int) -> None:
+    """Node v cannot send a message for node w on."""
+    record_drop(net, (net.k[SEQ], v, kind), w, np.int64(DEAD_LINK))

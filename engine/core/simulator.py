@@ -43,7 +43,7 @@ class Simulator:
     `peers[v]` lists v's radio neighbours in node order; a slot is an index into it. `delay_s` is the time a frame takes,
     `loss` the probability that a receiver misses it, `tries` how often it is sent to a single one until it is lost. With a
     `medium`, the medium determines all three. `home` is the router of each node (engine.core.underlay); by default all
-    are routers.
+    are routers. `columns` are the fields of the nodes, if these are not at power-on.
     """
 
     def __init__(
@@ -62,6 +62,7 @@ class Simulator:
         guard: storage.Wrap = list,
         home: Sequence[int] | None = None,
         content: Content | None = None,
+        columns: dict[str, Any] | None = None,
     ) -> None:
         self.spec, self.seed, self.delay_s = spec, seed, delay_s
         self.n = len(peers)
@@ -75,7 +76,7 @@ class Simulator:
         self.in_reach: list[Sequence[int]] = [range(len(row)) for row in self.peers]
         self.loss = [[loss] * len(row) for row in self.peers]
         self.lossy, self.tries = loss > 0.0, tries
-        self.st = storage.create(spec, Env(self.n, root, channels), par, self.peers, guard, content)
+        self.st = storage.create(spec, Env(self.n, root, channels), par, self.peers, guard, content, columns)
         self.underlay = Underlay(self, nodes if home is None else home)
 
         every = [pair for layer in spec.layers for pair in layer.every.items()]
@@ -376,6 +377,17 @@ class Simulator:
         else:
             for w, i in receivers:
                 handler(self.st, self.net, w, i, m)
+
+    def next_time(self) -> float | None:
+        """When the next event is due; None: there is none."""
+        return min(
+            (queue[0][0] for queue in (self.event_queue.near, self.frames_in_flight) if queue), default=None
+        )
+
+    @property
+    def events_before(self) -> int:
+        """The events played before the latest `step`, or what would have been that."""
+        return self.events - 1
 
     def step(self) -> bool:
         """Play exactly one event: a timer, a local message, or one receiver of a frame; False if there is none left."""

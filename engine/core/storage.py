@@ -87,20 +87,29 @@ def _record(values: Any) -> Any:
 
 
 def create(
-    spec: ProtocolSpec, env: Env, par: Any, peers: Peers, wrap: Wrap = list, content: Content | None = None
+    spec: ProtocolSpec,
+    env: Env,
+    par: Any,
+    peers: Peers,
+    wrap: Wrap = list,
+    content: Content | None = None,
+    given: dict[str, Any] | None = None,
 ) -> Any:
-    """The stack's state with every node at power-on. `wrap` makes the outermost list of a field (a guard under test)."""
+    """The stack's state with every node at power-on. `wrap` makes the outermost list of a field (a guard under test).
+
+    `given`: all fields as `plain` names them, to be taken over instead.
+    """
     declared = list(columns(spec))
     lists: list[list[Any]] = [[] for _ in declared]
-    for v in range(env.n):  # node by node: what a handler touches lies together in memory
+    for v in range(0 if given else env.n):  # node by node: what a handler touches lies together in memory
         for column, (_, field) in zip(lists, declared, strict=True):
             column.append(make(field, v, peers, env, par))
     parts: dict[str, dict[str, list[Any]]] = {layer.key: {} for layer in spec.layers}
     for column, (key, field) in zip(lists, declared, strict=True):
-        parts[key][field.name] = wrap(column)
+        parts[key][field.name] = given[f"{key}.{field.name}"] if given else wrap(column)
     layers = {layer.key: _record(layer.state(**parts[layer.key])) for layer in spec.layers}
-    given = {"content": _record(content or Content([], [], [], []))} if spec.by_content else {}
-    return _record(spec.state(env=_record(env), par=_record(par), **given, **layers))
+    more = {"content": _record(content or Content([], [], [], []))} if spec.by_content else {}
+    return _record(spec.state(env=_record(env), par=_record(par), **more, **layers))
 
 
 def declared(shape: type, env: Env, par: Any, peers: Peers) -> Any:
@@ -305,7 +314,7 @@ def refill(spec: ProtocolSpec, st: Any, saved: dict[str, list[Any]]) -> None:
     for path, column in saved.items():
         key, name = path.split(".")
         getattr(getattr(st, key), name)[:] = column
-    for path in _with_long_rows(spec):
+    for path in saved.keys() & _with_long_rows(spec):
         key, name = path.split(".")
         column = getattr(getattr(st, key), name)
         column[:] = [LongRows.from_plain(rows) if rows[:1] == [None] else rows for rows in column]

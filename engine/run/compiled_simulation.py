@@ -1,15 +1,20 @@
-"""A simulation on the compiled engine. Commands act on it as on any other; readers get an interpreted copy, `view`."""
+"""A simulation on the compiled engine. Commands act on it, and readers look at it, as on any other."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import pairwise
 from math import inf
 from typing import Any
 
-from engine.compiled import convert
+import numpy as np
+
+from engine.compiled import checkpoint, convert, kernel
+from engine.compiled.lazy_rows import lazy
 from engine.compiled.signals import hear
 from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
+from engine.core.declare import Layer
 from engine.core.simulator import Simulator
+from engine.core.trace import Record
 from engine.run.deliveries import DeliveryLog
 from engine.run.simulation import Simulation, Trees
 
@@ -23,6 +28,7 @@ class CompiledSimulation(Simulation):
         self, *args: Any, sample_s: float, compiling: Callable[[str], None] | None = None, **given: Any
     ) -> None:
         self._on_compile, self._given = compiling, given
+        self._overlays: dict[tuple[str, str], list[Any] | None] = {}  # as lists, until anything happens
         if (movement := given.get("movement")) is not None:
             movement.hear = hear
         super().__init__(*args, **given)
@@ -34,7 +40,8 @@ class CompiledSimulation(Simulation):
         # With `by_use` the truth may change with every sample.
         self._samples_in_run = self._counts_compiled and not self.by_use
         self.sim.by_use = self.by_use
-        self._view: Simulation | None = None
+        self._logged_deliveries = self._logged_sends = self._logged_events = 0  # of the engine's own logs
+        self._link_slots = np.zeros(0, np.int64)  # by link: that of its first node
         # Where Python judges: the state as lists, the latest result, and the truth it was compared with.
         self._state, self._wrong = StateView(self.sim), tuple[int, ...]()
         self._judged_truth = self.legitimacy.truth
@@ -49,10 +56,20 @@ class CompiledSimulation(Simulation):
     # --- playing
 
     def run(self, until: float, budget: int | None = None) -> bool:
-        self._view = None
+        self._overlays.clear()
         self.sim.net.never_right[:] = 1
         done: bool = self.sim.run(until, budget, sample_until=until if self._samples_in_run else -inf)
         return done
+
+    def step(self) -> None:
+        self._overlays.clear()
+        super().step()
+
+    def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
+        self.sim.watch(kinds, nodes)
+
+    def log_deliveries(self, records: Iterable[Record]) -> None:
+        """The engine has noted it: see `delivery_log`."""
 
     def next_sample(self, due: float) -> float:
         return inf if self._samples_in_run else due
@@ -73,7 +90,6 @@ class CompiledSimulation(Simulation):
             self.legitimacy.bits = self.sim.net.bits.tolist()
             return wrong
         sim, counted = self.sim, self._counted()
-        self._view = None
         if self._state.changed() or self.legitimacy.truth is not self._judged_truth:
             state = self._state.state()
             self._wrong = tuple(self.legitimacy.judge(state, sim.peers, counted, sim.alive))
@@ -106,9 +122,8 @@ class CompiledSimulation(Simulation):
         self.sim.add_publication(number, v)
 
     def reshape(self, change: Callable[[Simulator], object]) -> None:
-        sim = convert.to_interpreted(self.sim)
-        change(sim)
-        convert.from_interpreted(self.sim, sim)
+        self._overlays.clear()
+        convert.reshape(self.sim, change)
 
     # --- looking
 
@@ -117,42 +132,88 @@ class CompiledSimulation(Simulation):
         return found
 
     def overlay(self, name: str, part: str) -> list[Any] | None:
-        column: Any = super().overlay(name, part)
-        return None if column is None else column.lists()
+        if (name, part) not in self._overlays:
+            column: Any = super().overlay(name, part)
+            self._overlays[name, part] = None if column is None else column.lists()
+        return self._overlays[name, part]
+
+    def state(self) -> Any:
+        return lazy(self.sim.st)._replace(par=self.par)
+
+    def receivers(self, v: int) -> list[int]:
+        net = self.sim.net
+        links = net.link[net.offset[v] : net.offset[v + 1]].tolist()
+        return [link[kernel.L_NODE] for link in links if link[kernel.L_WORKS] == kernel.WORKS]
+
+    def wrong_at(self, v: int) -> dict[str, int]:
+        if not self._counts_compiled:
+            return super().wrong_at(v)
+        self.sim.count_wrong()
+        counts = self.sim.net.wrong[:, v] * self.sim.alive[v]
+        return dict(zip(self.legitimacy.layers, counts.tolist(), strict=True))
+
+    def wrong_entries(self, layer: Layer, v: int, c: int, entries: Sequence[int]) -> list[bool]:
+        if not self._counts_compiled or layer.judge is None or layer.judge.entry is None:
+            return super().wrong_entries(layer, v, c, entries)
+        state, truth = self.state(), lazy(self.sim.truth)
+        return [layer.judge.entry(state, truth, v, c, i) for i in entries]
 
     def trees(self) -> Trees:
-        found = self.sim.judged_structure()
+        found = self.sim.legitimate_structure()
         return Trees(found.part.tolist(), found.root.tolist(), found.dist.tolist())
 
-    def view(self) -> Simulation:
-        if self._view is None:
-            view = Simulation(self.spec, self.network, self.par, **self._given)
-            view.sim = convert.to_interpreted(self.sim)
-            view.base_loss, view.cut, view.topics = self.base_loss, set(self.cut), self.topics
-            view.link_loss, view.bursts = dict(self.link_loss), dict(self.bursts)
-            view.corrupted = set(self.corrupted)
-            view.truth()
-            view.legitimacy.bits = list(self.legitimacy.bits)
-            view.deliveries = self.delivery_log()
-            view.deliveries.frames = convert.publication_frames(self.sim)
-            for p in view.deliveries.all:
-                p.hops = {
-                    v: hops - 1 for v, hops in enumerate(self.sim.net.received[p.number].tolist()) if hops
-                }
-            self._view = view
-        return self._view
+    def link_states(self) -> bytes:
+        if self.nodes_meet:
+            return self.interpreted().link_states()
+        sim, links = self.sim, self.sim.links
+        if len(self._link_slots) != len(self.network.links):
+            slots = [links.offset[a] + sim.peers[a].index(b) for a, b in self.network.links]
+            self._link_slots = np.array(slots, np.int64)
+        there, back = self._link_slots, links.back[self._link_slots]
+        works = sim.open_links()
+        used: Any = super().overlay("neighbourhood", "up")
+        up = works if used is None else used.data & 1
+        alive = sim.net.alive[links.near[there]] & sim.net.alive[links.near[back]]
+        states = alive * (works[there] | works[back] << 1) | up[back] << 2 | up[there] << 3
+        return bytes(states.astype(np.uint8))
 
     def delivery_log(self, *, with_sends: bool = True) -> DeliveryLog:
         """The same as the interpreted engine collects from its records."""
-        found = DeliveryLog(self.deliveries.kinds)
-        for p in self.deliveries.all:
-            entry = found.published(p.t, p.node, p.channel, p.data, p.expected, p.out_of_reach, p.number)
-            if self.spec.counts_routed:
-                entry.routed = self.sim.routed(p.number)
-            entry.messages, entry.duplicates, last = self.sim.publication_totals(p.number)
-            entry.last = last or p.t
-        for number, v, t, hops in self.sim.first_deliveries():
-            found.all[number - 1].delivered[v] = (t, hops)
-        for number, t, v, w, m in self.sim.publication_sends() if with_sends else ():
-            found.all[number - 1].sends.append((t, v, w, m))
-        return found
+        sim, published = self.sim, self.deliveries.all
+        if self._logged_events != sim.events:
+            self._logged_events = sim.events
+            for p in published:
+                p.messages, p.duplicates, last = sim.publication_totals(p.number)
+                p.last = last or p.t
+                if self.spec.counts_routed:
+                    p.routed = sim.routed(p.number)
+        for number, v, t, hops in sim.first_deliveries(self._logged_deliveries):
+            published[number - 1].delivered[v] = (t, hops)
+            self._logged_deliveries += 1
+        for number, t, v, w, m in sim.publication_sends(self._logged_sends) if with_sends else ():
+            published[number - 1].sends.append((t, v, w, m))
+            self.last_send[v] = number
+            self._logged_sends += 1
+        return self.deliveries
+
+    # --- keeping
+
+    def interpreted(self) -> Simulation:
+        other = Simulation(
+            self.spec, self.network, self.par, **self._given, sim=convert.to_interpreted(self.sim)
+        )
+        other.base_loss, other.cut, other.corrupted = self.base_loss, self.cut, self.corrupted
+        other.changes = self.changes
+        other.link_loss, other.bursts = self.link_loss, self.bursts
+        other.legitimacy.bits = self.legitimacy.bits
+        other.deliveries, other.last_send = self.delivery_log(), self.last_send
+        other.deliveries.frames = convert.publication_frames(self.sim)
+        for p in other.deliveries.all:
+            p.hops = {v: hops - 1 for v, hops in enumerate(self.sim.net.received[p.number].tolist()) if hops}
+        return other
+
+    def checkpoint(self) -> dict[str, Any]:
+        return checkpoint.save(self.sim)
+
+    def restore(self, saved: dict[str, Any]) -> None:
+        checkpoint.load(self.sim, saved)

@@ -44,7 +44,6 @@ class DeliveryLog:
         self.kinds = kinds  # message kinds that carry publications
         self.all: list[Publication] = []
         self.frames: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
-        self.changed: set[int] = set()  # numbers changed since a reader last cleared this
 
     def published(
         self,
@@ -59,7 +58,6 @@ class DeliveryLog:
         """Note a new publication."""
         entry = Publication(number, t, node, channel, data, expected, out_of_reach, hops={node: 0}, last=t)
         self.all.append(entry)
-        self.changed.add(number)
         return entry
 
     def get(self, number: int) -> Publication | None:
@@ -101,7 +99,6 @@ class DeliveryLog:
                 entry.last = t
                 if len(entry.sends) < KEPT_SENDS:
                     entry.sends.append((t, v, to, _without_list(m)))
-                self.changed.add(entry.number)
         elif record[0] == RECV and record[2] in self.frames:
             number, hops = self.frames[record[2]]
             self.all[number - 1].hops.setdefault(record[3], hops)
@@ -118,7 +115,6 @@ class DeliveryLog:
                     entry.duplicates += 1
                 else:
                     entry.delivered[v] = (t, self._hops(entry, v, cause))
-                self.changed.add(number)
 
 
 def _without_list(m: Any) -> Any:

@@ -46,7 +46,7 @@ class Hunt:
         flags, shown = [bits & VISIBLE for bits in flags], bytearray(links)
         if self.plant.fault == "silent-node":
             for v in set(where) - network.removed_nodes:
-                flags[v] |= views.ALIVE | views.ROOT * views.believes_root(run.view, v)
+                flags[v] |= views.ALIVE | views.ROOT * views.believes_root(run.simulation, v)
 
         def works(v: int, w: int) -> bool:
             return (v, w) == where or (v, w) not in cut

@@ -169,7 +169,7 @@ def _memory(results: Results) -> Mapping[str, float]:
     requests = {m.type for m in run.protocol.requests}
     for layer in run.protocol.layers:
         purpose = "structure" if requests.isdisjoint(layer.on) else "subscriptions"
-        kept[purpose] += values_in_use(layer, run.view.sim.st)
+        kept[purpose] += values_in_use(layer, run.simulation.state())
     return {purpose: count / len(run.network.ids) for purpose, count in kept.items()}
 
 

@@ -11,9 +11,10 @@ the document with the present time, so every click replays exactly.
 from __future__ import annotations
 
 import marshal
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from functools import partial
+from importlib.util import find_spec
 from itertools import combinations
 from math import ceil, inf, sqrt
 from typing import TYPE_CHECKING, Any
@@ -27,7 +28,7 @@ from engine.core.declare import NONE, ProtocolSpec, Role
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.rng import Stream
 from engine.core.simulator import JITTER
-from engine.core.trace import COMMAND, SEND, Record
+from engine.core.trace import COMMAND, Record
 from engine.documents.limits import MAX_NODES
 from engine.layers.truth import structure
 from engine.mobility.mobility import Ways
@@ -51,6 +52,9 @@ if TYPE_CHECKING:
 NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
 RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be judged for minutes
 WORTH_COMPILING = 300_000  # events; below this the interpreted engine has ended before the code is loaded
+LARGE_NODES = 2_000  # with more, the interpreted engine does not keep up with the clock for long
+HAS_NUMBA = find_spec("numba") is not None  # else there is no compiled engine, as in a browser
+BRIEF = 4_000  # records between two calls of `drain`: see `watch`
 MORE_RECORDS = 64  # room for subscriptions that are yet to come
 CHANNELS = 8  # room for them, where the protocol has no parameter for that
 
@@ -59,12 +63,12 @@ class Run:
     """One run of a scenario.
 
     trace: which messages `drain` returns: none, publications, or all. The digest covers all messages in any case.
-    engine: interpreted (traces, single steps), compiled (many times faster, without traces), or auto: compiled if the
-    protocol can be compiled and the run is long enough to be worth loading the code.
+    engine: interpreted, compiled (many times faster), auto or live. The last two mean compiled, if the protocol
+    can be compiled: auto for a run that is long enough to be worth loading the code, live for one that `is_large`.
     compiling: called with the protocol's title before its code is compiled, which takes some seconds, once a machine.
     drawn: whether nodes without a position get one; not needed for runs that nobody looks at, unless nodes know theirs.
     judged: whether wrong variables are counted. Without that, which can save most of the time, `layers` is empty.
-    saved: a snapshot to go on from, as plain data or as `kept` wrote it.
+    saved: a snapshot to go on from, as plain data or as `kept` wrote it. It determines the engine.
 
     Raises ScenarioError for a document that cannot be played, and OutsideSubset for a protocol that `compiled` cannot play.
     """
@@ -81,6 +85,8 @@ class Run:
         saved: dict[str, Any] | bytes | None = None,
     ) -> None:
         state = None if saved is None else _unpacked(saved)
+        if state is not None:
+            engine = "compiled" if state["simulation"]["compiled"] else "interpreted"
         self.scenario = scenario
         network, values, subscriptions = checked(scenario, drawn=drawn)
         self.protocol = spec = protocol(scenario.protocol.name)
@@ -166,7 +172,8 @@ class Run:
             measured={} if movement is not None and not movement.of_clients else self._measured,
         )
         is_long = self.events_per_s * self.scenario.duration_s > WORTH_COMPILING or len(degrees) > MAX_NODES
-        if engine == "compiled" or (engine == "auto" and spec.compiled and is_long):
+        pays = (engine == "auto" and is_long) or (engine == "live" and self.is_large)
+        if engine == "compiled" or (pays and spec.compiled and HAS_NUMBA):
             check(compiled=True)
             # Importing numba takes half a second, so only runs that need it do.
             from engine.run.compiled_simulation import CompiledSimulation
@@ -192,6 +199,11 @@ class Run:
     def engine(self) -> str:
         """Which engine plays it: interpreted or compiled."""
         return "compiled" if self.simulation.compiled else "interpreted"
+
+    @property
+    def is_large(self) -> bool:
+        """Whether the network is so large that even a run that is watched is better played by the compiled engine."""
+        return len(self.network.ids) > LARGE_NODES and not self.scenario.mobility.moves
 
     @property
     def now(self) -> float:
@@ -280,22 +292,20 @@ class Run:
             raise error
 
     def step_event(self) -> bool:
-        """Play exactly one engine event, after any command and sample that is due before it; False if none is left."""
-        sim = self.simulation.sim
-        if self.simulation.compiled:
-            raise RuntimeError("the compiled engine plays no single events; go on with `interpreted()`")
-        t = min(
-            (queue[0][0] for queue in (sim.event_queue.near, sim.frames_in_flight) if queue), default=None
-        )
+        """Play one engine event, after any command and sample that is due before it; False if none is left.
+
+        The compiled engine plays a broadcast with all its receivers.
+        """
+        t = self.simulation.sim.next_time()
         if t is None:
             return False
         while (due := self.schedule.due) is not None and due < t:
             self.advance(due)
         while (grid := min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)) < t:
             self.advance(grid)
-        played: bool = sim.step()
+        self.simulation.step()
         self._collect()
-        return played
+        return True
 
     @property
     def round_s(self) -> float:
@@ -392,12 +402,20 @@ class Run:
 
     # --- records
 
-    def watch(self, trace: str) -> None:
-        """Choose whose records `drain` hands out from now on: none, publications, all, or comma-separated message names."""
+    def watch(self, trace: str, nodes: Collection[int] | None = None) -> None:
+        """Choose whose records `drain` hands out from now on: none, publications, all, or comma-separated message names.
+
+        `nodes`: all records of these, but only a brief trace of the others. The compiled engine then leaves out what has
+        reached those, and after `BRIEF` records all but publications, until the next `drain`.
+        """
+        self._keep, self._watched = trace, nodes
+        self._trace(trace)
+
+    def _trace(self, trace: str) -> None:
         messages = self.protocol.messages
         names = {m.name for m in messages} if trace == "all" else set(trace.split(","))
-        self.simulation.sim.traced = [m.shape == "publication" or m.name in names for m in messages]
-        self._keep = trace
+        kinds = [m.shape == "publication" or m.name in names for m in messages]
+        self.simulation.watch(None if trace == "none" else kinds, self._watched)
 
     def _collect(self) -> None:
         """Take the new records: the delivery books read them first."""
@@ -407,27 +425,21 @@ class Run:
         sim = self.simulation.sim
         if not sim.trace:
             return
-        deliveries = self.simulation.deliveries
-        for record in sim.trace:
-            deliveries.feed(record)
-            if record[0] == SEND and record[6] in deliveries.kinds:
-                left_from = getattr(record[7], "from_pos", NONE)
-                self.simulation.last_send[record[4]] = (record[7].publication, left_from)
+        self.simulation.log_deliveries(sim.trace)
         if self._keep != "none":
             self._records += sim.trace
         sim.trace.clear()
+        if self.simulation.compiled and self._watched is not None and len(self._records) > BRIEF:
+            self._trace("publications")
 
     def drain(self) -> list[Record]:
         """The records since the last call, in order (see engine.core.trace)."""
         records, self._records = self._records, []
+        if len(records) > BRIEF:
+            self._trace(self._keep)
         return records
 
     # --- looking
-
-    @property
-    def view(self) -> Simulation:
-        """The simulation as `engine.run.views` read it: on the compiled engine an interpreted copy."""
-        return self.simulation.view()
 
     def link_quality(self) -> list[tuple[float, float]]:
         """Per link the share of frames that get through in silence, there and back (0…1, 0: not known); empty: of none."""
@@ -451,22 +463,28 @@ class Run:
 
     def snapshot(self) -> dict[str, Any]:
         """The whole run as plain data; `resume` goes on from it exactly."""
-        copied: dict[str, Any] = marshal.loads(self.kept())
+        copied: dict[str, Any] = marshal.loads(self._written(self.simulation.interpreted()))
         return copied
 
     def kept(self) -> bytes:
-        """The same as `marshal` bytes, for this process only: quicker to make, and far smaller in memory."""
+        """The same as `marshal` bytes, for this process only: quicker to make, and far smaller in memory.
+
+        A large run goes on from it on the engine that it has now, any other on the interpreted one.
+        """
+        return self._written(self.simulation if self.is_large else self.simulation.interpreted())
+
+    def _written(self, simulation: Simulation) -> bytes:
         movement = self.simulation.movement
         state = {
             "engine": ENGINE_VERSION,
             "scenario": as_document(self.scenario),
-            "simulation": snapshot.save(self.view),
+            "simulation": snapshot.save(simulation),
             "ticks": self._ticks,
             "steps": self._steps,
             "walked": None if movement is None else [movement.steps, movement.stands],
             "samples": [[t, list(wrong)] for t, wrong in self.samples],
             "since": list(self.since),
-            "last_send": [[v, number, p] for v, (number, p) in self.simulation.last_send.items()],
+            "last_send": [list(pair) for pair in simulation.last_send.items()],
             "applied": list(self.applied),
             "recoveries": self.recoveries.as_plain(),
         }
@@ -475,6 +493,13 @@ class Run:
     def interpreted(self, *, trace: str = "publications") -> Run:
         """A run on the interpreted engine that goes on exactly from here."""
         return Run.resume(self.snapshot(), trace=trace)
+
+    def leave_compiled(self, *, judged: bool = True) -> None:
+        """Go on with the interpreted engine, whose rules can be watched one by one. `judged`: see the class."""
+        if self.simulation.compiled:
+            self.simulation = self.simulation.interpreted()
+            self.sample_s = self.sample_s if judged else inf
+            self._trace(self._keep)
 
     @staticmethod
     def can_resume(saved: dict[str, Any]) -> bool:
@@ -497,7 +522,7 @@ class Run:
         self.samples = [(t, tuple(wrong)) for t, wrong in saved["samples"]]
         self.since = list(saved["since"])
         self.recoveries.fill(saved["recoveries"])
-        self.simulation.last_send = {v: (number, p) for v, number, p in saved["last_send"]}
+        self.simulation.last_send = dict(saved["last_send"])
 
 
 def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[str, Any], int]:

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from engine.commands.losses import Burst, link_loss, set_losses
-from engine.core.declare import NONE, ProtocolSpec, Role, TooSmall, fields
+from engine.core import checkpoint
+from engine.core.declare import NONE, Layer, ProtocolSpec, Role, TooSmall, fields
 from engine.core.errors import ScenarioError
 from engine.core.medium import Medium
 from engine.core.reach import SlotChange
 from engine.core.simulator import Simulator
 from engine.core.storage import columns
+from engine.core.trace import SEND, Record
 from engine.layers.truth import structure
 from engine.radios.radio import Radio
 from engine.run.deliveries import DeliveryLog
@@ -35,7 +37,7 @@ class Trees(NamedTuple):
 
 
 class Simulation:
-    """What commands act on and readers look at."""
+    """What commands act on and readers look at. `sim`: an engine to go on with, instead of a new one."""
 
     compiled = False
 
@@ -52,12 +54,13 @@ class Simulation:
         topics: Channels,
         movement: Movement | None = None,
         measured: Mapping[tuple[int, int], float] | None = None,
+        sim: Any = None,
     ) -> None:
         self.spec, self.network, self.seed = spec, network, seed
         self.par, self.radio, self.movement = par, radio, movement
         self.nodes_meet = movement is not None and not movement.of_clients
         """Whether nodes with a radio move, so that any two may come into each other's reach."""
-        self.sim = self._simulator(
+        self.sim = sim or self._simulator(
             spec,
             self._peers(),
             par,
@@ -72,9 +75,8 @@ class Simulation:
             content=topics.tables,
         )
         self.base_loss = radio.loss
-        self.measured = (
-            measured or {}
-        )  # what links lose by themselves; like the next, from one node to another
+        # What links lose by themselves; like the next, from one node to another.
+        self.measured = measured or {}
         self.link_loss: dict[tuple[int, int], float] = {}  # where a command set it
         self.bursts: dict[int, Burst] = {}  # by the event that began it
         self.cut: set[tuple[int, int]] = set()  # directed links that a command failed
@@ -89,7 +91,7 @@ class Simulation:
             if m.shape == "publication" and "publication" in m.type.__annotations__
         }
         self.deliveries = DeliveryLog(carriers)
-        self.last_send: dict[int, tuple[int, int]] = {}  # node: (publication, position it left from)
+        self.last_send: dict[int, int] = {}  # node: publication
         self.corrupted: set[int] = set()  # by a fault, and still wrong
         # Of links: first node, its slot, second node, its slot.
         self._slots: list[tuple[int, int, int, int]] = []
@@ -105,6 +107,11 @@ class Simulation:
         self._used: list[list[bool]] = []
         self._up: list[list[int]] = []  # what the used links follow from
         self._works: list[list[bool]] = []
+        self.changes = 0  # of the network or the links in use, so far
+        if sim is None:
+            self._power_on()
+
+    def _power_on(self) -> None:
         self.sync_inputs(range(self.sim.n))
         if self.measured:
             set_losses(self)
@@ -190,6 +197,24 @@ class Simulation:
         column: list[Any] = getattr(getattr(self.sim.st, key), field)
         return column
 
+    def state(self) -> Any:
+        """The state for readers, in Python's own numbers: `state.layer.field[v]`. Valid until anything happens."""
+        return self.sim.st
+
+    def receivers(self, v: int) -> list[int]:
+        """Who receives v's frames."""
+        found: list[int] = self.sim.receiver_nodes[v]
+        return found
+
+    def wrong_at(self, v: int) -> dict[str, int]:
+        """How many variables of each judged layer are wrong at node v right now."""
+        self.truth()
+        return self.legitimacy.at(self.state(), v, self.sim.alive[v])
+
+    def wrong_entries(self, layer: Layer, v: int, c: int, entries: Sequence[int]) -> list[bool]:
+        """Whether these entries of node v's routing table are wrong for channel c; to be called after `wrong_at`."""
+        return self.legitimacy.entries(self.state(), layer, v, c, entries)
+
     def truth(self) -> Any:
         """The legitimate structure right now."""
         sim = self.sim
@@ -216,7 +241,7 @@ class Simulation:
         ]
         if used != self._used:
             self._used = used
-            self.legitimacy.network_changed()
+            self.world_changed()
         return used
 
     def part(self) -> list[int]:
@@ -238,12 +263,30 @@ class Simulation:
 
     def world_changed(self) -> None:
         """A node or link failed, came back or is new."""
+        self.changes += 1
         self.legitimacy.network_changed()
 
     def run(self, until: float, budget: int | None = None) -> bool:
         """Play to `until`; False if the budget ran out."""
         done: bool = self.sim.run(until, budget)
         return done
+
+    def step(self) -> None:
+        """Play the next event."""
+        self.sim.step()
+
+    def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
+        """Trace at least what `Run.watch` asks for; `kinds`: None for nothing. The delivery log needs publications."""
+        publications = [m.shape == "publication" for m in self.spec.messages]
+        self.sim.traced = [True] * len(publications) if nodes else kinds or publications
+
+    def log_deliveries(self, records: Iterable[Record]) -> None:
+        """Note what these new records tell about publications."""
+        deliveries = self.deliveries
+        for record in records:
+            deliveries.feed(record)
+            if record[0] == SEND and record[6] in deliveries.kinds:
+                self.last_send[record[4]] = record[7].publication
 
     def next_sample(self, due: float) -> float:
         """When playing must stop for the judge: when a sample is due, or never if they are taken on the way."""
@@ -278,9 +321,17 @@ class Simulation:
         found: str = self.sim.digest.hex()
         return found
 
-    def view(self) -> Simulation:
-        """What readers look at (see `engine.run.views`)."""
+    def interpreted(self) -> Simulation:
+        """The same on the interpreted engine. Only one of the two may play on."""
         return self
+
+    def checkpoint(self) -> dict[str, Any]:
+        """The state of the engine."""
+        return checkpoint.save(self.sim)
+
+    def restore(self, saved: dict[str, Any]) -> None:
+        """Bring a new engine to a checkpoint."""
+        checkpoint.load(self.sim, saved)
 
     def check_memory(self, degrees: list[int], path: str) -> None:
         """Refuse a network whose nodes have so many neighbours if its state needs too much memory. Raises ScenarioError."""
@@ -335,7 +386,7 @@ class Simulation:
                 changed.add(v)
         for v in changed:
             sim.update_receivers(v)
-        self.legitimacy.network_changed()
+        self.world_changed()
 
     def link_bytes(self) -> bytes:
         """A byte a link, bits: 0 works onwards, 1 works back, 2 second accepts first, 3 first accepts second.
@@ -346,6 +397,15 @@ class Simulation:
         """
         if self.movement is not None and self.movement.slots is not None:
             return b""
+        found, network = self.link_states(), self.network
+        if self.nodes_meet or not (network.removed or network.removed_nodes):
+            return found
+        return bytes(
+            byte | network.is_removed(link) << 4 for byte, link in zip(found, network.links, strict=True)
+        )
+
+    def link_states(self) -> bytes:
+        """The same without regard to what was removed."""
         sim, network = self.sim, self.network
         if self._slots_epoch != network.epoch:
             peers = sim.peers
@@ -366,10 +426,7 @@ class Simulation:
             for a, j, b, i in self._slots
         )
         if not self.nodes_meet:
-            if not network.removed and not network.removed_nodes:
-                return found
-            gone = network.is_removed
-            return bytes(byte | gone(link) << 4 for byte, link in zip(found, network.links, strict=True))
+            return found
         near = [frozenset(row) for row in sim.in_reach]
         return bytes(
             byte | (j not in near[a]) << 4 for byte, (a, j, _, _) in zip(found, self._slots, strict=True)
@@ -377,10 +434,13 @@ class Simulation:
 
     def parent(self, v: int) -> int:
         """The node that v takes as its parent, or NONE."""
-        column = self.overlay("tree", "parent")
+        return self.parents([v])[0]
+
+    def parents(self, nodes: Sequence[int]) -> list[int]:
+        """The same for several nodes."""
+        column, peers = self.overlay("tree", "parent"), self.sim.peers
         if column is None:
-            return NONE
-        parent: int = column[v]
+            return [NONE] * len(nodes)
         if self._kinds[self.spec.overlays["tree"]["parent"]] == "node":
-            return parent if 0 <= parent < self.sim.n else NONE
-        return self.sim.peers[v][parent] if 0 <= parent < len(self.sim.peers[v]) else NONE
+            return [column[v] if 0 <= column[v] < len(peers) else NONE for v in nodes]
+        return [peers[v][column[v]] if 0 <= column[v] < len(peers[v]) else NONE for v in nodes]

@@ -3,7 +3,6 @@
 from typing import Any
 
 from engine.commands.losses import Burst
-from engine.core import checkpoint
 from engine.core.medium import M_SEQ
 from engine.radios.radio import LinkQuality
 from engine.run.live_network import LiveNetwork
@@ -14,9 +13,8 @@ def save(simulation: Simulation) -> dict[str, Any]:
     """Everything about a simulation that is not in its document. Shares lists with the simulation: copy before it goes
     on."""
     names = {m.type: m.name for m in simulation.spec.messages}
-    sim, frames = checkpoint.save(simulation.sim), simulation.deliveries.frames
-    radio = [] if sim["radio"] is None else sim["radio"]["frames"]
-    in_flight = {event[1] for event in sim["frames_in_flight"]} | {frame[M_SEQ] for frame in radio}
+    sim, frames = simulation.checkpoint(), simulation.deliveries.frames
+    logged = not simulation.compiled  # else the messages of publications are part of the checkpoint
     return {
         "network": simulation.network.as_plain(),
         "sim": sim,
@@ -34,7 +32,7 @@ def save(simulation: Simulation) -> dict[str, Any]:
                 *(p.number, p.t, p.node, p.channel, p.data, sorted(p.expected)),
                 *([[v, t, h] for v, (t, h) in p.delivered.items()], p.duplicates, p.messages),
                 *(
-                    [[t, a, b, names[type(m)], list(m)] for t, a, b, m in p.sends],
+                    [[t, a, b, names[type(m)], list(m)] for t, a, b, m in (p.sends if logged else ())],
                     [[v, h] for v, h in sorted(p.hops.items())],
                     p.last,
                     sorted(p.out_of_reach),
@@ -43,8 +41,15 @@ def save(simulation: Simulation) -> dict[str, Any]:
             ]
             for p in simulation.deliveries.all
         ],
-        "frames": [[seq, *frames[seq]] for seq in sorted(in_flight & frames.keys())],
+        "frames": [[seq, *frames[seq]] for seq in sorted(_in_flight(sim) & frames.keys())] if logged else [],
+        "compiled": simulation.compiled,
     }
+
+
+def _in_flight(sim: dict[str, Any]) -> set[int]:
+    """The sequence numbers of the frames in a checkpoint of the interpreted engine."""
+    radio = [] if sim["radio"] is None else sim["radio"]["frames"]
+    return {event[1] for event in sim["frames_in_flight"]} | {frame[M_SEQ] for frame in radio}
 
 
 def network(saved: dict[str, Any], link_quality: LinkQuality | None) -> LiveNetwork:
@@ -56,7 +61,7 @@ def network(saved: dict[str, Any], link_quality: LinkQuality | None) -> LiveNetw
 
 def load(simulation: Simulation, saved: dict[str, Any]) -> None:
     """Bring a new simulation, staged on the saved network, to where the saved one was."""
-    checkpoint.load(simulation.sim, saved["sim"])
+    simulation.restore(saved["sim"])
     simulation.cut = {(a, b) for a, b in saved["cut"]}
     simulation.base_loss = saved["base_loss"]
     simulation.link_loss = {(a, b): loss for a, b, loss in saved["link_loss"]}

@@ -18,10 +18,10 @@ def dropped(simulation: Simulation) -> dict[str, int]:
 
 def receivers(simulation: Simulation, v: int, kind: int) -> list[int]:
     """Whom a broadcast of this kind is meant for and can reach."""
-    reach = [w for w, _ in simulation.sim.receivers[v]]
+    reach = simulation.receivers(v)
     if simulation.spec.messages[kind].over == "tree":
-        above = simulation.parent(v)
-        return [w for w in reach if w == above or simulation.parent(w) == v]
+        above, *theirs = simulation.parents([v, *reach])
+        return [w for w, parent in zip(reach, theirs, strict=True) if w == above or parent == v]
     return reach
 
 
@@ -51,22 +51,20 @@ def node_columns(simulation: Simulation) -> dict[str, list[int]]:
         subscribers = set[int]().union(*simulation.topics.subscribers.values())
     else:
         subscribers = {v for v, channels in enumerate(wants) if channels}
-    flags = []
-    for v in range(sim.n):
-        bits = ALIVE if sim.alive[v] else 0
-        bits |= SUBSCRIBER if v in subscribers else 0
-        bits |= ROOT if sim.alive[v] and _is_top(parent, root, v) else 0
-        bits |= CORRUPTED if v in simulation.corrupted else 0
-        bits |= PUBLISHER if v in publishers else 0
-        flags.append(bits | wrong[v] << WRONG)
+    flags = [ALIVE * alive | bits << WRONG for alive, bits in zip(sim.alive, wrong, strict=False)]
+    roots = [v for v, j in enumerate(parent or ()) if j == NONE and sim.alive[v] and _is_top(parent, root, v)]
+    marked = {SUBSCRIBER: subscribers, ROOT: roots, CORRUPTED: simulation.corrupted, PUBLISHER: publishers}
+    for flag, nodes in marked.items():
+        for v in nodes:
+            flags[v] |= flag
     drawn = {
         "flags": flags,
-        "parent": None if parent is None else [simulation.parent(v) for v in range(sim.n)],
+        "parent": None if parent is None else simulation.parents(range(sim.n)),
         "depth": simulation.overlay("tree", "depth"),
         "root": root,
         "ring_length": simulation.overlay("ring", "length"),
         "wants": wants,
-        "part": simulation.with_clients(simulation.truth().part),
+        "part": simulation.with_clients(simulation.trees().part),
         "broker": brokers(simulation),
         "home": simulation.network.home if simulation.spec.has_far_messages else None,
         "place": None if place is None else [place(v) for v in range(sim.n)],
@@ -114,7 +112,7 @@ def lists(simulation: Simulation) -> list[list[int]]:
 def inspect(simulation: Simulation, v: int, channel: str | None = None) -> dict[str, Any]:
     """What node v knows, layer by layer, and what of it is wrong; see docs/wire.md."""
     sim, network = simulation.sim, simulation.network
-    wrong = _wrong_by_layer(simulation, v)
+    wrong = simulation.wrong_at(v)
     layers = []
     for layer in simulation.spec.layers:
         count = wrong.get(layer.name, 0)
@@ -137,15 +135,15 @@ def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, 
     """What node v knows in a layer: (label, value, help)."""
     if layer.facts is None:
         return _declared(simulation, layer, v)
-    return layer.facts(simulation.sim.st, v, lambda w: _name(simulation, w))
+    return layer.facts(simulation.state(), v, lambda w: _name(simulation, w))
 
 
 def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, str]]:
     """Facts of a layer that brings none: its fields with one value a node or a position, as they are declared."""
     found = []
-    own = _own(simulation, v)
+    own, state = _own(simulation, v), getattr(simulation.state(), layer.key)
     for field in fields(layer.state):
-        row = getattr(getattr(simulation.sim.st, layer.key), field.name)[v]
+        row = getattr(state, field.name)[v]
         if field.kind.name == "input":
             continue
         if not field.axes:
@@ -182,13 +180,6 @@ def _name(simulation: Simulation, w: int) -> str:
     return simulation.network.names[w] if 0 <= w < simulation.sim.n else "?"
 
 
-def _wrong_by_layer(simulation: Simulation, v: int) -> dict[str, int]:
-    """How many variables of each judged layer are wrong at node v right now."""
-    sim = simulation.sim
-    simulation.truth()
-    return simulation.legitimacy.at(sim.st, v, sim.alive[v])
-
-
 def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any] | None:
     """The routing table of node v for one channel: as the protocol tells it, with what is wrong and what was used last."""
     sim = simulation.sim
@@ -197,11 +188,10 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
     if layer is None or layer.table is None or not names:
         return None
     c = names.index(channel) if channel in names else 0
-    found = layer.table(sim.st, v, c, sim.now)
-    last_send = simulation.last_send.get(v)
+    found = layer.table(simulation.state(), v, c, sim.now)
     entries: list[int] = [entry for entry, _, _ in found["rows"]]
-    wrong = simulation.legitimacy.entries(sim.st, layer, v, c, entries)
-    used = simulation.deliveries.get(last_send[0]) if last_send is not None else None
+    wrong = simulation.wrong_entries(layer, v, c, entries)
+    used = simulation.delivery_log().get(simulation.last_send.get(v, NONE))
     sends = (
         [(to, m) for _, a, to, m in used.sends if a == v] if used is not None and used.channel == c else []
     )

@@ -163,9 +163,10 @@ def test_compiling_is_told_once(
     assert re.fullmatch(r"Compiling PSVR .*\nCompiled PSVR in [0-9.]+ s\n", err)
 
 
-def test_the_compiled_engine_keeps_no_trace(call: Call, document: str, tmp_path: Path) -> None:
-    trace = str(tmp_path / "t.jsonl")
-    assert "--engine" in mistake(call("run", document, "--engine", "compiled", "--trace", trace))
+def test_both_engines_write_the_same_trace(call: Call, document: str, tmp_path: Path) -> None:
+    for engine in ("interpreted", "compiled"):
+        assert call("run", document, "--engine", engine, "--trace", str(tmp_path / engine))[0] == 0
+    assert (tmp_path / "compiled").read_bytes() == (tmp_path / "interpreted").read_bytes() != b""
 
 
 def test_a_long_run_tells_on_a_terminal_how_far_it_is(

@@ -61,7 +61,7 @@ def test_with_alg_1_as_printed_publications_end_where_nobody_subscribes() -> Non
 def test_with_alg_3_as_printed_an_old_candidate_comes_back(update: str, heals_s: int) -> None:
     run = played("old-candidate", 51.0, update=update)
     c = run.network.index("c")
-    entry = views.inspect(run.view, c, "news")["table"]["rows"][1]
+    entry = views.inspect(run.simulation, c, "news")["table"]["rows"][1]
     assert (entry["cells"][1], entry["wrong"]) == (("5 (e)", True) if heals_s > 51 else ("3 (a)", False))
     run.advance(70.0)
     assert round(run.since[-1] or 0.0) == heals_s
@@ -111,8 +111,8 @@ def test_a_hash_broker_serves_clients_that_move_and_is_replaced_when_it_fails() 
     assert [len(p.delivered) for p in run.publications] == [3, 1, 3, 3]
     assert not any(p.duplicates for p in run.publications)
     c7, c9 = map(run.network.index, ("c7", "c9"))
-    assert views.inspect(run.view, c9)["subscriptions"] == ["room 3, temp 20 – 30"]
-    assert views.node_columns(run.view)["home"][c7] == run.network.index("r4-4")
+    assert views.inspect(run.simulation, c9)["subscriptions"] == ["room 3, temp 20 – 30"]
+    assert views.node_columns(run.simulation)["home"][c7] == run.network.index("r4-4")
 
 
 def test_spine_publishes_along_a_column_and_back_along_rows() -> None:
@@ -120,7 +120,7 @@ def test_spine_publishes_along_a_column_and_back_along_rows() -> None:
     found = run.publications
     assert [(p.missing(), p.duplicates) for p in found] == [(set(), 0)] * 3
     assert [p.messages for p in found[:2]] == [5 + 3, 5 + 1 + 3]
-    columns, corner = views.node_columns(run.view), run.network.index("r0-0")
+    columns, corner = views.node_columns(run.simulation), run.network.index("r0-0")
     assert [columns[f"zone_{edge}"][corner] for edge in ("left", "right", "top", "bottom")] == [
         0,
         2**17,
@@ -128,7 +128,7 @@ def test_spine_publishes_along_a_column_and_back_along_rows() -> None:
         2**17,
     ]
     right, below = map(run.network.index, ("r1-0", "r0-1"))
-    assert views.lists(run.view)[corner] == [-1, right, -1, below]
+    assert views.lists(run.simulation)[corner] == [-1, right, -1, below]
 
 
 def test_news_for_a_neighbour_goes_by_way_of_the_rendezvous_until_that_is_the_publisher() -> None:
@@ -138,15 +138,18 @@ def test_news_for_a_neighbour_goes_by_way_of_the_rendezvous_until_that_is_the_pu
         (7, {run.network.index("r2-3")}),
         (1, set()),
     ]
-    place, nodes = views.node_columns(run.view)["place"], [v for v in range(16) if run.view.sim.alive[v]]
+    place, nodes = (
+        views.node_columns(run.simulation)["place"],
+        [v for v in range(16) if run.simulation.sim.alive[v]],
+    )
     circle = sorted(nodes, key=place.__getitem__)
-    assert [views.lists(run.view)[v][0] for v in circle] == [*circle[1:], circle[0]]
+    assert [views.lists(run.simulation)[v][0] for v in circle] == [*circle[1:], circle[0]]
 
 
 def test_what_is_published_out_of_reach_waits_and_follows() -> None:
     run = played("out-of-reach", 50.0)
     b2, s = map(run.network.index, ("b2", "s"))
-    assert views.node_columns(run.view)["kept"][b2] == 7
+    assert views.node_columns(run.simulation)["kept"][b2] == 7
     run.advance(90.0)
     late = [p for p in run.publications if p.out_of_reach]
     assert [(p.out_of_reach, p.missing()) for p in late] == [({s}, set())] * 8

@@ -143,8 +143,10 @@ def test_the_pictured_tree_is_the_one_that_the_run_comes_to() -> None:
     run = Run(load_scenario(document), trace="none")
     run.advance(60)
     assert picture is not None
-    assert picture.parent == views.node_columns(run.view)["parent"]
-    assert [v for v, flags in enumerate(views.node_columns(run.view)["flags"]) if flags & 4] == picture.roots
+    assert picture.parent == views.node_columns(run.simulation)["parent"]
+    assert [
+        v for v, flags in enumerate(views.node_columns(run.simulation)["flags"]) if flags & 4
+    ] == picture.roots
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from collections.abc import Callable
 from functools import partial
 from random import Random
 from typing import Any
+from unittest.mock import patch
 
 from engine.core.errors import ScenarioError
 from engine.registry import protocol, protocols
@@ -38,15 +39,17 @@ def seen(run: Run) -> Document:
     """All that a reader of a run can see, and all that its future depends on."""
     report = run_report(run)  # settles the digest
     kept = run.snapshot()
-    # Where each node sent last is known from records, which the compiled engine does not keep.
-    del kept["last_send"]
+    del kept["last_send"]  # the compiled engine forgets it where a publication goes in circles
     return {
         "report": report,
         "samples": run.samples,
         "wrong": views.wrong_bits(run.simulation),
-        "links": run.view.link_bytes(),
-        "columns": views.node_columns(run.view),
-        "positions": views.positions(run.view),
+        "links": run.simulation.link_bytes(),
+        "columns": views.node_columns(run.simulation),
+        "positions": views.positions(run.simulation),
+        "inspected": views.inspect(run.simulation, run.events % len(run.network.ids)),
+        "receivers": list(map(run.simulation.receivers, range(len(run.network.ids)))),
+        "trace": run.drain(),
         "parts": run.simulation.part(),
         "tallies": run.simulation.delivery_log().tallies(),
         "snapshot": kept,
@@ -83,7 +86,7 @@ def attempt(act: Callable[[], Any]) -> str:
 def made(document: Document, engine: str) -> Run | str:
     """A run, or why there is none."""
     try:
-        return Run(load_scenario(document), engine=engine)
+        return Run(load_scenario(document), engine=engine, trace="all")
     except ScenarioError as refused:
         return str(refused)
 
@@ -106,11 +109,12 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
         counts["cut short"] += (
             until < (middle if stage == "middle" else document["duration_s"]) and not refusal
         )
-        for which, run in zip(("compiled", "resumed"), twins, strict=False):
+        expected = seen(slow)
+        for which, run in zip(("compiled", "resumed", "resumed compiled"), twins, strict=False):
             refused = attempt(partial(in_slices, run, until, r.choice([None, 1000])))
             if refused != refusal:
                 return [f"{stage}, {which}: refused {refused!r}, not {refusal!r}"]
-            found = differences(seen(slow), seen(run))
+            found = differences(expected, seen(run))
             if found:
                 return [f"{stage}, {which}{line}" for line in found]
         if refusal:
@@ -121,7 +125,12 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
             if errors[0] != errors[1]:
                 return [f"command {command}: {errors}"]
             counts["command refused" if errors[0] else "commands"] += 1
-            twins.append(fast.interpreted())
+            if found := differences(slow.drain(), fast.drain()):
+                return [f"command {command}{line}" for line in found]
+            twins.append(fast.interpreted(trace="all"))
+            with patch("engine.run.run.LARGE_NODES", 0):
+                if fast.is_large:
+                    twins.append(Run(fast.scenario, trace="all", saved=fast.kept()))
     counts["engine events"] += slow.events
     counts["deliveries"] += slow.simulation.delivery_log().tallies()["delivered"]
     return []

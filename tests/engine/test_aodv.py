@@ -86,7 +86,7 @@ def test_readers_see_routes_and_what_waits_for_one() -> None:
     run = play(document({"kind": "line", "n": 4}, ["3"], [publish("0", 10)]), 11.0)
 
     def cells() -> list[list[str]]:
-        table = views.inspect(run.view, 0)["table"]
+        table = views.inspect(run.simulation, 0)["table"]
         assert table["columns"] == ["to", "next hop", "hops", "valid for", "events waiting"]
         return [row["cells"][:3] + row["cells"][4:] for row in table["rows"]]
 

@@ -120,7 +120,7 @@ def test_report_and_inspector_show_its_layers(spec: ProtocolSpec) -> None:
     assert report["publications"][0]["delivered"]["3"]["hops"] == 3
     shown = spec.messages[0].shown
     assert all(set(shown) == send["fields"].keys() for send in report["publications"][0]["sends"])
-    seen = views.inspect(run.view, 1, "c")
+    seen = views.inspect(run.simulation, 1, "c")
     if spec is not FLOODING:
         rows = seen["table"]["rows"]
         assert [row["in_use"] for row in rows] == [False, True]

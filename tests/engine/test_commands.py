@@ -43,13 +43,13 @@ def test_a_link_that_fails_one_way_is_not_used() -> None:
     run.command({"do": "fail-link", "link": ["2", "3"], "oneway": True})
     k = run.network.link(2, 3)
     assert k is not None
-    assert run.view.link_bytes()[k] & 3 == 2
+    assert run.simulation.link_bytes()[k] & 3 == 2
     run.advance(40.0)
     assert legitimate(run)
-    assert run.view.link_bytes()[k] >> 2 == 0
+    assert run.simulation.link_bytes()[k] >> 2 == 0
     run.command({"do": "restore-link", "link": ["2", "3"]})
     run.advance(60.0)
-    assert run.view.link_bytes()[k] == 15
+    assert run.simulation.link_bytes()[k] == 15
 
 
 def test_partition_and_restore_all() -> None:
@@ -161,7 +161,7 @@ def test_moving_changes_links_where_they_follow_from_a_range() -> None:
     assert run.network.link(0, 2) is not None
     k = run.network.link(0, 1)
     assert k is not None
-    assert run.view.link_bytes()[k] & 3 == 0, "13 m away, out of range"
+    assert run.simulation.link_bytes()[k] & 3 == 0, "13 m away, out of range"
     run.advance(60.0)
     assert legitimate(run)
 
@@ -171,10 +171,10 @@ def test_corrupting_one_variable_with_a_value() -> None:
     run.command({"do": "corrupt", "node": "3", "layer": "tree", "field": "dist", "value": 0})
     assert run.simulation.sim.st.tree.dist[3] == 0
     assert views.wrong_bits(run.simulation)[3] == 2
-    assert views.node_columns(run.view)["flags"][3] & 8
+    assert views.node_columns(run.simulation)["flags"][3] & 8
     run.advance(35.0)
     assert legitimate(run)
-    assert not views.node_columns(run.view)["flags"][3] & 8
+    assert not views.node_columns(run.simulation)["flags"][3] & 8
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ def hunt(run: Run) -> Hunt:
 
 def picture(run: Run) -> tuple[list[int], list[int]]:
     """Flags of the nodes, and which ways the links work."""
-    flags, links = views.node_columns(run.view)["flags"], run.view.link_bytes()
+    flags, links = views.node_columns(run.simulation)["flags"], run.simulation.link_bytes()
     if (found := hunt_of(run)) is not None:
         flags, links = found.hide(run, flags, links)
     return flags, [byte & 3 for byte in links]

@@ -81,18 +81,18 @@ def test_readers_see_what_a_broker_keeps_for_whom() -> None:
     b1, s = run.network.index("b1"), run.network.index("s")
     kept = run.simulation.sim.st.routes.owed[b1].count(s)
     assert kept >= 8
-    assert views.node_columns(run.view)["kept"] == [kept, 0, 0, 0, 0]
-    table = views.inspect(run.view, b1)["table"]
+    assert views.node_columns(run.simulation)["kept"] == [kept, 0, 0, 0, 0]
+    table = views.inspect(run.simulation, b1)["table"]
     assert table["columns"] == ["subscriber", "channels", "next hop", "t", "h", "events kept"]
     assert [row["cells"] for row in table["rows"]] == [["s", "c", "s", "1", "1", str(kept)]]
-    assert views.inspect(run.view, s)["table"]["rows"] == []
+    assert views.inspect(run.simulation, s)["table"]["rows"] == []
 
 
 def test_readers_see_who_is_with_which_broker() -> None:
     run, seen = play(away(50.0), 20.0), []
     for t in (20.0, 40.0, 70.0):
         run.advance(t)
-        brokers = views.node_columns(run.view)["broker"]
+        brokers = views.node_columns(run.simulation)["broker"]
         assert brokers[:3] == [0, 1, 2], "brokers are their own"
         seen.append(brokers[run.network.index("s")])
     assert seen == [0, NONE, 2]

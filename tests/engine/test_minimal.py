@@ -40,10 +40,10 @@ def test_it_plays_and_nothing_is_judged(run: Run) -> None:
 
 
 def test_readers_see_what_there_is(run: Run) -> None:
-    assert list(views.node_columns(run.view)) == ["flags", "part"]
-    assert views.positions(run.view) == [[]] * 4
-    assert list(run.view.link_bytes()) == [0b1111] * 3
-    inspected = views.inspect(run.view, 1)
+    assert list(views.node_columns(run.simulation)) == ["flags", "part"]
+    assert views.positions(run.simulation) == [[]] * 4
+    assert list(run.simulation.link_bytes()) == [0b1111] * 3
+    inspected = views.inspect(run.simulation, 1)
     assert inspected["table"] is None
     (layer,) = inspected["layers"]
     assert layer["wrong"] == 0
@@ -68,7 +68,7 @@ def test_commands_and_keeping_work(run: Run) -> None:
     ]
     for command in commands:
         run.command(command)
-    assert list(run.view.link_bytes())[1] == 0
+    assert list(run.simulation.link_bytes())[1] == 0
     other = Run.resume(json.loads(json.dumps(run.snapshot())))
     for each in (run, other):
         each.advance(9.0)

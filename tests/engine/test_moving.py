@@ -73,11 +73,11 @@ def test_links_out_of_reach_are_told_from_failed_ones() -> None:
     run = play(line([{"t": 15, "do": "fail-link", "link": ["b", "c"]}]), 16.0)
     works, away = 0b11, 0b10000
     pairs = dict(
-        zip(run.network.links, (byte & (works | away) for byte in run.view.link_bytes()), strict=True)
+        zip(run.network.links, (byte & (works | away) for byte in run.simulation.link_bytes()), strict=True)
     )
     assert pairs == {(0, 1): works, (0, 2): works | away, (1, 2): away}
     run.advance(25.0)
-    assert run.view.link_bytes()[2] & (works | away) == 0
+    assert run.simulation.link_bytes()[2] & (works | away) == 0
 
 
 def test_a_unicast_to_a_node_out_of_reach_is_lost() -> None:
@@ -100,7 +100,7 @@ def test_a_run_goes_on_from_its_snapshot(radio: dict[str, Any]) -> None:
         run = play(document(WALK, radio=radio, events=events, protocol={"name": "psvr"}), t)
         resumed = Run.resume(json.loads(json.dumps(run.snapshot())))
         assert resumed.network.positions() == run.network.positions()
-        assert resumed.view.link_bytes() == run.view.link_bytes()
+        assert resumed.simulation.link_bytes() == run.simulation.link_bytes()
         resumed.advance(30.0)
         assert resumed.digest == straight.digest
 

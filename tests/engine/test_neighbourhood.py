@@ -106,7 +106,7 @@ def test_turned_off_it_takes_no_room() -> None:
 
 def test_the_inspector_tells_shares() -> None:
     run = run_of(5, 0.0, **CAREFUL)
-    facts = {fact["label"]: fact for fact in views.inspect(run.view, 0)["layers"][0]["facts"]}
+    facts = {fact["label"]: fact for fact in views.inspect(run.simulation, 0)["layers"][0]["facts"]}
     assert facts["Hellos heard"]["help"] == "0 of these links not trusted"
     assert facts["Hellos heard"]["value"].count("%") == 2
 

@@ -33,8 +33,8 @@ def test_who_comes_back_gets_everything_once(until: float) -> None:
 def test_only_the_broker_that_a_subscriber_has_left_keeps_its_events() -> None:
     run = away(50.0)
     run.advance(30.5)
-    assert views.node_columns(run.view)["kept"] == [10, 0, 0, 0, 0]
-    table = views.inspect(run.view, run.network.index("b1"))["table"]
+    assert views.node_columns(run.simulation)["kept"] == [10, 0, 0, 0, 0]
+    table = views.inspect(run.simulation, run.network.index("b1"))["table"]
     assert table["columns"] == ["subscriber", "channels", "next hop", "moved at", "events kept"]
     assert [row["cells"][-1] for row in table["rows"]] == ["10"]
 

@@ -74,7 +74,7 @@ def test_fig_5_takes_the_messages_of_the_paper() -> None:
 
 def test_the_table_shows_what_the_neighbours_told() -> None:
     run = play(scenario(FIG_5, [subscribe("a"), subscribe("b")], params={"root": "r"}))
-    table = views.inspect(run.view, run.network.index("d"), "c")["table"]
+    table = views.inspect(run.simulation, run.network.index("d"), "c")["table"]
     # After d comes its child b, then its parent e, four steps before a.
     assert [row["cells"] for row in table["rows"]] == [["6", "7 (b)", "b", "0"], ["8", "3 (a)", "e", "4"]]
 

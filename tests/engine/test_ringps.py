@@ -197,7 +197,7 @@ def test_unsubscribing_is_forgotten_and_routing_correct_meanwhile(made: Any) -> 
 def test_the_inspector_shows_its_table() -> None:
     run = fig_5()
     d = run.network.index("d")
-    inspected = views.inspect(run.view, d, "c")
+    inspected = views.inspect(run.simulation, d, "c")
     assert inspected["layers"][-1]["facts"][0]["value"] == "2"
     table = inspected["table"]
     assert table["columns"] == ["Position", "Next", "Renewed"]
@@ -205,5 +205,5 @@ def test_the_inspector_shows_its_table() -> None:
     assert [row["in_use"] for row in table["rows"]] == [True, True]
     assert not any(row["wrong"] for row in table["rows"])
     run.command({"do": "corrupt", "node": "d", "layer": "pubsub", "field": "ns", "value": 5})
-    assert all(row["wrong"] for row in views.inspect(run.view, d, "c")["table"]["rows"])
-    assert views.inspect(run.view, d, "c")["layers"][-1]["wrong"] == 2 * run.params["channels"]
+    assert all(row["wrong"] for row in views.inspect(run.simulation, d, "c")["table"]["rows"])
+    assert views.inspect(run.simulation, d, "c")["layers"][-1]["wrong"] == 2 * run.params["channels"]

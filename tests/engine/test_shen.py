@@ -221,7 +221,7 @@ def test_fig_5_takes_the_links_of_the_tree() -> None:
     sends = [(ids[a], ids[b], m.hops) for _, a, b, m in run.publications[0].sends]
     assert sorted(sends) == [("c", "a", 3), ("d", "b", 1), ("d", "e", 1), ("e", "c", 2)]
     assert run.publications[0].delivered.keys() == run.publications[0].expected
-    tables = {x: views.inspect(run.view, v, "c")["table"]["rows"] for v, x in enumerate(ids)}
+    tables = {x: views.inspect(run.simulation, v, "c")["table"]["rows"] for v, x in enumerate(ids)}
     assert [row["cells"] for row in tables["e"]] == [["r", "no"], ["c", "yes"], ["d", "yes"]]
     assert [row["in_use"] for row in tables["e"]] == [False, True, False]
     assert [row["cells"] for row in tables["b"]] == [["d", "yes"]]

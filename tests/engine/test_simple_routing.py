@@ -25,7 +25,7 @@ def test_a_subscription_floods_the_brokers_and_an_event_takes_one_copy_for_each_
     assert run.counts["SUB"] == 2 * 3
     assert (run.publications[0].messages, reached(run)) == (3 + 2, [["s", "t"]])
     assert legitimate(run)
-    table = views.inspect(run.view, run.network.index("b2"))["table"]
+    table = views.inspect(run.simulation, run.network.index("b2"))["table"]
     assert [row["cells"] for row in table["rows"]] == [["s", "c", "b1"], ["t", "c", "b1"]]
     run.command({"do": "unsubscribe", "node": "s", "channel": "c"})
     run.command({"do": "publish", "node": "p", "channel": "c"})

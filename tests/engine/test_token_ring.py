@@ -137,9 +137,16 @@ def test_report_and_inspector_show_its_layers() -> None:
     assert report["ring"]["length"] == 6
     assert report["publications"] == []
     assert report["parts"][0]["wrong_nodes"] == dict.fromkeys(run.layers, 0)
-    assert list(views.node_columns(run.view)) == ["flags", "parent", "depth", "root", "ring_length", "part"]
-    layer = views.inspect(run.view, 1)["layers"][-1]
+    assert list(views.node_columns(run.simulation)) == [
+        "flags",
+        "parent",
+        "depth",
+        "root",
+        "ring_length",
+        "part",
+    ]
+    layer = views.inspect(run.simulation, 1)["layers"][-1]
     assert [fact["label"] for fact in layer["facts"]] == ["Value", "Holds the token"]
     assert len(layer["facts"][0]["value"].split(", ")) == 2  # its two positions
-    where = [views.inspect(run.view, v)["layers"][-1]["facts"][1]["value"] for v in range(4)]
+    where = [views.inspect(run.simulation, v)["layers"][-1]["facts"][1]["value"] for v in range(4)]
     assert sum(x.startswith("at ") for x in where) <= 1 < where.count("no")

@@ -15,7 +15,18 @@
 import argparse
 from importlib import import_module
 
-PARTS = ("interpreted", "classroom", "engine", "kernels", "moving", "radio", "scale", "spark", "steps")
+PARTS = (
+    "interpreted",
+    "classroom",
+    "engine",
+    "kernels",
+    "live",
+    "moving",
+    "radio",
+    "scale",
+    "spark",
+    "steps",
+)
 
 
 def parser(part: str | None) -> argparse.ArgumentParser:

@@ -13,7 +13,7 @@ import sys
 import time
 from collections import defaultdict
 from collections.abc import Callable, Coroutine
-from typing import Any
+from typing import Any, TypeVar
 
 from backend.live import control, messages
 from backend.live.limits import build
@@ -35,6 +35,7 @@ NETWORKS: dict[str, dict[str, Any]] = {
         "radio": {"kind": "log-distance"},
     },
 }
+T = TypeVar("T")
 PLAY_S, SPEED = 0.3, 4.0
 """Seconds after each command, and how fast virtual time passes: enough for a snapshot, frames, and every timer."""
 
@@ -127,11 +128,16 @@ def commands(run: Run) -> list[dict[str, Any]]:
 
 def longest_steps(document: dict[str, Any]) -> dict[str, float]:
     """CPU seconds of the longest step after each command."""
+    return without_waiting(lambda clock: _play(document, clock))
+
+
+def without_waiting(work: Callable[[Callable[[], float]], Coroutine[Any, Any, T]]) -> T:
+    """The result of work in an event loop with a `SkippingSelector`, whose clock the work is given."""
     selector = SkippingSelector()
     loop = asyncio.SelectorEventLoop(selector)
     loop.time = selector.time  # type: ignore[method-assign]
     with asyncio.Runner(loop_factory=lambda: loop) as runner:
-        return runner.run(_play(document, selector.time))
+        return runner.run(work(selector.time))
 
 
 async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[str, float]:

@@ -73,7 +73,7 @@ def why(start: Start, publication: Publication, now: float) -> Answer:
         raise ScenarioError("publication", publication.id, "a later one", problem)
     parents = None
     if run.simulation.overlay("tree", "parent") is not None:
-        parents = [run.simulation.parent(v) for v in range(run.simulation.sim.n)]
+        parents = run.simulation.parents(range(run.simulation.sim.n))
     records = run.drain()
     off = _play(run, publication, now, events + MOST_EVENTS, records)
     kinds = run.simulation.deliveries.kinds

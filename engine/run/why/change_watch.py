@@ -60,6 +60,7 @@ class ChangeWatch:
     """
 
     def __init__(self, run: Run, nodes: Collection[int], read: Read, key: Any = None) -> None:
+        run.leave_compiled(judged=False)
         self.acted_on: dict[int, int] = {}
         self._key = key
         self._memories = None if key is None else Memories(run.simulation, *nodes)

@@ -115,7 +115,7 @@ def entries(layer: Layer, channel: int, now: float) -> Read:
     def read(simulation: Simulation, v: int) -> Shown:
         if layer.table is None or v >= simulation.sim.n:
             return {}
-        found = layer.table(simulation.sim.st, v, channel, now)
+        found = layer.table(simulation.state(), v, channel, now)
         kinds = [kind for _, kind in found["columns"]]
         decides = [
             kind != "count" and (kind != "position" or "position" not in kinds[:i])

@@ -43,6 +43,7 @@ class TableWatch:
     """Watches a run from where it is until it is no longer played. `number`, `channel`: of the publication."""
 
     def __init__(self, run: Run, number: int, channel: int, missed: Iterable[int]) -> None:
+        run.leave_compiled(judged=False)
         self.simulation, self.number, self.channel = run.simulation, number, channel
         self.missed = sorted(missed)
         self.looks: dict[tuple[int, int], Look] = {}

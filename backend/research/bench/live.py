@@ -1,0 +1,131 @@
+"""`ringcast bench live`: how a session on a large network answers its viewer.
+
+PSVR plays on a grid, with ten subscribers and a publication every five seconds. The clock skips idle time, so all times are
+CPU times of the server. The benchmark fails if a plain run of the session's document has another digest.
+"""
+
+import argparse
+import asyncio
+import time
+from collections.abc import Awaitable, Callable
+from math import isqrt
+from typing import Any
+
+from backend.live import control, messages
+from backend.live.limits import build
+from backend.live.session import Session
+from backend.live.start import Start
+from backend.live.viewer import Viewer
+from backend.live.why import Answers, Question, who_set
+from backend.research.bench.report import machine, peak_mb, publish, table
+from backend.research.bench.steps import Sink, without_waiting
+from backend.settings import Settings
+from backend.terminal import clear_progress, count, show_progress
+from engine.run.run import Run
+from engine.scenario.scenario import Scenario, load_scenario
+
+MARK = "ringcast bench live --write docs"
+WATCH_S = 5.0
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """The command's options."""
+    parser.add_argument("--nodes", type=count, default=10_000, help="about so many (default %(default)s)")
+    parser.add_argument("--write", metavar="FOLDER", help="also update performance.md in this folder")
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Run the benchmark and print the table."""
+    side = max(2, isqrt(args.nodes))
+    scenario = load_scenario(
+        {
+            "version": 1,
+            "topology": {"kind": "grid", "rows": side, "cols": side},
+            "protocol": {"name": "psvr"},
+            "workload": {"subscribers": 10, "start_s": 20, "publications": "periodic", "rate_per_s": 0.2},
+            "duration_s": 2_000,
+        }
+    )
+    build(scenario, Settings.from_env())  # compiles
+    rows = without_waiting(lambda clock: Visit(scenario, clock).measure())
+    clear_progress()
+    publish(f"Machine: {machine()}.\n\n{table((f'{side**2:,} nodes', 'measured'), rows)}\n", MARK, args.write)
+    return 0
+
+
+class Visit:
+    """A session and its owner."""
+
+    def __init__(self, scenario: Scenario, clock: Callable[[], float]) -> None:
+        self.session = Session(
+            "bench",
+            "",
+            build(scenario, Settings.from_env()),
+            Settings.from_env(),
+            Start(play=False),
+            clock=clock,
+        )
+        self.viewer = Viewer(Sink(), "owner", 60.0)
+        self.rows: list[tuple[str, str]] = []
+
+    async def measure(self) -> list[tuple[str, str]]:
+        """Watch, break something, look back and ask why. Raises RuntimeError."""
+        session, ids = self.session, self.session.run.network.ids
+        session.start()
+        pump, node = asyncio.create_task(self.viewer.pump()), ids[len(ids) // 3]
+        session.playback.enter()
+        await self._time("first picture", session.call(lambda: session.join(self.viewer)))
+        await self._watch("at 1×, from power-on", 1.0)
+        await self._watch("at full speed", 100.0, 4 * WATCH_S)
+        await self._time("select a node", self._ask(messages.Select(type="select", node=node, channel=None)))
+        await self._watch("at 1×, with the inspector", 1.0)
+        for event in ({"do": "fail-node", "node": ids[1]}, {"do": "add-link", "link": [ids[0], ids[-1]]}):
+            await self._time(
+                f"`{event['do']}`", self._ask(messages.Command(type="command", ref=0, event=event))
+            )
+        await self._watch("at 1×, healing", 1.0)
+        await self._time("look back", self._ask(messages.Seek(type="seek", t=0.7 * session.run.now)))
+        await self._time("undo", self._ask(messages.Undo(type="undo", ref=0)))
+        self.rows.append(("peak memory so far", f"{peak_mb():,.0f} MB"))
+        answers, run = Answers(session.load), session.present
+        await self._time("*Why?*", answers.to(Question.about(session, len(run.publications) - 1)))
+        await self._time(
+            "*Who set this?*", answers.find(who_set(session, node, ("tree", "Parent"), "", None))
+        )
+        self.rows.append(("peak memory", f"{peak_mb():,.0f} MB"))
+        pump.cancel()
+        plain = Run(run.scenario, trace="none", engine="auto", judged=False)
+        plain.advance(run.now)
+        if plain.digest != run.digest:
+            raise RuntimeError(f"the session's digest is {run.digest}, not {plain.digest}")
+        return self.rows
+
+    async def _ask(self, message: Any) -> None:
+        """Until the session has done it, with any replay."""
+        session = self.session
+        session.latest_seek = message if isinstance(message, messages.Seek) else None
+        session.post(lambda: control.handle(session, self.viewer, message))
+        await session.call(lambda: None, session.post_about_moment)
+
+    async def _time(self, what: str, work: Awaitable[object]) -> None:
+        show_progress(what)
+        begin = time.process_time()
+        await work
+        self.rows.append((what, f"{time.process_time() - begin:.2f} s"))
+
+    async def _watch(self, what: str, speed: float, seconds: float = WATCH_S) -> None:
+        show_progress(what)
+        session, frames = self.session, self.session.broadcast.frames
+        await session.call(lambda: session.set_speed(speed))
+        await session.call(session.play)
+        begin, cpu, t, number = session.clock(), time.process_time(), session.run.now, frames.number
+        await asyncio.sleep(seconds)
+        await session.call(session.pause)
+        took = session.clock() - begin
+        reached, load = (session.run.now - t) / took, (time.process_time() - cpu) / took
+        self.rows.append(
+            (
+                what,
+                f"{reached:.1f}×, {(frames.number - number) / took:.0f} frames/s, {100 * load:.0f} % of a core",
+            )
+        )

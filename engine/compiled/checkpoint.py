@@ -1,0 +1,35 @@
+"""Checkpoints of the compiled engine: its arrays as bytes. Only the same program can read them."""
+
+from typing import Any
+
+import numpy as np
+
+from engine.compiled.simulator import CompiledSimulator
+
+LEFT_OUT = {"trace", "traced", "watched", "hops", "known", "offset", "streams"}
+"""Arrays that only serve a reader, or follow from network and seed."""
+
+
+def save(sim: CompiledSimulator) -> dict[str, Any]:
+    """All that the future of a network depends on whose nodes do not move. Shares lists with the simulator."""
+    arrays = sim.net._asdict()
+    return {
+        "alive": sim.alive,
+        "works": sim.works,
+        "digest": sim.digest,
+        "arrays": {name: (x.shape, x.tobytes()) for name, x in arrays.items() if name not in LEFT_OUT},
+        "columns": [column.data.tobytes() for column in sim.columns],
+    }
+
+
+def load(sim: CompiledSimulator, saved: dict[str, Any]) -> None:
+    """Restore a checkpoint into a new simulator of the same protocol, seed and network."""
+    sim.alive, sim.works, sim.digest = saved["alive"], saved["works"], saved["digest"]
+    arrays = {
+        name: np.frombuffer(data, getattr(sim.net, name).dtype).reshape(shape).copy()
+        for name, (shape, data) in saved["arrays"].items()
+    }
+    sim.net, sim.structure_valid = sim.net._replace(**arrays), False
+    for column, data in zip(sim.columns, saved["columns"], strict=True):
+        column.data[:] = np.frombuffer(data, column.data.dtype)
+    sim.watch(*sim.watching)

@@ -1,0 +1,45 @@
+"""The trace of the compiled engine: the records of `engine.core.trace`, written as whole numbers into `net.trace`.
+
+A record there is the length of its message, the bits of its time, its code and five numbers; then the message's fields and
+list. It is written if its kind of message is `traced`, or its node `watched`. Most records tell that a message arrived. A
+brief trace has those only of watched nodes, since Python reads a record some twenty times as slowly as the engine plays it.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+import numpy as np
+
+from engine.compiled.codegen import Stack
+from engine.compiled.kernel import RECORD, TRACE_END
+from engine.core.trace import AIRBORNE, DELIVER, DROP, RECV, ROUTE, SEND, Record
+
+NUMBERS = {RECV: 4, DROP: 5, DELIVER: 4, ROUTE: 3}
+"""Of records without a message, after code and time."""
+
+
+def room(net: Any) -> int:
+    """The length of a trace whose second half has room for all that one rule may do."""
+    return 2 * RECORD * len(net.words)
+
+
+def take(stack: Stack, net: Any) -> Iterator[Record]:
+    """The records that were written since the last call."""
+    written = net.trace[: net.k[TRACE_END]]
+    net.k[TRACE_END] = 0
+    numbers, time_at, at = written.tolist(), written.view(np.float64).item, 0
+    while at < len(numbers):
+        more, _, code, *rest = numbers[at : at + RECORD]
+        if code in (SEND, AIRBORNE):
+            seq, cause, v, to, kind = rest
+            m = message(stack, kind, numbers[at + RECORD : at + RECORD + more])
+            yield code, time_at(at + 1), seq, cause if code == SEND else time_at(at + 4), v, to, kind, m
+        else:
+            yield code, time_at(at + 1), *rest[: NUMBERS[code]]
+        at += RECORD + more
+
+
+def message(stack: Stack, kind: int, numbers: Sequence[int]) -> Any:
+    """The message with these numbers: as many fields as the widest message has, then the entries of its list."""
+    make, fields = stack.spec.messages[kind].type, numbers[: len(stack.fields[kind])]
+    return make(*fields, tuple(numbers[stack.width :])) if stack.lists[kind] else make(*fields)
