@@ -4,7 +4,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Any, Self
+from typing import Self
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
@@ -114,19 +114,6 @@ class Network:
     def components(self) -> list[list[int]]:
         """The connected parts, each sorted; largest first, equal sizes by their first node."""
         return components(self.n, self.adjacency)
-
-    def to_networkx(self) -> Any:
-        """The same as a networkx Graph: nodes are ids, with name, x, y; links with quality where known."""
-        # Imported here: a third of a second that most runs do not need.
-        import networkx as nx
-
-        graph: Any = nx.Graph()
-        for i, node in enumerate(self.ids):
-            graph.add_node(node, name=self.names[i], x=self.x[i], y=self.y[i])
-        for k, (i, j) in enumerate(self.links):
-            extra = {} if self.quality is None else {"tq": self.quality[k][0], "tq_back": self.quality[k][1]}
-            graph.add_edge(self.ids[i], self.ids[j], **extra)
-        return graph
 
 
 def components(n: int, adjacency: Sequence[Sequence[int]]) -> list[list[int]]:

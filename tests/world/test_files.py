@@ -83,7 +83,9 @@ def test_an_unknown_format_and_positions_without_a_range_are_refused() -> None:
 
 def test_other_programs_read_what_is_written_and_the_other_way_round(tmp_path: Any) -> None:
     network = Builtin(kind="builtin", name="mesh-17").build()
-    graph = network.to_networkx()
+    graph: Any = nx.Graph((network.ids[a], network.ids[b]) for a, b in network.links)
+    for v, node in enumerate(network.ids):
+        graph.add_node(node, name=network.names[v], x=network.x[v], y=network.y[v])
     for form, read, write in (
         ("graphml", nx.read_graphml, nx.write_graphml),
         ("gml", nx.read_gml, nx.write_gml),

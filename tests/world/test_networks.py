@@ -24,6 +24,10 @@ def built(topology: dict[str, Any], seed: int = 1) -> Network:
     return load_topology(topology).build(seed)
 
 
+def as_graph(network: Network) -> Any:
+    return nx.from_dict_of_lists(dict(enumerate(network.adjacency)))
+
+
 def spread(x: tuple[float, ...], y: tuple[float, ...]) -> float:
     """The least distance between two drawn nodes."""
     return min(math.dist(a, b) for a, b in itertools.combinations(zip(x, y, strict=True), 2))
@@ -83,7 +87,7 @@ def test_random_networks_repeat_with_their_seed_and_are_connected_or_refused(
         return
     assert network == built(topology, seed)
     assert is_connected(network.n, network.links)
-    assert nx.is_connected(network.to_networkx())
+    assert nx.is_connected(as_graph(network))
     if n >= 30 and share < 0.8:
         assert network.links != built({**topology, "allow_disconnected": True}, seed + 1).links
 
@@ -230,10 +234,10 @@ def test_an_unknown_node_is_answered_with_the_nearest() -> None:
 def test_the_central_node_is_close_to_a_real_centre(n: int, seed: int) -> None:
     network = built({"kind": "gnp", "n": n, "mean_degree": min(4, n - 1), "allow_disconnected": True}, seed)
     part = network.components()[0]
-    depth: Any = nx.eccentricity(network.to_networkx().subgraph(network.ids[v] for v in part))
+    depth: Any = nx.eccentricity(as_graph(network).subgraph(part))
     chosen = central_node(network)
     assert chosen in part
-    assert depth[network.ids[chosen]] <= min(depth.values()) + 1
+    assert depth[chosen] <= min(depth.values()) + 1
 
 
 def test_the_centre_of_a_line_and_of_a_star() -> None:
