@@ -1,5 +1,5 @@
 /**
- * A run without a server, for looking at the pictures and timing them: a real tree, ring and publication on any graph.
+ * A run without a server, for timing the pictures: a real tree and ring on a random graph.
  *
  * Only the drawing is under test here: states are computed centrally, the way a legitimate run would end up.
  */
@@ -32,13 +32,11 @@ export function random(seed: number): () => number {
   }
 }
 
-export interface Graph {
+interface Graph {
   names: string[]
   x: number[]
   y: number[]
   links: [number, number][]
-  /** Links the neighbourhood excludes. */
-  excluded: boolean[]
   root: number
 }
 
@@ -62,10 +60,10 @@ export function geometric(n: number, degree: number, seed: number): Graph {
   let root = 0
   for (let v = 0; v < n; v++)
     if (Math.hypot(x[v]! - 500, y[v]! - 380) < Math.hypot(x[root]! - 500, y[root]! - 380)) root = v
-  return { names: x.map((_, v) => `n${v}`), x, y, links, excluded: links.map(() => false), root }
+  return { names: x.map((_, v) => `n${v}`), x, y, links, root }
 }
 
-export function worldOf(g: Graph): World {
+function worldOf(g: Graph): World {
   return {
     epoch: 1,
     n: g.x.length,
@@ -84,8 +82,7 @@ export function worldOf(g: Graph): World {
 }
 
 /** The overlay as it should be: breadth-first tree, Euler tour as ring; one for every part of the network. */
-export interface Overlay {
-  adjacent: number[][]
+interface Overlay {
   parent: number[]
   depth: number[]
   /** Node at each position, per part. */
@@ -94,21 +91,15 @@ export interface Overlay {
   part: number[]
 }
 
-export function overlayOf(
-  g: Graph,
-  dead: ReadonlySet<number>,
-  deadLinks: ReadonlySet<number> = new Set(),
-): Overlay {
+function overlayOf(g: Graph): Overlay {
   const n = g.x.length
   const adjacent: number[][] = Array.from({ length: n }, () => [])
-  g.links.forEach(([a, b], k) => {
-    if (g.excluded[k] || dead.has(a) || dead.has(b) || deadLinks.has(k)) return
+  for (const [a, b] of g.links) {
     adjacent[a]!.push(b)
     adjacent[b]!.push(a)
-  })
+  }
   for (const list of adjacent) list.sort((a, b) => a - b)
   const o: Overlay = {
-    adjacent,
     parent: new Array<number>(n).fill(-1),
     depth: new Array<number>(n).fill(-1),
     ring: [],
@@ -118,7 +109,7 @@ export function overlayOf(
   const children: number[][] = Array.from({ length: n }, () => [])
   const parts: number[][] = []
   for (const start of [g.root, ...Array.from({ length: n }, (_, v) => v)]) {
-    if (o.depth[start] !== -1 || dead.has(start)) continue
+    if (o.depth[start] !== -1) continue
     const queue = [start]
     o.depth[start] = 0
     for (let i = 0; i < queue.length; i++)
@@ -152,68 +143,13 @@ export function overlayOf(
   return o
 }
 
-const between = (x: number, l: number, r: number, L: number): boolean =>
-  l === r ? x !== l : (x - l + L) % L > 0 && (x - l + L) % L < (r - l + L) % L
-
-interface Step {
-  from: number
-  to: number
-  fromPos: number
-  toPos: number
-  hop: number
-}
-
-/** The corrected publishing rule, from `source` to `subscribers` on its ring. */
-export function publish(o: Overlay, source: number, subscribers: ReadonlySet<number>): Step[] {
-  const ring = o.ring[o.part[source]!] ?? []
-  const L = ring.length
-  const out: Step[] = []
-  const first = o.positions[source]![0] ?? 0
-  const queue = [{ v: source, at: first, end: first, hop: 0 }]
-  for (let i = 0; i < queue.length && out.length < 2000; i++) {
-    const { v, at, end, hop } = queue[i]!
-    const own = o.positions[v]!
-    own.forEach((p, k) => {
-      if (!(p === at || at === end || between(p, at, end, L))) return
-      const following = own[(k + 1) % own.length]!
-      const stop = p === end || between(following, p, end, L) ? following : end
-      let next = -1
-      for (let d = 1; d <= L && next < 0; d++) {
-        const x = (p + d) % L
-        if (ring[x] !== v && subscribers.has(ring[x]!)) next = x
-      }
-      if (next < 0 || !between(next, p, stop, L)) return
-      let goal = (p + 1) % L
-      let best = 1
-      for (const w of o.adjacent[v]!)
-        for (const x of o.positions[w]!) {
-          const d = (x - p + L) % L
-          if (d > best && d <= (next - p + L) % L) [best, goal] = [d, x]
-        }
-      out.push({ from: v, to: ring[goal]!, fromPos: p, toPos: goal, hop })
-      queue.push({ v: ring[goal]!, at: goal, end: stop, hop: hop + 1 })
-    })
-  }
-  return out
-}
-
 /** Writes an overlay into the state's columns. */
-export function fill(
-  state: State,
-  g: Graph,
-  o: Overlay,
-  subscribers: ReadonlySet<number>,
-  wrong: ReadonlySet<number>,
-): void {
+function fill(state: State, g: Graph, o: Overlay, subscribers: ReadonlySet<number>): void {
   const n = g.x.length
   const values: number[] = []
   for (let v = 0; v < n; v++) {
-    const alive = o.part[v]! >= 0
     state.flags[v] =
-      (alive ? FLAG.alive : 0) |
-      (subscribers.has(v) ? FLAG.subscriber : 0) |
-      (alive && o.depth[v] === 0 ? FLAG.root : 0) |
-      (wrong.has(v) ? FLAG.wrong(2) : 0)
+      FLAG.alive | (subscribers.has(v) ? FLAG.subscriber : 0) | (o.depth[v] === 0 ? FLAG.root : 0)
     state.parent[v] = o.parent[v]!
     state.depth[v] = o.depth[v]!
     state.part[v] = o.part[v]!
@@ -225,9 +161,7 @@ export function fill(
   }
   state.posStart[n] = values.length
   state.pos = Int32Array.from(values)
-  g.links.forEach((_, k) => {
-    state.link[k] = LINK.forth | LINK.back | (g.excluded[k] ? 0 : LINK.acceptedForth | LINK.acceptedBack)
-  })
+  state.link.fill(LINK.forth | LINK.back | LINK.acceptedForth | LINK.acceptedBack)
   state.version++
 }
 
@@ -235,58 +169,18 @@ export class FakeRun {
   readonly world: World
   readonly state: State
   readonly flights = createFlights(16_384)
-  readonly subscribers = new Set<number>()
-  readonly dead = new Set<number>()
-  readonly wrong = new Set<number>()
-  overlay: Overlay
+  private readonly overlay: Overlay
   private readonly next = random(11)
-  private publications = 0
 
-  constructor(readonly graph: Graph) {
+  /** Every twelfth node subscribes. */
+  constructor(graph: Graph) {
     this.world = worldOf(graph)
-    this.state = createState(this.world.n, this.world.m)
-    this.overlay = overlayOf(graph, this.dead)
-    this.refresh()
-  }
-
-  refresh(): void {
-    this.overlay = overlayOf(this.graph, this.dead)
-    fill(this.state, this.graph, this.overlay, this.subscribers, this.wrong)
-  }
-
-  subscribe(count: number): void {
-    while (this.subscribers.size < count) this.subscribers.add(Math.floor(this.next() * this.world.n))
-    this.refresh()
-  }
-
-  /** Fails a node; whoever hung below it is wrong for now. */
-  fail(node: number): number[] {
-    const below: number[] = []
-    for (let v = 0; v < this.world.n; v++) {
-      let up = v
-      while (up >= 0 && up !== node) up = this.overlay.parent[up]!
-      if (up === node && v !== node) below.push(v)
-    }
-    this.dead.add(node)
-    for (const v of below) this.wrong.add(v)
-    this.refresh()
-    for (const v of below) if (this.overlay.part[v] !== 0) this.wrong.delete(v)
-    this.refresh()
-    return below
-  }
-
-  /** Publishes at `t`, each hop taking `delay`; returns when the last one arrives. */
-  publish(source: number, t: number, delay: number): number {
-    const id = ++this.publications
-    let end = t
-    for (const s of publish(this.overlay, source, this.subscribers)) {
-      const start = t + s.hop * delay
-      pushFlight(this.flights, start, delay, s.from, s.to, s.fromPos, s.toPos, id, PUB)
-      end = Math.max(end, start + delay)
-    }
-    this.state.flags[source]! |= FLAG.publisher
-    this.state.version++
-    return end
+    const { n, m } = this.world
+    this.state = createState(n, m)
+    this.overlay = overlayOf(graph)
+    const subscribers = new Set<number>()
+    while (subscribers.size < Math.round(n / 12)) subscribers.add(Math.floor(this.next() * n))
+    fill(this.state, graph, this.overlay, subscribers)
   }
 
   /** `count` messages on random links, somewhere along their flights at time 0 and in the air for a while. */
@@ -300,20 +194,6 @@ export class FakeRun {
       const kind = this.next() < 0.2 ? PUB : 1
       const start = -this.next() * flight * 0.6
       pushFlight(this.flights, start, flight, a, b, own[a]?.[0] ?? -1, own[b]?.[0] ?? -1, -1, kind)
-    }
-  }
-
-  /** Subscriptions on their way from position to position, as a renewal sends them. */
-  scatterSubscriptions(count: number, t: number, flight: number): void {
-    const ring = this.overlay.ring[0] ?? []
-    const off = [...this.wrong]
-    for (let i = 0; i < count; i++) {
-      const v = off[Math.floor(this.next() * off.length)] ?? 0
-      const own = this.overlay.positions[v]!
-      const p = own[Math.floor(this.next() * own.length)]
-      if (p === undefined || ring.length < 2) continue
-      const q = (p + ring.length - 1) % ring.length
-      pushFlight(this.flights, t - this.next() * flight * 0.4, flight, v, ring[q]!, p, q, -1, 1)
     }
   }
 }

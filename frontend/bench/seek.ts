@@ -17,7 +17,7 @@ export interface Seeks {
 }
 
 /** Shows moments all over a run of the first example. */
-export async function timeSeeks(browser: Browser, length_s = LONG_S): Promise<Seeks> {
+export async function timeSeeks(browser: Browser): Promise<Seeks> {
   const server = await Server.start()
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   try {
@@ -25,7 +25,7 @@ export async function timeSeeks(browser: Browser, length_s = LONG_S): Promise<Se
     await page.goto(server.url)
     await page.waitForFunction(() => window.ringcast?.live)
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('100')
-    await page.waitForFunction((t) => window.ringcast.t > t, length_s, { timeout: 600_000 })
+    await page.waitForFunction((t) => window.ringcast.t > t, LONG_S, { timeout: 600_000 })
     await page.getByRole('button', { name: 'Pause' }).click()
     await page.waitForFunction(() => !window.ringcast.playing)
     const lanes = await page.getByRole('slider', { name: 'Moment shown' }).boundingBox()
@@ -33,7 +33,7 @@ export async function timeSeeks(browser: Browser, length_s = LONG_S): Promise<Se
     const y = lanes.y + 60
     await page.mouse.move(lanes.x + lanes.width / 2, y)
     while ((await xOf(page, 0)) < lanes.x - 1) await page.mouse.wheel(0, 200)
-    const [first, last] = [await xOf(page, 5), await xOf(page, length_s)]
+    const [first, last] = [await xOf(page, 5), await xOf(page, LONG_S)]
     await watchReleases(page)
     const before = server.cpu
     for (let i = 0; i < SEEKS; i++) {
