@@ -48,7 +48,7 @@ export class TopologyView implements Picture {
     host: HTMLElement,
     private readonly options: TopologyOptions = {},
   ) {
-    this.stage = new Surface(host, this.gestures(), (e) => this.key(e), options.reducedMotion)
+    this.stage = new Surface(host, this.gestures(), (e) => this.key(e))
     this.view = new Viewpoint(
       { ...PADDING, ...options.padding },
       () => this.stage.reducedMotion,
@@ -141,11 +141,6 @@ export class TopologyView implements Picture {
   zoomBy(factor: number): void {
     const { width, height } = this.view.camera
     this.view.zoomAround(width / 2, height / 2, factor)
-  }
-
-  /** Frames these nodes. */
-  zoomTo(nodes: Iterable<number>): void {
-    this.view.zoomTo(nodes)
   }
 
   /** Where a node is drawn, px in the host. */

@@ -69,7 +69,6 @@ export class OverlayView implements Picture {
         grab: () => undefined,
       },
       (e) => this.key(e),
-      options.reducedMotion,
     )
     this.ground = new Layer(this.stage.surface, 'ground', { opaque: true })
     this.live = new Layer(this.stage.surface, 'live')

@@ -22,7 +22,6 @@ export class Surface {
     private readonly host: HTMLElement,
     target: GestureTarget,
     keys: (e: KeyboardEvent) => boolean,
-    private readonly forcedReducedMotion?: boolean,
   ) {
     const surface = document.createElement('div')
     Object.assign(surface.style, {
@@ -37,11 +36,11 @@ export class Surface {
     this.surface = surface
     this.motion = typeof matchMedia === 'function' ? matchMedia('(prefers-reduced-motion: reduce)') : null
     this.observer = new ResizeObserver(([entry]) => {
-      if (entry) this.adopt(entry.contentRect.width, entry.contentRect.height)
+      if (entry) this.setSize(entry.contentRect.width, entry.contentRect.height)
     })
     this.observer.observe(surface)
     const box = surface.getBoundingClientRect()
-    this.adopt(box.width, box.height)
+    this.setSize(box.width, box.height)
     this.stop = listen(surface, target)
     surface.addEventListener('keydown', (e) => {
       if (e.ctrlKey || e.metaKey || e.altKey || !keys(e)) return
@@ -50,7 +49,7 @@ export class Surface {
     })
   }
 
-  private adopt(width: number, height: number): void {
+  private setSize(width: number, height: number): void {
     this.width = Math.round(width)
     this.height = Math.round(height)
   }
@@ -60,7 +59,7 @@ export class Surface {
   }
 
   get reducedMotion(): boolean {
-    return this.forcedReducedMotion ?? this.motion?.matches ?? false
+    return this.motion?.matches ?? false
   }
 
   /** Whether to show the keyboard focus. */

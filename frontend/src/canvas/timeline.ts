@@ -109,12 +109,6 @@ export class TimelineView {
     this.stale = true
   }
 
-  /** Planned length of the run in virtual seconds, null when open. */
-  setDuration(duration: number | null): void {
-    this.timeWindow.duration = duration
-    this.stale = true
-  }
-
   /** How far the run is, while a moment of its past is shown; null: the present is shown. */
   setPresent(t: number | null): void {
     if (t === null && this.present !== null) this.timeWindow.follow()

@@ -29,8 +29,6 @@ export interface PictureOptions {
   onStep?: (node: number) => void
   /** The visible section moved (menus anchored to a node follow). */
   onCamera?: () => void
-  /** Messages jump hop by hop; default: the browser's prefers-reduced-motion. */
-  reducedMotion?: boolean
 }
 
 export interface TopologyOptions extends PictureOptions {

@@ -21,7 +21,6 @@ import type {
   Protocol,
   RadioSummary,
   Result,
-  SessionInfo,
   SharedLink,
   ShortLink,
   StoredLink,
@@ -198,7 +197,6 @@ export const api = {
   judgeLink: (lesson: string, fragment: string) =>
     json<Result>(`/api/lessons/${part(lesson)}/results`, post({ fragment })),
   create: (asked: NewSession) => json<Created>('/api/sessions', post(asked)),
-  session: (id: string) => json<SessionInfo>(`/api/sessions/${part(id)}`),
   why: (id: string, publication: number) =>
     json<Why>(`/api/sessions/${part(id)}/publications/${publication}/why`),
   /** What the nodes said in one layer in the second after t. */

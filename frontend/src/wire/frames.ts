@@ -29,7 +29,6 @@ export interface Frame {
   n: number
   m: number
   epoch: number
-  leftOut: number
   columns: Map<number, Changes<Int32Array>>
   links: Changes<Uint8Array> | null
   positions: (Changes<Int32Array> & { start: Uint32Array }) | null
@@ -107,7 +106,6 @@ export function decode(buffer: ArrayBuffer): Frame {
     n: view.getUint32(16, true),
     m: view.getUint32(20, true),
     epoch: view.getUint32(24, true),
-    leftOut: view.getUint16(30, true),
     columns: new Map(),
     links: null,
     positions: null,

@@ -78,27 +78,25 @@ interface Look {
   glyph: Glyph
   /** Share of the plain radius. */
   size: number
-  /** Order of painting: special nodes above plain ones. */
-  rank: number
 }
 
 /** All looks of nodes, in the order of painting. */
 export const LOOKS: readonly Look[] = [
-  { glyph: 'forwards', size: 0.72, rank: 0 },
-  { glyph: 'forwards', size: 0.92, rank: 0 },
-  { glyph: 'subscriber', size: 1, rank: 1 },
-  { glyph: 'broker', size: 1, rank: 1 },
-  { glyph: 'broker-subscriber', size: 1, rank: 1 },
-  { glyph: 'wrong', size: 1, rank: 1 },
-  { glyph: 'wrong-subscriber', size: 1, rank: 2 },
-  { glyph: 'corrupted', size: 1, rank: 2 },
-  { glyph: 'publisher', size: 0.74, rank: 2 },
-  { glyph: 'delivered', size: 1, rank: 3 },
-  { glyph: 'wrong-delivered', size: 1, rank: 3 },
-  { glyph: 'root', size: 1, rank: 4 },
-  { glyph: 'wrong-root', size: 1, rank: 4 },
-  { glyph: 'publisher', size: 1, rank: 5 },
-  { glyph: 'failed', size: 1, rank: 5 },
+  { glyph: 'forwards', size: 0.72 },
+  { glyph: 'forwards', size: 0.92 },
+  { glyph: 'subscriber', size: 1 },
+  { glyph: 'broker', size: 1 },
+  { glyph: 'broker-subscriber', size: 1 },
+  { glyph: 'wrong', size: 1 },
+  { glyph: 'wrong-subscriber', size: 1 },
+  { glyph: 'corrupted', size: 1 },
+  { glyph: 'publisher', size: 0.74 },
+  { glyph: 'delivered', size: 1 },
+  { glyph: 'wrong-delivered', size: 1 },
+  { glyph: 'root', size: 1 },
+  { glyph: 'wrong-root', size: 1 },
+  { glyph: 'publisher', size: 1 },
+  { glyph: 'failed', size: 1 },
 ]
 
 export const LOOK = {

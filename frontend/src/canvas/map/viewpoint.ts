@@ -114,20 +114,6 @@ export class Viewpoint {
     this.camera.zoomAt(x, y, factor, performance.now(), this.lasts(180))
   }
 
-  zoomTo(nodes: Iterable<number>): void {
-    const { x, y } = this.layout
-    const box = { left: Infinity, top: Infinity, right: -Infinity, bottom: -Infinity }
-    for (const v of nodes) {
-      box.left = Math.min(box.left, x[v]!)
-      box.right = Math.max(box.right, x[v]!)
-      box.top = Math.min(box.top, y[v]!)
-      box.bottom = Math.max(box.bottom, y[v]!)
-    }
-    if (box.left > box.right) return
-    this.touch()
-    this.camera.show(box, this.padding, performance.now(), this.lasts(GLIDE))
-  }
-
   /** Pans to a node outside the picture. */
   reveal(node: number): void {
     const { x, y } = this.screenOf(node)

@@ -70,10 +70,9 @@ export function tickLabel(t: number, step: number): string {
   return `${step < 1 ? t.toFixed(1) : Math.round(t)} s`
 }
 
-/** Length of the whole run on the overview: planned, or a round number a little ahead of now. */
-export function runLength(now: number, duration: number | null): number {
+/** Length of the whole run on the overview: a round number a little ahead of now. */
+export function runLength(now: number): number {
   const ahead = Math.max(now * 1.08, 30)
-  if (duration !== null && duration >= now) return Math.max(duration, 1)
   for (let unit = 10; ; unit *= 10)
     for (const k of [1, 1.5, 2, 3, 5, 7]) if (unit * k >= ahead) return unit * k
 }

@@ -19,7 +19,6 @@ export class TimeWindow {
   window: Window = { from: 0, to: SPAN }
   follows = true
   now = 0
-  duration: number | null = null
   /** How far any branch of the run has gone. */
   furthest = 0
   private span = SPAN
@@ -28,7 +27,7 @@ export class TimeWindow {
 
   /** Seconds that the overview shows. */
   get length(): number {
-    return runLength(Math.max(this.now, this.furthest), this.duration)
+    return runLength(Math.max(this.now, this.furthest))
   }
 
   /** Advances to the present time. */

@@ -61,7 +61,7 @@ describe('looking', () => {
   const at = (now: number): { l: TimeWindow; told: boolean[] } => {
     const told: boolean[] = []
     const l = new TimeWindow((_, follows) => told.push(follows))
-    l.duration = 200
+    l.furthest = 180 // the overview shows 200 s
     l.advance(now)
     told.length = 0
     return { l, told }
@@ -133,10 +133,9 @@ describe('the axis', () => {
     expect(tickLabel(750, 30)).toBe('12:30')
   })
 
-  it('ends at the planned length, or a round number ahead', () => {
-    expect(runLength(20, 100)).toBe(100)
-    expect(runLength(120, 100)).toBe(150)
-    expect(runLength(10, null)).toBe(30)
+  it('ends at a round number ahead', () => {
+    expect(runLength(120)).toBe(150)
+    expect(runLength(10)).toBe(30)
   })
 
   it('finds samples by time', () => {

@@ -19,7 +19,6 @@ export interface Chart {
   complete(): SVGSVGElement
   /** The nearest run within reach; null: none. */
   runAt(x: number, y: number): number | null
-  placeOf(run: number): { x: number; y: number } | null
   /** Marks and labels the dot of a run; null: none. */
   mark(run: number | null, words: string): void
 }
@@ -142,7 +141,6 @@ export function drawChart(spec: ChartSpec, size: Size, theme: ChartTheme): Chart
       return copy
     },
     runAt: (x, y) => drawn.run[grid.nearest(x, y, spec.kind === 'heat' ? 60 : REACH)] ?? null,
-    placeOf,
     mark(run, words) {
       overlay.replaceChildren()
       const at = run === null ? null : placeOf(run)
