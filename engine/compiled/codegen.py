@@ -398,7 +398,7 @@ def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
 
 def _generate(name: str, args: str, body: list[str]) -> Callable[..., Any]:
     """A function with this body. Its text comes from declarations, which are valid Python names."""
-    scope = vars(kernel) | vars(frames_in_flight) | vars(underlay) | TRAVEL
+    scope: dict[str, Any] = vars(kernel) | vars(frames_in_flight) | vars(underlay) | TRAVEL
     text = f"def {name}({args}):\n" + textwrap.indent("\n".join(body), "    ")
     exec(compile(text, f"<{name}>", "exec"), scope)
     function: Callable[..., Any] = scope[name]

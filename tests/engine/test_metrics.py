@@ -58,7 +58,8 @@ def test_messages_count_for_the_node_that_sent_them() -> None:
 
 
 def test_the_time_until_delivery_is_that_of_all_hops() -> None:
-    asked = document("flooding", (1, 5)) | {"radio": {"kind": "ideal", "delay_s": 0.25}}
+    asked = document("flooding", (1, 5))
+    asked["radio"] = {"kind": "ideal", "delay_s": 0.25}
     asked["events"].append({"t": 12, "do": "publish", "node": "0", "channel": "news"})
     row = play_one(asked, {})
     assert row["delay_s"] == pytest.approx((1 + 5) / 2 * 0.25)
