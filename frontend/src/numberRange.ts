@@ -10,6 +10,9 @@ export interface NumberRange {
 /** Beyond this, JavaScript no longer tells whole numbers apart. */
 export const SEED: NumberRange = { lo: 0, hi: 2 ** 53 - 1, integer: true }
 
+/** Of a radio, m. */
+export const RADIO_RANGE: NumberRange = { lo: 0.1, hi: 100_000 }
+
 /** What is wrong with a value; null: nothing. */
 export function checkNumber(range: NumberRange, value: unknown): string | null {
   const { lo, hi, open, integer } = range

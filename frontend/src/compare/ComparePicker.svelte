@@ -44,16 +44,16 @@
   }
 </script>
 
-<h2>Compare with</h2>
+<h2 class="heading">Compare with</h2>
 <p class="help">The same network, faults and publications, at the same time.</p>
 {#if problem}<ErrorMessage {problem} />{/if}
 {#await api.protocols() then protocols}
   <ul>
     {#each suitable(protocols) as protocol (protocol.name)}
       <li>
-        <button onclick={() => void choose(protocol)}
-          ><b>{protocol.title}</b><span>{protocol.summary}</span></button
-        >
+        <button class="entry" onclick={() => void choose(protocol)}>
+          <b>{protocol.title}</b><span class="help">{protocol.summary}</span>
+        </button>
       </li>
     {/each}
   </ul>
@@ -66,27 +66,7 @@
 </p>
 
 <style>
-  h2 {
-    font-size: var(--t2);
-    font-weight: 650;
-  }
   ul {
     margin: 10px -8px;
-  }
-  li button {
-    width: 100%;
-    padding: 7px 8px;
-    display: grid;
-    text-align: left;
-    color: var(--ink);
-  }
-  li button:hover {
-    background: var(--sunk);
-  }
-  li b {
-    font-weight: 600;
-  }
-  li span {
-    color: var(--ink-2);
   }
 </style>

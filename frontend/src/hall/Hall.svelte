@@ -37,10 +37,10 @@
 
 <aside aria-label="Question to the hall">
   <div class="row">
-    <h2><Inline text={poll?.asked.question ?? 'Ask the hall'} /></h2>
-    {#if run.owner}<button class="icon" aria-label="Close the question" onclick={close}
-        ><Icon name="close" small /></button
-      >{/if}
+    <h2 class="headline"><Inline text={poll?.asked.question ?? 'Ask the hall'} /></h2>
+    {#if run.owner}<button class="icon" aria-label="Close the question" onclick={close}>
+        <Icon name="close" small />
+      </button>{/if}
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
   <div class="body scroll" tabindex="0" role="group" aria-label="Answers">
@@ -85,13 +85,6 @@
   }
   .row {
     align-items: flex-start;
-  }
-  h2 {
-    font-size: var(--t4);
-    font-weight: 700;
-    letter-spacing: -0.02em;
-    line-height: 1.15;
-    text-wrap: balance;
   }
   .body {
     flex: 1;

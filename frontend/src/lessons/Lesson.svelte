@@ -43,7 +43,7 @@
 </nav>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
 <div class="body scroll" bind:this={body} tabindex="0" role="group" aria-label="Step {lesson.at + 1}">
-  <h2>{step.title}</h2>
+  <h2 class="headline">{step.title}</h2>
   <Prose paragraphs={step.before} />
   {#if lesson.isChallenge && lesson.lesson.challenge}
     <Challenge {lesson} challenge={lesson.lesson.challenge} />
@@ -144,13 +144,6 @@
   }
   .body > :global(*) {
     flex: none;
-  }
-  h2 {
-    font-size: var(--t4);
-    font-weight: 700;
-    letter-spacing: -0.02em;
-    line-height: 1.15;
-    text-wrap: balance;
   }
   fieldset {
     border: 1px solid var(--line-2);

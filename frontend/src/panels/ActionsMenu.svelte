@@ -14,6 +14,7 @@
   import Popover from './Popover.svelte'
   import GlyphIcon from './GlyphIcon.svelte'
   import Storm from './Storm.svelte'
+  import { submit } from '../forms'
 
   let open = $state(false)
   let k = $state(8)
@@ -46,10 +47,9 @@
     </div>
     {#if run.offers('subscribe')}<form
         class="row"
-        onsubmit={(e) => {
-          e.preventDefault()
+        onsubmit={submit(() => {
           if (valid) then(() => subscribeSome(k))
-        }}
+        })}
       >
         <label class="count">
           <GlyphIcon name="sub" /> Subscribe

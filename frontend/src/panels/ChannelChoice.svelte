@@ -2,6 +2,7 @@
 <script lang="ts">
   import { run } from '../run/run.svelte'
   import Icon from './Icon.svelte'
+  import { submit } from '../forms'
 
   let naming = $state(false)
   let draft = $state('')
@@ -29,13 +30,7 @@
 </script>
 
 {#if naming}
-  <form
-    class="naming"
-    onsubmit={(e) => {
-      e.preventDefault()
-      name()
-    }}
-  >
+  <form class="naming" onsubmit={submit(name)}>
     <input
       class={['input', byContent && 'long']}
       bind:value={draft}

@@ -13,7 +13,12 @@
 <ul aria-label={label}>
   {#each choices as choice (choice.title)}
     <li>
-      <button type="button" aria-pressed={choice.title === chosen} onclick={() => onchoose(choice)}>
+      <button
+        class="entry"
+        type="button"
+        aria-pressed={choice.title === chosen}
+        onclick={() => onchoose(choice)}
+      >
         <i></i><b>{choice.title}</b><span class="help">{choice.summary}</span>
       </button>
     </li>
@@ -25,19 +30,9 @@
     margin: 0 -8px;
   }
   button {
-    width: 100%;
-    text-align: left;
-    padding: 7px 8px;
-    display: grid;
     grid-template-columns: 14px 1fr;
     column-gap: 10px;
     align-items: center;
-  }
-  button:hover {
-    background: var(--sunk);
-  }
-  b {
-    font-weight: 600;
   }
   .help {
     grid-column: 2;

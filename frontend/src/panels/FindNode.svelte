@@ -6,6 +6,7 @@
   import Icon from './Icon.svelte'
   import Popover from './Popover.svelte'
   import { glyphOf, roleOf } from './node'
+  import { submit } from '../forms'
 
   const MOST = 8
 
@@ -45,12 +46,7 @@
   buttonLabel="Find a node (/)"
 >
   {#snippet button()}<Icon name="search" />{/snippet}
-  <form
-    onsubmit={(e) => {
-      e.preventDefault()
-      choose(found[0])
-    }}
-  >
+  <form onsubmit={submit(() => choose(found[0]))}>
     <input
       class="input"
       bind:this={field}

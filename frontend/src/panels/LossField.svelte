@@ -3,6 +3,7 @@
   import { act } from '../run/actions'
   import { run } from '../run/run.svelte'
   import type { ScenarioEvent } from '../run/scenario'
+  import { submit } from '../forms'
 
   let { link = null, ondone }: { link?: number | null; ondone?: () => void } = $props()
   let percent = $state<number | null>(50)
@@ -34,13 +35,7 @@
   }
 </script>
 
-<form
-  class="loss"
-  onsubmit={(e) => {
-    e.preventDefault()
-    void set()
-  }}
->
+<form class="loss" onsubmit={submit(set)}>
   <label>
     Lose
     <input

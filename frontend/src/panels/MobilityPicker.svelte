@@ -9,7 +9,7 @@
   import type { Scenario } from '../run/scenario'
   import { api, asProblem } from '../wire/api'
   import type { Problem } from '../wire/messages.gen'
-  import { changed, checkField, valuesOf, variants } from '../wire/schema'
+  import { allValid, changed, valuesOf, variants } from '../wire/schema'
   import type { Schema, Variant } from '../wire/schema'
   import ChoiceList from './ChoiceList.svelte'
   import ErrorMessage from './ErrorMessage.svelte'
@@ -17,6 +17,8 @@
   import NumberField from './NumberField.svelte'
   import SchemaForm from './SchemaForm.svelte'
   import StartRun from './StartRun.svelte'
+  import { submit } from '../forms'
+  import { RADIO_RANGE } from '../numberRange'
 
   /** Nodes of a network that is made because the present one cannot move. */
   const MOST_NODES = 40
@@ -29,7 +31,7 @@
   let kind = $state(before.kind)
   let values = $state.raw<Record<string, unknown>>({})
   let problem = $state.raw<Problem | null>(null)
-  let end = $state.raw<ReturnType<typeof StartRun>>()
+  let startRun = $state.raw<ReturnType<typeof StartRun>>()
   const file = new MovementFile(metric ? run.world.ids : [])
 
   void load()
@@ -49,11 +51,7 @@
   const fields = $derived(recorded ? [] : (model?.fields ?? []))
   /** The new run has another network. */
   const elsewhere = $derived(recorded ? !file.keepsNetwork : !metric && kind !== 'static')
-  const invalid = $derived(
-    !model ||
-      (recorded && !file.movements) ||
-      fields.some((field) => checkField(field, values[field.name]) !== null),
-  )
+  const invalid = $derived(!model || (recorded && !file.movements) || !allValid(fields, values))
 
   function take(name: string): void {
     kind = name
@@ -76,20 +74,15 @@
     const notice = { title: `New run: ${model?.title.toLowerCase()}`, text: '' }
     if (recorded) {
       const change = await file.change()
-      if (change) void end?.start(change, notice)
+      if (change) void startRun?.start(change, notice)
       return
     }
     const network = elsewhere ? { ...replaced(), workload: null } : {}
-    void end?.start({ ...network, mobility: { kind, ...changed(fields, values) } }, notice)
+    void startRun?.start({ ...network, mobility: { kind, ...changed(fields, values) } }, notice)
   }
 </script>
 
-<form
-  onsubmit={(e) => {
-    e.preventDefault()
-    void start()
-  }}
->
+<form class="stack" onsubmit={submit(start)}>
   <ChoiceList
     label="How nodes move"
     choices={models.map(({ name, title, about, presets }) => ({
@@ -110,13 +103,13 @@
       {@const { facts } = file.movements}
       <p><b>{file.name}</b>: {plural(facts.nodes, 'node')} for {plural(Math.round(file.lasts), 'second')}.</p>
       {#if file.fits}
-        <label class="own">
+        <label class="check">
           <input type="checkbox" bind:checked={file.keepsNetwork} />
           <span>Move the nodes of this network<span class="help">in the order of their ids</span></span>
         </label>
       {/if}
       {#if !file.keepsNetwork}
-        <NumberField label="Radio range" unit="m" lo={0.1} hi={100_000} bind:value={file.range} />
+        <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={file.range} />
       {/if}
     {/if}
     {#if file.problem}<ErrorMessage problem={file.problem} />{/if}
@@ -130,20 +123,5 @@
     <SchemaForm {fields} bind:values id="mobility" />
   {/if}
   {#if problem}<ErrorMessage {problem} />{/if}
-  <StartRun bind:this={end} disabled={invalid} {elsewhere} />
+  <StartRun bind:this={startRun} disabled={invalid} {elsewhere} />
 </form>
-
-<style>
-  form {
-    display: grid;
-    gap: 12px;
-  }
-  .own {
-    display: flex;
-    gap: 8px;
-    align-items: baseline;
-  }
-  .own .help {
-    display: block;
-  }
-</style>

@@ -2,12 +2,12 @@
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
   import { plural } from '../format'
-  import { checkNumber } from '../numberRange'
+  import { checkNumber, RADIO_RANGE } from '../numberRange'
   import { generatorsOf, topologyOf } from '../run/generators'
   import type { Generator } from '../run/generators'
   import { opening, upload, withTopology } from '../run/open.svelte'
   import type { Topology } from '../run/scenario'
-  import { checkField } from '../wire/schema'
+  import { allValid } from '../wire/schema'
   import { sweepPage } from '../sweep/page.svelte'
   import { ui } from '../openPanels.svelte'
   import type { CatalogueEntry, Problem } from '../wire/messages.gen'
@@ -16,6 +16,7 @@
   import NumberField from './NumberField.svelte'
   import SchemaForm from './SchemaForm.svelte'
   import ErrorMessage from './ErrorMessage.svelte'
+  import { submit } from '../forms'
 
   type Section = 'examples' | 'networks' | 'generate' | 'file'
   const SECTIONS: [Section, string][] = [
@@ -31,10 +32,7 @@
   let generator = $state.raw<Generator | null>(null)
   let values = $state.raw<Record<string, unknown>>({})
 
-  const RANGE = { lo: 0.1, hi: 100_000 }
-  const bad = $derived(
-    generator?.fields.some((field) => checkField(field, values[field.name]) !== null) ?? true,
-  )
+  const bad = $derived(!generator || !allValid(generator.fields, values))
 
   // A file that was dropped on the page shows up here.
   $effect(() => {
@@ -150,16 +148,15 @@
           {#if chosen === entry}
             <form
               class="inline"
-              onsubmit={(e) => {
-                e.preventDefault()
-                if (checkNumber(RANGE, range) === null)
+              onsubmit={submit(() => {
+                if (checkNumber(RADIO_RANGE, range) === null)
                   void run({ kind: 'builtin', name: entry.name, range_m: range }, entry.title)
-              }}
+              })}
             >
-              <NumberField label="Radio range" unit="m" lo={RANGE.lo} hi={RANGE.hi} bind:value={range} />
-              <button class="solid" disabled={opening.busy || checkNumber(RANGE, range) !== null}
-                >Start</button
-              >
+              <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={range} />
+              <button class="solid" disabled={opening.busy || checkNumber(RADIO_RANGE, range) !== null}>
+                Start
+              </button>
             </form>
           {/if}
         </li>
@@ -173,11 +170,10 @@
     <p class="mute">Asking the server…</p>
   {:then all}
     <form
-      class="form"
-      onsubmit={(e) => {
-        e.preventDefault()
+      class="stack"
+      onsubmit={submit(() => {
         if (generator && !bad) void run(topologyOf(generator, values), generator.title)
-      }}
+      })}
     >
       <div class="field">
         <label for="generator">Kind</label>
@@ -242,31 +238,14 @@
   .entries {
     margin: 0 -8px;
   }
-  .entry {
-    width: 100%;
-    text-align: left;
-    padding: 7px 8px;
-    display: grid;
-    gap: 1px;
-  }
-  .entry:hover:enabled {
-    background: var(--sunk);
-  }
-  .entry b {
-    font-weight: 600;
-  }
   .inline {
     padding: 4px 8px 10px;
     display: flex;
     gap: 10px;
     align-items: end;
   }
-  .form,
   .answer {
     display: grid;
-    gap: 12px;
-  }
-  .answer {
     margin-top: 12px;
     gap: 8px;
   }

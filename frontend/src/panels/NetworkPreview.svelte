@@ -1,7 +1,7 @@
 <!-- A network from a file before its run: a picture, facts, notes, and who subscribes and publishes. -->
 <script lang="ts">
-  import { count, plural } from '../format'
-  import { checkNumber } from '../numberRange'
+  import { count, plural, capitalise } from '../format'
+  import { checkNumber, RADIO_RANGE } from '../numberRange'
   import { asMeasured } from '../run/measured'
   import { movesUntil } from '../run/mobility'
   import { opening, withTopology } from '../run/open.svelte'
@@ -12,6 +12,7 @@
   import type { UploadedNetwork } from '../wire/messages.gen'
   import NetworkPicture from './NetworkPicture.svelte'
   import NumberField from './NumberField.svelte'
+  import { submit } from '../forms'
 
   interface Props {
     network: UploadedNetwork
@@ -21,7 +22,6 @@
   }
   let { network, name, onstart }: Props = $props()
 
-  const RANGE = { lo: 0.1, hi: 100_000 }
   /** With more nodes the links are not drawn anew while the range changes. */
   const MOST_NODES = 3000
   const topology = $derived(network.topology as unknown as Written)
@@ -45,7 +45,7 @@
 
   const all = $derived({ lo: 0, hi: largestOnly ? largest.length : nodes, integer: true })
   const invalid = $derived(
-    (offered !== null && checkNumber(RANGE, range) !== null) ||
+    (offered !== null && checkNumber(RADIO_RANGE, range) !== null) ||
       checkNumber(all, subscribers) !== null ||
       checkNumber(all, publishers) !== null,
   )
@@ -68,10 +68,9 @@
 </script>
 
 <form
-  onsubmit={(e) => {
-    e.preventDefault()
+  onsubmit={submit(() => {
     if (!invalid) onstart(scenario)
-  }}
+  })}
 >
   <b>{name}</b>
   <div class="picture" role="img" aria-label="The network"><NetworkPicture network={picture} /></div>
@@ -85,24 +84,24 @@
   </p>
   {#if network.notes.length}
     <ul class="help" aria-label="Notes on this file">
-      {#each network.notes as note (note)}<li>{note[0]?.toUpperCase()}{note.slice(1)}.</li>{/each}
+      {#each network.notes as note (note)}<li>{capitalise(note)}.</li>{/each}
     </ul>
   {/if}
   <div class="fields">
     {#if offered !== null}
-      <NumberField label="Radio range" unit="m" lo={RANGE.lo} hi={RANGE.hi} bind:value={range} />
+      <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={range} />
     {/if}
     <NumberField label="Subscribers" lo={0} hi={all.hi} integer bind:value={subscribers} />
     <NumberField label="Publishers" lo={0} hi={all.hi} integer bind:value={publishers} />
   </div>
   {#if parts.length > 1 && !network.mobility}
-    <label>
+    <label class="check">
       <input type="checkbox" bind:checked={largestOnly} />
       <span>Only the largest part, {plural(largest.length, 'node')}</span>
     </label>
   {/if}
   {#if network.weak_links !== null}
-    <label>
+    <label class="check">
       <input type="checkbox" bind:checked={measured} />
       <span>
         Lose what was measured
@@ -142,13 +141,5 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(110px, 1fr));
     gap: 10px;
-  }
-  label {
-    display: flex;
-    gap: 8px;
-    align-items: baseline;
-  }
-  label .help {
-    display: block;
   }
 </style>

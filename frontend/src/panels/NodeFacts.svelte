@@ -1,7 +1,6 @@
 <script lang="ts">
   import { act, alive, nodeActions, subscribes } from '../run/actions'
   import { run } from '../run/run.svelte'
-  import { FLAG } from '../run/model'
   import { media } from '../media.svelte'
   import ActionButtons from './ActionButtons.svelte'
   import ChannelChoice from './ChannelChoice.svelte'
@@ -10,7 +9,7 @@
   import Popover from './Popover.svelte'
   import RoutingTable from './RoutingTable.svelte'
   import GlyphIcon from './GlyphIcon.svelte'
-  import { glyphOf, roleOf } from './node'
+  import { glyphOf, roleOf, wrongLayers } from './node'
 
   let { v }: { v: number } = $props()
 
@@ -42,9 +41,7 @@
       })),
     ),
   )
-  const wrongIn = $derived(
-    (void version, layers.filter((_, k) => ((run.model.state.flags[v] ?? 0) & FLAG.wrong(k)) !== 0)),
-  )
+  const wrongIn = $derived((void version, wrongLayers(v)))
 </script>
 
 <section>
@@ -135,7 +132,7 @@
   <section class="mute">This node has failed. Its neighbours notice when they no longer hear it.</section>
 {:else}
   <section class="mute">
-    {wrongIn.length ? `Wrong: ${wrongIn.map((l) => l.title).join(', ')}` : 'Loading…'}
+    {wrongIn.length ? `Wrong: ${wrongIn.join(', ')}` : 'Loading…'}
   </section>
 {/if}
 

@@ -8,6 +8,7 @@
   import Icon from './Icon.svelte'
   import LossField from './LossField.svelte'
   import GlyphIcon from './GlyphIcon.svelte'
+  import { titleOf } from './node'
 
   interface Props {
     /** Where the target is now, in the pane. */
@@ -24,12 +25,7 @@
     if (!target || !run.owner) return []
     return 'node' in target ? nodeActions(target.node) : linkActions(target.link)
   })
-  const title = $derived.by(() => {
-    if (!target) return ''
-    const { names, from, to } = run.world
-    if ('node' in target) return names[target.node] ?? ''
-    return `${names[from[target.link] ?? -1] ?? ''} – ${names[to[target.link] ?? -1] ?? ''}`
-  })
+  const title = $derived(target ? titleOf(target) : '')
 
   let box = $state.raw<HTMLElement>()
   let [w, h] = $state([176, 220])

@@ -1,43 +1,25 @@
 <!-- Phone: what is selected, with its four actions; drawn up, everything about it. -->
 <script lang="ts">
   import { linkActions, nodeActions } from '../run/actions'
-  import { FLAG } from '../run/model'
   import { run } from '../run/run.svelte'
   import { ui } from '../openPanels.svelte'
   import ActionButtons from './ActionButtons.svelte'
   import Inspector from './Inspector.svelte'
   import GlyphIcon from './GlyphIcon.svelte'
-  import { roleOf } from './node'
+  import { roleOf, titleOf, wrongLayers } from './node'
 
   const version = $derived(run.summary?.version ?? 0)
-  const { node, link } = $derived({
-    node: run.node,
-    link: run.selection && 'link' in run.selection ? run.selection.link : -1,
+  const node = $derived(run.node)
+  const actions = $derived.by(() => {
+    void version
+    const { selection } = run
+    if (!selection || !run.owner) return []
+    return 'node' in selection
+      ? nodeActions(selection.node).slice(0, 4)
+      : linkActions(selection.link).slice(0, 3)
   })
-  const actions = $derived(
-    (void version,
-    !run.owner
-      ? []
-      : node >= 0
-        ? nodeActions(node).slice(0, 4)
-        : link >= 0
-          ? linkActions(link).slice(0, 3)
-          : []),
-  )
-  const title = $derived(
-    node >= 0
-      ? (run.world.names[node] ?? '')
-      : `${run.world.names[run.world.from[link] ?? -1] ?? ''} – ${run.world.names[run.world.to[link] ?? -1] ?? ''}`,
-  )
   const role = $derived((void version, node >= 0 ? roleOf(node) : 'link'))
-  const wrong = $derived(
-    (void version,
-    node >= 0
-      ? (run.summary?.layers ?? []).filter(
-          (_, k) => ((run.model.state.flags[node] ?? 0) & FLAG.wrong(k)) !== 0,
-        )
-      : []),
-  )
+  const wrong = $derived((void version, wrongLayers(node)))
 </script>
 
 {#if run.selection}
@@ -52,11 +34,9 @@
       <Inspector alone />
     {:else}
       <div class="row">
-        <div class="names"><b>{title}</b> <span class="mute">{role}</span></div>
+        <div class="names"><b>{titleOf(run.selection)}</b> <span class="mute">{role}</span></div>
         {#if wrong.length}
-          <span class="wrong"
-            ><GlyphIcon name="bad" size={14} />{wrong.map((l) => l.title.toLowerCase()).join(', ')}</span
-          >
+          <span class="wrong"><GlyphIcon name="bad" size={14} />{wrong.join(', ').toLowerCase()}</span>
         {/if}
         <button class="link" onclick={() => run.select(null)}>Close</button>
       </div>

@@ -11,17 +11,18 @@
   import StartRun from './StartRun.svelte'
   import NumberField from './NumberField.svelte'
   import ErrorMessage from './ErrorMessage.svelte'
+  import { submit } from '../forms'
 
   let chosen = $state.raw<Protocol | null>(run.protocol)
   /** Parameters changed in this form. */
   let draft = $state<Record<string, unknown>>({})
 
   let seed = $state<number | null>(run.scenario?.seed ?? 1)
-  let end = $state.raw<ReturnType<typeof StartRun>>()
+  let startRun = $state.raw<ReturnType<typeof StartRun>>()
 
   const same = $derived(chosen?.name === run.protocol?.name)
-  const now = $derived(same ? (run.scenario?.protocol.params ?? {}) : {})
-  const value = (p: Param): unknown => draft[p.name] ?? now[p.name] ?? p.default
+  const currentParams = $derived(same ? (run.scenario?.protocol.params ?? {}) : {})
+  const value = (p: Param): unknown => draft[p.name] ?? currentParams[p.name] ?? p.default
   const integer = (p: Param): boolean => p.kind === 'int'
   const bounds = (p: Param): { lo: number; hi: number } => ({ lo: p.lo, hi: p.hi })
   const numeric = (p: Param): boolean => p.kind === 'int' || p.kind === 'float'
@@ -87,41 +88,34 @@
   function start(): void {
     if (!chosen || invalid) return
     const change = { protocol: { name: chosen.name, params }, seed: seed ?? 1 }
-    void end?.start(change, { title: `New run with ${chosen.title}`, text: '' })
+    void startRun?.start(change, { title: `New run with ${chosen.title}`, text: '' })
   }
 </script>
 
 {#await api.protocols() then protocols}
-  {#if protocols.length > 1}
-    <div class="field which">
-      <label for="protocol">Protocol</label>
-      <select
-        id="protocol"
-        class="input"
-        value={chosen?.name}
-        onchange={(e) => {
-          chosen = protocols.find((p) => p.name === e.currentTarget.value) ?? chosen
-          draft = {}
-        }}
-      >
-        {#each protocols as p (p.name)}<option value={p.name}>{p.title}</option>{/each}
-      </select>
-    </div>
-  {/if}
+  <div class="field which">
+    <label for="protocol">Protocol</label>
+    <select
+      id="protocol"
+      class="input"
+      value={chosen?.name}
+      onchange={(e) => {
+        chosen = protocols.find((p) => p.name === e.currentTarget.value) ?? chosen
+        draft = {}
+      }}
+    >
+      {#each protocols as p (p.name)}<option value={p.name}>{p.title}</option>{/each}
+    </select>
+  </div>
 {:catch error}
   <ErrorMessage problem={asProblem(error)} />
 {/await}
 
 {#if chosen}
-  <h2>{chosen.title}</h2>
+  <h2 class="heading">{chosen.title}</h2>
   <p class="about">{chosen.summary}</p>
   {#if chosen.source}<p class="help">{chosen.source}</p>{/if}
-  <form
-    onsubmit={(e) => {
-      e.preventDefault()
-      start()
-    }}
-  >
+  <form onsubmit={submit(start)}>
     {#each groups as group (group.title)}
       {#if group.params.length}
         <fieldset>
@@ -184,7 +178,7 @@
       <NumberField id="protocol-seed" label="Seed" {...SEED} help="Same seed, same run." bind:value={seed} />
     </fieldset>
     <StartRun
-      bind:this={end}
+      bind:this={startRun}
       protocol={chosen}
       disabled={invalid || clash !== null}
       variant={{ protocol: { name: chosen.name, params } }}
@@ -198,10 +192,6 @@
 {/if}
 
 <style>
-  h2 {
-    font-size: var(--t2);
-    font-weight: 650;
-  }
   .which {
     margin-bottom: 12px;
   }

@@ -6,7 +6,7 @@
   import { companions, presetOf, presetsOf, radioModels, radioName, radioOf } from '../run/radios'
   import type { Radio } from '../run/radios'
   import { run } from '../run/run.svelte'
-  import { changed, checkField, valuesOf } from '../wire/schema'
+  import { allValid, changed, valuesOf } from '../wire/schema'
   import type { Variant } from '../wire/schema'
 
   import type { Problem } from '../wire/messages.gen'
@@ -14,19 +14,20 @@
   import StartRun from './StartRun.svelte'
   import ErrorMessage from './ErrorMessage.svelte'
   import SchemaForm from './SchemaForm.svelte'
+  import { submit } from '../forms'
 
   const before = radioOf(run.scenario)
-  const now = run.scenario?.protocol.params ?? {}
+  const currentParams = run.scenario?.protocol.params ?? {}
   let models = $state.raw<Variant[]>([])
   let unavailable = $state.raw<Problem | null>(null)
   let kind = $state(before.kind)
   let values = $state.raw<Record<string, unknown>>({})
-  /** Companions that are not wanted. */
-  let left = $state<Record<string, boolean>>({})
+  /** Parameters that the user does not want changed. */
+  let declined = $state<Record<string, boolean>>({})
   /** Settings are shown; at first where no preset says it all. */
   let settings = $state(false)
 
-  let end = $state.raw<ReturnType<typeof StartRun>>()
+  let startRun = $state.raw<ReturnType<typeof StartRun>>()
 
   void load()
   async function load(): Promise<void> {
@@ -44,12 +45,10 @@
   /** A radio as measured needs measurements. */
   const offered = $derived(models.filter(({ schema }) => !schema.needs_quality || run.world.quality !== null))
   const fields = $derived(chosen?.fields ?? [])
-  const invalid = $derived(
-    !fields.length || fields.some((field) => checkField(field, values[field.name]) !== null),
-  )
+  const invalid = $derived(!fields.length || !allValid(fields, values))
   const radio = $derived<Radio>({ kind, ...changed(fields, values) })
   const preset = $derived(presetOf(radio, models))
-  const along = $derived(companions(run.protocol, now, model(before.kind), chosen))
+  const along = $derived(companions(run.protocol, currentParams, model(before.kind), chosen))
 
   /** What these settings amount to, in the server's words; and why they cannot be. */
   let summary = $state('')
@@ -73,9 +72,9 @@
     values = valuesOf(model(wanted)?.fields ?? [], given)
   }
 
-  const taken = $derived(along.filter(({ param }) => !left[param.name]))
+  const taken = $derived(along.filter(({ param }) => !declined[param.name]))
   const protocol = $derived.by(() => {
-    const params: Record<string, unknown> = { ...now }
+    const params: Record<string, unknown> = { ...currentParams }
     for (const { param, to } of taken) {
       if (to === param.default) delete params[param.name]
       else params[param.name] = to
@@ -88,7 +87,7 @@
     const text = taken.length
       ? `${plural(taken.length, 'parameter')} of ${run.protocol?.title ?? ''} changed with it.`
       : ''
-    void end?.start({ radio, protocol }, { title: `New run on ${radioName(radio, models)}`, text })
+    void startRun?.start({ radio, protocol }, { title: `New run on ${radioName(radio, models)}`, text })
   }
 
   const shown = (x: unknown): string => (typeof x === 'number' ? x.toLocaleString('en-GB') : String(x))
@@ -96,12 +95,7 @@
 
 {#if unavailable}<ErrorMessage problem={unavailable} />{/if}
 {#if models.length}
-  <form
-    onsubmit={(e) => {
-      e.preventDefault()
-      start()
-    }}
-  >
+  <form class="stack" onsubmit={submit(start)}>
     <ChoiceList
       label="Presets"
       choices={presetsOf(offered)}
@@ -134,8 +128,8 @@
               <label>
                 <input
                   type="checkbox"
-                  checked={!left[param.name]}
-                  onchange={(e) => (left[param.name] = !e.currentTarget.checked)}
+                  checked={!declined[param.name]}
+                  onchange={(e) => (declined[param.name] = !e.currentTarget.checked)}
                 />
                 <span>{param.title}</span>
                 <span class="change"><s>{shown(from)}</s> {shown(to)} {param.unit}</span>
@@ -145,17 +139,13 @@
         </ul>
       </fieldset>
     {/if}
-    <StartRun bind:this={end} disabled={invalid} variant={{ radio, protocol }} />
+    <StartRun bind:this={startRun} disabled={invalid} variant={{ radio, protocol }} />
   </form>
 {:else if !unavailable}
   <p class="mute">Loading…</p>
 {/if}
 
 <style>
-  form {
-    display: grid;
-    gap: 12px;
-  }
   summary {
     cursor: pointer;
     font-weight: 550;

@@ -3,17 +3,18 @@
   import { run } from '../run/run.svelte'
   import NumberField from './NumberField.svelte'
   import StartRun from './StartRun.svelte'
+  import { submit } from '../forms'
 
   let seed = $state<number | null>((run.scenario?.seed ?? 1) + 1)
-  let end = $state.raw<ReturnType<typeof StartRun>>()
+  let startRun = $state.raw<ReturnType<typeof StartRun>>()
   const invalid = $derived(checkNumber(SEED, seed) !== null)
 </script>
 
 <form
-  onsubmit={(e) => {
-    e.preventDefault()
-    if (seed !== null && !invalid) void end?.start({ seed })
-  }}
+  class="stack"
+  onsubmit={submit(() => {
+    if (seed !== null && !invalid) void startRun?.start({ seed })
+  })}
 >
   <NumberField
     id="seed"
@@ -22,12 +23,5 @@
     help="The same seed gives the same run, on every machine."
     bind:value={seed}
   />
-  <StartRun bind:this={end} disabled={invalid} />
+  <StartRun bind:this={startRun} disabled={invalid} />
 </form>
-
-<style>
-  form {
-    display: grid;
-    gap: 12px;
-  }
-</style>

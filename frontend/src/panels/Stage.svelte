@@ -70,7 +70,7 @@
       {#await import('../compare/FirstDifference.svelte') then { default: FirstDifference }}
         <FirstDifference />
       {/await}
-    {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2>{SENTENCE}</h2>{/if}
+    {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
     {#if (ui.presenting && !compares) || (introduction.chapter === 'healing' && !media.compact)}<Words />{/if}
     {#if ui.presenting && overlay && !compares}{#key overlay}<div class="inset">
           <OverlayPane name={overlay} />
@@ -160,13 +160,6 @@
     align-items: center;
     gap: 8px;
     flex: none;
-  }
-  h2 {
-    font-size: var(--t4);
-    font-weight: 700;
-    letter-spacing: -0.02em;
-    line-height: 1.15;
-    text-wrap: balance;
   }
   .head > :global(.words) {
     display: flex;

@@ -64,7 +64,7 @@
 <div class="end">
   {@render children?.()}
   {#if events.length}
-    <label>
+    <label class="check">
       <input type="checkbox" bind:checked={repeat} />
       <span>
         Repeat the same {plural(events.length, 'action')}
@@ -108,14 +108,6 @@
     padding: 12px 16px 14px;
     display: grid;
     gap: 8px;
-  }
-  label {
-    display: flex;
-    gap: 8px;
-    align-items: baseline;
-  }
-  label .help {
-    display: block;
   }
   .solid {
     flex: 1;

@@ -5,7 +5,7 @@
   import { api, asProblem } from '../wire/api'
   import { SEED } from '../numberRange'
   import { run } from '../run/run.svelte'
-  import { changed, checkField, fieldsOf, resolve, valuesOf } from '../wire/schema'
+  import { allValid, changed, checkField, fieldsOf, resolve, valuesOf } from '../wire/schema'
   import type { SchemaField } from '../wire/schema'
   import { INTENSITIES, expected, rates } from '../run/storm'
   import type { Intensity } from '../run/storm'
@@ -13,6 +13,8 @@
   import Icon from './Icon.svelte'
   import ErrorMessage from './ErrorMessage.svelte'
   import SchemaForm from './SchemaForm.svelte'
+  import { submit } from '../forms'
+  import { capitalise } from '../format'
 
   let { onstart }: { onstart: () => void } = $props()
 
@@ -40,9 +42,7 @@
   const rest = $derived(fields.filter(({ name }) => !ALWAYS.includes(name)))
   const [duration, seed] = $derived(['duration_s', 'seed'].map((name) => fields.find((f) => f.name === name)))
   const what = $derived(expected(values, Number(values['duration_s'] ?? 0)))
-  const invalid = $derived(
-    !fields.length || fields.some((field) => checkField(field, values[field.name]) !== null) || !what,
-  )
+  const invalid = $derived(!fields.length || !allValid(fields, values) || !what)
 
   function choose(chosen: Intensity): void {
     intensity = chosen
@@ -61,14 +61,7 @@
   }
 </script>
 
-<form
-  class="storm"
-  bind:this={form}
-  onsubmit={(e) => {
-    e.preventDefault()
-    void start()
-  }}
->
+<form class="storm" bind:this={form} onsubmit={submit(start)}>
   {#if problem}<ErrorMessage {problem} />{/if}
   <div class="seg" role="group" aria-label="How strong">
     {#each INTENSITIES as [name, title] (name)}
@@ -109,7 +102,7 @@
     >
   </div>
   <p class="help">
-    {what ? `${what[0]?.toUpperCase()}${what.slice(1)}; all repaired by its end.` : 'Nothing would happen.'}
+    {what ? `${capitalise(what)}; all repaired by its end.` : 'Nothing would happen.'}
   </p>
   <details>
     <summary>All rates</summary>

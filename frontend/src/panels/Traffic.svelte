@@ -6,13 +6,14 @@
 
   import { run } from '../run/run.svelte'
   import { TRAFFIC_S } from '../run/scenario'
-  import { changed, checkField, countChosen, fieldsOf, resolve, valuesOf } from '../wire/schema'
+  import { allValid, changed, countChosen, fieldsOf, resolve, valuesOf } from '../wire/schema'
   import type { Chosen, SchemaField } from '../wire/schema'
 
   import type { Problem } from '../wire/messages.gen'
   import StartRun from './StartRun.svelte'
   import ErrorMessage from './ErrorMessage.svelte'
   import SchemaForm from './SchemaForm.svelte'
+  import { submit } from '../forms'
 
   const given = run.scenario?.workload
   const before = typeof given === 'object' && given !== null ? (given as Record<string, unknown>) : null
@@ -28,7 +29,7 @@
 
   let fields = $state.raw<SchemaField[]>([])
   let values = $state.raw<Record<string, unknown>>({})
-  let end = $state.raw<ReturnType<typeof StartRun>>()
+  let startRun = $state.raw<ReturnType<typeof StartRun>>()
 
   let problem = $state.raw<Problem | null>(null)
 
@@ -42,16 +43,14 @@
     }
   }
 
-  const invalid = $derived(
-    !fields.length || fields.some((field) => checkField(field, values[field.name]) !== null),
-  )
+  const invalid = $derived(!fields.length || !allValid(fields, values))
   const nodes = (chosen: unknown): number => countChosen((chosen ?? 0) as Chosen, run.world.ids)
   const aMinute = $derived(60 * nodes(values['publishers']) * Number(values['rate_per_s'] ?? 0))
 
   function begin(workload: Record<string, unknown> | null): void {
     const end_s = Number(workload?.['end_s'] ?? 0)
     const longer = end_s > (run.scenario?.duration_s ?? 0)
-    void end?.start(
+    void startRun?.start(
       { workload, ...(longer ? { duration_s: end_s } : {}) },
       {
         title: workload ? 'New run with automatic traffic' : 'New run without automatic traffic',
@@ -62,13 +61,13 @@
 </script>
 
 <form
-  onsubmit={(e) => {
-    e.preventDefault()
+  class="stack"
+  onsubmit={submit(() => {
     if (!invalid) begin(changed(fields, values))
-  }}
+  })}
 >
   <div>
-    <h2>Automatic traffic</h2>
+    <h2 class="heading">Automatic traffic</h2>
     <p class="about">Nodes publish at random times. Watch how many subscribers get the messages.</p>
   </div>
   {#if fields.length}
@@ -78,7 +77,7 @@
   {:else}
     <p class="mute">Loading…</p>
   {/if}
-  <StartRun bind:this={end} disabled={invalid}>
+  <StartRun bind:this={startRun} disabled={invalid}>
     {#if !invalid}<p class="help">
         {count(nodes(values['publishers']))} of {plural(n, 'node')} publish and {count(
           nodes(values['subscribers']),
@@ -94,14 +93,6 @@
 </form>
 
 <style>
-  form {
-    display: grid;
-    gap: 12px;
-  }
-  h2 {
-    font-size: var(--t2);
-    font-weight: 650;
-  }
   .about {
     color: var(--ink-2);
   }

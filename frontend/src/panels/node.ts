@@ -1,5 +1,6 @@
-/** Symbol and role of a node. */
+/** How panels show a node: symbol, role, title. */
 import type { Glyph } from '../canvas/glyphs'
+import type { Hit } from '../canvas/types'
 import { plural } from '../format'
 import { FLAG, LINK } from '../run/model'
 import { run } from '../run/run.svelte'
@@ -45,4 +46,16 @@ export function describeNode(v: number): string {
   }
   const verdict = has(v, FLAG.anyWrong) ? ', not correct yet' : ', all correct'
   return `${name}, ${plural(neighbours, 'neighbour')}${run.hunting ? '' : verdict}`
+}
+
+/** "A" for a node, "A – B" for a link. */
+export function titleOf(target: Hit): string {
+  const { names, from, to } = run.world
+  const nodes = 'node' in target ? [target.node] : [from[target.link], to[target.link]]
+  return nodes.map((v) => names[v ?? -1] ?? '').join(' – ')
+}
+
+/** Titles of the layers in which a node has a wrong variable. */
+export function wrongLayers(v: number): string[] {
+  return (run.summary?.layers ?? []).filter((_, k) => has(v, FLAG.wrong(k))).map(({ title }) => title)
 }

@@ -85,7 +85,7 @@
 <div class="share">
   {#if problem}<ErrorMessage {problem} />{/if}
   {#if moment && url}
-    <h2>Share this moment, {momentText(moment.end_s)}</h2>
+    <h2 class="heading">Share this moment, {momentText(moment.end_s)}</h2>
     <input
       class="input"
       placeholder="Ask a question about it, if you like"
@@ -159,10 +159,6 @@
   .share {
     display: grid;
     gap: 10px;
-  }
-  h2 {
-    font-size: var(--t2);
-    font-weight: 650;
   }
   .ways {
     display: flex;

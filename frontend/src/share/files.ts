@@ -7,10 +7,13 @@ export function fileName(kind: string): string {
   return `${name.toLowerCase() || 'run'}-${kind}`
 }
 
-export function save(blob: Blob, kind: string): void {
+/** Saves a file about the run. */
+export const save = (blob: Blob, kind: string): void => download(blob, fileName(kind))
+
+export function download(blob: Blob, name: string): void {
   const anchor = document.createElement('a')
   anchor.href = URL.createObjectURL(blob)
-  anchor.download = fileName(kind)
+  anchor.download = name
   anchor.click()
   // Some browsers read the file only after the click.
   setTimeout(() => URL.revokeObjectURL(anchor.href), 60_000)

@@ -169,6 +169,10 @@ export function variants(schema: Schema, property: Schema | undefined): Variant[
 export const resolve = (schema: Schema, ref: string): Schema | undefined =>
   schema.$defs?.[ref.slice(ref.lastIndexOf('/') + 1)]
 
+export function allValid(fields: readonly SchemaField[], values: Record<string, unknown>): boolean {
+  return fields.every((field) => checkField(field, values[field.name]) === null)
+}
+
 /** What is wrong with a value; null: nothing. */
 export function checkField(field: SchemaField, value: unknown): string | null {
   if (field.kind === 'flag' || field.kind === 'choice') return null

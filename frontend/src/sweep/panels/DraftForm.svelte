@@ -11,6 +11,7 @@
   import AxisBox from './AxisBox.svelte'
   import DocumentText from './DocumentText.svelte'
   import MeasurePicker from './MeasurePicker.svelte'
+  import { submit } from '../../forms'
 
   let text = $state(false)
   const varied = $derived(draft.axes.filter((axis) => pathOf(axis) !== draft.compare))
@@ -49,12 +50,7 @@
   {/if}
 {/snippet}
 
-<form
-  onsubmit={(e) => {
-    e.preventDefault()
-    void start()
-  }}
->
+<form onsubmit={submit(start)}>
   <header>
     <p class="over">
       {#if draft.scenario.ofThisRun}New sweep from this run{:else}{draft.origin} ·

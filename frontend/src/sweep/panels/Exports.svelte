@@ -6,6 +6,7 @@
   import { sweepsApi } from '../api'
   import { asPng, asSvg } from '../charts/export'
   import type { Result } from '../result.svelte'
+  import { download } from '../../share/files'
 
   let { result }: { result: Result } = $props()
   let open = $state(false)
@@ -23,11 +24,7 @@
   const some = $derived((result.summary?.runs_done ?? 0) > 0)
 
   function save(blob: Blob, ending: string): void {
-    const anchor = document.createElement('a')
-    anchor.href = URL.createObjectURL(blob)
-    anchor.download = `${name}.${ending}`
-    anchor.click()
-    URL.revokeObjectURL(anchor.href)
+    download(blob, `${name}.${ending}`)
     open = false
   }
 

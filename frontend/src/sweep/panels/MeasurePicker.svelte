@@ -22,8 +22,8 @@
     {#each groups as group (group)}
       <p class="mute">{group}</p>
       {#each all.filter((m) => m.group === group) as measure (measure.name)}
-        <label title={measure.help}
-          ><input
+        <label class="check" title={measure.help}>
+          <input
             type="checkbox"
             checked={draft.measured.includes(measure.name)}
             onchange={() => draft.measure(measure.name)}
@@ -47,10 +47,5 @@
   .all p {
     font-size: var(--t0);
     margin-top: 4px;
-  }
-  label {
-    display: flex;
-    gap: 8px;
-    align-items: baseline;
   }
 </style>

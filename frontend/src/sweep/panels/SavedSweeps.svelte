@@ -90,16 +90,6 @@
   .entry {
     flex: 1;
     min-width: 0;
-    text-align: left;
-    padding: 8px;
-    display: grid;
-    gap: 2px;
-  }
-  .entry:hover {
-    background: var(--sunk);
-  }
-  .entry b {
-    font-weight: 600;
   }
   .entry .mute {
     font-size: var(--t0);
