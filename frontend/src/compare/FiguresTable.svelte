@@ -41,7 +41,7 @@
           <tr>
             <th scope="row" title={help}>{label}</th>
             {#each cells as { text, best, biased: flattered }, i (i)}
-              <td class:best>
+              <td class={{ best }}>
                 {#if best}<b>{text}</b>{:else}{text}{/if}{#if flattered}<span aria-hidden="true">*</span>{/if}
               </td>
             {/each}
@@ -54,7 +54,7 @@
     <p class="help">* Too good to compare: this run misses more than a tenth of the subscribers.</p>
   {/if}
   {#if worth}
-    {@const [text, rate] = inWords(worth)}
+    {const [text, rate] = $derived(inWords(worth))}
     <p class="worth">{text}<b>{rate}</b>.</p>
   {/if}
   <button class="outline" onclick={() => void ask()} disabled={runs.length < 2 || !run.scenario}>

@@ -32,7 +32,7 @@
 
 <div class={['maps', comparison.runs.length === 2 && 'two']} data-testid="comparison">
   {#each comparison.runs as shown, k (shown.session)}
-    {@const title = comparison.titles[k] ?? ''}
+    {const title = $derived(comparison.titles[k] ?? '')}
     <section aria-label={title}>
       <RunHead
         of={shown}

@@ -33,7 +33,7 @@
   <option value="dark">Dark</option>
 </select>
 {#await pinnedPage(address, whole.engine, run.world.n).catch(() => null) then pinned}
-  {@const src = (pinned ?? address) + rest}
+  {const src = $derived((pinned ?? address) + rest)}
   <CopyField url={code(src)} label="Code to embed" testid="embed-code" />
   <p class="help">
     {#if pinned}It plays in the reader's browser, and stays with version {whole.engine} after an update.

@@ -37,9 +37,9 @@
   {:else if about === 'node'}Choose a node on the map.
   {:else}Choose one.{/if}
 </p>
-<div class:column={about === 'option'}>
+<div class={{ column: about === 'option' }}>
   {#each offered as answer (answer)}
-    {@const given = answer.join() === vote.answer.join()}
+    {const given = $derived(answer.join() === vote.answer.join())}
     <button class={given ? 'solid' : 'outline'} aria-pressed={given} onclick={() => give(answer)}
       ><span><Inline text={inWords(answer)} /></span></button
     >

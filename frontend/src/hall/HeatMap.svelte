@@ -25,7 +25,7 @@
 
 <svg aria-hidden="true" data-testid="heat-map">
   {#each result as { answer, votes }, i (i)}
-    {@const share = votes / (result[0]?.votes ?? 1)}
+    {const share = $derived(votes / (result[0]?.votes ?? 1))}
     <path d={paths[i]} stroke-width={(answer.length > 1 ? 6 : 28) + 24 * share} opacity={0.2 + 0.4 * share} />
   {/each}
 </svg>

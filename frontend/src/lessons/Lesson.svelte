@@ -35,7 +35,7 @@
     <button
       aria-label="Step {i + 1}: {title}"
       aria-current={i === lesson.at ? 'step' : undefined}
-      class:done={i < lesson.at}
+      class={{ done: i < lesson.at }}
       {title}
       onclick={() => void lesson.go(i)}
     ></button>
@@ -49,7 +49,7 @@
     <Challenge {lesson} challenge={lesson.lesson.challenge} />
   {/if}
   {#if step.prediction}
-    {@const { question, options, right } = step.prediction}
+    {const { question, options, right } = $derived(step.prediction)}
     <fieldset disabled={phase !== 'before'} data-testid="prediction">
       <legend><Inline text={question} /></legend>
       {#each options as option, i (i)}
@@ -78,8 +78,8 @@
         <summary>The lines that ran</summary>
         <ol class="code">
           {#each step.code as { text, ran }, i (i)}
-            {@const shown = text.trimStart()}
-            <li class:ran style:--indent="{(text.length - shown.length) / 2}ch">{shown}</li>
+            {const shown = $derived(text.trimStart())}
+            <li class={{ ran }} style:--indent="{(text.length - shown.length) / 2}ch">{shown}</li>
           {/each}
         </ol>
       </details>

@@ -44,7 +44,7 @@
         {#if notice.problem}<ErrorMessage problem={notice.problem} />{/if}
       </div>
       {#if notice.action}
-        {@const { label, run } = notice.action}
+        {const { label, run } = $derived(notice.action)}
         <button
           class="outline"
           onclick={() => {

@@ -45,10 +45,10 @@
 {#if shown.length}
   <ul class="branches" aria-label="Branches" style:height="{shown.length * ROW}px">
     {#each shown as branch, row (branch.id)}
-      {@const from = Math.min(x(branch.leaves), width - 20)}
-      {@const to = Math.min(width - 4, Math.max(from + 16, x(branch.t)))}
-      {@const y = row * ROW + 12}
-      {@const after = from < 260}
+      {const from = $derived(Math.min(x(branch.leaves), width - 20))}
+      {const to = $derived(Math.min(width - 4, Math.max(from + 16, x(branch.t))))}
+      {const y = $derived(row * ROW + 12)}
+      {const after = $derived(from < 260)}
       <li>
         <svg width={width + 6} height={shown.length * ROW + 12} aria-hidden="true">
           <path d="M{from} 2C{from + 8} 2 {from + 4} {y + 10} {from + 14} {y + 10}H{to}" />

@@ -103,7 +103,7 @@
     <ol data-testid="log">
       {#each entries as entry (entry.key)}
         {#if entry.lines.length > 1}
-          {@const open = opened === entry.key}
+          {const open = $derived(opened === entry.key)}
           <li>
             <button class="line" aria-expanded={open} onclick={() => (opened = open ? null : entry.key)}>
               {@render row(entry.line, entry.text ?? textOfMany(entry))}
@@ -111,7 +111,7 @@
               <Icon name="chevron" small />
             </button>
             {#if open}
-              {@const number = Number(/^p(\d+)$/.exec(entry.key)?.[1])}
+              {const number = $derived(Number(/^p(\d+)$/.exec(entry.key)?.[1]))}
               {#if number}
                 <button class="link" onclick={() => (ui.why = number)}>Its way, and why</button>
               {/if}

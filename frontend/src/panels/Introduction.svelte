@@ -40,7 +40,7 @@
 </script>
 
 {#if sentence && introduction.chapter}
-  {@const { chapter } = introduction}
+  {const chapter = $derived(introduction.chapter)}
   <aside class="message" aria-label="What you see">
     <p class="text"><b>{sentence[0]}</b> {sentence[1]}</p>
     {#if chapter === 'overlay'}<button class="outline" onclick={learn}>Learn how it works</button>{/if}

@@ -31,7 +31,7 @@
       {#if latest.length}
         <ul class="pubs">
           {#each latest as p (p.number)}
-            {@const got = Object.keys(p.delivered).length}
+            {const got = $derived(Object.keys(p.delivered).length)}
             <li>
               <button
                 class={['pub', run.shownPublication === p.number && 'on']}

@@ -100,7 +100,7 @@
       onfile={(chosen) => void file.read(chosen)}
     />
     {#if file.movements}
-      {@const { facts } = file.movements}
+      {const { facts } = $derived(file.movements)}
       <p><b>{file.name}</b>: {plural(facts.nodes, 'node')} for {plural(Math.round(file.lasts), 'second')}.</p>
       {#if file.fits}
         <label class="check">

@@ -206,7 +206,7 @@
   bind:clientWidth={width}
   bind:clientHeight={height}
 >
-  <div class="host" bind:this={host} class:placing={ui.placing}></div>
+  <div class={['host', ui.placing && 'placing']} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if shown === run}
     <p class="aloud" role="status" data-testid="reached">{run.node >= 0 ? describeNode(run.node) : ''}</p>

@@ -102,7 +102,7 @@
     <section>
       <dl class="facts">
         {#each rows as fact (fact.layer + fact.label)}
-          {@const key = `${id}/${fact.layer}/${fact.label}`}
+          {const key = $derived(`${id}/${fact.layer}/${fact.label}`)}
           <dt title={fact.help}>{fact.label}</dt>
           <dd title="{fact.value}{fact.count > 0 ? `; ${fact.count} wrong in ${fact.layer}` : ''}">
             <button

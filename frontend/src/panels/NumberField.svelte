@@ -41,7 +41,7 @@
     aria-describedby="{id}-help"
     bind:value
   />
-  <span class="help" id="{id}-help" class:wrong={wrong !== null}>
+  <span class={['help', wrong !== null && 'wrong']} id="{id}-help">
     {#if wrong}{wrong}{:else}{help || rangeOf({ lo, hi })}{/if}
   </span>
 </div>

@@ -44,9 +44,9 @@
         {#each table.rows as row (row.key)}
           <tr class={[row.in_use && 'use', row.wrong && 'bad']}>
             {#each shown as { i } (i)}
-              {@const cell = row.cells[i] ?? ''}
-              {@const age = seconds(cell)}
-              {@const [position, owner] = split(cell)}
+              {const cell = $derived(row.cells[i] ?? '')}
+              {const age = $derived(seconds(cell))}
+              {const [position, owner] = $derived(split(cell))}
               <td class={[i === 1 && 'v']} title={cell}>
                 {#if age !== null}
                   <span class="age"><i style:width="{(age / oldest) * 100}%"></i></span><span

@@ -28,9 +28,9 @@
 
 <div class="form">
   {#each fields as field (field.name)}
-    {@const value = values[field.name]}
-    {@const wrong = checkField(field, value)}
-    {@const at = `${id}-${field.name}`}
+    {const value = $derived(values[field.name])}
+    {const wrong = $derived(checkField(field, value))}
+    {const at = $derived(`${id}-${field.name}`)}
     <div class={['field', field.kind === 'flag' && 'flag']}>
       {#if field.kind === 'flag'}
         <label for={at}>
@@ -88,7 +88,7 @@
           />
         {/if}
       {/if}
-      <span class="help" id="{at}-help" class:wrong={wrong !== null}>
+      <span class={['help', wrong !== null && 'wrong']} id="{at}-help">
         {#if wrong}{wrong}{:else}{field.help}{#if field.kind === 'number' || field.kind === 'range'}{' '}<span
               class="range">{capitalise(rangeOf(field))}.</span
             >{/if}{/if}

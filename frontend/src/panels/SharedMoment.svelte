@@ -7,7 +7,7 @@
 </script>
 
 {#if run.moment}
-  {@const { t, from_s, question } = run.moment}
+  {const { t, from_s, question } = $derived(run.moment)}
   <aside class="message moment" aria-label="The shared moment" data-testid="shared-moment">
     <p class="text"><b>{question || 'Watch this moment:'}</b> {momentText(t)}</p>
     {#if run.owner}

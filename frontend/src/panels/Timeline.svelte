@@ -219,7 +219,7 @@
       {/if}
       <ul aria-label="Layers">
         {#each layers as layer, i (layer.name)}
-          {@const lane = geometry.layers[i]}
+          {const lane = $derived(geometry.layers[i])}
           {#if lane}
             <li
               class={['lab', layer.sign === 'ok' && 'good']}

@@ -147,7 +147,7 @@
         >Make my own copy</button
       >
     {:else if opening.watched && run.welcomed && !sweepPage.sweep}
-      {@const { watched } = opening}
+      {const watched = $derived(opening.watched)}
       <button class="outline" onclick={() => location.assign(watched)}>Back to watching</button>
     {/if}
     {#if identical}

@@ -18,7 +18,8 @@ export class PresenterMap {
   /** The presenter's map shows this now. */
   show(box: Box | null): void {
     this.box = box
-    this.timer ??= setTimeout(() => {
+    if (this.timer !== undefined) return
+    this.timer = setTimeout(() => {
       this.timer = undefined
       this.report()
     }, PAUSE_MS)

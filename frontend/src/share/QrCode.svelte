@@ -15,7 +15,7 @@
 <div class="code" role="dialog" aria-modal="true" aria-label="QR code" tabindex="-1" bind:this={box}>
   <h2>{title}</h2>
   {#if rows}
-    {@const side = rows.length + 2 * MARGIN}
+    {const side = $derived(rows.length + 2 * MARGIN)}
     <svg
       viewBox="{-MARGIN} {-MARGIN} {side} {side}"
       role="img"

@@ -24,7 +24,7 @@
   </div>
   <ol>
     {#each why.rows as subscriber, k (subscriber.node)}
-      {@const name = nameOf(subscriber.node)}
+      {const name = $derived(nameOf(subscriber.node))}
       <li class={[missed(subscriber) && 'missed', k === row && 'on']}>
         <button
           class="name"
@@ -34,7 +34,7 @@
         >
         <div class="bars">
           {#each bars[k] ?? [] as bar (bar.hop)}
-            {@const { sender, receiver } = why.hops[bar.hop] ?? { sender: '', receiver: null }}
+            {const { sender, receiver } = $derived(why.hops[bar.hop] ?? { sender: '', receiver: null })}
             <button
               class={['bar', bar.own && 'own', bar.hop === hop && k === row && 'lit']}
               style:left={left(bar.start)}

@@ -79,11 +79,11 @@
         <path class={['lit', chosen && !missed(chosen) && 'arrived']} d={line([lit])} data-testid="lit-hop" />
       {/if}
       {#each world.ids as id, v (id)}
-        {@const [x, y] = at(v)}
+        {const [x, y] = $derived(at(v))}
         <circle class="node" cx={x} cy={y} r="2" />
       {/each}
       {#each why.rows as subscriber, k (subscriber.node)}
-        {@const [x, y] = place(subscriber.node)}
+        {const [x, y] = $derived(place(subscriber.node))}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the rows beside it have the keys) -->
         <g class={['subscriber', missed(subscriber) && 'missed', k === row && 'on']} onclick={() => onrow(k)}>
           <circle cx={x} cy={y} r="8" />

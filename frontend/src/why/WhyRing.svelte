@@ -38,8 +38,8 @@
   {#if lit?.positions}
     <path class={['lit', arrived && 'arrived']} d={curve([lit])} />
     {#each lit.positions as p, end (end)}
-      {@const [x, y] = at(p)}
-      {@const [a, b] = at(p + (end ? 1 : -1) * apart, R + 13)}
+      {const [x, y] = $derived(at(p))}
+      {const [a, b] = $derived(at(p + (end ? 1 : -1) * apart, R + 13))}
       <circle class="end" cx={x} cy={y} r="3.5" />
       <text x={a} y={b + 3}>{p}</text>
     {/each}

@@ -46,7 +46,7 @@
       <span class="mute">{shortAxis(axis)}<Icon name="chevron" small /></span>
     </button>
   {:else}
-    <label class="box" class:wrong={wrong !== undefined}>
+    <label class={['box', wrong !== undefined && 'wrong']}>
       <span title={field?.help}
         >{title.title}{#if title.unit && title.unit.length < 6}<span class="unit">{title.unit}</span
           >{/if}</span

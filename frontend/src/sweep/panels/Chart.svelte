@@ -95,8 +95,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <div
-  class="chart"
-  class:hit={hovered !== null}
+  class={['chart', hovered !== null && 'hit']}
   bind:this={host}
   bind:clientWidth={width}
   bind:clientHeight={height}

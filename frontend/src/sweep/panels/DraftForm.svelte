@@ -38,7 +38,7 @@
 </script>
 
 {#snippet box(axis: Axis)}
-  {@const edited = draft.editable(axis)}
+  {const edited = $derived(draft.editable(axis))}
   {#if edited}<AxisBox axis={edited} along={plainAxes(axis).slice(1)} />{:else}
     <div class="box">
       <span>{draft.titleOf(axis)}</span><button

@@ -50,8 +50,7 @@
   <div class="list">
     {#each files as [file, title] (file)}
       <a
-        class="item"
-        class:off={!some}
+        class={['item', !some && 'off']}
         aria-disabled={!some}
         href={some ? sweepsApi.file(result.id, `/${file}`) : undefined}
         download="{name}-{file}"

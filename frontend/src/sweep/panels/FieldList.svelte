@@ -43,7 +43,7 @@
     <section aria-label={group}>
       <h2>{group}</h2>
       {#each found.filter((f) => f.group === group) as field (field.path)}
-        {@const chosen = draft.has(field.path)}
+        {const chosen = $derived(draft.has(field.path))}
         <button
           class="field"
           aria-pressed={chosen}

@@ -47,7 +47,7 @@
       </thead>
       <tbody>
         {#each rows as row (`${row.fi}/${row.si}`)}
-          {@const style = palette && styleOf(palette, row.si)}
+          {const style = $derived(palette && styleOf(palette, row.si))}
           <tr>
             <th scope="row">
               {#if style && result.view?.chart !== 'heat'}<svg width="26" height="12" aria-hidden="true">
@@ -66,7 +66,7 @@
                 .join(', ')}
             </th>
             {#each columns as xi (xi)}
-              {@const found = figures(row, xi)}
+              {const found = $derived(figures(row, xi))}
               <td class="r"
                 >{#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1]}<span class="mute"
                       >{' '}± {found[1]}</span

@@ -127,7 +127,7 @@
       aria-valuemax={job.runs}
       aria-valuenow={job.done}
     >
-      <i style:width="{share}%" class:stopped={job.state === 'failed' || job.state === 'cancelled'}></i>
+      <i style:width="{share}%" class={{ stopped: job.state === 'failed' || job.state === 'cancelled' }}></i>
     </div>
     <p class="mute" aria-live="polite" data-testid="sweep-state" data-state={job.state}>{how}</p>
     {#if !job.yours && job.state !== 'done'}
