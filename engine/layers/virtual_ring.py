@@ -88,14 +88,11 @@ def is_time_to_send(st: RingState, v: int, complete: bool) -> bool:
     return is_time(ring.sent[v], ring.quiet[v], checksum, st.par.repeat)
 
 
-def number(st: RingState, net: Net, v: int) -> None:
-    """Every period: count the subtree, report it, take the own positions, number the children, send the positions.
-
-    With `repeat`, messages are only sent when they are due.
-    """
+def count_subtree(st: RingState, v: int, at_root: bool) -> tuple[int, bool]:
+    """The nodes in v's subtree, and whether all children have reported. The root takes the ring's length from it."""
     ring, below, parent = st.ring, st.ring.below[v], st.tree.parent[v]
     child, in_use = st.tree.child[v], st.hood.up[v]
-    nodes, complete, at_root = 1, True, is_root(st, v)
+    nodes, complete = 1, True
     for j in slots(st, v):
         if child[j] == 0 or in_use[j] == 0 or j == parent:  # not is_child, without the call
             below[j] = 0
@@ -106,6 +103,16 @@ def number(st: RingState, net: Net, v: int) -> None:
     nodes = min(nodes, st.env.n)
     if at_root:
         ring.first[v], ring.length[v] = 0, 2 * (nodes - 1)
+    return nodes, complete
+
+
+def number(st: RingState, net: Net, v: int) -> None:
+    """Every period: count the subtree, report it, take the own positions, number the children, send the positions.
+
+    With `repeat`, messages are only sent when they are due.
+    """
+    ring, parent, at_root = st.ring, st.tree.parent[v], is_root(st, v)
+    nodes, complete = count_subtree(st, v, at_root)
     sends = st.par.repeat == 0 or is_time_to_send(st, v, complete)
     if sends and complete and not at_root and parent != NONE:
         net.unicast(v, parent, Ucm(nodes))

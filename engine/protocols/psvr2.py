@@ -7,20 +7,24 @@ The rule: a node tells each neighbour in the tree how many steps the walk around
 side of their link, to the next subscriber here. So each node knows the next subscriber after every own position. Steps stay
 true when the ring is renumbered elsewhere, positions would not.
 
+Steps are sent once. They are sent again if nobody acknowledges them, if the neighbour's CHECK shows that it has others, and
+after REFRESH periods. A CHECK has the same size for any number of channels.
+
 Proof of convergence. The layers below stabilise by themselves: let tree and ring be right. Let u and v be neighbours in the
 tree. Whatever its variables hold, u tells v either of nobody, or of a position on u's side of their link. So once they have
 heard each other, v never tells u what it has from u. From then on, what u tells v follows only from whether u subscribes,
 and from what its other neighbours told u about links farther away from v. The height of u's side is the number of links
 from u to its farthest leaf. With height 0 there is nobody else to ask, and u tells the truth. With height h it does so once
-all neighbours behind it do, whose height is at most h - 1. A message that is lost is repeated. So after as many exchanges
+all neighbours behind it do, whose height is at most h - 1. Wrong steps are told again. So after as many exchanges
 as the tree's longest path has links, and one more, every node knows the truth, and every entry of RS is right. The layers
 below need nothing of this, so there is no circle.
 
 A publication that nobody acknowledged comes back, and goes to the next best neighbour: one that is ahead, but not as far.
 Each attempt covers less of the ring, so attempts end. No subscriber is passed: the next one lies beyond all of them.
+A node floods a publication if no neighbour is left, if it does not have the position that was meant, or if it is restless.
 
-Weaknesses: upkeep takes more messages than on a tree alone. While the ring is being numbered anew, a publication can
-miss subscribers or arrive twice.
+Weaknesses: where links keep changing, publications cost as much as with flooding. A wrong entry that no node notices still
+loses them.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol
@@ -29,6 +33,7 @@ from engine.core.declare import (
     NONE,
     Column,
     Cube,
+    Flag,
     Input,
     Int,
     Ints,
@@ -38,18 +43,24 @@ from engine.core.declare import (
     Period,
     Position,
     ProtocolSpec,
+    Seconds,
     Slot,
     Table,
     with_defaults,
 )
-from engine.layers import application, next_subscribers, on_ring, on_tree
+from engine.layers import application, fallback_flood, next_subscribers, on_ring, on_tree, quiet_ring
 from engine.layers.application import Publish, Subscribe, Unsubscribe
+from engine.layers.fallback_flood import FLOOD, SEEN, Flood, flood, forget, on_flood, remember
+from engine.layers.motion import is_restless, takes_turn
 from engine.layers.neighbourhood import slots
 from engine.layers.next_subscribers import Pub
 from engine.layers.on_ring import closest
-from engine.layers.repetition import LONGEST, is_due
+from engine.layers.repetition import LONGEST, mixed
 from engine.layers.spanning_tree import is_tree
-from engine.layers.virtual_ring import RingState, in_open, own
+from engine.layers.virtual_ring import in_open, own
+
+REFRESH = 256  # periods after which steps are told again, since checksums can agree by chance
+SUMS = 1 << 16  # checksums: two bytes, like every number in a frame
 
 
 class PubSub(NamedTuple):
@@ -60,7 +71,12 @@ class PubSub(NamedTuple):
     exit: Annotated[Table[int], "pos", Slot("neighbour that the walk enters from this position")]
     steps: Annotated[Cube[int], "slot", "channel", Position("steps to the next subscriber there", NONE, NONE)]
     told: Annotated[Cube[int], "slot", "channel", Position("steps told to this neighbour", NONE, NONE)]
-    quiet: Annotated[Table[int], "slot", Int("periods since something new for it", NONE, 2 * LONGEST)]
+    refresh: Annotated[Table[int], "slot", Int("periods until it is told again", 0, REFRESH)]
+    sums: Annotated[Table[int], "pos", Int("what the last check listed", 0, SUMS - 1)]
+    unchecked: Annotated[Column[int], Int("periods since the last check", 0, LONGEST)]
+    seen: Annotated[Table[int], "memory", SEEN]
+    seen_at: Annotated[Table[float], "memory", Seconds("seen at")]
+    flooded: Annotated[Table[int], "memory", Flag("sent to all neighbours")]
 
 
 class Steps(NamedTuple):
@@ -70,7 +86,14 @@ class Steps(NamedTuple):
     steps: Annotated[Ints, Position("steps", NONE, NONE)]
 
 
-class Psvr2State(RingState, Protocol):
+class Check(NamedTuple):
+    """To all neighbours in the tree at once: a checksum of the steps that I have from each."""
+
+    size: Annotated[int, Int("neighbours", 0, "n")]
+    sums: Annotated[Ints, Int("checksum", 0, SUMS - 1)]
+
+
+class Psvr2State(quiet_ring.QuietState, Protocol):
     """The complete state, as rules see it."""
 
     @property
@@ -90,25 +113,63 @@ def on_unsubscribe(st: Psvr2State, net: Net, v: int, j: int, m: Unsubscribe) -> 
     tell(st, net, v)
 
 
-def tell(st: Psvr2State, net: Net, v: int) -> None:
-    """Every period: tell each neighbour in the tree its steps, changes at once and the rest ever more rarely."""
+def tell_and_check(st: Psvr2State, net: Net, v: int) -> None:
+    """Every period: tell what is new. Every `repeat` periods: let the neighbours check what v has from them."""
+    if not takes_turn(st, net, v):
+        return
+    rs, count = st.pubsub, tell(st, net, v)
+    rs.unchecked[v] = min(rs.unchecked[v] + 1, LONGEST)
+    if rs.unchecked[v] >= st.par.repeat and count > 0:
+        rs.unchecked[v] = 0
+        for k in range(count):
+            j = rs.exit[v][k]
+            rs.sums[v][k] = checksum(st, st.hood.peer[v][j], rs.steps[v][j])
+        net.broadcast(v, Check(count, rs.sums[v]))
+
+
+def tell(st: Psvr2State, net: Net, v: int) -> int:
+    """Tell each neighbour in the tree its steps if they are new to it. Returns the number of these neighbours."""
     rs, count = st.pubsub, find_exits(st, v)
     for c in range(st.env.channels):
         update_next(st, v, c, count)
     for j in slots(st, v):
         if not is_tree(st, v, j):
-            rs.quiet[v][j] = NONE  # it is told at once when it is a neighbour in the tree again
+            rs.refresh[v][j] = 0  # it is told at once when it is a neighbour in the tree again
     for k in range(count):
         j, size = rs.exit[v][k], 0
         told = rs.told[v][j]
         for c in range(st.env.channels):
             steps = steps_behind(st, v, c, k, count)
             if steps != told[c]:
-                told[c], rs.quiet[v][j] = steps, NONE
+                told[c], rs.refresh[v][j] = steps, 0
             if steps != NONE:
                 size = c + 1
-        if is_due(rs.quiet[v], j, st.par.repeat):
+        if rs.refresh[v][j] == 0:
+            rs.refresh[v][j] = REFRESH
             net.unicast(v, j, Steps(size, told))
+        rs.refresh[v][j] -= 1
+    return count
+
+
+def checksum(st: Psvr2State, sender: int, steps: Column[int]) -> int:
+    total = sender + 1
+    for c in range(st.env.channels):
+        total = mixed(total, steps[c] + 1)
+    return total % SUMS
+
+
+def on_check(st: Psvr2State, net: Net, v: int, j: int, m: Check) -> None:
+    """A neighbour that does not have what v told it is told again."""
+    if is_tree(st, v, j):
+        expected = checksum(st, v, st.pubsub.told[v][j])
+        for k in range(m.size):
+            if m.sums[k] == expected:
+                return
+        st.pubsub.refresh[v][j] = 0
+
+
+def steps_back(st: Psvr2State, net: Net, v: int, j: int, m: Steps) -> None:
+    st.pubsub.refresh[v][j] = 0
 
 
 def on_steps(st: Psvr2State, net: Net, v: int, j: int, m: Steps) -> None:
@@ -159,16 +220,30 @@ def steps_behind(st: Psvr2State, v: int, c: int, k: int, count: int) -> int:
 
 
 def on_publish(st: Psvr2State, net: Net, v: int, j: int, m: Publish) -> None:
-    if st.ring.length[v] > 0 and len(own(st, v)) > 0:
-        start = st.ring.pos[v][0]
+    if st.pubsub.wants[v] >> m.channel & 1:
+        remember(st, net, v, m.publication)  # a flood may bring it back
+    start = st.ring.pos[v][0] if len(own(st, v)) > 0 else NONE
+    if is_on_ring(st, v, start, net.now()) or not flood(st, net, v, m.channel, m.publication, 0):
         route(st, net, v, start, start, m.channel, m.publication, 0)
 
 
 def on_pub(st: Psvr2State, net: Net, v: int, j: int, m: Pub) -> None:
     if st.pubsub.wants[v] >> m.channel & 1:
-        net.deliver(v, m.channel, m.publication)
-    if m.hops < 2 * st.env.n:  # only while the ring is being repaired
+        _, is_new = remember(st, net, v, m.publication)
+        if is_new:
+            net.deliver(v, m.channel, m.publication)
+    if m.hops >= 2 * st.env.n:  # only while the ring is being repaired
+        return
+    if is_on_ring(st, v, m.goal, net.now()) or not flood(st, net, v, m.channel, m.publication, 0):
         route(st, net, v, m.goal, m.ep, m.channel, m.publication, m.hops)
+
+
+def is_on_ring(st: Psvr2State, v: int, p: int, now: float) -> bool:
+    """Whether a publication for position p can go on by the ring: v has that position, and is calm."""
+    for k in own(st, v):
+        if st.ring.pos[v][k] == p:
+            return not is_restless(st, v, now)
+    return False
 
 
 def route(st: Psvr2State, net: Net, v: int, cur: int, ep: int, c: int, publication: int, hops: int) -> None:
@@ -187,12 +262,14 @@ def route(st: Psvr2State, net: Net, v: int, cur: int, ep: int, c: int, publicati
 
 
 def pub_back(st: Psvr2State, net: Net, v: int, j: int, m: Pub) -> None:
-    """Nobody acknowledged it: to another neighbour, the next farthest along."""
+    """Nobody acknowledged it: to another neighbour, the next farthest along; to all if none is left."""
     length, to, goal = st.ring.length[v], j, m.goal
     while to == j and length > 0:
         to, goal = closest(st, v, m.from_pos, (goal - 1) % length, length)
     if to != NONE and to != j:
         net.unicast(v, to, Pub(m.from_pos, goal, m.ep, m.channel, m.publication, m.hops))
+    else:
+        flood(st, net, v, m.channel, m.publication, 0)
 
 
 # --- for readers
@@ -216,18 +293,22 @@ PUBSUB = Layer(
     title="Pub/sub",
     summary="Neighbours in the tree tell each other how far the next subscriber is. Publications jump towards it.",
     state=PubSub,
-    every={tell: "tell_s"},
+    every={tell_and_check: "tell_s", forget: "hello_s"},
     on={
         Subscribe: on_subscribe,
         Unsubscribe: on_unsubscribe,
         Publish: on_publish,
         Steps: on_steps,
+        Check: on_check,
         Pub: on_pub,
+        Flood: on_flood,
     },
-    back={Pub: pub_back},
+    back={Pub: pub_back, Steps: steps_back},
     messages=(
         Message(Pub, "PUB", "publication", "A publication on its way.", shown=("from_pos", "goal", "ep")),
         Message(Steps, "STEPS", "subscription", "So many steps to the next subscriber on my side."),
+        Message(Check, "CHECK", "subscription", "Checksums of the steps that I was told.", over="tree"),
+        FLOOD,
     ),
     overlays={"subscriptions": {"wants": "wants"}},
     judge=next_subscribers.JUDGE,
@@ -240,6 +321,7 @@ PUBSUB = Layer(
             "Period",
             "How often a node looks whether its neighbours should know something new.",
         ),
+        *fallback_flood.PARAMS,
     ),
 )
 
@@ -249,7 +331,10 @@ PSVR2 = ProtocolSpec(
     title="PSVR 2",
     summary="PSVR that heals in seconds: neighbours tell each other where the next subscriber is.",
     source="Siegemund, Turau: PSVR (SSS 2015), Alg. 2; subscriptions as in docs/psvr2.md",
-    layers=(*with_defaults(on_ring.LAYERS, parent="sticky", beacon_s=0.25, number_s=0.25, repeat=16), PUBSUB),
+    layers=(
+        *with_defaults(quiet_ring.LAYERS, parent="sticky", beacon_s=0.25, number_s=0.25, repeat=16),
+        PUBSUB,
+    ),
     params=(on_tree.ROOT, on_ring.SHORTCUTS, application.CHANNELS),
     requests=application.REQUESTS,
     stabilises=True,

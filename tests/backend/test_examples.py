@@ -67,7 +67,7 @@ def test_with_alg_3_as_printed_an_old_candidate_comes_back(update: str, heals_s:
     assert round(run.since[-1] or 0.0) == heals_s
 
 
-@pytest.mark.parametrize(("protocol", "healed_s", "missed"), [("psvr", 45, 31), ("psvr2", 6, 2)])
+@pytest.mark.parametrize(("protocol", "healed_s", "missed"), [("psvr", 45, 31), ("psvr2", 6, 0)])
 def test_the_same_fault_costs_psvr_more_time_and_reports(protocol: str, healed_s: int, missed: int) -> None:
     run = played(f"same-fault-{protocol}")
     assert round(max(since or 0.0 for since in run.since)) == 40 + healed_s

@@ -179,14 +179,14 @@ def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
         cells.append(small_cell(f"PSVR 2 - Shen{suffix}", {"degree": 9.0}, "difference", [-apart, -apart]))
     for title, seconds, sent in (("PSVR 2", healed_s, upkeep), ("PSVR", 20.0, 4.0), ("Shen", 5.0, 2.0)):
         for metric, x in (("healed_failure", seconds), ("healed_corruption", seconds), ("upkeep", sent)):
-            cells.append(small_cell(title, {"degree": 9.0}, metric, [x, x]))
+            cells += [small_cell(title + suffix, {"degree": 9.0}, metric, [x, x]) for suffix in psvr2.RADIOS]
     return cells
 
 
 def test_the_verdicts_on_psvr2_follow_the_numbers() -> None:
-    good, bad = cells_of_psvr2(0.02, 5.0, 3.0), cells_of_psvr2(0.1, 15.0, 5.0)
-    assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 5
-    assert [v.verdict for v in psvr2._verdicts(bad)] == ["differs"] * 5
+    good, bad = cells_of_psvr2(0.02, 5.0, 1.9), cells_of_psvr2(0.1, 15.0, 2.1)
+    assert [v.verdict for v in psvr2._verdicts(good)] == ["agrees"] * 6
+    assert [v.verdict for v in psvr2._verdicts(bad)] == ["differs"] * 6
 
 
 def cells_11(small: float, large: float, during: float) -> list[Cell]:

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from backend.cli import main
-from backend.research.studies import STUDIES
+from backend.research.studies import STUDIES, upkeep
 from backend.research.studies.common import Outcome, histogram, node_count, random_topology
 from engine import registry
 from engine.core.rng import Stream
@@ -19,6 +19,13 @@ from engine.networks.topology import load_topology
 def study(name: str, cases: int, *protocols: str) -> Outcome:
     (outcome,) = STUDIES[name](cases, 1, 1, list(protocols), lambda share: None)
     return outcome
+
+
+def test_upkeep_counts_the_bytes_of_lists(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(upkeep, "SITUATIONS", {"ring": {"topology": {"kind": "ring", "n": 8}, "events": []}})
+    delivered, twice, _, messages, size = map(float, study("upkeep", 1, "flooding").lines[1].split()[1:])
+    assert (delivered, twice, messages) == (100, 0, 1)
+    assert size == pytest.approx(17 + 2 * 4, abs=0.3), "a hello has two numbers, and lists two neighbours"
 
 
 @pytest.mark.parametrize("protocol", ["psvr", "psvr2", "token-ring"])

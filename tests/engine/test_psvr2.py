@@ -3,14 +3,18 @@
 from typing import Any
 
 from engine.core.declare import NONE
+from engine.layers.fallback_flood import Flood, on_flood
+from engine.layers.motion import is_restless
 from engine.layers.next_subscribers import Pub
-from engine.protocols.psvr2 import PSVR2, Steps, on_steps, pub_back, tell
+from engine.protocols.psvr2 import PSVR2, REFRESH, Steps, on_pub, on_steps, pub_back, steps_back, tell
 from engine.run import views
+from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.cases import differences, seen
 from tests.engine.support import FakeNet, converge, play, publish, stack, subscribe
 
+GRID = {"kind": "grid", "rows": 3, "cols": 3}
 FIG_5 = {"kind": "builtin", "name": "psvr-fig5"}
 
 
@@ -60,7 +64,7 @@ def test_a_publication_that_comes_back_goes_to_the_next_best_neighbour(net: Fake
     pub_back(st, net, 0, 1, Pub(1, 5, 15, 0, 7, 2))
     assert net.sent[1:] == [(0, 0, Pub(1, 3, 15, 0, 7, 2))]
     pub_back(st, net, 0, 0, Pub(1, 3, 15, 0, 7, 2))
-    assert len(net.sent) == 2, "nobody is left"
+    assert [m for _, m in net.sent[2:]] == [Flood(0, 7, 1)], "nobody is left"
 
 
 def test_fig_5_takes_the_messages_of_the_paper() -> None:
@@ -91,6 +95,83 @@ def test_a_subscription_is_known_everywhere_within_two_seconds() -> None:
     run = play(scenario({"kind": "grid", "rows": 5, "cols": 5}, [subscribe("3"), subscribe("20", "d")]))
     assert healing_s(run, {"do": "subscribe", "node": "24", "channel": "c"}) <= 2.0
     assert healing_s(run, {"do": "unsubscribe", "node": "3", "channel": "c"}) <= 2.0
+
+
+def test_steps_are_sent_again_only_if_they_come_back_or_after_a_long_time(net: FakeNet) -> None:
+    st = middle_of_three()
+    st.hood.up[1][:], st.tree.child[1][1] = [1, 1], 1
+    for _ in range(REFRESH - 1):
+        tell(st, net, 1)
+    steps_back(st, net, 1, 0, Steps(0, ()))
+    tell(st, net, 1)
+    assert [j for _, j, _ in net.sent] == [1, 0, 0]
+    tell(st, net, 1)
+    assert [j for _, j, _ in net.sent[3:]] == [1]
+
+
+def test_a_calm_network_sends_only_broadcasts_and_they_reveal_faults() -> None:
+    events = [subscribe(str(c % 9), f"c{c}") for c in range(32)]
+    run = play(scenario(GRID, events, params={"channels": 32}))
+    before, st = dict(run.counts), run.simulation.sim.st
+    run.advance(30.0)
+    assert {name for name in before if run.counts[name] > before[name]} == {"HELLO", "BEACON", "POS", "CHECK"}
+    steps = st.pubsub.steps[0][st.tree.parent[0]]
+    right = steps[31], st.ring.first[8]
+    steps[31], st.ring.first[8] = NONE, 0
+    run.advance(35.0)
+    assert (steps[31], st.ring.first[8]) == right
+
+
+def test_a_flood_passes_a_failed_node_and_delivers_once() -> None:
+    events = [subscribe(v) for v in "0268"]
+    events += [
+        publish("0", 9),
+        {"t": 10, "do": "fail-node", "node": "4"},
+        publish("0", 10.1),
+        publish("0", 19),
+    ]
+    run = play(scenario(GRID, events))
+    assert [(set(p.delivered), p.duplicates) for p in run.publications] == [({2, 6, 8}, 0)] * 3
+    assert [sum(isinstance(x[3], Flood) for x in p.sends) for p in run.publications] == [0, 8, 0]
+    assert play(scenario(GRID, events, params={"memory": 0})).publications[1].missing()
+
+
+def test_a_publication_for_another_position_is_flooded(net: FakeNet) -> None:
+    on_pub(middle_of_three(), net, 1, 0, Pub(0, 2, 0, 0, 7, 1))
+    assert [m for _, m in net.sent] == [Flood(0, 7, 1)]
+
+
+def test_floods_do_not_breed_in_a_full_memory(net: FakeNet) -> None:
+    st = middle_of_three()
+    for publication in [*range(40)] * 2:
+        on_flood(st, net, 1, 0, Flood(0, publication, 1))
+    assert [m.publication for _, m in net.sent] == [*range(st.par.memory)]
+
+
+def test_a_node_is_restless_only_while_its_links_keep_changing() -> None:
+    commands = ["fail-node", "restore-node"] * 2
+    events = [{"t": 40 + 6 * k, "do": do, "node": "0"} for k, do in enumerate(commands)]
+    run = play(scenario({"kind": "line", "n": 3}, events))
+    for t, restless in ((52, False), (65, True), (95, False)):
+        run.advance(t)
+        assert is_restless(run.simulation.sim.st, 1, t) == restless
+    assert None not in run.since
+
+
+def test_walking_nodes_get_their_publications_for_less_upkeep_than_shens() -> None:
+    document = scenario(
+        {"kind": "geometric", "n": 16, "mean_degree": 6, "side_m": 100},
+        [],
+        mobility={"kind": "waypoint", "speed_m_per_s": 2, "width_m": 100, "height_m": 100},
+        workload={"publishers": 4, "subscribers": 6, "end_s": 79},
+        duration_s=80,
+    )
+    new, shen = (
+        play_one(document, {"protocol.name": x}, "interpreted", judged=False) for x in ("psvr2", "shen")
+    )
+    assert new["delivered"] > 0.9 * new["expected"] > shen["delivered"]
+    assert new["duplicates"] == 0
+    assert new["messages"] - new["transmissions"] < shen["messages"] - shen["transmissions"]
 
 
 def test_both_engines_play_alike_under_a_real_radio() -> None:

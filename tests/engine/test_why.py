@@ -56,6 +56,15 @@ def test_every_sentence_is_true() -> None:
     assert kinds.keys() >= KINDS
 
 
+def test_a_flood_is_not_explained_by_tables() -> None:
+    events = [subscribe("4"), publish("0", 10.0), {"t": 10.005, "do": "fail-node", "node": "2"}]
+    run = play(scenario({"kind": "line", "n": 5}, events, 11.0) | {"protocol": {"name": "psvr2"}})
+    (answer,) = answers(run)
+    assert answer.reasons[4].text == "1 flooded it, but no copy got that far."
+    Facts(answer, again(run)).check(4, answer.reasons[4])
+    assert [k for k in range(len(answer.story.hops)) if answer.decided_by(k)] == [0, 1]
+
+
 def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:
     line = {"kind": "line", "n": 4}
     run = play(scenario(line, [subscribe("3"), publish("0", 30.0)], 31.0, params={"root": "0"}))

@@ -19,6 +19,7 @@ SENTENCES = {
     "not-delivered": r"(?P<v>.+) did not deliver it\. The message from (?P<a>.+) came\.",
     "lost": r"The message (to|for) (?P<v>.+) was lost( on its way)?\. (?P<a>.+) sent it to (?P<b>.+?)\. (?P<how>.+)",
     "on-its-way": r"It has not reached (?P<v>.+) yet\. Messages are still on their way\.",
+    "flooded": r"The flood missed (?P<v>.+?)\. (?P<a>.+) flooded it, but no copy got that far\.",
     "circle": r"(?P<v>.+) was cut off\. (?P<a>.+) and (?P<b>.+) each took the other for the way to the root\."
     r"|(?P<v2>.+) was cut off\. The way to the root ran in a circle: (?P<around>.+)\.",
     "apart": r"(?P<v>.+) was in another tree\. Its tree ended at (?P<a>.+), that of (?P<p>.+) at (?P<b>.+)\.",
@@ -121,6 +122,10 @@ class Facts:
     def is_on_its_way(self, v: int, _: Reason) -> bool:
         return bool(self.sent.keys() - {seq for seq, _ in self.ended})
 
+    def is_flooded(self, v: int, reason: Reason, a: str) -> bool:
+        senders = [self.names[r[4]] for r in self.sent.values() if r[5] == NONE]
+        return a in senders and self.is_not_sent(v, reason)
+
     def is_circle(self, v: int, _: Reason, a: str = "", b: str = "", around: str = "") -> bool:
         names = around.split(", ") if around else [a, b]
         ring = [self.names.index(name) for name in names]
@@ -165,7 +170,7 @@ class Facts:
         return (
             self.names[node] == a
             and self.next(run, node, int(p)) == int(x)
-            and all(r[7].from_pos != int(p) for r in sent)
+            and all(getattr(r[7], "from_pos", NONE) != int(p) for r in sent)
         )
 
     def is_unknown(self, v: int, reason: Reason, a: str, p: str, q: str, x: str = "-1") -> bool:

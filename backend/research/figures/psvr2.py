@@ -38,6 +38,7 @@ PROTOCOLS: dict[str, tuple[str, dict[str, Any]]] = {
     "flooding": ("flooding", {}),
 }
 """By title: the name, and parameters besides those of Fig. 8. PSVR 2 keeps its beacon period, since it repeats rarely."""
+NO_FLOODS = {"beacon_s": 0.25, "memory": 0, "restless_s": 0}
 STICKY = {"parent": "sticky"}
 AT_ONCE = {"parent": "sticky", "beacon_s": 0.25, "number_s": 0.25, "repeat": 16}
 STEPS: dict[str, dict[str, Any]] = {
@@ -87,7 +88,9 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
             cells.append(small_cell(title, axes, "ratio", sample))
             done += 1
             on_progress(done / steps)
-        for suffix in RADIOS:
+        for suffix, radio in RADIOS.items():
+            for metric, x in _deliveries(square, "psvr2", NO_FLOODS, radio, list(networks)).items():
+                cells.append(small_cell(f"PSVR 2, no floods{suffix}", axes, metric, x))
             both = zip(ratios[f"PSVR 2{suffix}"], ratios[f"Shen{suffix}"], strict=True)
             cells.append(small_cell(f"PSVR 2 - Shen{suffix}", axes, "difference", [a - b for a, b in both]))
     return FigureResult(cells, _verdicts(cells), _draw, (9.0, 7.0))
@@ -178,16 +181,17 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 f"ideal radio, the protocols' own periods; more than {HEALING_S:g} s count as that",
             )
         )
-    new, tree = line(cells, "PSVR 2", "upkeep"), line(cells, "Shen", "upkeep")
-    verdicts.append(
-        Verdict(
-            "PSVR 2 sends at most twice as much for upkeep as Shen's approach",
-            "docs/psvr2.md",
-            f"messages of a node a second at degree {degrees}: PSVR 2 {_means(new)}; Shen {_means(tree)}",
-            agreement(all(a.mean <= 2 * b.mean for a, b in zip(new, tree, strict=True))),
-            "with the periods of Fig. 8: neighbourhood and tree send the same in both",
+    for suffix in RADIOS:
+        new, tree = line(cells, f"PSVR 2{suffix}", "upkeep"), line(cells, f"Shen{suffix}", "upkeep")
+        verdicts.append(
+            Verdict(
+                f"PSVR 2 sends no more for upkeep than Shen's approach{suffix}",
+                "docs/psvr2.md",
+                f"messages of a node a second at degree {degrees}: PSVR 2 {_means(new)}; Shen {_means(tree)}",
+                agreement(all(a.mean <= b.mean for a, b in zip(new, tree, strict=True))),
+                "the means at every density, with the periods of Fig. 8",
+            )
         )
-    )
     return verdicts
 
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from engine.core.declare import NONE
+from engine.layers.fallback_flood import Flood
 from engine.run.why.story import Hop, Story
 from engine.run.why.table_watch import Look
 
@@ -63,7 +64,7 @@ class Case:
 def decided_by(case: Case, hop: Hop) -> tuple[Look, int] | None:
     """The entry of the sender's routing table that it followed; None if there is none, or more than one may be meant."""
     look = case.looks.get((hop.cause, hop.node))
-    if look is None or hasattr(hop.message, "to"):
+    if look is None or hasattr(hop.message, "to") or isinstance(hop.message, Flood):
         return None
     place = getattr(hop.message, "from_pos", hop.to)
     found = [key for key, entry in look.entries.items() if entry.place == place]

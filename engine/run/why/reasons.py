@@ -8,6 +8,7 @@ what was true at that time.
 from collections.abc import Callable
 
 from engine.core.declare import NONE
+from engine.layers.fallback_flood import Flood
 from engine.run.why import on_ring
 from engine.run.why.case import Case, Reason, lost
 from engine.run.why.story import ON_ITS_WAY
@@ -73,6 +74,15 @@ def on_its_way(case: Case, v: int) -> Reason | None:
     return Reason(
         "on-its-way", f"It has not reached {case.names[v]} yet.", "Messages are still on their way."
     )
+
+
+def flooded(case: Case, v: int) -> Reason | None:
+    """A node gave up routing and flooded it, so tree and tables are not the reason."""
+    first = next((hop.node for hop in case.story.hops if isinstance(hop.message, Flood)), NONE)
+    if first == NONE:
+        return None
+    text = f"{case.names[first]} flooded it, but no copy got that far."
+    return lost_to_it(case, v) or Reason("flooded", f"The flood missed {case.names[v]}.", text, (first,))
 
 
 def circle(case: Case, v: int) -> Reason | None:
@@ -163,6 +173,7 @@ RULES: tuple[Rule, ...] = (
     not_delivered,
     was_lost,
     on_its_way,
+    flooded,
     circle,
     apart,
     on_ring.old_number,

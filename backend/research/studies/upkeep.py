@@ -1,0 +1,79 @@
+"""What upkeep costs in messages and bytes, and what it delivers: standing, walking, and with many channels.
+
+The runs are those of the figure `systems`, on other networks. They are interpreted, because only that trace has the lists
+in messages. PSVR 2 also plays with single mechanisms changed: docs/psvr2.md.
+"""
+
+from collections.abc import Iterator, Sequence
+from statistics import fmean
+from typing import Any
+
+from backend.research.figures.systems import BASE, SETTINGS, WALKING
+from backend.research.studies.common import Document, OnProgress, Outcome, select_protocols
+from engine.core.rng import Stream
+from engine.core.trace import SEND
+from engine.radios.shared_medium import SharedMedium
+from engine.run.batch import results, varied
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+FRAME_BYTES, NUMBER_BYTES = (SharedMedium.model_fields[x].default for x in ("overhead_bytes", "field_bytes"))
+SITUATIONS: dict[str, dict[str, Any]] = {
+    "standing": {},
+    "32 channels": {
+        "protocol.params.channels": 32,
+        "workload.channels": 32,
+        "workload.subscribers": 16,
+        "workload.subscriptions": 8,
+    },
+    "0.2 m/s": SETTINGS[WALKING] | {"mobility.speed_m_per_s": 0.2},
+    "1 m/s": SETTINGS[WALKING],
+}
+RING_ONLY = {"memory": 0, "restless_s": 0}
+VARIANTS: dict[tuple[str, str], dict[str, dict[str, Any]]] = {
+    ("psvr2", "1 m/s"): {
+        ", never restless": {"restless_s": 0},
+        ", and no floods": RING_ONLY,
+        ", and quick hellos": RING_ONLY | {"hello_s": 0.25, "hello_timeout_s": 0.8},
+    }
+}
+"""By protocol and situation: further lines, with their parameters."""
+COLUMNS = ("delivered, %", "twice, %", "messages a delivery", "upkeep a second", "in bytes")
+
+
+def study(
+    cases: int, seed: int, threads: int, names: Sequence[str], on_progress: OnProgress
+) -> Iterator[Outcome]:
+    """A table of means for each protocol, all on the same networks. Raises ScenarioError."""
+    specs = select_protocols(
+        names or ["psvr2", "shen", "flooding"], ("subscribe", "publish"), lambda spec: True
+    )
+    seeds = [Stream(seed, "upkeep", number).below(2**31) for number in range(cases)]
+    for k, spec in enumerate(specs):
+        outcome = Outcome()
+        outcome.lines.append(f"{spec.name}: {cases} cases".ljust(28) + "   ".join(COLUMNS))
+        for done, (situation, changes) in enumerate(SITUATIONS.items(), 1):
+            for variant, params in {"": {}, **VARIANTS.get((spec.name, situation), {})}.items():
+                base = varied(BASE, {"protocol": {"name": spec.name, "params": params}, **changes})
+                samples = zip(*(measure(base | {"seed": x}) for x in seeds), strict=True)
+                means = (f"{fmean(x):{len(title)}.1f}" for title, x in zip(COLUMNS, samples, strict=True))
+                outcome.lines.append(f"  {situation + variant:26}" + "   ".join(means))
+            on_progress((k + done / len(SITUATIONS)) / len(specs))
+        yield outcome
+
+
+def measure(document: Document) -> tuple[float, ...]:
+    """The COLUMNS of one run. Bytes are those of a real radio's frames, without acknowledgements."""
+    run = Run(load_scenario(document), trace="all", engine="interpreted", drawn=False, judged=False)
+    run.advance(document["duration_s"])
+    row, kinds = results(run), run.protocol.messages
+    upkeep = [x[7] for x in run.drain() if x[0] == SEND and kinds[x[6]].shape != "publication"]
+    numbers = sum(len(field) if isinstance(field, tuple) else 1 for m in upkeep for field in m)
+    node_seconds = len(run.network.ids) * run.now
+    return (
+        100 * row["delivered"] / row["expected"],
+        100 * row["duplicates"] / row["expected"],
+        row["transmissions"] / max(1, row["delivered"]),
+        len(upkeep) / node_seconds,
+        (FRAME_BYTES * len(upkeep) + NUMBER_BYTES * numbers) / node_seconds,
+    )

@@ -1,0 +1,86 @@
+"""Flooding as a fallback: for a publication that routing cannot take further. Subscribers still deliver it only once.
+
+Source: docs/psvr2.md. The layer that uses it has the key `pubsub`, with `wants`, `seen`, `seen_at` and `flooded`.
+Stabilises: yes, every entry expires. A young entry makes room for no other, and a node floods only what it can remember.
+So copies cannot breed, whatever the load.
+"""
+
+from typing import Annotated, Any, NamedTuple
+
+from engine.core.declare import NONE, Int, Message, Net, Param
+from engine.layers.neighbourhood import NEVER
+
+PROTECTED = 0.1  # share of `remember_s` in which an entry makes room for no other
+SEEN = Int("publication seen", NONE, (1 << 31) - 1, NONE)
+
+
+class Flood(NamedTuple):
+    """A publication for everybody, and the hops it made since the flood began."""
+
+    channel: Annotated[int, Int("channel", 0, "channel")]
+    publication: Annotated[int, Int("publication", 0, 0)]
+    hops: Annotated[int, Int("hops", 0, "n")]
+
+
+def remember(st: Any, net: Net, v: int, publication: int) -> tuple[int, bool]:
+    """The entry of a publication, NONE if the memory is full; and whether the publication is new."""
+    seen, seen_at, free = st.pubsub.seen[v], st.pubsub.seen_at[v], NONE
+    oldest = net.now() - PROTECTED * st.par.remember_s
+    for k in range(st.par.memory):
+        if seen[k] == publication:
+            return k, False
+        stamp = NEVER if seen[k] == NONE else seen_at[k]
+        if stamp < oldest:
+            free, oldest = k, stamp
+    if free != NONE:
+        seen[free], seen_at[free], st.pubsub.flooded[v][free] = publication, net.now(), 0
+    return free, True
+
+
+def forget(st: Any, net: Net, v: int) -> None:
+    """Every period: free old entries, and those from the future."""
+    seen = st.pubsub.seen[v]
+    for k in range(st.par.memory):
+        if seen[k] != NONE and not 0.0 <= net.now() - st.pubsub.seen_at[v][k] < st.par.remember_s:
+            seen[k] = NONE
+
+
+def flood(st: Any, net: Net, v: int, c: int, publication: int, hops: int) -> bool:
+    """Send it to all neighbours, unless v has done so. False: the memory is full, and nothing is sent."""
+    k, _ = remember(st, net, v, publication)
+    if k != NONE and st.pubsub.flooded[v][k] == 0:
+        st.pubsub.flooded[v][k], st.pubsub.seen_at[v][k] = 1, net.now()
+        net.broadcast(v, Flood(c, publication, hops + 1))
+    return k != NONE
+
+
+def on_flood(st: Any, net: Net, v: int, j: int, m: Flood) -> None:
+    k, is_new = remember(st, net, v, m.publication)
+    if k != NONE and is_new and st.pubsub.wants[v] >> m.channel & 1:
+        net.deliver(v, m.channel, m.publication)
+    if m.hops < st.env.n:
+        flood(st, net, v, m.channel, m.publication, m.hops)
+
+
+FLOOD = Message(
+    Flood, "FLOOD", "publication", "A publication that lost its way, passed on by everybody.", shown=("hops",)
+)
+PARAMS = (
+    Param(
+        "memory",
+        32,
+        "Memory",
+        "Publications that a node can remember. It floods no others. 0: no floods.",
+        0,
+        1024,
+    ),
+    Param(
+        "remember_s",
+        10.0,
+        "Remember for",
+        "How long a node remembers a publication. Use more than the time to cross the network twice.",
+        0.5,
+        600.0,
+        "s",
+    ),
+)
