@@ -25,7 +25,14 @@ from engine.core.declare import (
 )
 from engine.layers.by_content import MOST, Publish, covers, matches
 from engine.layers.neighbourhood import slots
-from engine.layers.records import end_of_records, find_own, is_wanted, write_record
+from engine.layers.records import (
+    end_of_records,
+    find_own,
+    is_wanted,
+    record_facts,
+    record_table,
+    write_record,
+)
 from engine.layers.spanning_tree import TreeState, is_tree
 from engine.layers.truth import Truth
 
@@ -165,29 +172,17 @@ JUDGE = Judge(everywhere=judge)
 
 def facts(st: Any, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """(label, value, help) for a reader."""
-    kept = sum(who != NONE for who in st.filters.who[v][: end_of_records(st.filters, v)])
-    return [
-        ("Own subscriptions", str(st.filters.owned[v]), ""),
-        ("Subscriptions kept", str(kept), "for others, each with the neighbour towards them"),
-    ]
+    return record_facts(st.filters, v, "for others, each with the neighbour towards them")
 
 
 def table(st: Any, v: int, event: int, now: float) -> dict[str, Any]:
     """The records of node v, those first that match the event."""
-    held = st.filters
-    kept = [k for k in range(end_of_records(held, v)) if held.who[v][k] != NONE]
-    kept.sort(key=lambda k: not matches(st, held.filter[v][k], event))
-    rows = []
-    for k in kept:
-        j = held.towards[v][k]
-        w = NONE if j == NONE else st.hood.peer[v][j]
-        rows.append((k, w, (held.who[v][k], held.filter[v][k], w)))
-    return {
-        "title": "Subscriptions kept",
-        "columns": [("subscriber", "node"), ("filter", "filter"), ("towards", "node")],
-        "rows": rows,
-        "note": "Filters that match it come first.",
-    }
+
+    def cells(k: int) -> tuple[Any, ...]:
+        j = st.filters.towards[v][k]
+        return (NONE if j == NONE else st.hood.peer[v][j],)
+
+    return record_table(st, st.filters, v, event, [("towards", "node")], cells)
 
 
 MESSAGE = Message(Pub, "PUB", "publication", "An event on its way over the tree.", shown=("hops",))

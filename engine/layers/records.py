@@ -16,6 +16,7 @@ All functions take the layer's state, such as `st.broker`, as `table`. Own subsc
 them away. `RECORDS` makes room for all subscriptions of the network, so that a record is missing only after a fault.
 """
 
+from collections.abc import Callable
 from typing import Any
 
 from engine.core.declare import NONE, Param, Role
@@ -138,3 +139,40 @@ def remove_old_records(table: Any, v: int, now: float, forget_s: float) -> None:
     for k in range(end_of_records(table, v) - 1, -1, -1):
         if table.who[v][k] != NONE and not now - forget_s <= table.heard[v][k] <= now:
             remove_record(table, v, k)
+
+
+# --- for readers
+
+
+def in_use(table: Any, v: int) -> list[int]:
+    """The records of node v that are not free."""
+    return [k for k in range(end_of_records(table, v)) if table.who[v][k] != NONE]
+
+
+def record_facts(table: Any, v: int, why_kept: str) -> list[tuple[str, str, str]]:
+    """How many subscriptions node v has, and how many it keeps for others."""
+    return [
+        ("Own subscriptions", str(table.owned[v]), ""),
+        ("Subscriptions kept", str(len(in_use(table, v))), why_kept),
+    ]
+
+
+def record_table(
+    st: Any,
+    table: Any,
+    v: int,
+    event: int,
+    columns: list[tuple[str, str]],
+    cells: Callable[[int], tuple[Any, ...]],
+) -> dict[str, Any]:
+    """The records of node v for the inspector, those first that match the event.
+
+    `columns` follow subscriber and filter. `cells` fills them for a record, beginning with the node that it leads to.
+    """
+    ordered = sorted(in_use(table, v), key=lambda k: not matches(st, table.filter[v][k], event))
+    return {
+        "title": "Subscriptions kept",
+        "columns": [("subscriber", "node"), ("filter", "filter"), *columns],
+        "rows": [(k, cells(k)[0], (table.who[v][k], table.filter[v][k], *cells(k))) for k in ordered],
+        "note": "Filters that match it come first.",
+    }

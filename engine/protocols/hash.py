@@ -54,8 +54,11 @@ from engine.layers.records import (
     end_of_records,
     find_own,
     find_record,
+    in_use,
     is_first,
     is_wanted,
+    record_facts,
+    record_table,
     remove_old_records,
     remove_own,
     remove_record,
@@ -401,35 +404,20 @@ def is_copy(st: HashState, v: int, k: int) -> bool:
 def facts(st: HashState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """(label, value, help) for a reader."""
     b = st.broker
-    kept = [k for k in range(end_of_records(b, v)) if b.who[v][k] != NONE]
-    copies = sum(is_copy(st, v, k) for k in kept)
-    found = [("Own subscriptions", str(b.owned[v]), "")]
+    copies = sum(is_copy(st, v, k) for k in in_use(b, v))
+    own, for_others = record_facts(b, v, f"{copies} of them for a neighbour")
     if b.home[v] != v:
-        return [
-            ("Attached to", name(b.home[v]), "the router that sends and receives for this client"),
-            *found,
-        ]
-    return [*found, ("Subscriptions kept", str(len(kept)), f"{copies} of them for a neighbour")]
+        return [("Attached to", name(b.home[v]), "the router that sends and receives for this client"), own]
+    return [own, for_others]
 
 
 def table(st: HashState, v: int, event: int, now: float) -> dict[str, Any]:
     """The records of node v, those first that match the event."""
-    b = st.broker
-    kept = [k for k in range(end_of_records(b, v)) if b.who[v][k] != NONE]
-    kept.sort(key=lambda k: not matches(st, b.filter[v][k], event))
-    return {
-        "title": "Subscriptions kept",
-        "columns": [("subscriber", "node"), ("filter", "filter"), ("at router", "node"), ("kept as", "")],
-        "rows": [
-            (
-                k,
-                b.at[v][k],
-                (b.who[v][k], b.filter[v][k], b.at[v][k], "copy" if is_copy(st, v, k) else "broker"),
-            )
-            for k in kept
-        ],
-        "note": "Filters that match it come first.",
-    }
+
+    def cells(k: int) -> tuple[Any, ...]:
+        return st.broker.at[v][k], "copy" if is_copy(st, v, k) else "broker"
+
+    return record_table(st, st.broker, v, event, [("at router", "node"), ("kept as", "")], cells)
 
 
 BROKER = Layer(

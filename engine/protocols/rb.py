@@ -52,6 +52,8 @@ from engine.layers.records import (
     find_record,
     is_first,
     is_wanted,
+    record_facts,
+    record_table,
     remove_old_records,
     remove_own,
     remove_record,
@@ -300,42 +302,16 @@ def is_right(st: RbState, truth: Truth, node: int, k: int) -> bool:
 
 def facts(st: RbState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """(label, value, help) for a reader."""
-    r = st.rendezvous
-    kept = sum(r.who[v][k] != NONE for k in range(end_of_records(r, v)))
-    return [
-        ("Own subscriptions", str(r.owned[v]), ""),
-        ("Subscriptions kept", str(kept), "the hash of one of their attributes leads here"),
-    ]
+    return record_facts(st.rendezvous, v, "the hash of one of their attributes leads here")
 
 
 def table(st: RbState, v: int, event: int, now: float) -> dict[str, Any]:
     """The records of node v, those first that match the event."""
-    r = st.rendezvous
-    kept = [k for k in range(end_of_records(r, v)) if r.who[v][k] != NONE]
-    kept.sort(key=lambda k: not matches(st, r.filter[v][k], event))
-    return {
-        "title": "Subscriptions kept",
-        "columns": [
-            ("subscriber", "node"),
-            ("filter", "filter"),
-            ("notified through", "node"),
-            ("renewed", ""),
-        ],
-        "rows": [
-            (
-                k,
-                r.back[v][k],
-                (
-                    r.who[v][k],
-                    r.filter[v][k],
-                    r.back[v][k],
-                    application.renewed(now - r.heard[v][k], st.par.lease_s),
-                ),
-            )
-            for k in kept
-        ],
-        "note": "Filters that match it come first.",
-    }
+
+    def cells(k: int) -> tuple[Any, ...]:
+        return st.rendezvous.back[v][k], application.renewed(now - st.rendezvous.heard[v][k], st.par.lease_s)
+
+    return record_table(st, st.rendezvous, v, event, [("notified through", "node"), ("renewed", "")], cells)
 
 
 RENDEZVOUS = Layer(

@@ -52,6 +52,8 @@ from engine.layers.records import (
     find_record,
     is_first,
     is_wanted,
+    record_facts,
+    record_table,
     remove_old_records,
     remove_own,
     remove_record,
@@ -405,7 +407,6 @@ def is_right(st: SpineState, truth: Truth, node: int, k: int) -> bool:
 def facts(st: SpineState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """(label, value, help) for a reader."""
     p = st.paths
-    kept = sum(p.who[v][k] != NONE for k in range(end_of_records(p, v)))
     ways = ("left", "right", "up", "down")
     following = ", ".join(f"{way} {name(w)}" for way, w in zip(ways, p.next[v], strict=True) if w != NONE)
     return [
@@ -414,33 +415,19 @@ def facts(st: SpineState, v: int, name: Callable[[int], str]) -> list[tuple[str,
             following or "none",
             "subscriptions go to the left and right, publications up and down",
         ),
-        ("Own subscriptions", str(p.owned[v]), ""),
-        ("Subscriptions kept", str(kept), "their way passes here"),
+        *record_facts(p, v, "their way passes here"),
     ]
 
 
 def table(st: SpineState, v: int, event: int, now: float) -> dict[str, Any]:
     """The records of node v, those first that match the event."""
-    p = st.paths
-    kept = [k for k in range(end_of_records(p, v)) if p.who[v][k] != NONE]
-    kept.sort(key=lambda k: not matches(st, p.filter[v][k], event))
-    return {
-        "title": "Subscriptions kept",
-        "columns": [("subscriber", "node"), ("filter", "filter"), ("told by", "node"), ("renewed", "")],
-        "rows": [
-            (
-                k,
-                p.back[v][k],
-                (
-                    p.who[v][k],
-                    p.filter[v][k],
-                    p.back[v][k],
-                    application.renewed(now - p.heard[v][k], st.par.lease_s),
-                ),
-            )
-            for k in kept
-        ],
-        "note": "An event that a subscription matches turns here, towards the peer that told of it.",
+
+    def cells(k: int) -> tuple[Any, ...]:
+        return st.paths.back[v][k], application.renewed(now - st.paths.heard[v][k], st.par.lease_s)
+
+    note = "An event that a subscription matches turns here, towards the peer that told of it."
+    return record_table(st, st.paths, v, event, [("told by", "node"), ("renewed", "")], cells) | {
+        "note": note
     }
 
 
