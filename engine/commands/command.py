@@ -100,7 +100,7 @@ class Command(Part):
     @property
     def corrupts(self) -> bool:
         """Whether it can fill a node's tables with nonsense."""
-        return self.symbol == "corrupted"
+        return False
 
     @property
     def new_nodes(self) -> float:

@@ -39,6 +39,10 @@ class Corrupt(NodeCommand):
     field: Name | None = None
     value: Value | None = None
 
+    @property
+    def corrupts(self) -> bool:
+        return True
+
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         names = [layer.name for layer in spec.layers]
         if self.layer != ANY and self.layer not in names:

@@ -27,6 +27,10 @@ class CorruptMessages(Command):
     do: Literal["corrupt-messages"]
     share: Fraction
 
+    @property
+    def corrupts(self) -> bool:
+        return True
+
     def apply(self, simulation: Simulation, index: int) -> None:
         stream = Stream(simulation.seed, "corrupt-messages", index)
         simulation.reshape(lambda sim: corrupt_messages(sim, stream, self.share))

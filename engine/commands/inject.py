@@ -31,6 +31,10 @@ class Inject(Command):
     message: Name
     fields: dict[Name, WholeValue] = Field(default={}, max_length=32)
 
+    @property
+    def corrupts(self) -> bool:
+        return True
+
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         names = [m.name for m in spec.messages if m.shape != "local"]
         if self.message not in names:
