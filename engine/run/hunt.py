@@ -6,10 +6,12 @@ game, not an exam.
 
 from dataclasses import dataclass, field
 from typing import Literal
+from weakref import WeakKeyDictionary
 
-from engine.commands.plant import Plant
+from engine.commands.plant import Guess, Plant
 from engine.run import views
 from engine.run.run import Run
+from engine.scenario.scenario import Scenario
 
 VISIBLE = views.ALIVE | views.SUBSCRIBER | views.ROOT | views.PUBLISHER
 """The flags of a node without the verdicts of the judges."""
@@ -60,10 +62,22 @@ class Hunt:
 def hunt_of(run: Run) -> Hunt | None:
     """The hunt for the latest hidden fault; None: no fault has been hidden so far."""
     hunt = None
-    events = (event for event in run.scenario.events if event.do in ("plant", "guess") and event.t <= run.now)
-    for event in sorted(events, key=lambda event: event.t):
+    for event in _moves(run):
+        if event.t > run.now:
+            break
         if event.do == "plant":
             hunt = Hunt(event)
         elif hunt is not None and hunt.state == "open":
             hunt.guess(event.where)
     return hunt
+
+
+_searched: WeakKeyDictionary[Run, tuple[Scenario, list[Plant | Guess]]] = WeakKeyDictionary()
+
+
+def _moves(run: Run) -> list[Plant | Guess]:
+    """Hidden faults and guesses by time. Every frame asks, so a document is searched only once."""
+    if run not in _searched or _searched[run][0] is not run.scenario:
+        moves = (event for event in run.scenario.events if event.do in ("plant", "guess"))
+        _searched[run] = run.scenario, sorted(moves, key=lambda event: event.t)
+    return _searched[run][1]
