@@ -16,11 +16,11 @@ Topology = Annotated[
 """In the order in which the page offers generators."""
 
 
-def load_topology(data: dict[str, Any], what: str = "topology") -> Topology:
+def load_topology(data: dict[str, Any]) -> Topology:
     """One checked topology.
 
     Raises: ScenarioError
     """
-    topology: Topology = load_part(Topology, data, what)
-    topology.check(what)
+    topology: Topology = load_part(Topology, data, "topology")
+    topology.check("topology")
     return topology

@@ -22,10 +22,10 @@ AnyRadio: TypeAlias = Annotated[Models, Field(discriminator="kind"), BeforeValid
 """The radio of a scenario document."""
 
 
-def load_radio(data: dict[str, Any], what: str = "radio") -> Radio:
+def load_radio(data: dict[str, Any]) -> Radio:
     """One checked radio.
 
     Raises: ScenarioError
     """
-    radio: Radio = load_part(AnyRadio, data, what)
+    radio: Radio = load_part(AnyRadio, data, "radio")
     return radio

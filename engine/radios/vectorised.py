@@ -17,7 +17,7 @@ Array: TypeAlias = Any
 """Of floats, one dimension."""
 
 SQRT_PI, SQRT_2, SQRT_2_PI = (np.sqrt(x) for x in (np.pi, 2.0, 2.0 * np.pi))
-LOWEST, HIGHEST = 0.7071067811865476, 1.4142135623730951
+LOWEST = 0.7071067811865476
 
 
 at_least = np.maximum

@@ -16,7 +16,7 @@ from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Name, Number, Part, Text, WholeNumber
 from engine.documents.json_reader import plain_tree
-from engine.documents.limits import MAX_DOCUMENT, MAX_EVENTS, MAX_SEED, MAX_TIME_S
+from engine.documents.limits import MAX_EVENTS, MAX_SEED, MAX_TIME_S
 from engine.documents.validation import explain, load_part
 from engine.mobility.registry import AnyMobility
 from engine.mobility.static import Static
@@ -83,14 +83,12 @@ class Scenario(Part):
         return self.model_copy(update={**choices, "compare": ()})
 
 
-def load_scenario(
-    data: bytes | str | dict[str, Any], what: str = "scenario", max_size: int = MAX_DOCUMENT
-) -> Scenario:
+def load_scenario(data: bytes | str | dict[str, Any], what: str = "scenario") -> Scenario:
     """A checked scenario document.
 
     Raises: ScenarioError naming the path, the value found and what is allowed.
     """
-    document = plain_tree(data, what, max_size)
+    document = plain_tree(data, what)
     if not isinstance(document, dict):
         raise ScenarioError(
             what, document, "an object with version, topology, protocol, …", "not a scenario document"
@@ -108,12 +106,12 @@ def load_scenario(
     return scenario
 
 
-def load_event(data: dict[str, Any], what: str = "event") -> AnyCommand:
+def load_event(data: dict[str, Any]) -> AnyCommand:
     """One checked event, for a command on a running network; whether its nodes exist is checked elsewhere.
 
     Raises: ScenarioError
     """
-    event: AnyCommand = load_part(AnyCommand, data, what)
+    event: AnyCommand = load_part(AnyCommand, data, "event")
     return event
 
 

@@ -8,13 +8,13 @@ from types import ModuleType
 import pytest
 
 from engine.core.declare import Layer
-from engine.core.locality import violations
 from engine.core.simulator import Simulator
 from engine.layers import branches, next_subscribers, on_ring
 from engine.registry import protocols
 from engine.run import simulation
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.locality import violations
 from tests.engine.support import Guarded, publish, subscribe
 
 LAYERS = {id(layer): layer for spec in protocols().values() for layer in spec.layers}

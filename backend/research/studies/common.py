@@ -40,9 +40,9 @@ def select_protocols(
     return [protocol(name) for name in names]
 
 
-def random_topology(stream: Stream, smallest: int = 2) -> Document:
+def random_topology(stream: Stream) -> Document:
     """A random network of up to MOST_NODES nodes: line, ring, star, grid, G(n, p) or random geometric."""
-    n = smallest + stream.below(MOST_NODES - smallest + 1)
+    n = 2 + stream.below(MOST_NODES - 1)
     degree = min(float(n - 1), 4.0 + 6.0 * stream.uniform())
     kind = ("line", "ring", "star", "grid", "gnp", "gnp", "geometric", "geometric")[stream.below(8)]
     match kind:
