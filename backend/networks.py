@@ -76,8 +76,8 @@ def built(name: str, range_m: float | None = None) -> Network:
     """
     found = next((entry for entry in catalogue() if entry.name == name), None)
     if found is None:
-        known = [entry.name for entry in catalogue()]
-        raise Refusal(404, "network", name, one_of(name, known), "there is no such built-in network")
+        names = [entry.name for entry in catalogue()]
+        raise Refusal(404, "network", name, one_of(name, names), "there is no such built-in network")
     return Builtin(kind="builtin", name=name, range_m=range_m or found.range_m).build()
 
 

@@ -107,43 +107,37 @@ def check_tree(tree: object, what: str = "scenario") -> None:
     stack: list[tuple[object, _Location | None]] = [(tree, None)]
     while stack:
         value, place = stack.pop()
-        if isinstance(value, str):
-            if not _is_valid_text(value):
-                raise ScenarioError(
-                    _path(place, what), ascii(value), "valid Unicode text", "an unpaired surrogate"
-                )
-        elif isinstance(value, float):
-            if not math.isfinite(value):
-                raise ScenarioError(_path(place, what), str(value), "a finite number", "not a finite number")
-        elif isinstance(value, dict):
-            if isinstance(value, _WithRepeatedKey):
-                raise ScenarioError(
-                    _path(_Location(value.key, place), what),
-                    value.key,
-                    "each field at most once",
-                    "field given twice",
-                )
-            if place is not None and place.depth >= MAX_DEPTH:
-                raise _too_deep(_path(place, what))
-            for key, inner in value.items():
-                if not isinstance(key, str) or not (key.isascii() or _is_valid_text(key)):
-                    raise ScenarioError(
-                        _path(place, what), ascii(key), "text as field names", "not a field name"
-                    )
-                if not _is_surely_valid(inner):
-                    stack.append((inner, _Location(key, place)))
-        elif isinstance(value, list | tuple):
-            if place is not None and place.depth >= MAX_DEPTH:
-                raise _too_deep(_path(place, what))
-            for index, inner in enumerate(value):
-                if not _is_surely_valid(inner):
-                    stack.append((inner, _Location(index, place)))
-        elif isinstance(value, int) and value.bit_length() >= HUGE:
-            raise _too_long(_path(place, what))
-        elif value is not None and not isinstance(value, int):
-            raise ScenarioError(
-                _path(place, what), type(value).__name__, "text, numbers, lists and objects", "not JSON data"
-            )
+        if not isinstance(value, dict | list | tuple):
+            _check_scalar(value, place, what)
+            continue
+        if isinstance(value, dict):
+            _check_keys(value, place, what)
+        if place is not None and place.depth >= MAX_DEPTH:
+            raise _too_deep(_path(place, what))
+        for key, inner in value.items() if isinstance(value, dict) else enumerate(value):
+            if not _is_surely_valid(inner):
+                stack.append((inner, _Location(key, place)))
+
+
+def _check_scalar(value: object, place: _Location | None, what: str) -> None:
+    if isinstance(value, str) and not _is_valid_text(value):
+        raise ScenarioError(_path(place, what), ascii(value), "valid Unicode text", "an unpaired surrogate")
+    if isinstance(value, float) and not math.isfinite(value):
+        raise ScenarioError(_path(place, what), str(value), "a finite number", "not a finite number")
+    if isinstance(value, int) and value.bit_length() >= HUGE:
+        raise _too_long(_path(place, what))
+    if not isinstance(value, str | float | int | None):
+        allowed = "text, numbers, lists and objects"
+        raise ScenarioError(_path(place, what), type(value).__name__, allowed, "not JSON data")
+
+
+def _check_keys(fields: dict[Any, Any], place: _Location | None, what: str) -> None:
+    if isinstance(fields, _WithRepeatedKey):
+        path = _path(_Location(fields.key, place), what)
+        raise ScenarioError(path, fields.key, "each field at most once", "field given twice")
+    for key in fields:
+        if not isinstance(key, str) or not (key.isascii() or _is_valid_text(key)):
+            raise ScenarioError(_path(place, what), ascii(key), "text as field names", "not a field name")
 
 
 def _is_valid_text(text: str) -> bool:

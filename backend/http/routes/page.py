@@ -73,18 +73,18 @@ async def preview_picture(
     server: Server, request: Request, hash: Annotated[str, Path(max_length=100)]
 ) -> Response:
     """The network of a short link, small."""
-    found = server.previews.get(hash)
-    if found is None:
+    png = server.previews.get(hash)
+    if png is None:
         server.rates.take(request)
         shared = await asyncio.to_thread(_shared, server.store, hash)
         if shared is not None:
-            found = await server.sessions.load.build(partial(preview.picture, shared))
-        if found is None:
+            png = await server.sessions.load.build(partial(preview.picture, shared))
+        if png is None:
             raise Refusal(404, "hash", hash, "a short link to a small network", "there is no picture")
-        preview.remember(server.previews, hash, found)
+        preview.remember(server.previews, hash, png)
     # Some chats load it on their own pages.
     headers = {"Cache-Control": "public, max-age=86400", "Cross-Origin-Resource-Policy": "cross-origin"}
-    return Response(found, media_type="image/png", headers=headers)
+    return Response(png, media_type="image/png", headers=headers)
 
 
 def _shared(store: Store, hash: str) -> Shared | None:
@@ -100,11 +100,11 @@ def _shared(store: Store, hash: str) -> Shared | None:
 async def page_file(server: Server, run: Annotated[str, Query(max_length=MAX_RUN)] = "") -> Response:
     """The page as a file that needs no server. `run`: a share link's fragment, which it opens."""
     path = _page_file(server)
-    name = {"Content-Disposition": 'attachment; filename="ringcast.html"'}
+    headers = {"Content-Disposition": 'attachment; filename="ringcast.html"'}
     if not run:
-        return FileResponse(path, headers=name)
+        return FileResponse(path, headers=headers)
     page = await asyncio.to_thread(lambda: with_values(path.read_text("utf-8"), run=run))
-    return HTMLResponse(page, headers=name)
+    return HTMLResponse(page, headers=headers)
 
 
 def _page_file(server: State) -> FilePath:
@@ -123,11 +123,11 @@ async def own_page(server: Server, path: str) -> Response:
     async with server.writes_page:
         if not server.page_policies:
             server.page_policies = await asyncio.to_thread(_publish, _page_file(server), folder)
-    found = _file(folder, path or "index.html", "python")
-    found.headers["Content-Security-Policy"] = server.page_policies.get(
+    response = _file(folder, path or "index.html", "python")
+    response.headers["Content-Security-Policy"] = server.page_policies.get(
         path, server.page_policies["index.html"]
     )
-    return found
+    return response
 
 
 def _publish(file: FilePath, folder: FilePath) -> dict[str, str]:
@@ -166,13 +166,14 @@ def _file(folder: FilePath, path: str, immutable: str) -> Response:
     """A file in a folder. Addresses of those below `immutable` carry a hash of their content, so they never change."""
     folder = folder.resolve()
     try:
-        found = (folder / path).resolve()
-        known = found.is_relative_to(folder) and found.is_file()
+        target = (folder / path).resolve()
+        exists = target.is_relative_to(folder) and target.is_file()
     except (OSError, ValueError):
-        known = False
-    if not known:
+        exists = False
+    if not exists:
         raise Refusal(404, f"/{path}"[:200], "", "the page at /, the API at /api", "there is nothing here")
-    lasts = found.is_relative_to(folder / immutable)
+    never_changes = target.is_relative_to(folder / immutable)
     return FileResponse(
-        found, headers={"Cache-Control": "public, max-age=31536000, immutable" if lasts else "no-cache"}
+        target,
+        headers={"Cache-Control": "public, max-age=31536000, immutable" if never_changes else "no-cache"},
     )

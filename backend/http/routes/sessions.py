@@ -35,8 +35,8 @@ async def create(server: Server, request: Request, body: NewSession) -> Created:
     else:
         document = body.scenario if body.example is None else examples.scenario(body.example)
         scenario = await asyncio.to_thread(load_scenario, document or {})
-        asked = body.from_s if prepared is None else examples.from_s(prepared)
-        start = Start(goal=from_s(asked, server.settings.max_virtual_s), play=True)
+        start_s = body.from_s if prepared is None else examples.from_s(prepared)
+        start = Start(goal=from_s(start_s, server.settings.max_virtual_s), play=True)
         if body.digest is not None:
             start.expected_digest = ExpectedDigest(body.digest, scenario.duration_s)
     if body.play is not None:
@@ -48,20 +48,20 @@ async def create(server: Server, request: Request, body: NewSession) -> Created:
     return Created(id=session.id, token=session.token, ws=f"/ws/{session.id}", note=session.note)
 
 
-def from_s(asked: float | None, most_s: float) -> float | None:
+def from_s(start_s: float | None, most_s: float) -> float | None:
     """The time to play to first, if any. Raises ScenarioError."""
-    if asked is not None and asked > most_s:
+    if start_s is not None and start_s > most_s:
         allowed = f"at most {most_s:,g} virtual seconds on this server"
-        raise ScenarioError("from_s", asked, allowed, "too far to be played to")
-    return asked or None
+        raise ScenarioError("from_s", start_s, allowed, "too far to be played to")
+    return start_s or None
 
 
 @router.get("/{id}", responses=refusals(404))
 async def info(server: Server, id: Id) -> SessionInfo:
     """What anybody may know about a session. Does not wake a parked one."""
-    found = await server.sessions.look(id)
-    if isinstance(found, Session):
-        run = found.run
+    session = await server.sessions.look(id)
+    if isinstance(session, Session):
+        run = session.run
         return SessionInfo(
             id=id,
             name=run.scenario.name,
@@ -69,18 +69,18 @@ async def info(server: Server, id: Id) -> SessionInfo:
             nodes=len(run.network.ids),
             t=run.now,
             digest=run.digest,
-            viewers=len(found.viewers),
-            playing=found.playback.playing,
+            viewers=len(session.viewers),
+            playing=session.playback.playing,
             parked=False,
         )
-    scenario = found.scenario
+    scenario = session.scenario
     return SessionInfo(
         id=id,
         name=scenario.get("name", ""),
         protocol=scenario["protocol"]["name"],
-        nodes=found.extra.get("nodes", 0),
-        t=found.t,
-        digest=found.digest,
+        nodes=session.extra.get("nodes", 0),
+        t=session.t,
+        digest=session.digest,
         viewers=0,
         playing=False,
         parked=True,
@@ -90,15 +90,15 @@ async def info(server: Server, id: Id) -> SessionInfo:
 @router.get("/{id}/scenario", responses=refusals(404))
 async def scenario(server: Server, id: Id) -> Document:
     """The document so far, every command in it. Does not wake a parked session."""
-    found = await server.sessions.look(id)
-    return found.document if isinstance(found, Session) else found.scenario
+    session = await server.sessions.look(id)
+    return session.document if isinstance(session, Session) else session.scenario
 
 
 @router.get("/{id}/report", responses=refusals(404, 503))
 async def report(server: Server, id: Id) -> Report:
     """The run report so far; GET /api/schemas/run-report describes it."""
-    made = await server.sessions.on(id, lambda session: run_report(session.finish_moment()))
-    return Report.model_validate(made)
+    document = await server.sessions.on(id, lambda session: run_report(session.finish_moment()))
+    return Report.model_validate(document)
 
 
 @router.get("/{id}/figures", responses=refusals(404, 503))
