@@ -51,7 +51,6 @@ class Sessions:
     def __init__(self, settings: Settings, store: Store) -> None:
         self.settings, self.store = settings, store
         self.live: dict[str, Session] = {}
-        self.started = time.monotonic()
         self.closing = False
         self.out_of_memory = False  # a session needed too much
         self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
@@ -76,10 +75,6 @@ class Sessions:
 
     def viewers_by_session(self) -> dict[str, int]:
         return {id: len(session.viewers) for id, session in self.live.items()}
-
-    def uptime(self) -> float:
-        """Seconds since the server came up."""
-        return time.monotonic() - self.started
 
     # --- from disk to memory
 

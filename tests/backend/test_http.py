@@ -10,8 +10,10 @@ import pytest
 
 from backend.errors import ErrorBody
 from backend.http.run_report import Report
-from backend.settings import ROOT
+from backend.live.limits import build
+from backend.settings import ROOT, Settings
 from engine.registry import protocols
+from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, scenario
@@ -34,6 +36,12 @@ def refused(response: Any, status: int) -> dict[str, str]:
     return problem.model_dump()
 
 
+def size_of(document: dict[str, Any]) -> tuple[int, int]:
+    """Nodes and links of a scenario, if a server can run it."""
+    network = build(load_scenario(document), Settings.from_env({})).network
+    return len(network.ids), len(network.links)
+
+
 def test_health(server: Serving) -> None:
     health = server.http.get("/api/health").json()
     assert health["ok"] is True
@@ -51,7 +59,7 @@ def test_every_example_can_be_played(server: Serving) -> None:
         if example["is_sweep"]:
             assert load_sweep(document).name == example["title"]
             continue
-        assert server.http.post("/api/scenarios/check", json=document).json()["ok"] is True
+        assert size_of(document) > (1, 0)
 
 
 def test_the_catalogue_lists_networks_that_can_be_had(server: Serving) -> None:
@@ -62,8 +70,7 @@ def test_the_catalogue_lists_networks_that_can_be_had(server: Serving) -> None:
     leipzig = server.http.get("/api/networks/leipzig").json()
     assert leipzig["facts"]["nodes"] == 210
     assert leipzig["facts"]["components"] == [210]
-    check = server.http.post("/api/scenarios/check", json={**LEIPZIG, "topology": leipzig["topology"]})
-    assert check.json() == {"ok": True, "nodes": 210, "links": 413, "events": 0}
+    assert size_of({**LEIPZIG, "topology": leipzig["topology"]}) == (210, 413)
     ranged = next(n for n in networks if n["range_m"] is not None)
     near = server.http.get(f"/api/networks/{ranged['name']}").json()["facts"]["links"]
     far = server.http.get(f"/api/networks/{ranged['name']}?range_m={ranged['range_m'] * 2}").json()["facts"][
@@ -92,8 +99,7 @@ def test_a_network_file_is_read(server: Serving) -> None:
     assert [n["id"] for n in found["topology"]["nodes"]] == ["a", "b", "c"]
     assert (found["drawing"]["links"], found["weak_links"], found["mobility"]) == ([0, 1, 1, 2], None, None)
     parts = {part: found[part] for part in ("topology", "workload")}
-    check = server.http.post("/api/scenarios/check", json={**LEIPZIG, **parts})
-    assert check.json()["nodes"] == 3
+    assert size_of({**LEIPZIG, **parts}) == (3, 2)
     walk = server.http.post("/api/networks", content=b"0 10 10 5 20 20\n0 30 10 5 30 20").json()
     assert walk["mobility"]["paths"]["1"] == [[0, 30, 10], [5, 30, 20]]
 
@@ -103,7 +109,7 @@ def test_a_movement_file_is_read(server: Serving) -> None:
     found = server.http.post("/api/mobility", json=file).json()
     assert (found["facts"]["nodes"], found["needs_range"]) == (2, True)
     parts = {part: found[part] for part in ("topology", "mobility")}
-    assert server.http.post("/api/scenarios/check", json={**LEIPZIG, **parts}).json()["nodes"] == 2
+    assert size_of({**LEIPZIG, **parts})[0] == 2
     named = server.http.post("/api/mobility", json={**file, "nodes": ["a", "b"]}).json()
     assert named["mobility"]["paths"] == {"a": [[0, 10, 10], [5, 20, 20]], "b": [[0, 30, 10]]}
     error = refused(server.http.post("/api/mobility", json={**file, "nodes": ["a"]}), 422)
@@ -153,8 +159,7 @@ def test_a_body_that_makes_no_sense_gets_words(server: Serving, body: bytes) -> 
 def test_a_wrong_scenario_is_refused_by_its_place(
     server: Serving, path: str, document: dict[str, Any]
 ) -> None:
-    for address, body in (("/api/sessions", {"scenario": document}), ("/api/scenarios/check", document)):
-        assert refused(server.http.post(address, json=body), 422)["path"] == path
+    assert refused(server.http.post("/api/sessions", json={"scenario": document}), 422)["path"] == path
 
 
 def test_a_body_that_is_too_big_is_refused_without_being_read(own_server: Callable[..., Serving]) -> None:
@@ -202,8 +207,9 @@ def test_too_many_requests_from_one_address(own_server: Callable[..., Serving]) 
 
 def test_a_network_too_big_for_this_server(own_server: Callable[..., Serving]) -> None:
     server = own_server(max_nodes=100)
-    for address, body in (("/api/sessions", {"scenario": LEIPZIG}), ("/api/scenarios/check", LEIPZIG)):
-        assert "100 nodes" in refused(server.http.post(address, json=body), 422)["allowed"]
+    assert (
+        "100 nodes" in refused(server.http.post("/api/sessions", json={"scenario": LEIPZIG}), 422)["allowed"]
+    )
     edges = "\n".join(f"{k} {k + 1}" for k in range(200)).encode()
     assert "100 nodes" in refused(server.http.post("/api/networks", content=edges), 422)["allowed"]
 
@@ -262,7 +268,7 @@ def test_pages_of_other_sites_cannot_post(server: Serving) -> None:
 
 def test_half_a_character_is_refused_like_anything_else(server: Serving) -> None:
     headers = {"Content-Type": "application/json"}
-    for path in ("/api/scenarios/check", "/api/sweeps/estimate", "/api/sessions"):
+    for path in ("/api/sweeps/estimate", "/api/sessions"):
         response = server.http.post(path, content=b'"\\ud800"', headers=headers)
         assert "ud800" in refused(response, 422)["value"]
 

@@ -113,7 +113,7 @@ def test_refusals_are_those_of_the_server(tmp_path: Path) -> None:
     async def journey() -> None:
         async with client(tmp_path) as page:
             assert (await page.ask("GET", "/api/nowhere")).status == 404
-            answer = await page.ask("POST", "/api/scenarios/check?x=ä", {"version": 7})
+            answer = await page.ask("POST", "/api/sessions?x=ä", {"scenario": {"version": 7}})
             assert answer.status == 422
             assert json.loads(answer.data)["error"]["message"]
             connection = await page.open("/ws/nobody")

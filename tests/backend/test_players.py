@@ -52,7 +52,7 @@ def test_a_session_elsewhere_answers_as_one_here(divided: Callable[..., Serving]
         assert server.http.get(f"/api/sessions/unknown{path}").status_code == 404
     with Viewer(f"ws://127.0.0.1:{server.port}/ws/unknown") as lost:
         assert lost.until_closed()[1] == Close.UNKNOWN_SESSION
-    assert server.http.post("/api/scenarios/check", json=scenario()).json()["nodes"] == 5
+    assert server.http.post("/api/networks", content=b"a b\nb c").json()["facts"]["nodes"] == 3
     refused = server.http.post("/api/sessions", json={"scenario": scenario(seed="x")})
     assert (refused.status_code, refused.json()["error"]["path"]) == (422, "seed")
 

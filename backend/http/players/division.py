@@ -29,7 +29,6 @@ log = logging.getLogger("ringcast")
 
 SESSIONS = "/api/sessions"
 CHECKS = (
-    "/api/scenarios/check",
     "/api/unlink",
     "/api/moments",
     "/api/networks",

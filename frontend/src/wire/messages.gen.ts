@@ -92,14 +92,6 @@ export interface Challenge {
   solution: Record<string, unknown>;
 }
 
-/** A scenario that can be run. */
-export interface Checked {
-  ok: true;
-  nodes: number;
-  links: number;
-  events: number;
-}
-
 /** One value of a parameter that is chosen from a list. */
 export interface Choice {
   value: string;
@@ -367,7 +359,6 @@ export interface Health {
   /** in memory */
   sessions: number;
   viewers: number;
-  uptime_s: number;
   /** where other machines on the network open the page; null: nowhere */
   lan_url: string | null;
   /** whether /ringcast.html is there: the page as a file without a server */
@@ -618,8 +609,6 @@ export interface NetworkFacts {
 export interface NetworkFormat {
   name: string;
   title: string;
-  /** `ringcast topology --to` can write it */
-  writable: boolean;
 }
 
 /** Where a new session starts from: exactly one of `scenario`, `link`, `example`. */
