@@ -215,7 +215,7 @@ def test_a_mistake_of_ours_ends_one_session_with_a_number_and_it_comes_back(
 def process(tmp_path: Path) -> Iterator[Callable[..., tuple[subprocess.Popen[str], int]]]:
     """Start `ringcast serve` and read where it serves."""
     started: list[subprocess.Popen[str]] = []
-    env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data"), "RINGCAST_STOP_S": "4"}
+    env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data")}
 
     def start() -> tuple[subprocess.Popen[str], int]:
         command = [sys.executable, "-m", "backend.cli", "serve", "--port", "0"]

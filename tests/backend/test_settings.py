@@ -30,7 +30,7 @@ def test_variables_of_others_are_left_alone() -> None:
 
 @pytest.mark.parametrize(
     ("name", "value"),
-    [("MAX_NODES", "many"), ("MAX_NODES", "0"), ("PAUSE_S", "-1"), ("MAX_BODY", "1e400"), ("FRAME_S", "nan")],
+    [("MAX_NODES", "many"), ("MAX_NODES", "0"), ("PAUSE_S", "-1"), ("MAX_BODY", "1e400"), ("STEP_S", "nan")],
 )
 def test_a_wrong_setting_is_named(name: str, value: str) -> None:
     with pytest.raises(ScenarioError) as caught:
