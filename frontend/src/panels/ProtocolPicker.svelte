@@ -1,6 +1,7 @@
 <!-- The form for the protocol and its parameters, built from their declaration. -->
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
+  import { debounce } from '../debounce'
   import { plural, capitalise, warningText } from '../format'
   import { SEED, checkNumber } from '../numberRange'
 
@@ -62,20 +63,14 @@
   $effect(() => {
     const [name, asked] = [chosen?.name, params]
     if (!name || invalid) return
-    let late = false
-    const look = async (): Promise<void> => {
+    return debounce(async (signal) => {
       try {
-        const found = await api.cautions(name, asked)
-        if (!late) [cautions, clash] = [found, null]
+        const answer = await api.cautions(name, asked)
+        if (!signal.aborted) [cautions, clash] = [answer, null]
       } catch (error) {
-        if (!late) [cautions, clash] = [[], asProblem(error)]
+        if (!signal.aborted) [cautions, clash] = [[], asProblem(error)]
       }
-    }
-    const timer = setTimeout(() => void look(), 200)
-    return () => {
-      late = true
-      clearTimeout(timer)
-    }
+    })
   })
   const about = (p: Param): Caution[] => cautions.filter((caution) => caution.params[0] === p.name)
   const clashes = (p: Param): boolean => clash?.path === `protocol.params.${p.name}`

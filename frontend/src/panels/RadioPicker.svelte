@@ -1,6 +1,7 @@
 <!-- What the messages travel through: presets, every setting, and what the protocol should change along with it. -->
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
+  import { debounce } from '../debounce'
   import { plural } from '../format'
 
   import { companions, presetOf, presetsOf, radioModels, radioName, radioOf } from '../run/radios'
@@ -55,16 +56,10 @@
   $effect(() => {
     const asked = radio
     if (invalid) return
-    let late = false
-    const ask = async (): Promise<void> => {
-      const found = await api.radioSummary(asked).catch(() => '') // starting a run reports the error
-      if (!late) summary = found
-    }
-    const timer = setTimeout(() => void ask(), 200)
-    return () => {
-      late = true
-      clearTimeout(timer)
-    }
+    return debounce(async (signal) => {
+      const answer = await api.radioSummary(asked).catch(() => '') // starting a run reports the error
+      if (!signal.aborted) summary = answer
+    })
   })
 
   function take({ kind: wanted, ...given }: Radio): void {

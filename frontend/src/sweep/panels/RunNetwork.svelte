@@ -1,10 +1,9 @@
 <!-- A small picture of the network of a run. It stays until the next one is loaded. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { readTheme } from '../../canvas/theme'
-  import { paintStaticNetwork } from '../../canvas/staticNetwork'
+  import { debounce } from '../../debounce'
   import { count, plural } from '../../format'
-  import { theme } from '../../theme.svelte'
+  import NetworkPicture from '../../panels/NetworkPicture.svelte'
   import type { SweepNetwork } from '../../wire/messages.gen'
   import { formatShort } from '../measures'
   import type { Result } from '../result.svelte'
@@ -12,42 +11,23 @@
   let { result, run }: { result: Result; run: number } = $props()
   /** Delay before loading, so that quick steps skip the runs between, ms. */
   const SETTLED_MS = 120
-  const SHARPEST = 3
 
   let shown = $state.raw<{ run: number; network: SweepNetwork | null } | null>(null)
-  let canvas = $state.raw<HTMLCanvasElement>()
-  let [width, height] = $state([0, 0])
   const network = $derived(shown?.network ?? null)
   const picture = $derived(network?.picture ?? null)
 
   $effect(() => {
-    const wanted = run
-    const known = result.networks.get(wanted)
-    if (known) {
-      shown = { run: wanted, network: known }
+    const cached = result.networks.get(run)
+    if (cached) {
+      shown = { run, network: cached }
       return
     }
-    const asked = new AbortController()
-    const ask = async (): Promise<void> => {
+    const delay = untrack(() => shown) ? SETTLED_MS : 0
+    return debounce(async (signal) => {
       // Errors are shown with the run.
-      const found = await result.network(wanted, asked.signal).catch(() => null)
-      if (!asked.signal.aborted) shown = { run: wanted, network: found }
-    }
-    const timer = setTimeout(() => void ask(), untrack(() => shown) ? SETTLED_MS : 0)
-    return () => {
-      clearTimeout(timer)
-      asked.abort()
-    }
-  })
-
-  const palette = $derived.by(() => {
-    void theme.name // the colours are read anew
-    return canvas && readTheme(canvas)
-  })
-  $effect(() => {
-    if (!canvas || !palette || !picture || width < 40 || height < 40) return
-    const ratio = Math.min(devicePixelRatio || 1, SHARPEST)
-    paintStaticNetwork(canvas, picture, { width, height, ratio }, palette)
+      const loaded = await result.network(run, signal).catch(() => null)
+      if (!signal.aborted) shown = { run, network: loaded }
+    }, delay)
   })
 
   const facts = $derived.by(() => {
@@ -74,10 +54,8 @@
         aria-label={picture?.parent
           ? 'The network: the tree it comes to in bold, its root a square'
           : 'The network'}
-        bind:clientWidth={width}
-        bind:clientHeight={height}
       >
-        <canvas bind:this={canvas}></canvas>
+        <NetworkPicture network={picture} />
       </div>
     {/if}
     <figcaption>
@@ -97,12 +75,6 @@
     background: var(--paper);
     border-radius: var(--r2);
     overflow: hidden;
-  }
-  canvas {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
   }
   figcaption {
     min-height: 2.84em;

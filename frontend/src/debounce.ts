@@ -1,0 +1,12 @@
+/**
+ * For an effect that asks the server: waits until its input has rested, and returns the effect's clean-up.
+ * The signal is aborted when the answer is no longer wanted.
+ */
+export function debounce(ask: (signal: AbortSignal) => Promise<void>, ms = 200): () => void {
+  const request = new AbortController()
+  const timer = setTimeout(() => void ask(request.signal), ms)
+  return () => {
+    clearTimeout(timer)
+    request.abort()
+  }
+}
