@@ -16,7 +16,6 @@ from tests.engine.support import converge, legitimate, subscribe
 
 Z = 5
 LATTICE = {"kind": "zones", "Z": Z}
-SCATTERED = {"kind": "geometric", "n": 16, "mean_degree": 6}
 Rule = Callable[[list[tuple[int, int]]], list[Area]]
 places = some.lists(
     some.tuples(some.integers(0, SIDE - 1), some.integers(0, SIDE - 1)), min_size=1, max_size=40, unique=True

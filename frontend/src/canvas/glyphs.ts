@@ -2,13 +2,13 @@
  * The symbols of the pictures and the page, as SVG path data. Each is readable without colour.
  */
 import { n, shape } from './shapes'
-import type { Ink } from './theme'
+import type { Token } from './theme'
 
 /** One stroke of a symbol. Hatched fills are amber on soft amber. */
 export interface Part {
   d: string
-  fill?: Ink | 'hatch'
-  stroke?: Ink
+  fill?: Token | 'dot' | 'hatch'
+  stroke?: Token
   width?: number
   dash?: readonly number[]
 }
@@ -285,6 +285,9 @@ export const ICON: Partial<Record<Glyph, number>> = {
   'dead-end': 6,
 }
 
+/** Triangles look centred a little below the middle of their box. */
+const SINK: Partial<Record<Glyph, number>> = { wrong: 0.8, 'wrong-subscriber': 0.8, bad: 0.4 }
+
 /**
  * A symbol as an inline `<svg>` with a 16 × 16 view box (line samples: 20 × 16), coloured by the page's tokens.
  *
@@ -295,13 +298,7 @@ export function glyphSvg(name: Glyph, size = 16): string {
   const half = wide ? 10 : 8
   const id = `hatch-${++hatches}`
   const parts = glyph(name, ICON[name] ?? (wide ? 9 : 7))
-  // Triangles look centred a little below the middle of their box.
-  const sink =
-    name.startsWith('wrong') && name !== 'wrong-root' && name !== 'wrong-delivered'
-      ? 0.8
-      : name === 'bad'
-        ? 0.4
-        : 0
+  const sink = SINK[name] ?? 0
   const body = parts.map((p) => partSvg(p, id)).join('')
   const defs = parts.some((p) => p.fill === 'hatch') ? hatchSvg(id) : ''
   return (
@@ -312,14 +309,7 @@ export function glyphSvg(name: Glyph, size = 16): string {
 
 let hatches = 0
 
-const token = (ink: Ink): string =>
-  ink === 'dot'
-    ? 'var(--dot, var(--tri))'
-    : ink === 'twig' || ink === 'spoke' || ink === 'link'
-      ? 'var(--chord)'
-      : ink === 'path'
-        ? 'var(--pub)'
-        : `var(--${ink})`
+const token = (ink: Token | 'dot'): string => (ink === 'dot' ? 'var(--dot, var(--tri))' : `var(--${ink})`)
 
 function partSvg(p: Part, hatchId: string): string {
   const fill = p.fill === 'hatch' ? `url(#${hatchId})` : p.fill ? token(p.fill) : 'none'

@@ -4,6 +4,7 @@ export interface RunPosition {
   run: number
   x: number
   y: number
+  /** Series and facet, by index. */
   s: number
   f: number
 }
@@ -26,33 +27,15 @@ export function nextRun(
     case 'ArrowDown':
       return beside(stops, from, key === 'ArrowUp' ? 1 : -1)
     case 'ArrowLeft':
-    case 'ArrowRight':
-      return across(
-        stops,
-        from,
-        (a) => a.x,
-        key === 'ArrowRight' ? 1 : -1,
-        (a) => a.s === from.s && a.f === from.f,
-      )
+    case 'ArrowRight': {
+      const series = stops.filter((a) => a.s === from.s && a.f === from.f)
+      return across(series, from, 'x', key === 'ArrowRight' ? 1 : -1)
+    }
     case 'PageUp':
     case 'PageDown': {
       const way = key === 'PageDown' ? 1 : -1
-      return (
-        across(
-          stops,
-          from,
-          (a) => a.s,
-          way,
-          (a) => a.x === from.x && a.f === from.f,
-        ) ??
-        across(
-          stops,
-          from,
-          (a) => a.f,
-          way,
-          () => true,
-        )
-      )
+      const column = stops.filter((a) => a.x === from.x && a.f === from.f)
+      return across(column, from, 's', way) ?? across(stops, from, 'f', way)
     }
     case 'Home':
     case 'End': {
@@ -78,16 +61,14 @@ function beside(stops: readonly RunPosition[], from: RunPosition, way: 1 | -1): 
 function across(
   stops: readonly RunPosition[],
   from: RunPosition,
-  along: (a: RunPosition) => number,
+  along: 'x' | 's' | 'f',
   way: 1 | -1,
-  fits: (a: RunPosition) => boolean,
 ): number | null {
-  const ahead = stops.filter((a) => fits(a) && (along(a) - along(from)) * way > 0)
+  const distance = (a: RunPosition): number => (a[along] - from[along]) * way
+  const ahead = stops.filter((a) => distance(a) > 0)
   if (!ahead.length) return null
-  const nearest = ahead.reduce((a, b) =>
-    Math.abs(along(b) - along(from)) < Math.abs(along(a) - along(from)) ? b : a,
-  )
+  const nearest = ahead.reduce((a, b) => (distance(b) < distance(a) ? b : a))
   return ahead
-    .filter((a) => along(a) === along(nearest))
+    .filter((a) => a[along] === nearest[along])
     .reduce((a, b) => (Math.abs(b.y - from.y) < Math.abs(a.y - from.y) ? b : a)).run
 }
