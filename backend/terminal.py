@@ -16,11 +16,6 @@ def count(text: str) -> int:
     return _whole_number(text, 1, MAX_COUNT, f"{MAX_COUNT:,}")
 
 
-def count_or_zero(text: str) -> int:
-    """Argument type: a whole number, 0 included."""
-    return _whole_number(text, 0, MAX_COUNT, f"{MAX_COUNT:,}")
-
-
 def seed(text: str) -> int:
     """Argument type: a seed."""
     return _whole_number(text, 0, MAX_SEED, "2^63 - 1")

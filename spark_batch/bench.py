@@ -24,6 +24,7 @@ from spark_batch.session import Session, connect
 from spark_batch.worker_state import load_code, parse_sweep
 
 PROCESSES = 2
+SLICES = 10
 Chunk = tuple[int, int, int]
 """Number, first run, end (exclusive)."""
 
@@ -32,9 +33,6 @@ def add_options(parser: ArgumentParser) -> None:
     """The command's options."""
     parser.add_argument(
         "--runs", type=int, default=100_000, help="runs of each kind, at least (default: %(default)s)"
-    )
-    parser.add_argument(
-        "--slices", type=int, default=10, help="slices of each kind of runs (default: %(default)s)"
     )
 
 
@@ -134,7 +132,7 @@ def run(args: Namespace) -> int:
     try:
         with get_context("spawn").Pool(PROCESSES) as pool:
             for kind, document in documents(args.runs).items():
-                race(session, pool, kind, load_sweep(document), args.slices)
+                race(session, pool, kind, load_sweep(document), SLICES)
     finally:
         session.stop()
     return 0

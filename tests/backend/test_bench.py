@@ -11,7 +11,6 @@ from backend.cli import main as ringcast
 from backend.research.bench import (
     engine,
     engine_report,
-    interpreted,
     kernels,
     main,
     moving,
@@ -134,24 +133,22 @@ def test_figures_go_between_the_marks_and_the_plot_is_drawn(
 
 
 @pytest.mark.parametrize(
-    "argv", [["--help"], ["interpreted", "--help"], ["engine", "--help"], ["kernels", "--help"]]
+    "argv", [["--help"], ["scale", "--help"], ["engine", "--help"], ["kernels", "--help"]]
 )
 def test_help_tells_of_all(argv: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit) as stop:
         main(argv)
     assert stop.value.code == 0
     out = capsys.readouterr().out
-    assert "engine" in out
-    assert ("--quick" in out) == (argv[0] in ("engine", "kernels"))
+    assert ("Other benchmarks" in out) == (argv == ["--help"])
+    assert ("--quick" in out) == (argv[0] != "scale")
 
 
 @pytest.mark.parametrize(
     ("argv", "expected"),
     [
-        (["--nodes", "0"], "--nodes: '0'; allowed are whole numbers from 1 to"),
-        (["--nodes", "8"], "--nodes: too few"),
-        (["--repeat", "few"], "--repeat: 'few'; allowed are whole numbers from 1 to"),
-        (["--memory-nodes", "-1"], "--memory-nodes: '-1'; allowed are whole numbers from 0 to"),
+        (["moving", "--nodes", "0"], "--nodes: '0'; allowed are whole numbers from 1 to"),
+        (["moving", "--repeat", "few"], "--repeat: 'few'; allowed are whole numbers from 1 to"),
         (["kernels", "--prove", "0"], "--prove: '0'; allowed are whole numbers from 1 to"),
         (["kernels", "--prove", "9" * 30], "allowed are whole numbers from 1 to 10,000,000"),
         (["kernels", "--way", "ringps"], "--way: the benchmark counts all ways"),
@@ -169,17 +166,6 @@ def test_numbers_that_make_no_sense_are_refused(
         code = stop.code
     assert code == 2
     assert expected in capsys.readouterr().err
-
-
-def test_the_interpreted_engine_beside_simpy(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(interpreted, "SLICE_S", 0.05)
-    assert main(["--nodes", "60", "--repeat", "1", "--memory-nodes", "60"]) == 0
-    out = capsys.readouterr().out
-    for name in ("ringcast, tree layer", "SimPy, lean", "SimPy, idiomatic", "ringcast, PSVR stack, digest"):
-        assert re.search(rf"^{name}.* \d+\.\d\d\d ", out, re.MULTILINE), name
-    assert re.search(r"peak memory \d+ MB", out)
 
 
 def test_kernels_beside_networkx(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:

@@ -1,32 +1,10 @@
-"""`ringcast bench`: the speed of the engines, beside other programs with the same workload.
-
-- `interpreted` (default): the interpreted engine beside SimPy, in half a minute.
-- `classroom`: 300 watchers of one run, and 100 visitors who open one link.
-- `engine`: both engines beside SimPy and C++ on networks of three sizes, memory, starts, threads; some minutes, see
-  docs/performance.md.
-- `kernels`: the static kernels beside networkx, or with `--prove` beside the event engine.
-- `moving`: what it costs that nodes move.
-- `radio`: both engines on positions of a testbed under a real radio.
-- `scale`: time and memory of PSVR on 100 to 1,000,000 nodes.
-- `spark`: sweeps on Spark beside a plain pool of processes.
-- `steps`: the longest steps of live sessions on large networks, for each protocol and command.
-"""
+"""`ringcast bench`: the speed of the engines, beside other programs with the same workload. One module each."""
 
 import argparse
 from importlib import import_module
 
-PARTS = (
-    "interpreted",
-    "classroom",
-    "engine",
-    "kernels",
-    "live",
-    "moving",
-    "radio",
-    "scale",
-    "spark",
-    "steps",
-)
+PARTS = ("engine", "classroom", "kernels", "live", "moving", "radio", "scale", "spark", "steps")
+"""The first is the default."""
 
 
 def parser(part: str | None) -> argparse.ArgumentParser:

@@ -22,7 +22,6 @@ GOALS = {"compiled": 90, "routes": 85}
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
-    parser.add_argument("--quick", action="store_true", help="takes some seconds, for tests")
     parser.add_argument(
         "--runs", type=count, default=100_000, metavar="N", help="runs of each kind (default: %(default)s)"
     )
@@ -63,8 +62,7 @@ def markdown(slices: list[dict[str, Any]]) -> str:
 def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print the table. Raises: MissingExtra"""
     require("spark", "bench spark")
-    runs, count = (400, 2) if args.quick else (args.runs, 10)
-    command = [sys.executable, "-m", "spark_batch", "bench", "--runs", str(runs), "--slices", str(count)]
+    command = [sys.executable, "-m", "spark_batch", "bench", "--runs", str(args.runs)]
     slices: list[dict[str, Any]] = []
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
