@@ -39,11 +39,12 @@ def visit(server: Serving, engine: str) -> list[Any]:
             viewer.command(k, **command)
             run = play_to(viewer, 20.0 * k + 1.0)
             seen += [moment(run), run["recovery"], deepcopy(viewer.mirror.state()), viewer.until("inspect")]
+        publication = viewer.all("publication")[-1]
         seen += [
-            viewer.all("publication")[-1],
+            publication,
             sorted(row for frame in viewer.frames() for row in frame.sends),
         ]
-        assert seen[-2]["done"]
+        assert publication["done"]
         assert seen[-1]
         for question in ("publications/1/why", f"nodes/{ids[0]}/origin?layer=tree&fact=Parent&t=30"):
             seen.append(server.http.get(f"{address}/{question}").raise_for_status().json())
