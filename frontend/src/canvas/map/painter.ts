@@ -22,6 +22,8 @@ import { Walking } from './walking'
 import { paintWave, waveState } from './wave'
 
 const OVERSCAN = 64
+/** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
+const LINK_MS = 0.003
 
 export interface Moment {
   scene: Scene
@@ -115,8 +117,9 @@ export class Painter {
     const { ground, stale, walking } = this
     if (scene.walks && walking.step(scene, wall, now, reducedMotion)) stale.ground = true
     // States arrive often: limit expensive repaints to a fifth of the time.
+    const cost = Math.max(ground.cost, scene.world.m * LINK_MS)
     // Links of nodes that move stay with them.
-    const due = scene.walks || (!ground.fading(wall) && wall - this.groundPainted > ground.cost * 5)
+    const due = scene.walks || (!ground.fading(wall) && wall - this.groundPainted > cost * 5)
     if (!ground.follow(scene.camera, settled) && !(stale.ground && due)) return
     const draw = (ctx: CanvasRenderingContext2D): void => this.drawGround(ctx, scene, ground.bounds)
     ground.repaint(scene.camera, draw, stale.fade && settled && !reducedMotion && !scene.walks, wall)

@@ -3,7 +3,7 @@ import type { Flights, MessageKind } from '../../run/model'
 import type { MessageSprites } from '../messageSprites'
 import { LOSSES } from '../glyphs'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
-import type { Scene } from './scene'
+import { DOTS, type Scene } from './scene'
 
 /** Paints the path of the current publication thick, older ones thin. */
 export function paintTrails(
@@ -111,5 +111,5 @@ export function paintMessages(
       u,
     )
   })
-  messageSprites.paint(ctx, theme, arrow, Math.max(2.2, Math.min(6, 0.85 * r)))
+  messageSprites.paint(ctx, theme, arrow, r < DOTS ? r : Math.max(2.2, Math.min(6, 0.85 * r)))
 }

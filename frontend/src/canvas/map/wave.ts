@@ -1,9 +1,9 @@
 /**
  * The healing wave, below the nodes: a thin ring around who has something to learn, a flash when it has learned it, and
- * then a tint, darker the longer it took.
+ * then a tint, darker the longer it took. Where nodes are only dots, a square stands for ring and flash.
  */
 import { FLAG } from '../../run/model'
-import { DOTS, LOOK, reach, type Scene } from './scene'
+import { DOTS, reach, type Scene } from './scene'
 
 /** Virtual s; and at high speeds at least so many seconds on the wall. */
 const FLASH_S = 0.9
@@ -17,13 +17,14 @@ export interface WaveState {
   moving: boolean
 }
 
-export function waveState({ state, walks }: Scene, now: number, speed: number): WaveState {
+export function waveState({ state, walks, r }: Scene, now: number, speed: number): WaveState {
   // Nodes that move always have something to learn.
   if (walks) return { tint: -1, moving: false }
   let latest = -1
   for (const at of state.healing.learnedAt) latest = Math.max(latest, at)
-  if (latest === Infinity) return { tint: 1, moving: true }
+  if (latest === Infinity) return { tint: 1, moving: r >= DOTS }
   const left = latest < 0 ? -1 : latest + FLASH_S * Math.max(1, speed) + TINT_S - now
+  if (r < DOTS) return { tint: left > TINT_S ? 1 : -1, moving: false }
   return { tint: left < 0 ? -1 : Math.min(1, left / 2), moving: left > TINT_S || (left > 0 && left < 2) }
 }
 
@@ -35,12 +36,23 @@ export function paintWave(
   tint: number,
   reducedMotion: boolean,
 ): void {
-  const { state, look, sx, sy, theme, world } = scene
+  const { state, look, sx, sy, theme, r } = scene
   const { healing, flags } = state
-  const r = Math.max(DOTS, scene.r)
   const around = (v: number): number => Math.max(r * 2, reach(look[v]!, r) + 0.5)
   const lasts = FLASH_S * Math.max(1, speed)
   paintNews(ctx, scene)
+  const nodes = visibleNodes(scene)
+  // While the wave rolls, only who waits for it.
+  const lacks = healing.learnedAt.includes(Infinity) ? healing.learned : FLAG.anyWrong
+  const waiting = nodes.filter((v) => flags[v]! & lacks && !(flags[v]! & healing.place))
+  if (r < DOTS) {
+    const flashing = nodes.filter(
+      (v) => healing.learnedAt[v]! >= Math.max(0, now - lasts) && healing.learnedAt[v]! <= now,
+    )
+    paintSquares(ctx, scene, waiting, theme.color.wrong)
+    paintSquares(ctx, scene, flashing, theme.color.legit)
+    return
+  }
   const disc = (v: number, radius: number): void => {
     ctx.moveTo(sx[v]! + radius, sy[v]!)
     ctx.arc(sx[v]!, sy[v]!, radius, 0, 2 * Math.PI)
@@ -49,14 +61,11 @@ export function paintWave(
   ctx.lineWidth = 1
   ctx.globalAlpha = theme.dark ? 0.65 : 0.75
   ctx.beginPath()
-  // While the wave rolls, only who waits for it.
-  const lacks = healing.learnedAt.includes(Infinity) ? healing.learned : FLAG.anyWrong
-  for (let v = 0; v < world.n; v++)
-    if (flags[v]! & FLAG.alive && flags[v]! & lacks && !(flags[v]! & healing.place)) disc(v, around(v))
+  for (const v of waiting) disc(v, around(v))
   ctx.stroke()
-  for (let v = 0; v < world.n; v++) {
+  for (const v of nodes) {
     const at = healing.learnedAt[v]!
-    if (at < 0 || at === Infinity || !(flags[v]! & FLAG.alive) || look[v] === LOOK.failed) continue
+    if (at < 0 || at === Infinity) continue
     const age = (now - at) / lasts
     if (age < 0) continue
     if (age < 1) {
@@ -78,6 +87,26 @@ export function paintWave(
       ctx.fill()
     }
   }
+  ctx.globalAlpha = 1
+}
+
+/** The nodes that are on, and in the picture or near it. */
+function visibleNodes({ state, sx, sy, r, camera }: Scene): number[] {
+  const inside = (x: number, size: number): boolean => x > -6 * r && x < size + 6 * r
+  return [...state.flags.keys()].filter(
+    (v) => state.flags[v]! & FLAG.alive && inside(sx[v]!, camera.width) && inside(sy[v]!, camera.height),
+  )
+}
+
+function paintSquares(
+  ctx: CanvasRenderingContext2D,
+  { sx, sy }: Scene,
+  nodes: number[],
+  color: string,
+): void {
+  ctx.fillStyle = color
+  ctx.globalAlpha = 0.4
+  for (const v of nodes) ctx.fillRect(Math.round(sx[v]!) - 2, Math.round(sy[v]!) - 2, 4, 4)
   ctx.globalAlpha = 1
 }
 

@@ -33,7 +33,8 @@ export const RING: Overlay = {
     // A tree of n nodes makes a ring of 2(n − 1) positions.
     const due = Math.max(0, 2 * ((parts[0]?.size ?? 0) - 1))
     if (!ringLength) return 'not closed yet'
-    return `${count(ringLength)}${ringLength === due ? '' : ` → ${count(due)}`} positions`
+    if (ringLength === due) return `${count(due)} positions`
+    return `${count(ringLength)} → ${count(due)}${due < 1000 ? ' positions' : ''}`
   },
   ends: 'positions',
   draw,
@@ -78,7 +79,7 @@ function paintGround(ctx: CanvasRenderingContext2D, scene: Spokes): void {
   if (scene.state.healing.since > 0 && waiting)
     paintMiddle(ctx, scene, count(waiting), waiting === 1 ? 'waits for its number' : 'wait for a number')
   else if (ring.placed < ring.members)
-    paintMiddle(ctx, scene, `${ring.placed} of ${ring.members}`, 'nodes have positions')
+    paintMiddle(ctx, scene, `${count(ring.placed)} of ${count(ring.members)}`, 'nodes have positions')
 }
 
 /** Spokes by what their nodes lack. */
