@@ -1,4 +1,4 @@
-"""`ringcast bench steps`: the longest steps of live sessions, which delay all others on the same server.
+"""`ringcast bench steps`: the longest steps of live sessions, during which they answer nobody.
 
 A session plays on a large network with one viewer, who selects a node and then gives one command of each kind. A step is
 what a session does until others have their turn. Its CPU time is measured. Nobody waits: the clock skips idle time.
