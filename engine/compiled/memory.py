@@ -364,6 +364,9 @@ class Flat:
     def __getitem__(self, v: int) -> Any:
         return self.data[v]
 
+    def __contains__(self, value: Any) -> bool:
+        return value in self.data
+
     def __setitem__(self, v: int, value: Any) -> None:
         self.data[v] = value
 
