@@ -108,6 +108,7 @@ class Frames:
         latest = self.run.publications[-1:]
         if not latest or self._takes_off == AIRBORNE:
             return []
+        self.run.simulation.list_sends(latest)
         sends = latest[0].sends[:MAX_SENDS]
         return [
             row

@@ -80,8 +80,8 @@ class Snapshots:
             self.add(run)
 
     def add(self, run: Run) -> Snapshot | None:
-        """Take a snapshot now, unless the network is too large for that."""
-        if BYTES_A_NODE[self.engine] * len(run.network.ids) > self.most_bytes:
+        """Take a snapshot now, unless the network is too large for that, or the run is not judged."""
+        if run.sample_s == inf or BYTES_A_NODE[self.engine] * len(run.network.ids) > self.most_bytes:
             return None
         start = cpu_time()
         given = commands_given(run, self.planned)

@@ -6,7 +6,7 @@ import numpy as np
 
 from engine.compiled.simulator import CompiledSimulator
 
-LEFT_OUT = {"trace", "traced", "watched", "hops", "known", "offset", "streams"}
+LEFT_OUT = {"trace", "traced", "watched", "offset", "streams"}
 """Arrays that only serve a reader, or follow from network and seed."""
 
 

@@ -419,10 +419,15 @@ class CompiledSimulator:
         rows, times = self.net.deliveries[new].tolist(), self.net.deliveries_t[new].tolist()
         return [(number, v, t, hops) for (number, v, hops), t in zip(rows, times, strict=True)]
 
-    def publication_sends(self, known: int) -> list[tuple[int, float, int, int, Any]]:
-        """(publication, time, from, to, message) of every message that carried one; `known` as above."""
-        new = slice(known, self.k[kernel.SENDS])
-        rows, times = self.net.sends[new].tolist(), self.net.sends_t[new].tolist()
+    def last_sent(self, nodes: Sequence[int]) -> dict[int, int]:
+        """The publication that each of these nodes has sent last, if any."""
+        sends = self.net.sends[: self.k[kernel.SENDS]]
+        return {v: number for number, v in sends[np.isin(sends[:, 1], nodes), :2].tolist()}
+
+    def publication_sends(self, numbers: list[int]) -> list[tuple[int, float, int, int, Any]]:
+        """(publication, time, from, to, message) of every message that carried one of these, in order."""
+        chosen = np.flatnonzero(np.isin(self.net.sends[: self.k[kernel.SENDS], 0], numbers))
+        rows, times = self.net.sends[chosen].tolist(), self.net.sends_t[chosen].tolist()
         return [
             (row[0], t, row[1], row[2], trace.message(self.stack, row[3], row[4:]))
             for row, t in zip(rows, times, strict=True)

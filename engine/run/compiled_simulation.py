@@ -15,7 +15,7 @@ from engine.compiled.state_view import StateView
 from engine.core.declare import Layer
 from engine.core.simulator import Simulator
 from engine.core.trace import Record
-from engine.run.deliveries import DeliveryLog
+from engine.run.deliveries import DeliveryLog, Publication
 from engine.run.simulation import Simulation, Trees
 
 
@@ -40,7 +40,8 @@ class CompiledSimulation(Simulation):
         # With `by_use` the truth may change with every sample.
         self._samples_in_run = self._counts_compiled and not self.by_use
         self.sim.by_use = self.by_use
-        self._logged_deliveries = self._logged_sends = self._logged_events = 0  # of the engine's own logs
+        self._logged_deliveries = self._logged_events = 0  # of the engine's own logs
+        self._part, self._part_of = list[int](), (-1, -1)  # and the state of the network that it is about
         self._link_slots = np.zeros(0, np.int64)  # by link: that of its first node
         # Where Python judges: the state as lists, the latest result, and the truth it was compared with.
         self._state, self._wrong = StateView(self.sim), tuple[int, ...]()
@@ -85,6 +86,7 @@ class CompiledSimulation(Simulation):
         return found
 
     def judged(self) -> tuple[int, ...]:
+        self.changes += self.by_use  # perhaps
         if self._counts_compiled:
             wrong: tuple[int, ...] = self.sim.count_wrong()
             self.legitimacy.bits = self.sim.net.bits.tolist()
@@ -111,7 +113,12 @@ class CompiledSimulation(Simulation):
     # --- commands
 
     def part(self) -> list[int]:
-        return self.with_clients(self.sim.parts())
+        if self._part_of != (self.changes, self.network.epoch):
+            self._part, self._part_of = (
+                self.with_clients(self.sim.parts()),
+                (self.changes, self.network.epoch),
+            )
+        return self._part
 
     def world_changed(self) -> None:
         super().world_changed()
@@ -177,7 +184,7 @@ class CompiledSimulation(Simulation):
         states = alive * (works[there] | works[back] << 1) | up[back] << 2 | up[there] << 3
         return bytes(states.astype(np.uint8))
 
-    def delivery_log(self, *, with_sends: bool = True) -> DeliveryLog:
+    def delivery_log(self) -> DeliveryLog:
         """The same as the interpreted engine collects from its records."""
         sim, published = self.sim, self.deliveries.all
         if self._logged_events != sim.events:
@@ -189,12 +196,19 @@ class CompiledSimulation(Simulation):
                     p.routed = sim.routed(p.number)
         for number, v, t, hops in sim.first_deliveries(self._logged_deliveries):
             published[number - 1].delivered[v] = (t, hops)
-            self._logged_deliveries += 1
-        for number, t, v, w, m in sim.publication_sends(self._logged_sends) if with_sends else ():
-            published[number - 1].sends.append((t, v, w, m))
-            self.last_send[v] = number
-            self._logged_sends += 1
+        self._logged_deliveries = int(sim.k[kernel.DELIVERIES])
         return self.deliveries
+
+    def list_sends(self, publications: Sequence[Publication]) -> None:
+        behind = {p.number: p for p in publications if len(p.sends) < min(p.messages, kernel.KEPT_SENDS)}
+        for p in behind.values():
+            p.sends = []
+        for number, t, v, w, m in self.sim.publication_sends(list(behind)):
+            behind[number].sends.append((t, v, w, m))
+
+    def last_sent(self, v: int) -> Publication | None:
+        self.last_send = self.sim.last_sent([v])
+        return super().last_sent(v)
 
     # --- keeping
 
@@ -206,7 +220,9 @@ class CompiledSimulation(Simulation):
         other.changes = self.changes
         other.link_loss, other.bursts = self.link_loss, self.bursts
         other.legitimacy.bits = self.legitimacy.bits
-        other.deliveries, other.last_send = self.delivery_log(), self.last_send
+        other.deliveries = self.delivery_log()
+        self.list_sends(other.deliveries.all)
+        other.last_send = self.sim.last_sent(range(self.sim.n))
         other.deliveries.frames = convert.publication_frames(self.sim)
         for p in other.deliveries.all:
             p.hops = {v: hops - 1 for v, hops in enumerate(self.sim.net.received[p.number].tolist()) if hops}

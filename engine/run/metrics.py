@@ -29,7 +29,7 @@ class Results:
     @cached_property
     def deliveries(self) -> DeliveryLog:
         """What became of every publication, without the single messages."""
-        return self.run.simulation.delivery_log(with_sends=False)
+        return self.run.simulation.delivery_log()
 
     @cached_property
     def tallies(self) -> dict[str, int]:

@@ -15,8 +15,9 @@ from engine.scenario.scenario import as_document
 
 def run_report(run: Run) -> dict[str, Any]:
     """The run report of the contract: what was sent, who got what, how legitimate each layer is."""
-    simulation = run.simulation  # not its view: that copy needs more memory than a compiled run itself
+    simulation = run.simulation
     published, trees = run.publications, simulation.trees()
+    simulation.list_sends(published)
     latest = run.samples[-1][1] if run.samples else (0,) * len(run.layers)
     return {
         "engine": ENGINE_VERSION,

@@ -202,8 +202,12 @@ class Run:
 
     @property
     def is_large(self) -> bool:
-        """Whether the network is so large that even a run that is watched is better played by the compiled engine."""
-        return len(self.network.ids) > LARGE_NODES and not self.scenario.mobility.moves
+        """Whether the network is so large that even a run that is watched is better played by the compiled engine.
+
+        Not where nodes move or messages go to far nodes: then its arrays grow with the square of the nodes.
+        """
+        in_pairs = self.scenario.mobility.moves or self.protocol.has_far_messages
+        return len(self.network.ids) > LARGE_NODES and not in_pairs
 
     @property
     def now(self) -> float:

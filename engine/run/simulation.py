@@ -17,7 +17,7 @@ from engine.core.storage import columns
 from engine.core.trace import SEND, Record
 from engine.layers.truth import structure
 from engine.radios.radio import Radio
-from engine.run.deliveries import DeliveryLog
+from engine.run.deliveries import DeliveryLog, Publication
 from engine.run.inputs import Inputs
 from engine.run.legitimacy import Legitimacy
 from engine.run.live_network import LiveNetwork
@@ -312,9 +312,18 @@ class Simulation:
         """Change the interpreted engine's own data."""
         change(self.sim)
 
-    def delivery_log(self, *, with_sends: bool = True) -> DeliveryLog:
-        """What has become of every publication so far; the list of its messages can be left out."""
+    def delivery_log(self) -> DeliveryLog:
+        """What has become of every publication so far. Call `list_sends` before reading `sends`."""
         return self.deliveries
+
+    def list_sends(self, publications: Sequence[Publication]) -> None:
+        """Bring the `sends` of these publications up to date. Only the compiled engine does not by itself."""
+
+    def last_sent(self, v: int) -> Publication | None:
+        """The publication that node v has sent last, with its `sends`."""
+        found = self.delivery_log().get(self.last_send.get(v, NONE))
+        self.list_sends([found] if found else [])
+        return found
 
     def digest(self) -> str:
         """Hash over every record so far, 16 hexadecimal digits."""

@@ -191,7 +191,7 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
     found = layer.table(simulation.state(), v, c, sim.now)
     entries: list[int] = [entry for entry, _, _ in found["rows"]]
     wrong = simulation.wrong_entries(layer, v, c, entries)
-    used = simulation.delivery_log().get(simulation.last_send.get(v, NONE))
+    used = simulation.last_sent(v)
     sends = (
         [(to, m) for _, a, to, m in used.sends if a == v] if used is not None and used.channel == c else []
     )

@@ -11,6 +11,6 @@ __all__ = ["player"]
 os.environ["OPENBLAS_NUM_THREADS"] = "1"  # no engine needs its threads, and a copy would not have them
 import_module("numpy")  # the engine imports it late, which would be half of the start of each session
 
-gc.set_threshold(100_000, 20, 20)  # runs hold many objects for long: frequent collections only cost time
+gc.set_threshold(50_000, 2, 2)  # less often than usual, but old replays must not pile up
 gc.collect()
 gc.freeze()  # the garbage collector would touch, and thereby copy, the shared memory
