@@ -103,10 +103,12 @@ def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
     """For every broker, the subscribers in its part whose channels it does not know, or to whom no way leads."""
+    filters = st.routes.filters
     for s in range(st.env.n):
-        home = broker_of(st, truth, s)
+        home, subscribes = broker_of(st, truth, s), st.routes.wants[s] != 0
         for x in range(st.env.n):
-            wrong[x] += is_wrong(st, truth, x, s, home)
+            if subscribes or filters[x][s] != 0:  # saves the call for most of the n² pairs
+                wrong[x] += is_wrong(st, truth, x, s, home)
 
 
 def is_wrong(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
