@@ -9,7 +9,8 @@ Stabilises: no.
 Weaknesses, kept on purpose: publishers must know all subscribers, and searches flood the network.
 """
 
-from typing import Annotated, NamedTuple, Protocol
+from collections.abc import Mapping
+from typing import Annotated, Any, NamedTuple, Protocol
 
 from engine.core.declare import (
     ALL_NODES,
@@ -77,6 +78,13 @@ def on_arrived(st: UnicastState, net: Net, v: int, j: int, m: Arrived) -> None:
         net.deliver(v, m.channel, m.publication)
 
 
+def check(par: Mapping[str, Any]) -> list[str]:
+    """Returns warnings."""
+    if par["subscribers"] != ALL_NODES:
+        return []
+    return ["subscribers names all nodes: publishers search for each one, so large networks deliver little"]
+
+
 UNICASTS = Layer(
     name="unicasts",
     key="unicasts",
@@ -92,6 +100,7 @@ UNICASTS = Layer(
         Arrived: on_arrived,
     },
     messages=(Message(Next, "next", "local", "The next subscriber of an event."),),
+    check=check,
     overlays={"subscriptions": {"wants": "wants"}},
     params=(
         Param(

@@ -116,3 +116,11 @@ def test_any_layer_can_send_by_aodv(engine: str, monkeypatch: pytest.MonkeyPatch
     monkeypatch.setitem(registry.PROTOCOLS, "aodv", relay)
     run = play(document({"kind": "line", "n": 5}, ["4"], [publish("2", 10)]), engine=engine)
     assert (run.publications[0].messages, list(run.publications[0].delivered)) == (2 + 4, [4])
+
+
+def test_it_warns_when_publishers_send_to_every_node() -> None:
+    def warnings(subscribers: str) -> list[str]:
+        return registry.warnings(AODV, registry.parameters(AODV, {"subscribers": subscribers}, ["p", "s"]))
+
+    assert "all nodes" in warnings("*")[0]
+    assert warnings("s*") == []
