@@ -53,7 +53,7 @@ test('a file is shown before its run starts, with notes, subscribers and traffic
   await expect(panel).toContainText('4 nodes, 5 links')
   const notes = panel.getByRole('list', { name: 'Notes on this file' })
   await expect(notes.getByRole('listitem')).toHaveText([
-    '1 repeated links were merged.',
+    'Repeated links merged: 1.',
     'Links from a node to itself left out: 1.',
   ])
   await expect(panel.getByRole('spinbutton', { name: 'Subscribers' })).toHaveValue('2')

@@ -32,7 +32,7 @@ def test_gexf_has_labels_and_places() -> None:
     found = read(GEXF)
     assert (found.format, found.topology.links) == ("gexf", (("a", "b"), ("b", "d")))
     assert found.topology.nodes[0] == NodeSpec(id="a", name="Anna", x=1, y=-2)
-    assert found.notes == ("nodes added that only links name: 1", "1 repeated links were merged")
+    assert found.notes == ("nodes added that only links name: 1", "repeated links merged: 1")
     values = '<attvalues><attvalue for="0" value="50"/><attvalue for="1" value="{}"/></attvalues>'
     nodes = "".join(f'<node id="{node}">{values.format(k)}</node>' for k, node in enumerate("abcd"))
     start, end = GEXF.index("<nodes>"), GEXF.index("</nodes>")

@@ -185,7 +185,7 @@ def test_netjson_and_gephi_quirks() -> None:
         ],
     }
     found = read_network_file(json.dumps(netjson).encode())
-    assert (found.format, found.notes) == ("netjson", ("1 repeated links were merged",))
+    assert (found.format, found.notes) == ("netjson", ("repeated links merged: 1",))
     assert (found.topology.nodes[0].name, found.topology.nodes[0].x) == ("gw", 1)
     graphml = b"""<?xml version="1.0" encoding="ISO-8859-1"?>
         <graphml xmlns="http://graphml.graphdrawing.org/xmlns"><key attr.name="Label" id="d0" for="node"/>

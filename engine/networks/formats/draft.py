@@ -133,7 +133,7 @@ class Draft:
             self.notes.append(note)
         for count, note in (
             (self.unlisted, f"nodes added that only links name: {self.unlisted:,}"),
-            (self.merged, f"{self.merged:,} repeated links were merged"),
+            (self.merged, f"repeated links merged: {self.merged:,}"),
             (self.to_themselves, f"links from a node to itself left out: {self.to_themselves:,}"),
             (self.without_end, f"links without two ends left out: {self.without_end:,}"),
         ):
