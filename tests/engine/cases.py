@@ -181,7 +181,7 @@ def deliver(name: str, number: int, counts: Counter[str], faults: bool) -> list[
         return [f"not legitimate within {MOST_S} s"]
     samples, first = len(run.samples), len(run.publications)
     maker.kinds = ("publish",)
-    for _ in range(5):
+    for _ in range(5 if "publish" in spec.services else 0):
         attempt(partial(run.command, maker.event(0.0)))
     run.advance(run.now + SEARCH_S.get(name, CALM_S))
     found = []
