@@ -41,7 +41,7 @@ class Comparison {
       if (wall - updated < LANES_MS) return
       updated = wall
       const shown = [...this.titles, ...this.runs.map(({ session }) => session)].join()
-      if (shown !== drawn || this.renewed) {
+      if (shown !== drawn || this.renewed || lanes.outdated) {
         drawn = shown
         this.renewed = false
         lanes = new RunLanes(

@@ -26,21 +26,26 @@ test('each run has a lane with all of its layers, as far as all runs have got', 
   lanes.update()
   const rows = (): number[][] => lanes.curves.wrong.map((row) => [...row.subarray(0, lanes.curves.size)])
   expect(rows()).toEqual([
-    [5, 1],
-    [4, 0],
+    [5, 5, 1],
+    [4, 2, 0],
   ])
   pushSample(b, 3, [7])
   lanes.update()
   expect(rows()).toEqual([
-    [5, 1, 0],
-    [4, 0, 7],
+    [5, 5, 1, 0],
+    [4, 2, 0, 7],
   ])
 
   // Nobody waits for a run that has stopped.
   pushSample(a, 9, [1, 1])
   lanes.update()
   expect(rows()).toEqual([
-    [5, 1, 0, 2],
-    [4, 0, 7, 7],
+    [5, 5, 1, 0, 2],
+    [4, 2, 0, 7, 7],
   ])
+  expect(lanes.outdated).toBe(false)
+
+  // It was only catching up.
+  pushSample(b, 4, [0])
+  expect(lanes.outdated).toBe(true)
 })

@@ -1,43 +1,51 @@
 /** One lane of the time line for each compared run: how many variables were wrong in all of its layers together. */
-import { createCurves, pushSample } from '../run/model'
+import { createCurves } from '../run/model'
 import type { Curves } from '../run/model'
+import { addSample } from '../wire/frames'
 
 /** Nobody waits for a run that is further behind than this: it is being replayed, or has stopped. */
 const MOST_BEHIND_S = 5
 
+const endOf = ({ t, size }: Curves): number => t[size - 1] ?? -1
+
+/** The index of the latest sample up to `time`; -1: none. */
+function indexAt({ t, size }: Curves, time: number): number {
+  let index = size - 1
+  while (index >= 0 && t[index]! > time) index--
+  return index
+}
+
 export class RunLanes {
   readonly curves: Curves
-  /** By run: the latest sample that was taken over. */
-  private readonly read: number[]
+  /** By run: how far it was at the latest update. */
+  private ends: number[] = []
 
   constructor(
     titles: readonly string[],
     private readonly runs: readonly Curves[],
   ) {
     this.curves = createCurves(titles)
-    this.read = runs.map(() => 0)
   }
 
-  /** Adds the samples that are new, up to a time that the runs have reached. */
+  /** A run that was left behind has gone on, so its lane is wrong. */
+  get outdated(): boolean {
+    return this.ends.some((end, k) => end < endOf(this.curves) && endOf(this.runs[k]!) > end)
+  }
+
+  /** Merges the new samples of all runs, up to a time that the runs have reached. */
   update(): void {
-    const [first] = this.runs
-    if (!first) return
-    const latest = this.runs.map(({ t, size }) => (size ? (t[size - 1] ?? 0) : 0))
-    const known = Math.min(...latest.filter((t) => t >= (latest[0] ?? 0) - MOST_BEHIND_S))
-    for (let i = this.curves.size; i < first.size && first.t[i]! <= known; i++) {
-      const t = first.t[i]!
-      pushSample(
-        this.curves,
-        t,
-        this.runs.map((run, k) => this.wrongAt(run, k, t)),
-      )
+    const { runs, curves } = this
+    this.ends = runs.map(endOf)
+    const reached = Math.min(...this.ends.filter((end) => end >= this.ends[0]! - MOST_BEHIND_S))
+    const read = runs.map((run) => indexAt(run, endOf(curves)))
+    const next = ({ t, size }: Curves, k: number): number =>
+      read[k]! + 1 < size ? t[read[k]! + 1]! : Infinity
+    for (let t = Math.min(...runs.map(next)); t <= reached && t < Infinity; t = Math.min(...runs.map(next))) {
+      const wrong = runs.map((run, k) => {
+        if (next(run, k) === t) read[k]!++
+        return run.wrong.reduce((sum, layer) => sum + (layer[read[k]!] ?? 0), 0)
+      })
+      addSample(curves, t, wrong)
     }
-  }
-
-  private wrongAt({ t, wrong, size }: Curves, k: number, time: number): number {
-    let at = this.read[k] ?? 0
-    while (at + 1 < size && t[at + 1]! <= time) at++
-    this.read[k] = at
-    return wrong.reduce((sum, layer) => sum + (layer[at] ?? 0), 0)
   }
 }
