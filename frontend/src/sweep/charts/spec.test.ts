@@ -73,9 +73,24 @@ function spec(chart: ChartKind, change: Partial<View> = {}, name = 'hops_per_del
 }
 
 describe('the rows of a chart', () => {
+  it('keep the band of a ratio between 0 and 100 %', () => {
+    const wide = { ...cells[0]!, spread: { ...spread(0.5), min: 0, max: 1, ci95_low: -0.2, ci95_high: 1.2 } }
+    const measure = measureOf('delivery_ratio')
+    const { means } = specOf({
+      view,
+      cells: [wide],
+      dots: null,
+      measure,
+      x: degree,
+      series: null,
+      facet: null,
+    })
+    expect(means).toMatchObject([{ low: 0, high: 100, half: 70 }])
+  })
+
   it('means with their intervals, and the dots of the points that are shown', () => {
     const { means, dots: shown, x, series } = spec('lines')
-    expect(means[0]).toEqual({ x: 8, y: 2, low: 1.9, high: 2.1, s: 0, f: 0, biased: false })
+    expect(means[0]).toMatchObject({ x: 8, y: 2, low: 1.9, high: 2.1, s: 0, f: 0, biased: false })
     expect(means).toHaveLength(4)
     expect(shown.map((d) => [d.run, d.x, d.s])).toEqual([
       [0, 8, 0],

@@ -13,6 +13,8 @@ export interface Mean {
   y: number
   low: number
   high: number
+  /** Half of the interval, also where the band is cut. */
+  half: number
   s: number
   f: number
   /** Drawn hollow. */
@@ -197,8 +199,13 @@ function alongX(x: Dimension | null, log: boolean): Scale {
 
 function meanOf({ spread, si, fi, biased }: Cell, x: number, unit: number): Mean[] {
   if (spread.mean === null) return []
-  const [low, high] = [spread.ci95_low ?? spread.mean, spread.ci95_high ?? spread.mean]
-  return [{ x, y: spread.mean * unit, low: low * unit, high: high * unit, s: si, f: fi, biased }]
+  // The interval of few runs may reach below 0 or above 100 %, where no run is.
+  const least = (spread.min ?? 0) >= 0 ? 0 : -Infinity
+  const most = unit === 100 && (spread.max ?? 0) <= 1 ? 1 : Infinity
+  const low = Math.max(least, spread.ci95_low ?? spread.mean)
+  const high = Math.min(most, spread.ci95_high ?? spread.mean)
+  const half = ((spread.ci95_high ?? spread.mean) - spread.mean) * unit
+  return [{ x, y: spread.mean * unit, low: low * unit, high: high * unit, half, s: si, f: fi, biased }]
 }
 
 function boxOf({ spread, si, fi }: Cell, x: number, unit: number): Box[] {

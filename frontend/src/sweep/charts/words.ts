@@ -34,7 +34,7 @@ export function endLabels(
   lasts.forEach((label, i) => (label.y = Math.max(label.y, (lasts[i - 1]?.y ?? -Infinity) + 36)))
   for (const { name, s, last, y: at } of lasts) {
     write(svg, cut(name, 20), { x, y: at - 3, fill: styleOf(theme, s).color, 'font-weight': 650 })
-    write(svg, spec.formatMean(last.y, last.high - last.y), {
+    write(svg, spec.formatMean(last.y, last.half), {
       x,
       y: at + 13,
       fill: theme.color['ink-2'],
