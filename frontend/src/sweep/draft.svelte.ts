@@ -11,7 +11,7 @@ import type { SweepField } from './fields'
 import { measureOf, defaultMeasures, withDeliveryRatio } from './measures'
 import { candidates, editable, inProportion, proposal } from './proposals'
 import { defaultTitle } from './title'
-import { missingTraffic } from './traffic'
+import { missingTraffic, withTimeToArrive } from './traffic'
 
 const REPETITIONS = 60
 const SETTLED_MS = 400
@@ -84,7 +84,7 @@ class Draft {
       ...this.rest,
       version: 1,
       name: this.name.trim() || this.defaultTitle,
-      base: this.base,
+      base: this.scenario.ofThisRun ? withTimeToArrive(this.base, pathsOf(this.axes)) : this.base,
       axes: this.axes,
       repetitions: this.repetitions ?? 0,
       first_seed: this.firstSeed ?? 0,

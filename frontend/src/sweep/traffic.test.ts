@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
 import type { ScenarioEvent } from '../run/scenario'
-import { missingTraffic, usualDuration, usualTraffic } from './traffic'
+import { valueAt } from './document'
+import { missingTraffic, usualDuration, usualTraffic, withTimeToArrive } from './traffic'
 
 const scenario = (duration_s: number, ...events: ScenarioEvent[]) => ({
   version: 1,
@@ -45,4 +46,10 @@ describe('without traffic', () => {
     expect(Math.abs(Number(traffic['rate_per_s']) * 4 * 60 - 40)).toBeLessThan(2)
     expect(usualTraffic(120, 3)).toMatchObject({ publishers: 1, subscribers: 1 })
   })
+})
+
+it('traffic ends in time to arrive, unless the times vary or none would be left', () => {
+  const end = (start_s: number, end_s: number, ...varied: string[]): unknown =>
+    valueAt(withTimeToArrive({ ...scenario(60), workload: { start_s, end_s } }, varied), 'workload.end_s')
+  expect([end(30, 3600), end(30, 40), end(58, 60), end(30, 3600, 'duration_s')]).toEqual([55, 40, 60, 3600])
 })

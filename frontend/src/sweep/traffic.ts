@@ -7,6 +7,8 @@ const AFTER_S = 60
 const SHORTEST_S = 120
 /** Publications of a run with automatic traffic, about. */
 const PUBLICATIONS = 40
+/** Time for the last publication to arrive, virtual s. */
+const ARRIVAL_S = 5
 const MOST_PUBLISHERS = 4
 
 /** A live run may go on for long after its last event, or have events after its planned end. */
@@ -33,4 +35,13 @@ export function usualTraffic(duration_s: number, nodes: number): Record<string, 
   const start_s = Math.round(duration_s / 2)
   const rate = PUBLICATIONS / publishers / Math.max(1, duration_s - start_s)
   return { publishers, subscribers, rate_per_s: Number(rate.toPrecision(2)), start_s }
+}
+
+/** Ends the traffic before the run: a publication still on its way counts as lost. `varied`: the paths of the axes. */
+export function withTimeToArrive(scenario: Scenario, varied: readonly string[]): Scenario {
+  const { duration_s = 0 } = scenario
+  const workload = scenario['workload'] as { start_s?: number; end_s?: number | null } | undefined
+  if (!workload || varied.includes('duration_s') || varied.includes('workload.start_s')) return scenario
+  const end_s = Math.min(workload.end_s ?? Infinity, duration_s - ARRIVAL_S)
+  return end_s > (workload.start_s ?? Infinity) ? { ...scenario, workload: { ...workload, end_s } } : scenario
 }
