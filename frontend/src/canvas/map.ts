@@ -83,6 +83,10 @@ export class TopologyView implements Picture {
     this.paths.forget()
   }
 
+  setKinds(kinds: readonly MessageKind[]): void {
+    this.kinds = kinds
+  }
+
   setTheme(): void {
     this.theme = readTheme(this.stage.theme)
     if (this.scene) this.scene.theme = this.theme

@@ -95,6 +95,10 @@ export class OverlayView implements Picture {
     this.paths.forget()
   }
 
+  setKinds(kinds: readonly MessageKind[]): void {
+    this.kinds = kinds
+  }
+
   setTheme(): void {
     this.theme = readTheme(this.stage.theme)
     this.stale.drawing = true
@@ -145,7 +149,10 @@ export class OverlayView implements Picture {
   frame(now: number, speed = 1): void {
     const { width, height, ratio } = this.stage.size()
     for (const layer of [this.ground, this.live])
-      if (layer.resize(width, height, ratio)) this.stale.drawing = true
+      if (layer.resize(width, height, ratio)) {
+        this.stale.drawing = true
+        this.painted = -Infinity // a resized canvas is black, so it cannot wait for its turn
+      }
     if (!this.world || !this.state || width < 60 || height < 60) return
     if (this.flights) this.paths.read(this.flights, this.kinds, now)
     this.absorb(this.world, this.state, width, height)

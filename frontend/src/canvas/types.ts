@@ -44,6 +44,8 @@ export interface Picture {
   setWorld(world: World): void
   setState(state: State): void
   setFlights(flights: Flights, kinds: readonly MessageKind[]): void
+  /** Changes which messages are drawn, and keeps paths and deliveries. */
+  setKinds(kinds: readonly MessageKind[]): void
   /** Reads the colours again after a change of the theme. */
   setTheme(): void
   select(node: number | null): void

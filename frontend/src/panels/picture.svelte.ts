@@ -69,6 +69,6 @@ export function followPage(view: () => Picture | undefined, shown: () => Run = (
     const { hovered } = run
     view()?.hover(hovered && 'node' in hovered ? hovered.node : null)
   })
-  $effect(() => view()?.setFlights(shown().model.flights, shownKinds(shown())))
+  $effect(() => view()?.setKinds(shownKinds(shown())))
   $effect(() => view()?.setPublication(run.shownPublication))
 }

@@ -23,7 +23,14 @@ function draw(scene: Scene): Drawing {
   const order = nodes.toSorted((a, b) => state.place[a]! - state.place[b]!)
   const names = widthOfNames(scene)
   const half = Math.min(box.right - box.left, box.bottom - box.top) / 2
-  const g = new Circle((box.left + box.right) / 2, (box.top + box.bottom) / 2, half - names / 2 - 4, 1)
+  // Long names are not written, and must not use up the circle.
+  const fits = names < half
+  const g = new Circle(
+    (box.left + box.right) / 2,
+    (box.top + box.bottom) / 2,
+    half - (fits ? names : DOT) / 2 - 4,
+    1,
+  )
   const places = order.map((v) => state.place[v]! / WHOLE)
   const around = 2 * Math.PI * g.radius
   // Side by side names need their width, one above the other their height.
@@ -31,7 +38,7 @@ function draw(scene: Scene): Drawing {
     const [dx, dy] = [Math.abs(Math.sin(g.angle(turn))), Math.abs(Math.cos(g.angle(turn)))]
     return Math.min(names / dx, HEIGHT / dy) / around
   }
-  const named = order.reduce((sum, _, i) => sum + forNames(i / order.length), 0) < 0.9
+  const named = fits && order.reduce((sum, _, i) => sum + forNames(i / order.length), 0) < 0.9
   const dot = Math.min(DOT / around, 0.9 / order.length)
   const turns = spread(places, named ? forNames : () => dot)
   const rank = new Map(order.map((v, i) => [v, i]))

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { spread } from './chord'
+import { createState } from '../../run/model'
+import { CHORD, spread } from './chord'
+import type { Scene } from './drawing'
 import { arrange } from './tree'
 
 describe('a tree', () => {
@@ -29,4 +31,10 @@ describe('places on a circle', () => {
     expect(b - a).toBeGreaterThan(0.2)
     expect(c - b).toBeGreaterThan(0.2)
   })
+})
+
+it('a Chord circle fills its box though a name is wider', () => {
+  const box = { left: 0, top: 0, right: 200, bottom: 200 }
+  const scene = { world: { names: ['x'.repeat(40)] }, state: createState(1, 0), nodes: [0], box }
+  expect(CHORD.draw(scene as unknown as Scene).seats[0]?.y).toBeLessThan(20)
 })

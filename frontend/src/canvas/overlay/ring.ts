@@ -44,8 +44,8 @@ function draw(scene: Scene): Drawing {
   const { world, state, part, wrongMask, box } = scene
   const ring = ringOf(state, part, wrongMask)
   const { length, deepest } = ring
-  const hop = Math.min(HOP, SPOKE / Math.max(1, deepest))
   const half = Math.min(box.right - box.left, box.bottom - box.top) / 2
+  const hop = Math.min(HOP, Math.min(SPOKE, half / 4) / Math.max(3, deepest))
   // Outside the circle: the spokes, and beside them the longest number.
   const margin = 16 + hop * Math.max(deepest, 3) + 6.2 * String(length).length
   const radius = Math.max(24, half - Math.min(margin, half * 0.45))

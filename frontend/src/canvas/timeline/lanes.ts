@@ -141,6 +141,11 @@ function paintHump(
   // Before the hump; a hump that began out of sight has its number on it.
   const x =
     left > ctx.measureText(text).width + 8 ? left - 7 : Math.max(left, 0) + ctx.measureText(text).width + 5
+  if (x >= left) {
+    const { width } = ctx.measureText(text)
+    ctx.fillStyle = theme.color.panel
+    ctx.fillRect(x - width - 2, base - 15, width + 4, 12)
+  }
   ctx.fillStyle = x < left ? theme.color['ink-3'] : theme.color.ink
   ctx.strokeText(text, x, base - 5)
   ctx.fillText(text, x, base - 5)
