@@ -33,6 +33,7 @@
       !sweepPage.sweep &&
       ui.why === null,
   )
+  const inspects = $derived(!media.compact && !ui.presenting && introduction.shows('overlay'))
   const title = $derived(sweepPage.sweep ? sweepPage.title : run.scenario?.name)
 
   run.onError = (problem) => notices.showError('That was refused', problem)
@@ -192,6 +193,7 @@
     'page',
     learning && (media.compact && !media.flat ? 'learning-below' : 'learning'),
     media.flat && !sweepPage.sweep && !learning && 'flat',
+    inspects && !learning && 'docked',
     embedding && 'embedded',
     ui.presenting && 'presenting',
   ]}
@@ -224,7 +226,7 @@
         {/if}
         <Stage bind:this={stage} />
       </div>
-      {#if !media.compact && !ui.presenting && introduction.shows('overlay')}<Inspector />{/if}
+      {#if inspects}<Inspector />{/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
     </main>
     {#if introduction.shows('layers') && !ui.presenting && !(learning && media.compact)}
@@ -278,9 +280,35 @@
   .learning-below > :global(aside) {
     grid-row: 3;
   }
+  /* Half of a tablet is wider than high. */
+  @media (min-width: 641px) {
+    .learning-below :global(.stage .pictures[data-pane='both']) {
+      flex-direction: row;
+    }
+  }
   .learning-below :global(.below) {
     min-height: 0 !important;
     padding-block: 0 !important;
+  }
+  /* On a laptop the inspector is as high as the page, so that a routing table and the ring both fit. */
+  @media (max-height: 1000px) {
+    .docked > .work {
+      grid-area: 2 / 1 / span 2;
+      display: grid;
+      grid-template: subgrid / minmax(0, 1fr) var(--dock);
+    }
+    .docked :global(#inspector) {
+      grid-row: span 2;
+    }
+    /* The ring stays in place while sentences come and go. */
+    .docked :global(#inspector .upper) {
+      min-height: 36%;
+    }
+    .docked > :global(footer) {
+      grid-area: 3 / 1;
+      position: relative;
+      margin-right: var(--dock);
+    }
   }
   .presenting {
     grid-template-rows: minmax(0, 1fr);

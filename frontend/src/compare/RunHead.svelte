@@ -121,7 +121,7 @@
       min-height: 44px;
       padding: 4px 14px 0;
     }
-    .mute {
+    .who .mute {
       display: none;
     }
     .figure {

@@ -36,7 +36,7 @@
     class={['call', media.phone ? 'below' : at.x > width / 2 && 'left']}
     style:left={media.phone ? null : `${at.x}px`}
     style:top={media.phone ? null : `${at.y}px`}
-    onclick={switchOff}>Switch this one off.</button
+    onclick={switchOff}>Switch {media.phone ? 'the marked' : 'this'} one off.</button
   >
 {/if}
 
@@ -49,13 +49,22 @@
   .rings {
     pointer-events: none;
   }
+  .rings::before,
   i {
+    content: '';
+    box-sizing: border-box;
     position: absolute;
     width: 36px;
     height: 36px;
     margin: -18px;
     border: 2px solid var(--ink);
     border-radius: 50%;
+  }
+  .rings::before {
+    border-width: 4px;
+    scale: 0.6;
+  }
+  i {
     animation: pulse 1.6s ease-out infinite;
   }
   i + i {

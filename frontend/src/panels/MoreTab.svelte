@@ -23,6 +23,9 @@
 </script>
 
 <div class="more scroll">
+  {#if run.compared.length}
+    {#await import('../compare/Figures.svelte') then { default: Figures }}<Figures />{/await}
+  {/if}
   <div class="list">
     <button class="item" onclick={learn}><Icon name="book" />Lessons</button>
     <button class="item" onclick={() => show('network')}><Icon name="net" />Choose a network</button>

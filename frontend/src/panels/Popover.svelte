@@ -50,6 +50,12 @@
     place = `position: fixed; inset: auto; left: ${left}px; ${vertical};`
   }
 
+  /** Moves a panel to the left that would leave the screen on the right. */
+  function keepOnScreen(element: HTMLElement): void {
+    const beyond = element.getBoundingClientRect().right - (document.documentElement.clientWidth - 8)
+    if (beyond > 0) element.style.marginLeft = `${-beyond}px`
+  }
+
   async function toggle(): Promise<void> {
     open = !open
     if (!open) return
@@ -97,6 +103,7 @@
   {#if open}
     <div
       bind:this={panel}
+      {@attach keepOnScreen}
       class={['panel', 'scroll', flipped ? 'left' : align, side]}
       style="width: {width}px; {place}"
       role="dialog"

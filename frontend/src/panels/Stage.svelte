@@ -72,7 +72,7 @@
       {/await}
     {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
     {#if (ui.presenting && !compares) || (introduction.chapter === 'healing' && !media.compact)}<Words />{/if}
-    {#if ui.presenting && overlay && !compares}{#key overlay}<div class="inset">
+    {#if ui.presenting && overlay && !compares && !media.compact}{#key overlay}<div class="inset">
           <OverlayPane name={overlay} />
         </div>{/key}{/if}
     {#if introduction.shows('layers') && !ui.presenting}<div class="tools">
@@ -269,6 +269,17 @@
   }
   .column .head {
     grid-area: 1 / 1;
+  }
+  .stage.column.presenting {
+    grid-template-rows: auto minmax(0, 1fr) auto;
+  }
+  @media (min-width: 641px) {
+    .column.presenting .head {
+      flex-direction: row;
+      align-items: center;
+      column-gap: 56px;
+      padding: 12px 28px 0;
+    }
   }
   .column .pictures {
     grid-area: 2 / 1;

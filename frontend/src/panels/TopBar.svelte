@@ -75,7 +75,7 @@
           <circle cx="17.8" cy="4.8" r="3.4" fill="var(--ink)" />
           <circle cx="17.8" cy="21.2" r="3" fill="var(--panel)" stroke="var(--ink)" stroke-width="2.2" />
         </svg>
-        <span class="desk">Ringcast</span>
+        <span class="wide">Ringcast</span>
       {/snippet}
       <About />
     </Popover>
@@ -133,14 +133,14 @@
     <span class="grow"></span>
     {#if run.welcomed && !run.owner && !sweepPage.sweep}
       {#if run.presenterMap.follows}
-        <span class="watching"><Icon name="eye" /><span class="desk">You are watching</span></span>
+        <span class="watching"><Icon name="eye" /><span class="wide">You are watching</span></span>
       {:else}
         <button
           class="ghost"
           aria-label="Follow the presenter"
           title="Show the same part of the map as the presenter"
           onclick={() => run.presenterMap.follow(true)}
-          ><Icon name="eye" /><span class="desk">Follow the presenter</span></button
+          ><Icon name="eye" /><span class="wide">Follow the presenter</span></button
         >
       {/if}
       <button class="outline" disabled={opening.busy} onclick={() => void opening.copyRun()}
@@ -161,12 +161,16 @@
       <span class="sep desk"></span>
     {:else if different}
       <span class="differs" title="Expected digest {run.expected}" data-testid="different">
-        <GlyphIcon name="bad" size={14} /><span class="desk">Differs from the shared run</span>
+        <GlyphIcon name="bad" size={14} /><span class="wide">Differs from the shared run</span>
       </span>
     {/if}
     {#if run.compared.length && run.owner && !sweepPage.sweep}
-      <button class="ghost" onclick={() => void run.compare([])}
-        ><Icon name="close" /><span class="desk">End comparison</span></button
+      <button
+        class="ghost"
+        aria-label="End comparison"
+        title="End comparison"
+        onclick={() => void run.compare([])}
+        ><Icon name="close" /><span class="wide">End comparison</span></button
       >
     {/if}
     {#if sweepPage.sweep}
@@ -179,7 +183,7 @@
         onclick={() => (ui.lesson = ui.lesson === null ? 'all' : null)}><Icon name="book" />Lessons</button
       >{/if}
     {#if inPage}
-      <div class="desk">
+      <div class="wide">
         <Popover label="About this page" align="right" width={400}>
           {#snippet button()}Runs in this page{/snippet}
           <PageInfo />
@@ -201,7 +205,7 @@
         onclick={() => ui.present(true)}><Icon name="present" /></button
       >{/if}
     <button
-      class="icon desk"
+      class="icon wide"
       aria-label={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
       title={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
       onclick={() => theme.toggle()}><Icon name={theme.name === 'dark' ? 'sun' : 'moon'} /></button
@@ -246,6 +250,12 @@
     padding: 0 10px;
     font-weight: 600;
     white-space: nowrap;
+    max-width: 100%;
+  }
+  /* Long names give way to the buttons. */
+  .top > :global(.popover:has(> .pick .nm)) {
+    flex: 0 1 auto;
+    min-width: 0;
     max-width: 340px;
   }
   .top :global(.pick small) {
@@ -260,7 +270,7 @@
   .top :global(.pick .ic) {
     color: var(--ink-3);
   }
-  .nm {
+  .top :global(.nm) {
     overflow: hidden;
     text-overflow: ellipsis;
   }
@@ -293,15 +303,28 @@
     }
   }
   @media (max-width: 1320px) {
-    .keys,
+    .keys {
+      display: none;
+    }
+  }
+  /* The tab More has the theme. */
+  @media (max-width: 1099px), (max-height: 499px) {
+    .top {
+      gap: 2px;
+    }
+    .wide,
     .top :global(.pick.more small) {
+      display: none;
+    }
+  }
+  @media (max-width: 799px) {
+    .desk {
       display: none;
     }
   }
   @media (max-width: 640px), (max-height: 499px) {
     .top {
       padding: 0 6px 0 14px;
-      gap: 2px;
     }
     .brand {
       margin: 0;
@@ -310,7 +333,6 @@
       display: none;
     }
     .top :global(.pick) {
-      max-width: 132px;
       padding: 0 7px;
     }
     /* Chosen from the last tab. */
