@@ -28,6 +28,8 @@ describe('the first difference', () => {
   test('or a publication that not the same number got', () => {
     const runs = [observed('A', [0, 0, 0], [14, 12]), observed('B', [0, 0, 0], [14, 14, 3])]
     expect(firstDifference(runs)?.t).toBe(6)
-    expect(firstDifference(runs)?.text).toBe('Who got the publication at 0:06: A 12 of 14, B 14 of 14.')
+    expect(firstDifference(runs)?.text).toBe(
+      'The publication at 0:06 reached 12 of 14 with A, 14 of 14 with B.',
+    )
   })
 })

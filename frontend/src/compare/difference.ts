@@ -27,9 +27,9 @@ function inDeliveries(runs: readonly Observed[]): Difference | null {
     if (new Set(reached).size === 1) continue
     const t = runs[0]?.publications.t[i] ?? 0
     const who = runs.map(
-      ({ title, publications }, k) => `${title} ${reached[k]} of ${publications.expected[i]}`,
+      ({ title, publications }, k) => `${reached[k]} of ${publications.expected[i]} with ${title}`,
     )
-    return { t, text: `Who got the publication at ${momentText(t)}: ${who.join(', ')}.` }
+    return { t, text: `The publication at ${momentText(t)} reached ${who.join(', ')}.` }
   }
   return null
 }

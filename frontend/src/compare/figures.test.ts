@@ -100,6 +100,8 @@ describe('in words', () => {
     )
     const cheap = { title: 'Cheap', figures: { ...FIGURES, upkeep_per_s: 100 } }
     expect(worthFrom([cheap, flooding])).toBeNull()
+    const alike = { title: 'Alike', figures: { ...cheap.figures, messages_per_publication: 38.2 } }
+    expect(worthFrom([psvr, alike])).toBeNull()
   })
 })
 

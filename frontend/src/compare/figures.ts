@@ -217,7 +217,8 @@ export function worthFrom(runs: readonly ComparedFigures[]): { title: string; ra
   if (!saver || !other || !Number.isFinite(sent(other))) return null
   const more = (saver.figures.upkeep_per_s ?? 0) - (other.figures.upkeep_per_s ?? 0)
   const saved = sent(other) - sent(saver)
-  return more > 0 && saved > 0 ? { title: saver.title, rate: more / saved } : null
+  // Less than one message is chance, and the table does not show it.
+  return more > 0 && saved >= 1 ? { title: saver.title, rate: more / saved } : null
 }
 
 export const inWords = ({ title, rate }: { title: string; rate: number }): [string, string] => [

@@ -39,7 +39,7 @@
   {:else if notice}
     <div class="message" data-testid="notice">
       <div class="text">
-        <b>{notice.title}</b>
+        <b>{notice.title}{notice.text && !/[.!?…:]$/.test(notice.title) ? '.' : ''}</b>
         {notice.text}
         {#if notice.problem}<ErrorMessage problem={notice.problem} />{/if}
       </div>

@@ -95,9 +95,7 @@
         {#if replaying !== null}
           the shared run up to {clock(replaying, 2)}
         {:else if watch.phase === 'unjudged'}
-          {typeof run.delivery === 'string'
-            ? run.delivery
-            : 'of subscribers in reach got the latest publications'}
+          {typeof run.delivery === 'string' ? run.delivery : 'recent deliveries to subscribers in reach'}
         {:else if watch.phase === 'growing'}
           {#if (grown || !run.builds('tree')) && stillWrong}
             {stillWrong}

@@ -121,8 +121,8 @@
   function took(layer: number, since: number): string {
     const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
     if (!seconds || typeof rounds !== 'number') return `${media.narrow ? '' : 'since '}${clock(since, 0)}`
-    if (media.phone) return durationText(seconds)
-    return `${durationText(seconds)}, ${media.narrow ? `${count(rounds)} r` : plural(rounds, 'round')}`
+    if (media.narrow) return durationText(seconds)
+    return `${durationText(seconds)}, ${plural(rounds, 'round')}`
   }
 
   function wellSince(layer: number, since: number): string {

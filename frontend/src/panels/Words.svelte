@@ -12,6 +12,7 @@
     node: run.offers('subscribe') && !summary?.clients ? 'router' : 'node',
     tree: run.builds('tree'),
     ring: run.builds('ring'),
+    stabilises: run.protocol?.stabilises ?? true,
   })
   const latest = $derived(run.publications.at(-1))
   const sentences = $derived(

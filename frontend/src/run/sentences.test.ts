@@ -21,8 +21,8 @@ const healed: Summary = {
   stopwatch: { phase: 'healing', cause: null, more: 0, start: 62, stop: null },
   version: 1,
 }
-const ring = { node: 'router', tree: true, ring: true }
-const zones = { node: 'router', tree: false, ring: false }
+const ring = { node: 'router', tree: true, ring: true, stabilises: true }
+const zones = { node: 'router', tree: false, ring: false, stabilises: true }
 const said = (s: Partial<Summary>, kind = ring): string[] =>
   stateSentences({ ...healed, ...s }, kind).map(({ text, term }) => (term ? `${text} ${term}` : text))
 
@@ -42,6 +42,11 @@ describe('the state of the network', () => {
 
   it('has no numbers where there is no ring', () =>
     expect(said({ wrong: 9, learning: 9 }, zones)).toEqual(['9 routers only correct their routes.']))
+
+  it('promises no repair that may never come', () =>
+    expect(said({ wrong: 9, learning: 9 }, { ...zones, stabilises: false })).toEqual([
+      '9 routers have wrong routes.',
+    ]))
 
   it('judges nothing while nodes move', () =>
     expect(said({ wrong: 9, stopwatch: { ...healed.stopwatch, phase: 'unjudged' } })).toEqual([

@@ -21,6 +21,7 @@ export interface Kind {
   node: string
   tree: boolean
   ring: boolean
+  stabilises: boolean
 }
 
 export function stateSentences(s: Summary, kind: Kind): Sentence[] {
@@ -40,7 +41,13 @@ export function stateSentences(s: Summary, kind: Kind): Sentence[] {
         : `${nodes(s.lost)} still look for their neighbours.`,
     })
   else if (s.lost > 0) found.push(lostPlace(s, kind, nodes))
-  if (s.learning > 0) found.push(...learning(s, kind, nodes))
+  if (!s.lost && !kind.stabilises)
+    found.push({
+      glyph: 'learning',
+      text: `${nodes(s.wrong)} ${s.wrong === 1 ? 'has' : 'have'} wrong routes.`,
+      more: 'This protocol does not repair every fault, so they may stay wrong.',
+    })
+  else if (s.learning > 0) found.push(...learning(s, kind, nodes))
   else if (!s.lost)
     found.push({
       glyph: 'learning',
