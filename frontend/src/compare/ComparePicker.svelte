@@ -9,13 +9,13 @@
   let { ondone }: { ondone: () => void } = $props()
   let problem = $state.raw<Problem | null>(null)
 
-  /** Those that can do what this run does. */
+  /** Those that can do what this run does. A channel is a simple kind of content. */
   const suitable = (protocols: readonly Protocol[]): Protocol[] =>
     protocols.filter(
       ({ name, services, by_content }) =>
         name !== run.protocol?.name &&
-        by_content === run.protocol?.by_content &&
-        run.protocol.services.every((service) => services.includes(service)),
+        (by_content || !run.protocol?.by_content) &&
+        run.protocol?.services.every((service) => services.includes(service)),
     )
 
   /** Parameters that both have keep their values, so that only the protocol differs. */
