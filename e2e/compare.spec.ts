@@ -1,7 +1,7 @@
 /** Two protocols side by side: a fault hits both, one clock leads both, and a link brings both to a friend. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { expect, grown, live, menuItem, openMesh, speed, until } from './page.ts'
+import { clickNode, expect, grown, live, menuItem, openMesh, speed, until } from './page.ts'
 
 interface Report {
   end_s: number
@@ -93,7 +93,7 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
   await expect(friend.getByRole('button', { name: 'End comparison' })).toHaveCount(0)
 })
 
-test('each compared run tells why', async ({ page }) => {
+test('each compared run tells why, and what its nodes know', async ({ page }) => {
   await openMesh(page)
   await speed(page, 20)
   await until(page, () => window.ringcast.t > 25)
@@ -109,4 +109,18 @@ test('each compared run tells why', async ({ page }) => {
     await expect(page.getByTestId('why-hop')).toContainText(hop)
     await page.getByRole('button', { name: 'Back to the run' }).click()
   }
+
+  await clickNode(page, 'G')
+  const inspector = page.getByLabel('Inspector')
+  await expect(inspector.getByRole('row').nth(1)).toBeInViewport()
+  await inspector.getByRole('button', { name: 'Flooding' }).click()
+  await expect(inspector).toContainText('Publications seen')
+
+  // A tablet has room for the top bar and its panels, and shows the figures.
+  await page.setViewportSize({ width: 700, height: 1000 })
+  await expect(page.getByRole('button', { name: 'Share' })).toBeInViewport({ ratio: 1 })
+  await page.getByRole('button', { name: 'More', exact: true }).click()
+  await expect(page.getByTestId('figures')).toContainText('Messages a publication')
+  await page.getByRole('button', { name: 'Radio', exact: true }).click()
+  await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 1 })
 })

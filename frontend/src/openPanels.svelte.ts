@@ -39,6 +39,8 @@ class Ui {
   why = $state<number | null>(null)
   /** Which of the compared runs that story is about; null: the session's own. */
   whyOf = $state.raw<Run | null>(null)
+  /** In which of the compared runs the selected node is inspected; null: the session's own. */
+  inspected = $state.raw<Run | null>(null)
   /** For a projector: large type, and only what can be read from the back row. */
   presenting = $state(false)
   /** The lesson beside the run; 'all': the list of lessons. */

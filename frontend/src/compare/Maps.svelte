@@ -1,7 +1,8 @@
-<!-- The maps of all compared runs, side by side; on a phone one above the other. What is done to one is done to all. -->
+<!-- The maps of all compared runs, side by side; on an upright screen one above the other. What is done to one is done to all. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import NetworkPane from '../panels/NetworkPane.svelte'
+  import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { comparison } from './comparison.svelte'
   import RunHead from './RunHead.svelte'
@@ -13,6 +14,19 @@
     untrack(() => comparison.follow(compared))
   })
   onMount(() => comparison.watch())
+  onMount(() => () => (ui.inspected = null))
+  $effect(() => {
+    if (ui.inspected && !comparison.runs.includes(ui.inspected)) ui.inspected = null
+  })
+  // Nodes have the same numbers in all runs.
+  $effect(() => {
+    const { node, channel } = run
+    for (const other of comparison.runs.slice(1).filter(({ welcomed }) => welcomed))
+      untrack(() => {
+        other.channel = channel
+        other.select(node < 0 ? null : { node })
+      })
+  })
 
   function remove(session: string): void {
     const left = run.compared.filter(({ id }) => id !== session)
@@ -63,18 +77,21 @@
     border-left: 1px solid var(--line);
   }
   /* The two figures stand side by side, in the middle. */
-  @media (min-width: 641px) {
+  @media (min-width: 641px) and (orientation: landscape), (min-width: 1100px) {
     .two section + section > :global(header) {
       flex-direction: row-reverse;
     }
-    .two section + section :global(:is(.who, .figure)) {
+    .two section + section :global(.figure) {
       text-align: left;
     }
     .two section + section :global(.who) {
       text-align: right;
     }
+    .two section + section :global(.title) {
+      justify-content: flex-end;
+    }
   }
-  @media (max-width: 640px) and (orientation: portrait) {
+  @media (max-width: 1099px) and (orientation: portrait) {
     .maps {
       grid-auto-flow: row;
       grid-auto-columns: auto;

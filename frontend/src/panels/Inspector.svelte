@@ -41,7 +41,8 @@
       </section>
     {/if}
   </div>
-  {#if !alone && (!run.compared.length || run.selection)}
+  <!-- These views show the session's own run. -->
+  {#if !alone && (!run.compared.length || (run.selection && (ui.inspected ?? run) === run))}
     <div class="views" role="group" aria-label="What to show below">
       {#each views as [name, title] (name)}
         <button aria-pressed={view === name} onclick={() => (ui.view = name)}>{title}</button>

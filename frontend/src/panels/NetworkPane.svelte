@@ -59,6 +59,7 @@
       return void (node !== undefined && act({ do: 'fail-node', node }))
     }
     run.select(hit)
+    ui.inspected = shown
     // On the phone the sheet is the menu.
     ui.menu = menu = hit && !media.compact && (run.owner || !run.poll) ? { target: hit, at, via } : null
     if (media.compact && hit) ui.tab = 'run'

@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { act, alive, nodeActions, subscribes } from '../run/actions'
+  import { act, alive, nodeActions } from '../run/actions'
   import { run } from '../run/run.svelte'
   import { media } from '../media.svelte'
+  import { ui } from '../openPanels.svelte'
   import ActionButtons from './ActionButtons.svelte'
   import ChannelChoice from './ChannelChoice.svelte'
   import Icon from './Icon.svelte'
@@ -13,21 +14,20 @@
 
   let { v }: { v: number } = $props()
 
+  const shown = $derived(ui.inspected ?? run)
   let more = $state(false)
   /** The fact whose origin is shown: node, layer and label. */
   let asked = $state('')
   const id = $derived(run.world.ids[v] ?? '')
   const name = $derived(run.world.names[v] ?? id)
-  const version = $derived(run.summary?.version ?? 0)
-  const seen = $derived(
-    (void version, { up: alive(v), role: roleOf(v), glyph: glyphOf(v), wants: subscribes(v) }),
-  )
+  const version = $derived(shown.summary?.version ?? 0)
+  const seen = $derived((void version, { up: alive(v), role: roleOf(v, shown), glyph: glyphOf(v, shown) }))
   const actions = $derived((void version, nodeActions(v)))
-  const facts = $derived(run.inspect?.node === id ? run.inspect : null)
+  const facts = $derived(shown.inspect?.node === id ? shown.inspect : null)
   /** As many actions as have room for a button; the others are in the menu beside. */
   const BUTTONS = 4
-  const layers = $derived(run.summary?.layers ?? [])
-  const judged = $derived(new Set(run.summary?.checked ? layers.map((layer) => layer.name) : []))
+  const layers = $derived(shown.summary?.layers ?? [])
+  const judged = $derived(new Set(shown.summary?.checked ? layers.map((layer) => layer.name) : []))
   /** One list over all layers, bottom up: what a layer has wrong beyond its facts shows at its last fact. */
   const rows = $derived(
     (facts?.layers ?? []).flatMap((layer) =>
@@ -41,7 +41,7 @@
       })),
     ),
   )
-  const wrongIn = $derived((void version, wrongLayers(v)))
+  const wrongIn = $derived((void version, wrongLayers(v, shown)))
 </script>
 
 <section>
@@ -94,6 +94,9 @@
     >
   </div>
   {#if run.owner}<ActionButtons actions={actions.slice(0, BUTTONS)} />{/if}
+  {#if run.compared.length}
+    {#await import('../compare/RunChoice.svelte') then { default: RunChoice }}<RunChoice />{/await}
+  {/if}
 </section>
 
 {#if facts}
@@ -116,7 +119,9 @@
               >{/if}
           </dd>
           {#if asked === key}
-            <dd class="origin"><Origin node={id} layer={fact.layer} fact={fact.label} /></dd>
+            <dd class="origin">
+              <Origin session={shown.session} node={id} layer={fact.layer} fact={fact.label} />
+            </dd>
           {/if}
         {/each}
       </dl>
@@ -125,7 +130,11 @@
   {#if facts.table}
     <section>
       <div class="row head"><b>{facts.table.title}</b><ChannelChoice /></div>
-      {#key id}<RoutingTable table={facts.table} node={id} />{/key}
+      {#key `${shown.session}/${id}`}<RoutingTable
+          session={shown.session}
+          table={facts.table}
+          node={id}
+        />{/key}
     </section>
   {/if}
 {:else if !seen.up}
@@ -175,8 +184,8 @@
   }
   .facts {
     display: grid;
-    grid-template-columns: 104px 1fr;
-    gap: 5px 0;
+    grid-template-columns: fit-content(50%) 1fr;
+    gap: 5px 12px;
     align-items: center;
   }
   dt {

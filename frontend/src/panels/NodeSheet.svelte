@@ -8,7 +8,8 @@
   import GlyphIcon from './GlyphIcon.svelte'
   import { roleOf, titleOf, wrongLayers } from './node'
 
-  const version = $derived(run.summary?.version ?? 0)
+  const shown = $derived(ui.inspected ?? run)
+  const version = $derived(shown.summary?.version ?? 0)
   const node = $derived(run.node)
   const actions = $derived.by(() => {
     void version
@@ -18,8 +19,8 @@
       ? nodeActions(selection.node).slice(0, 4)
       : linkActions(selection.link).slice(0, 3)
   })
-  const role = $derived((void version, node >= 0 ? roleOf(node) : 'link'))
-  const wrong = $derived((void version, wrongLayers(node)))
+  const role = $derived((void version, node >= 0 ? roleOf(node, shown) : 'link'))
+  const wrong = $derived((void version, wrongLayers(node, shown)))
 </script>
 
 {#if run.selection}

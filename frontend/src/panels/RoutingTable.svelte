@@ -5,7 +5,7 @@
   import { run } from '../run/run.svelte'
   import Origin from './Origin.svelte'
 
-  let { table, node }: { table: Table; node: string } = $props()
+  let { session, table, node }: { session: string; table: Table; node: string } = $props()
 
   /** The entry whose origin is shown. */
   let asked = $state<number | null>(null)
@@ -67,13 +67,17 @@
           </tr>
           {#if asked === row.key}
             <tr class="origin">
-              <td colspan={shown.length}><Origin {node} entry={row.key} channel={run.channel ?? ''} /></td>
+              <td colspan={shown.length}
+                ><Origin {session} {node} entry={row.key} channel={run.channel ?? ''} /></td
+              >
             </tr>
           {/if}
         {/each}
       </tbody>
     </table>
   </div>
+{:else}
+  <p>No entries.</p>
 {/if}
 <p class="help">
   {#if used}<b class="pub">In use</b> by the latest publication.{/if}

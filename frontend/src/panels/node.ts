@@ -4,32 +4,37 @@ import type { Hit } from '../canvas/types'
 import { plural } from '../format'
 import { FLAG, LINK } from '../run/model'
 import { run } from '../run/run.svelte'
+import type { Run } from '../run/run.svelte'
 
-const has = (v: number, flag: number): boolean => ((run.model.state.flags[v] ?? 0) & flag) !== 0
+const has = (shown: Run, v: number, flag: number): boolean => ((shown.model.state.flags[v] ?? 0) & flag) !== 0
 
-export function glyphOf(v: number): Glyph {
-  if (!has(v, FLAG.alive)) return 'failed'
-  const wrong = has(v, FLAG.anyWrong)
-  if (has(v, FLAG.root)) return wrong ? 'wrong-root' : 'root'
-  if (has(v, FLAG.corrupted)) return 'corrupted'
-  if (wrong) return has(v, FLAG.subscriber) ? 'wrong-subscriber' : 'wrong'
-  if (has(v, FLAG.subscriber)) return 'subscriber'
+export function glyphOf(v: number, shown = run): Glyph {
+  if (!has(shown, v, FLAG.alive)) return 'failed'
+  const wrong = has(shown, v, FLAG.anyWrong)
+  if (has(shown, v, FLAG.root)) return wrong ? 'wrong-root' : 'root'
+  if (has(shown, v, FLAG.corrupted)) return 'corrupted'
+  if (wrong) return has(shown, v, FLAG.subscriber) ? 'wrong-subscriber' : 'wrong'
+  if (has(shown, v, FLAG.subscriber)) return 'subscriber'
   return 'forwards'
 }
 
-export function roleOf(v: number): string {
-  if (!has(v, FLAG.alive)) return 'failed'
-  const { state } = run.model
-  if (run.protocol?.by_content) {
+export function roleOf(v: number, shown = run): string {
+  if (!has(shown, v, FLAG.alive)) return 'failed'
+  const { state } = shown.model
+  if (shown.protocol?.by_content) {
     const home = state.home[v] ?? v
-    const place = home === v ? 'router' : `client of ${run.world.names[home] ?? ''}`
-    return `${place}${has(v, FLAG.subscriber) ? ', subscribes' : ''}`
+    const place = home === v ? 'router' : `client of ${shown.world.names[home] ?? ''}`
+    return `${place}${has(shown, v, FLAG.subscriber) ? ', subscribes' : ''}`
   }
-  if (!run.builds('tree')) return 'works'
   const joined = (state.parent[v] ?? -1) >= 0
-  const place = has(v, FLAG.root) ? 'root' : joined ? `depth ${state.depth[v] ?? 0}` : 'not connected yet'
-  if (!run.offers('subscribe')) return place
-  const channels = run.world.channels.filter((_, c) => (((state.wants[v] ?? 0) >> c) & 1) === 1)
+  const inTree = has(shown, v, FLAG.root)
+    ? 'root'
+    : joined
+      ? `depth ${state.depth[v] ?? 0}`
+      : 'not connected yet'
+  const place = shown.builds('tree') ? inTree : 'works'
+  if (!shown.offers('subscribe')) return place
+  const channels = shown.world.channels.filter((_, c) => (((state.wants[v] ?? 0) >> c) & 1) === 1)
   return `${place}, ${channels.length ? `subscribes to ${channels.join(', ')}` : 'forwards only'}`
 }
 
@@ -37,14 +42,14 @@ export function roleOf(v: number): string {
 export function describeNode(v: number): string {
   const { world, state } = run.model
   const name = world.names[v] ?? ''
-  if (!has(v, FLAG.alive)) return `${name}, failed`
+  if (!has(run, v, FLAG.alive)) return `${name}, failed`
   let neighbours = 0
   for (let k = 0; k < world.m; k++) {
     const byte = state.link[k] ?? 0
     const touches = world.from[k] === v || world.to[k] === v
     if (touches && byte & (LINK.forth | LINK.back) && !(byte & LINK.away)) neighbours++
   }
-  const verdict = has(v, FLAG.anyWrong) ? ', not correct yet' : ', all correct'
+  const verdict = has(run, v, FLAG.anyWrong) ? ', not correct yet' : ', all correct'
   return `${name}, ${plural(neighbours, 'neighbour')}${run.hunting ? '' : verdict}`
 }
 
@@ -56,6 +61,8 @@ export function titleOf(target: Hit): string {
 }
 
 /** Titles of the layers in which a node has a wrong variable. */
-export function wrongLayers(v: number): string[] {
-  return (run.summary?.layers ?? []).filter((_, k) => has(v, FLAG.wrong(k))).map(({ title }) => title)
+export function wrongLayers(v: number, shown = run): string[] {
+  return (shown.summary?.layers ?? [])
+    .filter((_, k) => has(shown, v, FLAG.wrong(k)))
+    .map(({ title }) => title)
 }
