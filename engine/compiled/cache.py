@@ -167,7 +167,7 @@ def compiled(function: Callable[..., Any], place: Path, **options: Any) -> Any:
 
     def compile_(signature: Any) -> Any:
         with inlining.only(function.__qualname__):
-            return compile_parts(signature)
+            return inlining.on_large_stack(compile_parts, signature)
 
     disk_cache.load_overload, dispatcher.compile = load, compile_
     return dispatcher

@@ -5,7 +5,7 @@ and again within each caller. Here only the outermost function ever runs. It is 
 way, so it is as fast. The wrappers that numba makes for callers in C are not needed.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
@@ -15,9 +15,22 @@ from numba.core.lowering import BaseLower
 from numba.core.typing.templates import _OverloadFunctionTemplate
 
 _OPTIMISE, _EMIT = JITCodeLibrary._optimize_final_module, JITCodeLibrary._finalize_final_module
+_OPTIMISE_FUNCTIONS = JITCodeLibrary._optimize_functions
 _SET_ENV = JITCPUCodegen.set_env
 _WRAP_FOR_C = BaseLower.create_cfunc_wrapper
 _FIND = _OverloadFunctionTemplate._get_impl
+
+
+def on_large_stack(function: Callable[[Any], Any], argument: Any) -> Any:
+    """Call a function that recurses deeply, as numba's compiler does.
+
+    CPython maps 16 kB for frames whenever a call finds no room, and unmaps them when it returns. That takes a tenth of the
+    time to compile. This frame asks for just over 1 MB and gets 2 MB, so all later frames find room.
+    """
+    return function(argument)
+
+
+on_large_stack.__code__ = on_large_stack.__code__.replace(co_stacksize=1 << 17)
 
 
 @contextmanager
@@ -26,6 +39,14 @@ def only(name: str) -> Iterator[None]:
 
     It replaces private functions of numba. Run the tests of the compiled engine after an update of numba.
     """
+
+    def optimise_defined(library: Any, module: Any) -> None:
+        """numba sets up an optimiser even for a function that is only declared."""
+        module.data_layout = library._codegen._data_layout
+        for function in module.functions:
+            if not function.is_declaration:
+                passes, builder = library._codegen._function_pass_manager()
+                passes.run(function, builder)
 
     def optimise_wanted(library: Any) -> None:
         if library.name == name:
@@ -50,6 +71,7 @@ def only(name: str) -> Iterator[None]:
         return template._impl_cache[key]
 
     with global_compiler_lock:
+        JITCodeLibrary._optimize_functions = optimise_defined
         JITCodeLibrary._optimize_final_module = optimise_wanted
         JITCodeLibrary._finalize_final_module = emit_wanted
         JITCPUCodegen.set_env = set_env_if_defined
@@ -58,6 +80,7 @@ def only(name: str) -> Iterator[None]:
         try:
             yield
         finally:
+            JITCodeLibrary._optimize_functions = _OPTIMISE_FUNCTIONS
             JITCodeLibrary._optimize_final_module = _OPTIMISE
             JITCodeLibrary._finalize_final_module = _EMIT
             JITCPUCodegen.set_env = _SET_ENV
