@@ -2,7 +2,8 @@
 
 import csv
 
-from backend.research.figures.systems import COLUMNS, PLANS, SYSTEMS, TRAFFIC_S, document
+from backend.research.common_scenario import TRAFFIC_S
+from backend.research.figures.systems import COLUMNS, PLANS, SYSTEMS, document
 from backend.settings import ROOT
 from docs_site import demo
 from docs_site.markup import blocks, plain, section, table

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from backend.research.common_scenario import BASE, COLLIDING, SETTINGS, WALKING
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.radio_runs import small_cell
 from backend.research.figures.result import Cell, FigureResult, Verdict, agreement
@@ -18,31 +19,6 @@ from backend.research.plots import GREY
 from engine.registry import PROTOCOLS
 from engine.run.batch import Row, play_one, varied
 
-TRAFFIC_S = 40
-"""When the publications begin."""
-BASE = {
-    "version": 1,
-    "topology": {"kind": "geometric", "n": 36, "mean_degree": 6, "side_m": 100},
-    "workload": {
-        "publishers": 4,
-        "subscribers": 8,
-        "subscribe_s": 20,
-        "rate_per_s": 0.1,
-        "start_s": TRAFFIC_S,
-        "end_s": 100,
-    },
-    "events": [{"t": 60, "do": "fail-node", "node": "0"}, {"t": 70, "do": "restore-node", "node": "0"}],
-    "duration_s": 130,
-}
-FIRST, COLLIDING, WALKING = "36 nodes", "Frames collide", "Everybody walks"
-SETTINGS: dict[str, dict[str, Any]] = {
-    FIRST: {},
-    "16 nodes": {"topology.n": 16},
-    "64 nodes": {"topology.n": 64},
-    "Twice the neighbours": {"topology.mean_degree": 12},
-    COLLIDING: {"radio": {"kind": "unit-disk"}},
-    WALKING: {"mobility": {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 100, "height_m": 100}},
-}
 RESTLESS = (COLLIDING, WALKING)
 """Here new faults come all the time, so there is no time to heal."""
 PLANS = {"quick": (["16 nodes"], range(1, 3)), "full": (list(SETTINGS), range(1, 6))}

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from statistics import fmean
 from typing import Any
 
-from backend.research.figures.systems import BASE, SETTINGS, WALKING
+from backend.research.common_scenario import BASE, SETTINGS, WALKING
 from backend.research.studies.common import Document, OnProgress, Outcome, select_protocols
 from engine.core.rng import Stream
 from engine.core.trace import SEND

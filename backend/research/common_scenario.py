@@ -1,0 +1,29 @@
+"""The scenario that all systems are compared on, and its variations. It needs no extra, unlike the figures."""
+
+from typing import Any
+
+TRAFFIC_S = 40
+"""When the publications begin."""
+BASE = {
+    "version": 1,
+    "topology": {"kind": "geometric", "n": 36, "mean_degree": 6, "side_m": 100},
+    "workload": {
+        "publishers": 4,
+        "subscribers": 8,
+        "subscribe_s": 20,
+        "rate_per_s": 0.1,
+        "start_s": TRAFFIC_S,
+        "end_s": 100,
+    },
+    "events": [{"t": 60, "do": "fail-node", "node": "0"}, {"t": 70, "do": "restore-node", "node": "0"}],
+    "duration_s": 130,
+}
+FIRST, COLLIDING, WALKING = "36 nodes", "Frames collide", "Everybody walks"
+SETTINGS: dict[str, dict[str, Any]] = {
+    FIRST: {},
+    "16 nodes": {"topology.n": 16},
+    "64 nodes": {"topology.n": 64},
+    "Twice the neighbours": {"topology.mean_degree": 12},
+    COLLIDING: {"radio": {"kind": "unit-disk"}},
+    WALKING: {"mobility": {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 100, "height_m": 100}},
+}
