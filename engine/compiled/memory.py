@@ -354,7 +354,8 @@ class Flat:
 
     def __init__(self, data: NDArray[Any], *offsets: NDArray[np.int32]) -> None:
         self.data, self.offsets = data, offsets
-        self._numba_type_ = self.kind(from_dtype(data.dtype), data.strides[0])
+        stride = data.strides[0] or data.itemsize  # an empty array has none, and would need code of its own
+        self._numba_type_ = self.kind(from_dtype(data.dtype), stride)
         # The values of the compiled type, in the order of its `parts`; arrays do not move in memory.
         self.addresses = (data.ctypes.data, len(self), *(x.ctypes.data for x in offsets))
 
