@@ -1,5 +1,6 @@
 """`python -m spark_batch`: the processes for Spark that the server and the `ringcast` command start."""
 
+import gc
 import os
 import sys
 from argparse import ArgumentParser
@@ -28,6 +29,7 @@ def parser() -> ArgumentParser:
 
 def main() -> int:
     """Run a command. Exit codes: 0, 2 for the user's mistakes, 1 for our own."""
+    gc.set_threshold(100_000, 20, 20)  # runs hold many objects for long: frequent collections only cost time
     args = parser().parse_args()
     try:
         match args.command:

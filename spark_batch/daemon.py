@@ -10,6 +10,7 @@ import sys
 # Spark puts a zip of pyspark first, which every process would compile again. The installed package is the same.
 sys.path[:] = [path for path in sys.path if not path.endswith(".zip")]
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # nothing here multiplies matrices
+gc.set_threshold(100_000, 20, 20)  # as in `spark_batch.__main__`
 
 import pyspark.worker  # noqa: E402, F401
 from pyspark.daemon import manager  # noqa: E402

@@ -68,7 +68,8 @@ async function packPython(): Promise<Packed> {
   python.FS.writeFile('/stdlib.zip', new Uint8Array(readFileSync(join(PYODIDE, 'python_stdlib.zip'))))
   python.FS.writeFile('/pack_page.py', new Uint8Array(readFileSync(join(ROOT, 'tools', 'pack_page.py'))))
   const result = (await python.runPythonAsync(`
-    import sys
+    import gc, sys
+    gc.set_threshold(100_000)
     sys.path[:0] = ["/", "/server"]
     import pack_page
     await pack_page.pack()

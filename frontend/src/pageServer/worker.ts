@@ -71,8 +71,9 @@ async function unpack(file: ServerFile, type: string): Promise<Response> {
 }
 
 const UNPACK = `
-import io, os, sys, zipfile
+import gc, io, os, sys, zipfile
 from compression import zstd
+gc.set_threshold(100_000)  # frequent collections only slow the start
 with open('/server.zst', 'rb') as packed:
     zipfile.ZipFile(io.BytesIO(zstd.decompress(packed.read()))).extractall('/server')
 os.remove('/server.zst')
