@@ -64,6 +64,7 @@ def main(argv: Sequence[str]) -> int:
                 wheel.make()
                 return 0
             case ["spark"]:
+                os.nice(19)
                 install.prepare_spark()
                 return 0
             case ["lock", *rest]:
@@ -167,6 +168,6 @@ def _test(rest: Sequence[str]) -> int:
     for name in names:
         if name not in suites.SUITES:
             raise Stop(f"there is no suite {name!r}; allowed are {', '.join(suites.SUITES)}")
-    install.install(tools=True)
+    install.install(tools=True, spark=False)
     say("Running the tests")
     return suites.run(list(dict.fromkeys(names)), extra)

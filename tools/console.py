@@ -7,11 +7,13 @@ import sys
 import threading
 import time
 from collections.abc import Mapping, Sequence
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 CACHE = ROOT / ".cache"
+BACKGROUND_NICE = 10
+"""A tenth of a processor that another process wants."""
 
 _STARTED = time.monotonic()
 _LIVE = sys.stdout.isatty()
@@ -53,11 +55,12 @@ def run_logged(
     env: Mapping[str, str],
     *,
     limit_s: float = 3600.0,
+    background: bool = False,
 ) -> int:
     """Run a command and return its exit code, or, as `timeout` does, 124 past the limit.
 
     Its output goes to `log`, or to the terminal if there is none. The command gets a process group of its
-    own, which ends with it: nothing that it started is left behind.
+    own, which ends with it: nothing that it started is left behind. `background`: at a low priority.
     """
     if log:
         log.parent.mkdir(parents=True, exist_ok=True)
@@ -71,6 +74,8 @@ def run_logged(
             stderr=subprocess.STDOUT if out else None,
             start_new_session=True,
         )
+        if background:
+            _lower_priority(child.pid)
         started = _running[name] = time.monotonic()
         try:
             while not stopping.is_set():
@@ -86,6 +91,13 @@ def run_logged(
         finally:
             del _running[name]
             end_group(child)
+
+
+def _lower_priority(leader: int) -> None:
+    """Linux may share the processors among sessions first, so the priority of the session is lowered too."""
+    with suppress(OSError):
+        os.setpriority(os.PRIO_PGRP, leader, BACKGROUND_NICE)
+        Path(f"/proc/{leader}/autogroup").write_text(str(BACKGROUND_NICE))
 
 
 def _status() -> None:

@@ -20,6 +20,7 @@ import os
 import re
 import subprocess
 import sys
+import sysconfig
 import tomllib
 from pathlib import Path
 
@@ -61,8 +62,7 @@ def install(*, tools: bool, spark: bool = True) -> None:
 
 
 def prepare_spark() -> None:
-    """What `install` leaves out without `spark`, at the lowest priority."""
-    os.nice(19)
+    """What `install` leaves out without `spark`."""
     with alone():
         _ready_spark(ROOT / ("requirements-dev.lock" if _has_tools() else "requirements.lock"))
 
@@ -96,11 +96,24 @@ def _make_venv(tools: bool) -> None:
                 f"{sys.executable} cannot create virtual environments; on Debian and Ubuntu: "
                 f"apt install python{sys.version_info.major}.{sys.version_info.minor}-venv"
             )
-        # Not sys.executable, which may lie in the very folder that is cleared.
-        base = getattr(sys, "_base_executable", None) or sys.executable
-        carry_out("create a virtual environment", [base, "-m", "venv", "--clear", VENV], ours=True)
+        carry_out("create a virtual environment", [base_python(), "-m", "venv", "--clear", VENV], ours=True)
 
     step("Creating a virtual environment", key, VENV / "made.stamp", PYTHON, make)
+
+
+def base_python(system_folder: Path = Path("/usr/bin")) -> str:
+    """The Python for the virtual environment: this one, or the system's of the same version where that is faster.
+
+    pyenv builds Python without optimisations, and distributions with them. A Python named by PYTHON is always used.
+    """
+    system = system_folder / f"python{sys.version_info.major}.{sys.version_info.minor}"
+    optimised = "--enable-optimizations" in (sysconfig.get_config_var("CONFIG_ARGS") or "")
+    if not optimised and not os.environ.get("PYTHON") and os.access(system, os.X_OK):
+        probe = [str(system), "-E", "-c", "import ensurepip, sqlite3, ssl, venv"]
+        if subprocess.run(probe, capture_output=True, check=False).returncode == 0:
+            return str(system)
+    # Not sys.executable, which may lie in the very folder that is cleared.
+    return getattr(sys, "_base_executable", None) or sys.executable
 
 
 def _install_python(lock: Path, tools: bool) -> None:

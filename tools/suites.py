@@ -1,31 +1,39 @@
 """The test suites: what they run, how their results are counted, and in which order.
 
 A suite is one or more checks. A check is a command: one that writes a report is counted by its tests, any
-other counts as one. Checks run two at a time, the longest first; the browser tests look at times, so they
-run alone, last.
+other counts as one. Checks run two at a time, the longest first. The browser tests have two workers, so they
+come last, without another of these. Servers and browsers often wait. Suites that only compute use those gaps:
+they run beside all this from the start, at a low priority.
 """
 
 from __future__ import annotations
 
 import json
 import os
+import threading
 import time
 import xml.etree.ElementTree as ElementTree
 from collections.abc import Callable, Sequence
-from concurrent.futures import ThreadPoolExecutor, as_completed
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from tools import docs, static_page
 from tools.console import CACHE, ROOT, Stop, run_logged, say, show, stopping
-from tools.install import build
+from tools.install import build, prepare_spark
 from tools.steps import COMPILED, LOGS, MODULES, VENV, environment
 
 REPORTS = CACHE / "report"
 
 # No suite should come near this; it is there so that a hang ends as a failure with a log.
-LIMIT_S = 2400.0
+LIMIT_S = 3000.0
+
+_SETTINGS = {
+    "RINGCAST_CACHE": str(COMPILED),
+    "OPENBLAS_NUM_THREADS": "1",  # its threads spin in every process that imports numpy
+    "NUMBA_DISABLE_ERROR_MESSAGE_HIGHLIGHTING": "1",  # numba colours even the errors that it catches itself
+}
 
 
 @dataclass
@@ -68,7 +76,9 @@ class Suite:
     about: str
     checks: Sequence[Check]
     needs_page: bool = False
+    needs_spark: bool = False
     alone: bool = False
+    background: bool = False  # none of its tests waits for anything with a short timeout
 
 
 def read_junit(report: Path) -> Counts:
@@ -113,6 +123,7 @@ _TWO_REPORTS = ("--reporter=default", "--reporter=json")
 _VITEST, _PLAYWRIGHT = REPORTS / "unit.json", REPORTS / "e2e.json"
 _SERVER, _SPARK = "tests/backend", "tests/spark"
 _COMPILED = [
+    "tests/engine/test_add_link.py",
     "tests/engine/test_batch.py",
     "tests/engine/test_compiled.py",
     "tests/engine/test_compiled_cache.py",
@@ -126,12 +137,14 @@ _COMPILED = [
     "tests/engine/test_spine.py",
     "tests/engine/test_worst_start.py",
     "tests/engine/test_state_view.py",
-    "tests/backend/test_bench.py",
     "tests/backend/test_compile.py",
-    "tests/backend/test_figures_radio.py",
-    "tests/backend/test_large.py",
-    "tests/backend/test_studies.py",
 ]
+_RESEARCH = [
+    "tests/backend/test_bench.py",
+    "tests/backend/test_studies.py",
+    *sorted(str(path.relative_to(ROOT)) for path in ROOT.glob("tests/backend/test_figures*.py")),
+]
+_LONGEST_FIRST = ["compiled", "pytest", "server", "spark", "quick"]
 
 _QUICK = [
     "tests/engine/test_event_queue.py",
@@ -199,19 +212,27 @@ SUITES = {
     "python": Suite(
         "pytest: the engine, the networks and the tools",
         [_pytest("pytest", without=[_SERVER, _SPARK, *_COMPILED])],
+        background=True,
     ),
     "server": Suite(
         "pytest: the server and the command line",
-        [_pytest("server", _SERVER, without=_COMPILED)],
+        [_pytest("server", _SERVER, without=[*_COMPILED, *_RESEARCH])],
         needs_page=True,
     ),
     "compiled": Suite(
         "pytest: the compiled engine",
         [_pytest("compiled", *_COMPILED)],
+        background=True,
+    ),
+    "research": Suite(
+        "pytest: figures, studies and benchmarks",
+        [_pytest("research", *_RESEARCH)],
+        background=True,
     ),
     "spark": Suite(
         "pytest: sweeps on Spark, also on a small cluster",
         [_pytest("spark", _SPARK)],
+        needs_spark=True,
     ),
     "e2e": Suite(
         "Playwright: a real browser with the real server",
@@ -225,6 +246,7 @@ SUITES = {
             )
         ],
         needs_page=True,
+        needs_spark=True,
         alone=True,
     ),
 }
@@ -243,44 +265,62 @@ def run(names: Sequence[str], extra: Sequence[str]) -> int:
 
     `extra` goes to the command of a suite that has only one, whose output is then shown as it comes.
     """
-    total, bad = Counts(), []
+    total, bad, noting = Counts(), [], threading.Lock()
     aloud = sum(len(SUITES[name].checks) for name in names) == 1
     if extra and not aloud:
         raise Stop("arguments after -- need exactly one suite, which runs a single command")
 
     def note(check: Check, counts: Counts, seconds: float, log: Path | None) -> None:
-        total.add(counts)
         verdict = "FAIL" if counts.failed else "ok"
-        if counts.failed:
-            bad.append(check.name)
-        if log and counts.failed:
-            show(_excerpt(log))
-        say(f"{verdict:4} {check.name:13} {seconds:6.1f} s   {counts}")
+        with noting:
+            total.add(counts)
+            if counts.failed:
+                bad.append(check.name)
+            if log and counts.failed:
+                show(_excerpt(log))
+            say(f"{verdict:4} {check.name:13} {seconds:6.1f} s   {counts}")
 
-    if any(SUITES[name].needs_page for name in names) and not _page_builds(note):
-        names = [name for name in names if name != "e2e"]
+    def run_and_note(check: Check, background: bool) -> None:
+        result = _run_check(check, extra, aloud, background and not aloud)
+        if not stopping.is_set():
+            note(check, *result)
 
-    together = [check for name in names if not SUITES[name].alone for check in SUITES[name].checks]
-    # The longest first. Others need the code that "compiled" compiles, so they come late.
-    order = ["compiled", "pytest", "server", "spark", "quick"]
-    together.sort(key=lambda check: order.index(check.name) if check.name in order else len(order))
-    alone = [check for name in names if SUITES[name].alone for check in SUITES[name].checks]
-    for checks, workers in ((together, min(2, os.cpu_count() or 1)), (alone, 1)):
-        with ThreadPoolExecutor(workers) as pool:
-            running = {pool.submit(_run_check, check, extra, aloud): check for check in checks}
-            try:
-                for done in as_completed(running):
-                    note(running[done], *done.result())
-            except BaseException:
-                stopping.set()
-                pool.shutdown(cancel_futures=True)
-                raise
+    def start(*, background: bool = False, alone: bool = False) -> list[Future[None]]:
+        chosen = [s for s in suites if (s.background, s.alone) == (background, alone)]
+        checks = sorted((check for suite in chosen for check in suite.checks), key=_rank)
+        return [(low if background else normal).submit(run_and_note, check, background) for check in checks]
+
+    suites, workers = [SUITES[name] for name in names], min(2, os.cpu_count() or 1)
+    with ThreadPoolExecutor(workers) as normal, ThreadPoolExecutor(workers) as low:
+        try:
+            computing = start(background=True)
+            if any(suite.needs_page for suite in suites) and not _page_builds(note):
+                suites = [SUITES[name] for name in names if name != "e2e"]
+            if any(suite.needs_spark for suite in suites):
+                prepare_spark()
+            _wait(start())
+            _wait(start(alone=True))
+            _wait(computing)
+        except BaseException:
+            stopping.set()
+            for pool in (normal, low):
+                pool.shutdown(wait=False, cancel_futures=True)
+            raise
 
     if bad:
         logs = "" if aloud else f"; see above, or {LOGS.relative_to(ROOT)}"
         say(f"Failed: {', '.join(bad)}{logs}")
     show(str(total))
     return 1 if total.failed else 0
+
+
+def _rank(check: Check) -> int:
+    return [*_LONGEST_FIRST, check.name].index(check.name)
+
+
+def _wait(running: Sequence[Future[None]]) -> None:
+    for future in running:
+        future.result()
 
 
 def _excerpt(log: Path) -> str:
@@ -308,7 +348,9 @@ def _page_builds(note: Callable[[Check, Counts, float, Path | None], None]) -> b
     return True
 
 
-def _run_check(check: Check, extra: Sequence[str], aloud: bool) -> tuple[Counts, float, Path | None]:
+def _run_check(
+    check: Check, extra: Sequence[str], aloud: bool, background: bool
+) -> tuple[Counts, float, Path | None]:
     """Run one check; the log is None where it was shown already."""
     log = LOGS / f"{check.name.replace(' ', '-')}.log"
     if check.report:
@@ -316,10 +358,12 @@ def _run_check(check: Check, extra: Sequence[str], aloud: bool) -> tuple[Counts,
         check.report.unlink(missing_ok=True)
     # A setting of the user's own server would make it another program than the one under test.
     kept = {name: value for name, value in environment().items() if not name.startswith("RINGCAST_")}
-    env = kept | {"RINGCAST_CACHE": str(COMPILED)}
+    env = kept | _SETTINGS
     started = time.monotonic()
     command = [*check.command, *extra]
-    code = run_logged(check.name, command, None if aloud else log, env | check.env, limit_s=LIMIT_S)
+    code = run_logged(
+        check.name, command, None if aloud else log, env | check.env, limit_s=LIMIT_S, background=background
+    )
     seconds = time.monotonic() - started
     counts = Counts()
     if check.reader and check.report:

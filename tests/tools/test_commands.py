@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 
+from tools.install import base_python
+
 ROOT = Path(__file__).resolve().parents[2]
 
 
@@ -45,6 +47,26 @@ def test_an_unknown_suite_is_answered_with_the_known_ones() -> None:
     assert done.returncode == 2
     assert "'pyhton'" in done.stderr
     assert "python" in done.stderr.split("allowed are")[1]
+
+
+@pytest.mark.parametrize(
+    ("built_with", "named", "exit_code", "used"),
+    [
+        ("", "", 0, True),
+        ("--enable-optimizations", "", 0, False),
+        ("", "python3", 0, False),
+        ("", "", 1, False),
+    ],
+)
+def test_a_complete_system_python_replaces_a_slow_one_that_nobody_named(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, built_with: str, named: str, exit_code: int, used: bool
+) -> None:
+    system = tmp_path / f"python3.{sys.version_info.minor}"
+    system.write_text(f"#!/bin/sh\nexit {exit_code}\n")
+    system.chmod(0o755)
+    monkeypatch.setenv("PYTHON", named)
+    monkeypatch.setattr("sysconfig.get_config_var", lambda name: built_with)
+    assert (base_python(tmp_path) == str(system)) == used
 
 
 def test_the_first_file_parses_on_an_old_python() -> None:

@@ -2,8 +2,6 @@
 
 import json
 import re
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -15,17 +13,15 @@ from docs_site.markup import plain
 from engine.core.declare import fields
 from engine.registry import PROTOCOLS
 from engine.scenario import share_link
+from tools import docs
 from tools.console import ROOT
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def site() -> Path:
     """The built site. A broken link or anchor fails the build."""
-    folder = tmp_path_factory.mktemp("site")
-    command = [sys.executable, "-m", "mkdocs", "build", "--strict", "--site-dir", str(folder)]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stderr
-    return folder
+    docs.build()
+    return docs.SITE
 
 
 @pytest.mark.parametrize("name", PROTOCOLS)

@@ -1,7 +1,9 @@
 """The closing line tells the truth: what failed counts, and so does a suite that tested nothing."""
 
+import os
 import sys
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -50,6 +52,18 @@ def test_a_check_without_a_report_counts_as_one(run: Run) -> None:
 def test_a_failure_does_not_keep_the_others_from_running(run: Run) -> None:
     code, lines = run(a=suite("raise SystemExit(3)"), b=suite("pass"), c=suite("1", alone=True))
     assert (code, lines[-1]) == (1, "2 passed, 1 failed")
+
+
+def test_a_background_suite_runs_beside_the_last_one_and_counts(run: Run, tmp_path: Path) -> None:
+    pipe = str(tmp_path / "pipe")
+    os.mkfifo(pipe)  # opening it waits for the other side
+    reader = suite(f"import signal; signal.alarm(200); raise SystemExit(open({pipe!r}).read())")
+    writer = suite(
+        f"import os, signal; signal.alarm(200); os.write(os.open({pipe!r}, 1), b'met')", alone=True
+    )
+    code, lines = run(a=replace(reader, background=True), b=writer)
+    assert "met" in lines
+    assert (code, lines[-1]) == (1, "1 passed, 1 failed")
 
 
 def test_only_failures_show_what_they_printed(run: Run) -> None:
