@@ -24,7 +24,7 @@ declare const axe: { run: (options: object) => Promise<{ violations: Violation[]
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 /** What axe finds wrong on the page, each as its rule and the elements. */
-async function violations(page: Page): Promise<string[]> {
+async function violations(page: Page, options = {}): Promise<string[]> {
   // What fades in has less contrast until it is there.
   await page.evaluate(async () => {
     const ends = document
@@ -33,8 +33,20 @@ async function violations(page: Page): Promise<string[]> {
     await Promise.all(ends.map((a) => a.finished.catch(() => null)))
   })
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE)
-  const found = await page.evaluate(() => axe.run({ resultTypes: ['violations'] }))
+  const found = await page.evaluate((more) => axe.run({ resultTypes: ['violations'], ...more }), options)
   return found.violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html.slice(0, 200)}`))
+}
+
+/** Checks the page in its present theme, then the colours of the other theme, which stays. */
+async function checkInBothThemes(page: Page, name: string): Promise<void> {
+  const html = page.locator('html')
+  const theme = await html.getAttribute('data-theme')
+  expect.soft(await violations(page), `${name}, ${theme}`).toEqual([])
+  const other = theme === 'dark' ? 'light' : 'dark'
+  await page.emulateMedia({ colorScheme: other })
+  await expect(html).toHaveAttribute('data-theme', other)
+  const colours = { runOnly: ['color-contrast', 'link-in-text-block'] }
+  expect.soft(await violations(page, colours), `${name}, ${other}`).toEqual([])
 }
 
 /** By name: what to do to see it. */
@@ -103,20 +115,20 @@ const VIEWS: Record<string, (page: Page) => Promise<void>> = {
   },
 }
 
-for (const colorScheme of ['light', 'dark'] as const)
-  test(`no view has anything that axe finds wrong: ${colorScheme}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    await openMesh(page)
-    await grown(page)
-    for (const [name, show] of Object.entries(VIEWS)) {
-      await test.step(name, async () => {
-        await show(page)
-        expect.soft(await violations(page), name).toEqual([])
-        await page.keyboard.press('Escape')
-        await page.keyboard.press('Escape')
-      })
-    }
-  })
+test('no view has anything that axe finds wrong', async ({ page }) => {
+  test.slow()
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openMesh(page)
+  await grown(page)
+  for (const [name, show] of Object.entries(VIEWS)) {
+    await test.step(name, async () => {
+      await show(page)
+      await checkInBothThemes(page, name)
+      await page.keyboard.press('Escape')
+      await page.keyboard.press('Escape')
+    })
+  }
+})
 
 test('nor has the preview of a file', async ({ page }) => {
   await openMesh(page)
@@ -126,10 +138,8 @@ test('nor has the preview of a file', async ({ page }) => {
   const buffer = Buffer.from(JSON.stringify({ nodes: ['a', 'b', 'c'], links: [...links, ...links] }))
   await page.getByTestId('file').setInputFiles({ name: 'map.json', mimeType: 'text/plain', buffer })
   await expect(page.getByTestId('network-facts')).toBeVisible()
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    expect.soft(await violations(page), colorScheme).toEqual([])
-  }
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await checkInBothThemes(page, 'preview')
 })
 
 test('nor has a phone', async ({ page }) => {

@@ -9,7 +9,7 @@ test.beforeEach(async ({ page }) => {
   await page.getByRole('button', { name: 'Open a file' }).click()
 })
 
-for (const [name, content, says] of [
+const WRONG = [
   [
     'same-node-twice.json',
     JSON.stringify({ nodes: [{ id: 'a' }, { id: 'a' }], links: [] }),
@@ -29,8 +29,10 @@ for (const [name, content, says] of [
   ['empty.graphml', '', /empty/i],
   ['binary.gml', '\u0000\u0001\u0002\u0003PNG', /./],
   ['bomb.graphml', '<!DOCTYPE x [<!ENTITY a "aaaa"><!ENTITY b "&a;&a;&a;">]><graphml>&b;</graphml>', /./],
-] as const) {
-  test(`${name}: says what is wrong, and the run is untouched`, async ({ page }) => {
+] as const
+
+test('a wrong file is answered with what is wrong, and the run is untouched', async ({ page }) => {
+  for (const [name, content, says] of WRONG) {
     const before = await page.evaluate(() => ({ session: window.ringcast.session, t: window.ringcast.t }))
     await page
       .getByTestId('file')
@@ -42,8 +44,8 @@ for (const [name, content, says] of [
     await expect(panel).toContainText('Your current run goes on')
     await page.waitForFunction((t) => window.ringcast.t > t, before.t)
     expect(await page.evaluate(() => window.ringcast.session)).toBe(before.session)
-  })
-}
+  }
+})
 
 test('a file is shown before its run starts, with notes, subscribers and traffic', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)

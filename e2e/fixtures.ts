@@ -43,7 +43,8 @@ export const test = base.extend<PerTest, PerWorker>({
   server: [
     async ({}, use) => {
       // What earlier tests left running would slow the later ones down.
-      const server = await Server.start({ RINGCAST_PAUSE_S: '1' })
+      // So would Spark, which a look at the sweep form starts. Tests that play sweeps have their own server.
+      const server = await Server.start({ RINGCAST_PAUSE_S: '1', RINGCAST_MASTER: 'spark://127.0.0.1:1' })
       await use(server)
       await server.dispose()
     },

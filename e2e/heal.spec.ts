@@ -49,7 +49,7 @@ test('undo takes the fault back', async ({ page }) => {
 })
 
 test('corrupting everything is survived', async ({ page }) => {
-  await page.goto('/')
+  await openMesh(page)
   await grown(page)
   await page.getByRole('button', { name: 'Act', exact: true }).click()
   await page.getByRole('button', { name: 'Corrupt every variable' }).click()

@@ -16,7 +16,7 @@ export default defineConfig<object, PerWorker>({
   retries: 0, // one that passes only at times is broken
   forbidOnly: !!process.env.CI,
   timeout: 120_000, // a busy machine is slow, not broken
-  expect: { timeout: 10_000 },
+  expect: { timeout: 20_000 },
   reporter: 'list',
   projects: [
     { name: 'server', testIgnore: 'static-page.spec.ts' },

@@ -82,6 +82,7 @@ test.describe('on a phone', () => {
   test('why this one was missed, and the message that was lost', async ({ page }) => {
     await openSession(page, { ...LINE, duration_s: 24 })
     await page.getByRole('button', { name: 'Play' }).tap()
+    await speed(page, 10)
     await until(page, () => window.ringcast.t > 23, 60_000)
     await page.getByRole('button', { name: 'Why?' }).tap()
     await expect(page.getByLabel('Those that missed it')).toContainText(

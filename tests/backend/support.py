@@ -18,7 +18,7 @@ from backend.cli.serve import Server, listening, make_server
 from backend.settings import Settings
 from tests.backend.decode import Frame, Mirror, decode
 
-PATIENCE_S = 15.0
+PATIENCE_S = 60.0  # a busy machine is slow, not broken
 
 LINE: dict[str, Any] = {
     "version": 1,

@@ -11,7 +11,7 @@ from backend.cli import main
 from backend.research.figures import FIGURES, psvr_7, psvr_9, psvr_10, ringps_flooding, routes, systems
 from backend.research.figures.result import Cell, Verdict, cell, quantile
 
-BY_THEMSELVES = ("psvr-8", "psvr-11", "hash-", "spine-", "mft-")  # other files test these
+BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "hash-", "spine-", "mft-")  # other files test these
 
 
 @pytest.fixture

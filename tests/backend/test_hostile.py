@@ -200,6 +200,8 @@ def test_a_viewer_that_stops_reading_stalls_nobody(own_server: Callable[..., Ser
     """Its socket fills up; the others go on; it is let go, and the server can stop."""
     server = own_server(stuck_s=0.5)
     session = server.create({"example": "first-visit"})
+    for listener in server.server.servers[0].sockets:  # the usual megabytes take long to fill
+        listener.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 100_000)
     lazy = _lazy(server, session)
     with server.viewer(session) as viewer:
         names = [m["name"] for m in viewer.all("welcome")[0]["protocol"]["messages"] if m["shape"] != "local"]

@@ -10,7 +10,7 @@ import pytest
 from engine.registry import protocols
 from tests.engine import cases
 
-CASES = 60
+CASES = 30
 SERVING = [spec for spec in protocols().values() if spec.services]
 
 

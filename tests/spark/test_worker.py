@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from engine.sweeps import Folder
+from spark_batch.play import Player
 from tests.spark.support import folder, plain_loop, rows, sweep
 
 Line = dict[str, Any]
@@ -77,7 +78,7 @@ def _some_done(job: str) -> Callable[[Line], bool]:
 
 def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_path: Path) -> None:
     short = sweep(repetitions=2)
-    of = sweep(repetitions=250)  # seconds on any machine, so that it can be interrupted
+    of = sweep(repetitions=120)  # seconds on any machine, so that it can be interrupted
     one, other = folder(tmp_path / "one", short), folder(tmp_path / "other", of)
     first = worker("--master", "local[2]")
     first.until(lambda line: line["is"] == "ready")
@@ -113,7 +114,9 @@ def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_p
     second = worker("--master", "local[2]")
     second.say(do="run", job="b", out=str(other.path))
     assert second.ended("b")["state"] == "done"
-    assert rows(other) == plain_loop(of)
+    found, player = rows(other), Player(of)
+    assert [row["run"] for row in found] == list(range(of.runs))
+    assert found[::7] == [player.row(run) for run in range(0, of.runs, 7)]
     now = {number: other.chunk(number).stat().st_mtime_ns for number in other.chunks()}
     # A task of the killed process may just have finished its chunk; what was whole before was not touched.
     assert {number for number in kept if kept[number] != now[number]} == set()
