@@ -1,4 +1,4 @@
-.PHONY: setup test page docs wheel bench
+.PHONY: setup test page docs picture wheel bench
 
 setup:
 	$(or $(PYTHON),python3) -E -m tools.boot setup
@@ -14,6 +14,10 @@ page:
 # build/docs/index.html opens by a double click. `make page` includes the site, and ./run serves it.
 docs:
 	$(or $(PYTHON),python3) -E -m tools.boot docs
+
+# The README's moving picture, docs/images/healing.gif.
+picture: setup
+	.cache/bin/node e2e/readmePicture.ts
 
 # For `pip install build/wheel/ringcast-….whl`, then `ringcast serve`.
 wheel:

@@ -1,0 +1,27 @@
+"""Joins a folder of PNG frames into a looping GIF: `python -m docs_site.gif FOLDER FILE`."""
+
+import sys
+from pathlib import Path
+
+from PIL import Image
+
+FRAME_MS, LAST_FRAME_MS = 50, 1200
+COLOURS = 127
+SAMPLES = 8
+
+
+def join(folder: Path, file: Path) -> None:
+    """All frames share one palette, so that only the pixels that change are stored."""
+    frames = [Image.open(path).convert("RGB") for path in sorted(folder.glob("*.png"))]
+    width, height = frames[0].size
+    samples = Image.new("RGB", (width, height * SAMPLES))
+    for i in range(SAMPLES):
+        samples.paste(frames[i * len(frames) // SAMPLES], (0, i * height))
+    palette = samples.quantize(COLOURS, Image.Quantize.MAXCOVERAGE, kmeans=1)
+    first, *rest = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames)
+    durations = [FRAME_MS] * len(rest) + [LAST_FRAME_MS]
+    first.save(file, save_all=True, append_images=rest, duration=durations, loop=0, optimize=True)
+
+
+if __name__ == "__main__":
+    join(Path(sys.argv[1]), Path(sys.argv[2]))

@@ -1,0 +1,78 @@
+/**
+ * Records the README's moving picture: `make picture`.
+ *
+ * The page runs on a fake clock, and the server plays only up to the time of each frame. So a slow machine drops none.
+ */
+import { execFileSync } from 'node:child_process'
+import { readFileSync, rmSync } from 'node:fs'
+import { type Page, type WebSocketRoute, chromium } from '@playwright/test'
+import { ARGUMENTS, findBrowser } from './browser.ts'
+import { openSession } from './page.ts'
+import { Server } from './server.ts'
+
+const FRAMES = 'build/frames'
+const FRAME_MS = 48 // three animation frames of the fake clock
+const PUBLISH = { do: 'publish', node: '6', channel: 'weather' }
+/** Four subscribers lie behind this router, and there is a way around it. */
+const FAIL = { do: 'fail-node', node: '118' }
+const START_S = 13
+/** Without the top bar and the overview of the run. */
+const CLIP = { x: 0, y: 52, width: 1100, height: 666 }
+
+/** The first visit's network and subscribers, without its publications. */
+function scenario(): object {
+  const example = JSON.parse(readFileSync('backend/examples/first-visit.json', 'utf8')) as {
+    scenario: { events: { do: string }[] }
+  }
+  return { ...example.scenario, events: example.scenario.events.filter((event) => event.do === 'subscribe') }
+}
+
+async function record(page: Page, url: string): Promise<void> {
+  let socket: WebSocketRoute | undefined
+  let [t, frame] = [0, 0]
+  const send = (message: object): void => socket?.send(JSON.stringify(message))
+  const command = (event: object): void => send({ type: 'command', ref: frame, event })
+
+  async function advance(seconds: number): Promise<void> {
+    t += seconds
+    send({ type: 'until', what: 'time', name: '', t })
+    await page.waitForFunction((goal) => window.ringcast.t > goal - 1e-6 && !window.ringcast.playing, t)
+  }
+
+  async function film(frames: number, speed: number): Promise<void> {
+    for (let i = 0; i < frames; i++) {
+      await advance((speed * FRAME_MS) / 1000)
+      await page.clock.runFor(FRAME_MS)
+      await page.screenshot({ path: `${FRAMES}/${String(frame++).padStart(4, '0')}.png`, clip: CLIP })
+    }
+  }
+
+  await page.routeWebSocket(/\/ws\//, (route) => void (socket = route.connectToServer()))
+  await page.clock.install({ time: 0 })
+  await page.clock.pauseAt(3_600_000)
+  await openSession(page, scenario(), url)
+  await advance(START_S)
+  await page.clock.runFor(1000)
+
+  command(PUBLISH)
+  await film(42, 1)
+  command(FAIL)
+  do await film(5, 2.7)
+  while (await page.evaluate(() => window.ringcast.phase !== 'legitimate'))
+  await film(10, 1.5)
+  command(PUBLISH)
+  await film(52, 1)
+}
+
+rmSync(FRAMES, { recursive: true, force: true })
+const browser = await chromium.launch({ ...(await findBrowser()), args: ARGUMENTS })
+const server = await Server.start()
+try {
+  const page = await browser.newPage({ viewport: { width: 1100, height: 760 } })
+  page.setDefaultTimeout(120_000)
+  await record(page, server.url)
+} finally {
+  await browser.close()
+  await server.dispose()
+}
+execFileSync('.venv/bin/python', ['-m', 'docs_site.gif', FRAMES, 'docs/images/healing.gif'])
