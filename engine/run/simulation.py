@@ -285,7 +285,7 @@ class Simulation:
         deliveries = self.deliveries
         for record in records:
             deliveries.feed(record)
-            if record[0] == SEND and record[6] in deliveries.kinds:
+            if record[0] == SEND and record[6] in deliveries.kinds and deliveries.get(record[7].publication):
                 self.last_send[record[4]] = record[7].publication
 
     def next_sample(self, due: float) -> float:
