@@ -182,9 +182,9 @@
 
 {#snippet unloaded()}
   <p class="unloaded" role="alert">
-    This part of the page could not be loaded. <button class="link" onclick={() => location.reload()}
-      >Load the page again</button
-    >
+    This part of the page could not be loaded. <button class="link" onclick={() => location.reload()}>
+      Load the page again
+    </button>
   </p>
 {/snippet}
 

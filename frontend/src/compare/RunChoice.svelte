@@ -8,9 +8,9 @@
 <div class="seg" role="group" aria-label="In which run">
   {#each comparison.runs as shown, k (shown.session)}
     {const title = $derived(comparison.titles[k])}
-    <button {title} aria-pressed={shown === (ui.inspected ?? run)} onclick={() => (ui.inspected = shown)}
-      >{title}</button
-    >
+    <button {title} aria-pressed={shown === (ui.inspected ?? run)} onclick={() => (ui.inspected = shown)}>
+      {title}
+    </button>
   {/each}
 </div>
 

@@ -33,9 +33,9 @@
     <div class="title">
       <h2>{title}</h2>
       {#if onremove}
-        <button class="icon" aria-label="Compare no longer with {title}" onclick={onremove}
-          ><Icon name="close" small /></button
-        >
+        <button class="icon" aria-label="Compare no longer with {title}" onclick={onremove}>
+          <Icon name="close" small />
+        </button>
       {/if}
     </div>
     {#if problem}<p class="problem">{problem}</p>{:else if behind}<p class="mute">Catching up…</p>{:else}<p

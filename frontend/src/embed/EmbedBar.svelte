@@ -15,12 +15,14 @@
       class="icon"
       aria-label={playing ? 'Pause' : 'Play'}
       disabled={!run.live}
-      onclick={() => run.toggle()}><Icon name={playing ? 'pause' : 'play'} /></button
+      onclick={() => run.toggle()}
     >
+      <Icon name={playing ? 'pause' : 'play'} />
+    </button>
   {/if}
-  <button class="icon" aria-label="Start again" title="Start again" onclick={() => void opening.start()}
-    ><Icon name="back" /></button
-  >
+  <button class="icon" aria-label="Start again" title="Start again" onclick={() => void opening.start()}>
+    <Icon name="back" />
+  </button>
   <a class="link" href={location.pathname + location.hash} target="_blank">Open in Ringcast</a>
 </header>
 

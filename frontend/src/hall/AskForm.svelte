@@ -45,20 +45,16 @@
       <button type="button" aria-pressed={about === kind} onclick={() => (about = kind)}>{title}</button>
     {/each}
   </div>
-  <label class="field"
-    ><span class="label">Question</span><input
-      class="input"
-      maxlength="200"
-      bind:value={questions[about]}
-    /></label
-  >
+  <label class="field">
+    <span class="label">Question</span><input class="input" maxlength="200" bind:value={questions[about]} />
+  </label>
   {#if about === 'option'}
-    <label class="field"
-      ><span class="label">2 to {MOST_OPTIONS} choices, one a line</span><textarea
+    <label class="field">
+      <span class="label">2 to {MOST_OPTIONS} choices, one a line</span><textarea
         class="input"
         rows="5"
-        bind:value={lines}></textarea></label
-    >
+        bind:value={lines}></textarea>
+    </label>
   {/if}
   <button class="solid" disabled={!ready || !run.live}>Ask</button>
   <p class="help">The run pauses. Answers are anonymous, and stay hidden until you show them.</p>

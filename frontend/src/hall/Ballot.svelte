@@ -40,9 +40,9 @@
 <div class={{ column: about === 'option' }}>
   {#each offered as answer (answer)}
     {const given = $derived(answer.join() === vote.answer.join())}
-    <button class={given ? 'solid' : 'outline'} aria-pressed={given} onclick={() => give(answer)}
-      ><span><Inline text={inWords(answer)} /></span></button
-    >
+    <button class={given ? 'solid' : 'outline'} aria-pressed={given} onclick={() => give(answer)}>
+      <span><Inline text={inWords(answer)} /></span>
+    </button>
   {/each}
 </div>
 

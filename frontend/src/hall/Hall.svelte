@@ -66,8 +66,9 @@
               : 'switch off'}
           {placeName(place)}{/if}
       </button>
-    {:else}<button class="solid" onclick={() => run.send({ type: 'close-poll' })}>Show the answers</button
-      >{/if}
+    {:else}<button class="solid" onclick={() => run.send({ type: 'close-poll' })}>
+        Show the answers
+      </button>{/if}
   {/if}
 </aside>
 

@@ -33,26 +33,24 @@
   <section class={[!run.hunting && 'over', ui.presenting && 'large']} aria-label="Hidden fault">
     <p role="status">
       {#if !run.hunting}
-        <b
-          >{hunt.state === 'found'
-            ? `Found with ${plural(hunt.guesses, 'guess', 'guesses')}.`
-            : 'Here it is.'}</b
-        >
+        <b>
+          {hunt.state === 'found' ? `Found with ${plural(hunt.guesses, 'guess', 'guesses')}.` : 'Here it is.'}
+        </b>
         {answer}
       {:else}
         {#if hunt.guesses}<b>Not {placeName(hunt.latest)}{hunt.close ? ', but close' : ''}.</b>
         {:else}<b>Find the hidden fault.</b>{/if}
         {#if run.owner}
-          What changed after <button class="link" onclick={() => run.seek(hunt.t)}
-            >{momentText(hunt.t)}</button
-          >? Publish, and look into nodes.
+          What changed after <button class="link" onclick={() => run.seek(hunt.t)}>
+            {momentText(hunt.t)}
+          </button>? Publish, and look into nodes.
         {:else if !run.poll}Make your own copy to look for it.{/if}
       {/if}
     </p>
     {#if !run.hunting}
-      <button class="icon" aria-label="Close the answer" onclick={() => (dismissed = hunt?.t)}
-        ><Icon name="close" small /></button
-      >
+      <button class="icon" aria-label="Close the answer" onclick={() => (dismissed = hunt?.t)}>
+        <Icon name="close" small />
+      </button>
     {:else if run.owner}
       <div class="row">
         <select class="input" aria-label="Suspect" disabled={!selected} bind:value={suspect}>

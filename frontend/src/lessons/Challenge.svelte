@@ -102,10 +102,13 @@
     {#if !isSolved && !run.state?.playing}<button
         class="solid"
         disabled={!lesson.ready}
-        onclick={() => run.play()}><Icon name="play" />Run it</button
-      >{/if}
-    {#if isSolved && !shown}<button class="outline" onclick={() => void share()}>Share the result</button
-      >{/if}
+        onclick={() => run.play()}
+      >
+        <Icon name="play" />Run it
+      </button>{/if}
+    {#if isSolved && !shown}<button class="outline" onclick={() => void share()}>
+        Share the result
+      </button>{/if}
     {#if result}<button class="outline" onclick={() => void again(false)}>Try again</button>{/if}
     {#if !isSolved}<button class="link" onclick={() => void again(true)}>Show a solution</button>{/if}
   </div>

@@ -5,8 +5,9 @@
   let { text }: { text: string } = $props()
 </script>
 
-{#each pieces(text) as { kind, text: part }, k (k)}{#if kind === 'bold'}<b>{part}</b
-    >{:else if kind === 'code'}<code>{part}</code>{:else}{part}{/if}{/each}
+{#each pieces(text) as { kind, text: part }, k (k)}{#if kind === 'bold'}<b>
+      {part}
+    </b>{:else if kind === 'code'}<code>{part}</code>{:else}{part}{/if}{/each}
 
 <style>
   b {

@@ -56,9 +56,9 @@
         <label
           class={[phase === 'after' && i === right && 'right', phase === 'after' && i === choice && 'chosen']}
         >
-          <input type="radio" value={i} bind:group={lesson.choices[lesson.at]} /><span
-            ><Inline text={option} /></span
-          >
+          <input type="radio" value={i} bind:group={lesson.choices[lesson.at]} /><span>
+            <Inline text={option} />
+          </span>
         </label>
       {/each}
       {#if phase === 'after' && choice !== undefined}
@@ -66,9 +66,9 @@
       {/if}
     </fieldset>
     {#if phase === 'before' && (run.state?.viewers ?? 0) > 1}
-      <button class="outline" onclick={() => run.send({ type: 'ask', about: 'option', question, options })}
-        >Ask the hall</button
-      >
+      <button class="outline" onclick={() => run.send({ type: 'ask', about: 'option', question, options })}>
+        Ask the hall
+      </button>
     {/if}
   {/if}
   {#if phase === 'after'}
@@ -90,18 +90,18 @@
   {/if}
 </div>
 <div class="foot">
-  <button class="outline" disabled={lesson.at === 0} onclick={() => void lesson.go(lesson.at - 1)}
-    >Back</button
-  >
+  <button class="outline" disabled={lesson.at === 0} onclick={() => void lesson.go(lesson.at - 1)}>
+    Back
+  </button>
   <span class="grow"></span>
   {#if lesson.left}
     <button class="solid" onclick={() => void lesson.restart()}>Back to the lesson</button>
   {:else if phase === 'running'}
     <button class="outline" onclick={() => lesson.skip()}>Faster</button>
   {:else if phase === 'before'}
-    <button class="solid" disabled={!lesson.ready} onclick={() => lesson.play()}
-      ><Icon name="play" />Run it</button
-    >
+    <button class="solid" disabled={!lesson.ready} onclick={() => lesson.play()}>
+      <Icon name="play" />Run it
+    </button>
   {:else if !isLast}
     <button class="solid" onclick={() => void lesson.go(lesson.at + 1)}>Next</button>
   {:else if next}

@@ -67,9 +67,9 @@
       <button class="link" onclick={() => (ui.lesson = 'all')}>Lesson {number} of {titles.length}</button>
       <span class="name">{lesson.lesson.title}</span>
     {:else}<h2>Lessons</h2>{/if}
-    <button class="icon" aria-label="Close the lessons" title="Close the lessons" onclick={close}
-      ><Icon name="close" small /></button
-    >
+    <button class="icon" aria-label="Close the lessons" title="Close the lessons" onclick={close}>
+      <Icon name="close" small />
+    </button>
   </div>
   {#if lesson}
     {#key lesson}

@@ -66,9 +66,9 @@
         </label>
         <button class="outline" disabled={!valid}>Go</button>
       </form>{/if}
-    {#if run.offers('publish')}<button class="item" onclick={() => then(publishSome)}
-        ><GlyphIcon name="pub" />Publish from a random node</button
-      >{/if}
+    {#if run.offers('publish')}<button class="item" onclick={() => then(publishSome)}>
+        <GlyphIcon name="pub" />Publish from a random node
+      </button>{/if}
     {#if !run.offers('subscribe') && !run.offers('publish')}<p class="mute">
         {run.protocol?.title} has no subscriptions and publications.
       </p>{/if}
@@ -79,43 +79,43 @@
     <div class="layers">
       <span class="mute">or only</span>
       {#each layers as layer (layer.name)}
-        <button class="chip" onclick={() => then(() => act({ do: 'corrupt', node: '*', layer: layer.name }))}
-          >{layer.title}</button
-        >
+        <button class="chip" onclick={() => then(() => act({ do: 'corrupt', node: '*', layer: layer.name }))}>
+          {layer.title}
+        </button>
       {/each}
     </div>
-    <button class="item" aria-expanded={storming} onclick={() => (storming = !storming)}
-      ><GlyphIcon name={COMMANDS.storm.symbol} />{COMMANDS.storm.title}<span class="turn"
-        ><Icon name="chevron" small /></span
-      ></button
-    >
+    <button class="item" aria-expanded={storming} onclick={() => (storming = !storming)}>
+      <GlyphIcon name={COMMANDS.storm.symbol} />{COMMANDS.storm.title}<span class="turn">
+        <Icon name="chevron" small />
+      </span>
+    </button>
     {#if storming}<Storm onstart={() => (open = false)} />{/if}
     <div class="row loss"><GlyphIcon name="loss" /><LossField ondone={() => (open = false)} /></div>
-    {#if losesTooLittle()}<button class="item" onclick={() => then(loseAsMeasured)}
-        ><GlyphIcon name="loss" />Lose what was measured, in a new run</button
-      >{/if}
-    <button class="item" onclick={() => then(cutInTwo)}
-      ><GlyphIcon name={COMMANDS.partition.symbol} />{COMMANDS.partition.title}</button
-    >
-    {#if walking}<button class="item" onclick={() => then(() => act({ do: walking }))}
-        ><GlyphIcon name={COMMANDS[walking].symbol} />{COMMANDS[walking].title}</button
-      >{:else}<button class="item" onclick={() => then(() => (ui.setup = 'mobility'))}
-        ><GlyphIcon name="move" />Let nodes walk…</button
-      >{/if}
+    {#if losesTooLittle()}<button class="item" onclick={() => then(loseAsMeasured)}>
+        <GlyphIcon name="loss" />Lose what was measured, in a new run
+      </button>{/if}
+    <button class="item" onclick={() => then(cutInTwo)}>
+      <GlyphIcon name={COMMANDS.partition.symbol} />{COMMANDS.partition.title}
+    </button>
+    {#if walking}<button class="item" onclick={() => then(() => act({ do: walking }))}>
+        <GlyphIcon name={COMMANDS[walking].symbol} />{COMMANDS[walking].title}
+      </button>{:else}<button class="item" onclick={() => then(() => (ui.setup = 'mobility'))}>
+        <GlyphIcon name="move" />Let nodes walk…
+      </button>{/if}
     <hr />
-    <button class="item" onclick={() => then(() => ui.place({ do: 'add-node', node: null }))}
-      ><GlyphIcon name={COMMANDS['add-node'].symbol} />{COMMANDS['add-node'].title}</button
-    >
-    <button class="item" onclick={() => then(restoreAll)}
-      ><GlyphIcon name="restore" />Restore everything that failed</button
-    >
+    <button class="item" onclick={() => then(() => ui.place({ do: 'add-node', node: null }))}>
+      <GlyphIcon name={COMMANDS['add-node'].symbol} />{COMMANDS['add-node'].title}
+    </button>
+    <button class="item" onclick={() => then(restoreAll)}>
+      <GlyphIcon name="restore" />Restore everything that failed
+    </button>
     <hr />
-    <button class="item" disabled={run.hunting} onclick={() => (hiding = true)}
-      ><Icon name="search" />{COMMANDS.plant.title}…</button
-    >
-    {#if !inPage && !embedding}<button class="item" onclick={() => then(() => (ui.asking = true))}
-        ><Icon name="present" />Ask the hall…</button
-      >{/if}
+    <button class="item" disabled={run.hunting} onclick={() => (hiding = true)}>
+      <Icon name="search" />{COMMANDS.plant.title}…
+    </button>
+    {#if !inPage && !embedding}<button class="item" onclick={() => then(() => (ui.asking = true))}>
+        <Icon name="present" />Ask the hall…
+      </button>{/if}
   </div>
 </Popover>
 

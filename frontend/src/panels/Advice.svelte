@@ -50,12 +50,14 @@
           onclick={() => {
             notices.dismiss(notice.id)
             run()
-          }}>{label}</button
+          }}
         >
+          {label}
+        </button>
       {/if}
-      <button class="icon" aria-label="Dismiss" onclick={() => notices.dismiss(notice.id)}
-        ><Icon name="close" small /></button
-      >
+      <button class="icon" aria-label="Dismiss" onclick={() => notices.dismiss(notice.id)}>
+        <Icon name="close" small />
+      </button>
     </div>
   {/if}
 </div>

@@ -73,15 +73,15 @@
                 )}{/if}{/snippet}
             <div class="compare">
               {#if run.owner}
-                <label class="field"
-                  ><span class="label">Name</span><input
+                <label class="field">
+                  <span class="label">Name</span><input
                     class="input"
                     maxlength="60"
                     value={branch.name}
                     placeholder={nameOf(branch)}
                     onchange={(e) => run.rename(branch.id, e.currentTarget.value)}
-                  /></label
-                >
+                  />
+                </label>
               {/if}
               <dl>
                 <dt>Parts at</dt>

@@ -36,8 +36,10 @@
     class={['call', media.phone ? 'below' : at.x > width / 2 && 'left']}
     style:left={media.phone ? null : `${at.x}px`}
     style:top={media.phone ? null : `${at.y}px`}
-    onclick={switchOff}>Switch {media.phone ? 'the marked' : 'this'} one off.</button
+    onclick={switchOff}
   >
+    Switch {media.phone ? 'the marked' : 'this'} one off.
+  </button>
 {/if}
 
 <style>

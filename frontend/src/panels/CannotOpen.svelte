@@ -24,9 +24,9 @@
     <div class="ways">
       <button class="solid" onclick={() => location.reload()}>Load the page again</button>
       {#if location.pathname === OWN_PAGE}
-        <button class="outline" onclick={() => location.assign(`/${location.hash}`)}
-          >Play it on the server</button
-        >
+        <button class="outline" onclick={() => location.assign(`/${location.hash}`)}>
+          Play it on the server
+        </button>
       {/if}
     </div>
   </div>
@@ -59,9 +59,9 @@
       </p>
       {#if obstacle.note}<p class="mute">{obstacle.note}</p>{/if}
       <div class="ways">
-        <button class="solid" onclick={() => void opening.openAsIs(obstacle.fragment, obstacle.address)}
-          >Open it anyway</button
-        >
+        <button class="solid" onclick={() => void opening.openAsIs(obstacle.fragment, obstacle.address)}>
+          Open it anyway
+        </button>
         <button class="outline" onclick={() => void opening.startExample()}>Start with an example</button>
       </div>
     {:else}

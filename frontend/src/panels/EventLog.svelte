@@ -82,8 +82,9 @@
   <time>{clock(line.t, 0)}</time>
   <GlyphIcon name={symbolOf(line, run.protocol)} size={13} />
   <span title={text}>
-    {#if !onlyNode && line.node >= 0 && SPOKEN.has(line.kind)}<b>{run.world.names[line.node]}</b
-      >{' '}{/if}{text}
+    {#if !onlyNode && line.node >= 0 && SPOKEN.has(line.kind)}<b>
+        {run.world.names[line.node]}
+      </b>{' '}{/if}{text}
   </span>
 {/snippet}
 
@@ -93,9 +94,9 @@
       <button class="chip own" aria-pressed={mine} onclick={() => (mine = !mine)}>This node only</button>
     {/if}
     {#each groups as [group, label] (group)}
-      <button class="chip" aria-pressed={!hidden.includes(group)} onclick={() => toggle(group)}
-        >{label}</button
-      >
+      <button class="chip" aria-pressed={!hidden.includes(group)} onclick={() => toggle(group)}>
+        {label}
+      </button>
     {/each}
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->

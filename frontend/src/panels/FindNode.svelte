@@ -58,10 +58,10 @@
   <ul aria-label="Nodes found">
     {#each found as v (v)}
       <li>
-        <button onclick={() => choose(v)}
-          ><GlyphIcon name={glyphOf(v)} size={14} /><b>{run.world.names[v]}</b>
-          <span class="mute">{roleOf(v)}</span></button
-        >
+        <button onclick={() => choose(v)}>
+          <GlyphIcon name={glyphOf(v)} size={14} /><b>{run.world.names[v]}</b>
+          <span class="mute">{roleOf(v)}</span>
+        </button>
       </li>
     {:else}
       {#if text.trim()}<li class="mute">No node has this name.</li>{/if}

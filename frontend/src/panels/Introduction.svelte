@@ -44,8 +44,8 @@
   <aside class="message" aria-label="What you see">
     <p class="text"><b>{sentence[0]}</b> {sentence[1]}</p>
     {#if chapter === 'overlay'}<button class="outline" onclick={learn}>Learn how it works</button>{/if}
-    <button class="outline" onclick={() => introduction.leave(chapter)}
-      >{chapter === 'overlay' ? 'Explore' : 'Next'}</button
-    >
+    <button class="outline" onclick={() => introduction.leave(chapter)}>
+      {chapter === 'overlay' ? 'Explore' : 'Next'}
+    </button>
   </aside>
 {/if}

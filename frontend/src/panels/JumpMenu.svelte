@@ -20,8 +20,10 @@
               onclick={() => {
                 open = false
                 void act()
-              }}><span>{title}</span><kbd class="kbd">{keys[0]}</kbd></button
+              }}
             >
+              <span>{title}</span><kbd class="kbd">{keys[0]}</kbd>
+            </button>
           </li>
         {/each}
       </ul>
@@ -37,8 +39,10 @@
             onclick={() => {
               open = false
               run.playUntil(choice.what, choice.name)
-            }}><span>{untilText(choice)}</span></button
+            }}
           >
+            <span>{untilText(choice)}</span>
+          </button>
         </li>
       {/each}
     </ul>

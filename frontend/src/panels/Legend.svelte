@@ -30,15 +30,14 @@
 </script>
 
 <div class="key" data-testid="symbols">
-  {#each short as [glyph, label] (glyph)}<span
-      ><GlyphIcon name={glyph} size={14} />{#if label === 'shortcut'}<Term
-          term={label}
-        />{:else}{label}{/if}</span
-    >{/each}
+  {#each short as [glyph, label] (glyph)}<span>
+      <GlyphIcon name={glyph} size={14} />{#if label === 'shortcut'}<Term term={label} />{:else}{label}{/if}
+    </span>{/each}
   {#if lost.length}
     <span title="Messages {lost.map(({ text }) => text).join(', ')}" data-testid="lost">
-      {#each lost as { glyph, text } (glyph)}<span title={text}><GlyphIcon name={glyph} size={14} /></span
-        >{/each}lost
+      {#each lost as { glyph, text } (glyph)}<span title={text}>
+          <GlyphIcon name={glyph} size={14} />
+        </span>{/each}lost
     </span>
   {/if}
   <Popover label="All symbols" align="right" side="above" width={380} buttonClass="link">

@@ -41,9 +41,9 @@
   <div class="nhead">
     <GlyphIcon name={glyph} size={22} />
     <h2>{name(a)} – {name(b)}</h2>
-    <button class="icon" aria-label="Deselect" onclick={() => run.select(null)}
-      ><Icon name="close" small /></button
-    >
+    <button class="icon" aria-label="Deselect" onclick={() => run.select(null)}>
+      <Icon name="close" small />
+    </button>
   </div>
   {#if run.owner}<ActionButtons {actions} />{/if}
 </section>
@@ -69,9 +69,9 @@
     {#if (quality[0] || quality[1]) && losesTooLittle()}
       <p class="help">
         This run loses nothing of what was measured.
-        <button class="link" disabled={opening.busy} onclick={() => void loseAsMeasured()}
-          >Lose it in a new run</button
-        >
+        <button class="link" disabled={opening.busy} onclick={() => void loseAsMeasured()}>
+          Lose it in a new run
+        </button>
       </p>
     {/if}
   </section>

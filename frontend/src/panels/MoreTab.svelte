@@ -30,18 +30,18 @@
     <button class="item" onclick={learn}><Icon name="book" />Lessons</button>
     <button class="item" onclick={() => show('network')}><Icon name="net" />Choose a network</button>
     <button class="item" onclick={() => show('protocol')}><Icon name="list" />Protocol and parameters</button>
-    {#if run.owner}<button class="item" onclick={() => show('compare')}
-        ><Icon name="plus" />Compare with another protocol</button
-      >{/if}
+    {#if run.owner}<button class="item" onclick={() => show('compare')}>
+        <Icon name="plus" />Compare with another protocol
+      </button>{/if}
     <button class="item" onclick={() => show('radio')}><Icon name="radio" />Radio</button>
-    {#if run.offers('publish')}<button class="item" onclick={() => show('traffic')}
-        ><Icon name="traffic" />Automatic traffic</button
-      >{/if}
+    {#if run.offers('publish')}<button class="item" onclick={() => show('traffic')}>
+        <Icon name="traffic" />Automatic traffic
+      </button>{/if}
     <button class="item" onclick={() => show('mobility')}><Icon name="move" />Movement of the nodes</button>
     {#if !inPage}
-      <button class="item" onclick={() => sweepPage.open(null)}
-        ><Icon name="sweep" />Sweep: repeat with other settings</button
-      >
+      <button class="item" onclick={() => sweepPage.open(null)}>
+        <Icon name="sweep" />Sweep: repeat with other settings
+      </button>
     {/if}
     <button class="item" onclick={() => (ui.share = true)}><Icon name="share" />Share this moment</button>
     {#if run.owner}

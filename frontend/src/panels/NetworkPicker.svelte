@@ -96,8 +96,10 @@
       onclick={() => {
         section = name
         problem = null
-      }}>{title}</button
+      }}
     >
+      {title}
+    </button>
   {/each}
 </div>
 
@@ -114,9 +116,9 @@
             onclick={() =>
               void go(() => (example.is_sweep ? openSweep(example.name) : opening.example(example.name)))}
           >
-            <b>{example.is_sweep ? 'Sweep: ' : ''}{example.title}</b><span class="help"
-              >{example.summary}</span
-            >
+            <b>{example.is_sweep ? 'Sweep: ' : ''}{example.title}</b><span class="help">
+              {example.summary}
+            </span>
           </button>
         </li>
       {/each}

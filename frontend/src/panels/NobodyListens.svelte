@@ -35,9 +35,9 @@
       Nobody would receive a publication {run.protocol?.by_content ? 'about' : 'on'} “{run.defaultChannel()}”.
     </div>
     <button class="solid" onclick={() => void subscribeSome(k)}>Subscribe {plural(k, 'random node')}</button>
-    <button class="icon" aria-label="Not now" title="Not now" onclick={() => (dismissed = run.session)}
-      ><Icon name="close" small /></button
-    >
+    <button class="icon" aria-label="Not now" title="Not now" onclick={() => (dismissed = run.session)}>
+      <Icon name="close" small />
+    </button>
   </aside>
 {/if}
 

@@ -70,10 +70,11 @@
                 more = false
                 action.run()
               }}
-              ><GlyphIcon name={action.glyph} />{action.label}{#if action.key}<kbd class="kbd"
-                  >{action.key.toUpperCase()}</kbd
-                >{/if}</button
             >
+              <GlyphIcon name={action.glyph} />{action.label}{#if action.key}<kbd class="kbd">
+                  {action.key.toUpperCase()}
+                </kbd>{/if}
+            </button>
           {/each}
           <span class="mute">Corrupt one layer</span>
           {#each run.protocol?.layers ?? [] as layer (layer.name)}
@@ -83,15 +84,17 @@
               onclick={() => {
                 more = false
                 void act({ do: 'corrupt', node: id, layer: layer.name })
-              }}><GlyphIcon name="corrupted" />{layer.title}</button
+              }}
             >
+              <GlyphIcon name="corrupted" />{layer.title}
+            </button>
           {/each}
         </div>
       </Popover>
     {/if}
-    <button class="icon" aria-label="Deselect" title="Deselect (Esc)" onclick={() => run.select(null)}
-      ><Icon name="close" small /></button
-    >
+    <button class="icon" aria-label="Deselect" title="Deselect (Esc)" onclick={() => run.select(null)}>
+      <Icon name="close" small />
+    </button>
   </div>
   {#if run.owner}<ActionButtons actions={actions.slice(0, BUTTONS)} />{/if}
   {#if run.compared.length}
@@ -111,12 +114,15 @@
             <button
               aria-expanded={asked === key}
               aria-label="{fact.value}: who set this?"
-              onclick={() => (asked = asked === key ? '' : key)}>{fact.value}</button
+              onclick={() => (asked = asked === key ? '' : key)}
             >
+              {fact.value}
+            </button>
             {#if seen.up && judged.has(fact.layer) && (fact.wrong || !run.hunting)}<i
                 title={fact.wrong ? 'wrong' : 'correct'}
-                ><GlyphIcon name={fact.wrong ? 'bad' : 'ok'} size={13} /></i
-              >{/if}
+              >
+                <GlyphIcon name={fact.wrong ? 'bad' : 'ok'} size={13} />
+              </i>{/if}
           </dd>
           {#if asked === key}
             <dd class="origin">

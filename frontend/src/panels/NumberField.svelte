@@ -26,9 +26,9 @@
 </script>
 
 <div class="field">
-  <label for={id}
-    >{label}{#if unit}<span class="mute">{unit}</span>{/if}</label
-  >
+  <label for={id}>
+    {label}{#if unit}<span class="mute">{unit}</span>{/if}
+  </label>
   <input
     {id}
     class="input"

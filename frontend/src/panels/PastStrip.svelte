@@ -18,9 +18,13 @@
     {:else}
       <button class="ghost" onclick={replaySlowly}><Icon name="play" />Replay slowly</button>
     {/if}
-    <button class="ghost" title="What the run was until now stays as a branch (B)" onclick={() => void fork()}
-      ><Icon name="fork" />Continue from here</button
+    <button
+      class="ghost"
+      title="What the run was until now stays as a branch (B)"
+      onclick={() => void fork()}
     >
+      <Icon name="fork" />Continue from here
+    </button>
     <span class="jump"><JumpMenu /></span>
     <span class="grow"></span>
     <button class="now" onclick={() => run.seek(null)}>Back to now, {momentText(run.present)}</button>

@@ -39,8 +39,10 @@
   {/each}
   {#if fault}<b
       style:left={at(fault.t) < 60 ? `${at(fault.t)}%` : null}
-      style:right={at(fault.t) < 60 ? null : `${100 - at(fault.t)}%`}>{fault.label}</b
-    >{/if}
+      style:right={at(fault.t) < 60 ? null : `${100 - at(fault.t)}%`}
+    >
+      {fault.label}
+    </b>{/if}
 </div>
 
 <style>

@@ -136,13 +136,13 @@
                     value={String(value(p))}
                     onchange={(e) => set(p, e.currentTarget.value)}
                   >
-                    {#each p.choices as choice (choice.value)}<option value={choice.value}
-                        >{choice.value.replaceAll('-', ' ')}</option
-                      >{/each}
+                    {#each p.choices as choice (choice.value)}<option value={choice.value}>
+                        {choice.value.replaceAll('-', ' ')}
+                      </option>{/each}
                   </select>
-                  <span class="help"
-                    >{capitalise(p.choices.find((c) => c.value === value(p))?.title ?? '')}. {p.help}</span
-                  >
+                  <span class="help">
+                    {capitalise(p.choices.find((c) => c.value === value(p))?.title ?? '')}. {p.help}
+                  </span>
                 {:else}
                   <input
                     id="param-{p.name}"
@@ -154,8 +154,9 @@
                     onchange={(e) => set(p, e.currentTarget.value.trim())}
                   />
                   <datalist id="nodes-for-{p.name}">
-                    {#each run.world.ids.slice(0, 500) as id (id)}<option value={id}>{run.name(id)}</option
-                      >{/each}
+                    {#each run.world.ids.slice(0, 500) as id (id)}<option value={id}>
+                        {run.name(id)}
+                      </option>{/each}
                   </datalist>
                   <span class="help">{p.help}</span>
                 {/if}

@@ -36,9 +36,9 @@
   <div class="wrap scroll">
     <table>
       <thead>
-        <tr
-          >{#each shown as { name, i } (i)}<th scope="col">{name}</th>{/each}</tr
-        >
+        <tr>
+          {#each shown as { name, i } (i)}<th scope="col">{name}</th>{/each}
+        </tr>
       </thead>
       <tbody>
         {#each table.rows as row (row.key)}
@@ -50,26 +50,32 @@
               <td class={[i === 1 && 'v']} title={cell}>
                 {#if age !== null}
                   <span class="age"><i style:width="{(age / oldest) * 100}%"></i></span><span
-                    class={[cell.endsWith('stale') && 'stale']}>{age.toFixed(1)} s</span
+                    class={[cell.endsWith('stale') && 'stale']}
                   >
+                    {age.toFixed(1)} s
+                  </span>
                 {:else}
                   {#if i === 1}<button
                       class="mono"
                       aria-expanded={asked === row.key}
                       title="Who set this?"
-                      onclick={() => (asked = asked === row.key ? null : row.key)}>{position}</button
-                    >{:else}<span class="mono">{position}</span>{/if}{#if owner}{' '}<span class="owner"
-                      >{owner}</span
-                    >{/if}
+                      onclick={() => (asked = asked === row.key ? null : row.key)}
+                    >
+                      {position}
+                    </button>{:else}<span class="mono">{position}</span>{/if}{#if owner}{' '}<span
+                      class="owner"
+                    >
+                      {owner}
+                    </span>{/if}
                 {/if}
               </td>
             {/each}
           </tr>
           {#if asked === row.key}
             <tr class="origin">
-              <td colspan={shown.length}
-                ><Origin {session} {node} entry={row.key} channel={run.channel ?? ''} /></td
-              >
+              <td colspan={shown.length}>
+                <Origin {session} {node} entry={row.key} channel={run.channel ?? ''} />
+              </td>
             </tr>
           {/if}
         {/each}

@@ -43,9 +43,9 @@
           />{field.title}
         </label>
       {:else}
-        <label for={at}
-          >{field.title}{#if field.unit}<span class="mute">{field.unit}</span>{/if}</label
-        >
+        <label for={at}>
+          {field.title}{#if field.unit}<span class="mute">{field.unit}</span>{/if}
+        </label>
         {#if field.kind === 'choice'}
           <select
             id={at}
@@ -54,9 +54,9 @@
             aria-describedby="{at}-help"
             onchange={(e) => set(field.name, e.currentTarget.value)}
           >
-            {#each field.choices as choice (choice)}<option value={choice}
-                >{choice.replaceAll('-', ' ')}</option
-              >{/each}
+            {#each field.choices as choice (choice)}<option value={choice}>
+                {choice.replaceAll('-', ' ')}
+              </option>{/each}
           </select>
         {:else if field.kind === 'nodes'}
           <NodesField
@@ -90,8 +90,10 @@
       {/if}
       <span class={['help', wrong !== null && 'wrong']} id="{at}-help">
         {#if wrong}{wrong}{:else}{field.help}{#if field.kind === 'number' || field.kind === 'range'}{' '}<span
-              class="range">{capitalise(rangeOf(field))}.</span
-            >{/if}{/if}
+              class="range"
+            >
+              {capitalise(rangeOf(field))}.
+            </span>{/if}{/if}
       </span>
     </div>
   {/each}

@@ -13,9 +13,9 @@
     {#if run.owner}
       <button class="outline" onclick={() => replayFrom(from_s)}><Icon name="back" />Again</button>
     {/if}
-    <button class="icon" aria-label="Dismiss" title="Dismiss" onclick={() => (run.moment = null)}
-      ><Icon name="close" small /></button
-    >
+    <button class="icon" aria-label="Dismiss" title="Dismiss" onclick={() => (run.moment = null)}>
+      <Icon name="close" small />
+    </button>
   </aside>
 {/if}
 

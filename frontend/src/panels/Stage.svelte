@@ -87,21 +87,30 @@
         {#if !media.phone && !media.flat}<FindNode />{/if}
         {#if !media.phone && !media.flat}
           <div class="zoom" role="group" aria-label="Zoom">
-            <button class="icon" aria-label="Zoom in" title="Zoom in (+)" onclick={() => network?.zoomBy(1.4)}
-              ><Icon name="plus" /></button
+            <button
+              class="icon"
+              aria-label="Zoom in"
+              title="Zoom in (+)"
+              onclick={() => network?.zoomBy(1.4)}
             >
+              <Icon name="plus" />
+            </button>
             <button
               class="icon"
               aria-label="Zoom out"
               title="Zoom out (−)"
-              onclick={() => network?.zoomBy(1 / 1.4)}><Icon name="minus" /></button
+              onclick={() => network?.zoomBy(1 / 1.4)}
             >
+              <Icon name="minus" />
+            </button>
             <button
               class="icon"
               aria-label="Show everything"
               title="Show everything (0)"
-              onclick={() => network?.fit()}><Icon name="fit" /></button
+              onclick={() => network?.fit()}
             >
+              <Icon name="fit" />
+            </button>
           </div>
         {/if}
       </div>{/if}

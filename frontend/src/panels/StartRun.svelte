@@ -68,9 +68,9 @@
       <input type="checkbox" bind:checked={repeat} />
       <span>
         Repeat the same {plural(events.length, 'action')}
-        <span class="help"
-          >{serves ? 'faults, subscriptions and publications' : 'faults'}, at the same times</span
-        >
+        <span class="help">
+          {serves ? 'faults, subscriptions and publications' : 'faults'}, at the same times
+        </span>
       </span>
     </label>
   {/if}
@@ -91,8 +91,10 @@
         class="outline"
         disabled={disabled || run.compared.length > 2}
         title="Play it beside the present run"
-        onclick={() => void compare(variant)}>Compare</button
+        onclick={() => void compare(variant)}
       >
+        Compare
+      </button>
     {/if}
     {@render button?.()}
   </div>

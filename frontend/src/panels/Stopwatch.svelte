@@ -121,8 +121,9 @@
           {#snippet button()}<GlyphIcon name="bad" size={12} />{plural(warnings.length, 'warning')}{/snippet}
           <div class="list">
             {#each warnings as warning (warning)}<Warning text={warning} />{/each}
-            {#if run.owner}<button class="outline" onclick={() => (ui.setup = 'protocol')}>Parameters</button
-              >{/if}
+            {#if run.owner}<button class="outline" onclick={() => (ui.setup = 'protocol')}>
+                Parameters
+              </button>{/if}
           </div>
         </Popover>
       </div>

@@ -98,8 +98,10 @@
       class="icon"
       aria-label="Another seed"
       title="Another seed"
-      onclick={() => (values = { ...values, seed: dice() })}><Icon name="dice" /></button
+      onclick={() => (values = { ...values, seed: dice() })}
     >
+      <Icon name="dice" />
+    </button>
   </div>
   <p class="help">
     {what ? `${capitalise(what)}; all repaired by its end.` : 'Nothing would happen.'}

@@ -9,13 +9,13 @@
   const { title } = $derived(TERMS[term])
 </script>
 
-<span class="in"
-  ><Popover label={title} width={280} floats buttonClass="term">
+<span class="in">
+  <Popover label={title} width={280} floats buttonClass="term">
     {#snippet button()}{word}{/snippet}
     <b>{title}</b>
     <Explanation {term} />
-  </Popover></span
->
+  </Popover>
+</span>
 
 <style>
   .in,

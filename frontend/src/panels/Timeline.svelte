@@ -150,15 +150,19 @@
         aria-label="10 s back"
         title={disabled ? why : 'Look at the past: 10 seconds back (J)'}
         {disabled}
-        onclick={() => run.skip(-10)}><Icon name="back" />10 s</button
+        onclick={() => run.skip(-10)}
       >
+        <Icon name="back" />10 s
+      </button>
       <button
         class="play"
         aria-label={playing ? 'Pause' : 'Play'}
         title={disabled || ended ? why : playing ? 'Pause (Space)' : 'Play (Space)'}
         disabled={disabled || ended}
-        onclick={() => run.toggle()}><Icon name={playing ? 'pause' : 'play'} /></button
+        onclick={() => run.toggle()}
       >
+        <Icon name={playing ? 'pause' : 'play'} />
+      </button>
       <label class="quiet speed" title={disabled ? why : 'Simulated seconds per second'}>
         <span class="aloud">Speed</span>
         <select value={near} {disabled} onchange={(e) => run.speed(Number(e.currentTarget.value))}>
@@ -167,30 +171,35 @@
         <Icon name="chevron" small />
       </label>
       {#if slow}
-        <span class="help desk" title="This network is too large for the chosen speed"
-          >reaches {times(run.state?.achieved ?? 0)}</span
-        >
+        <span class="help desk" title="This network is too large for the chosen speed">
+          reaches {times(run.state?.achieved ?? 0)}
+        </span>
       {/if}
       {#if !disabled}<span class="desk"><JumpMenu /></span>{/if}
       {#if run.state?.until && (playing || run.state.until.what !== 'time')}
-        <span class="help" role="status"
-          >{playing ? 'Plays until' : 'Paused:'} {untilText(run.state.until)}</span
-        >
+        <span class="help" role="status">
+          {playing ? 'Plays until' : 'Paused:'}
+          {untilText(run.state.until)}
+        </span>
       {/if}
       <span class="sep desk"></span>
       <button
         class="ghost desk"
         disabled={disabled || undoes() === null}
         title={disabled ? why : UNDO[undoes() ?? 'nothing']}
-        onclick={() => void undo()}><Icon name="undo" />Undo</button
+        onclick={() => void undo()}
       >
+        <Icon name="undo" />Undo
+      </button>
       {#if run.state?.redoable}
         <button
           class="ghost desk"
           {disabled}
           title="Back to where you undid it (Shift U)"
-          onclick={() => void redo()}><Icon name="redo" />Redo</button
+          onclick={() => void redo()}
         >
+          <Icon name="redo" />Redo
+        </button>
       {/if}
       <span class="grow"></span>
       {#if !following}
@@ -205,17 +214,19 @@
         </span>
         <span
           class="mono mute facts wide"
-          title="Digest of all messages so far: the same digest means the same run">{run.state.digest}</span
+          title="Digest of all messages so far: the same digest means the same run"
         >
+          {run.state.digest}
+        </span>
       {/if}
     </div>
   {/if}
   <div class="lanes" style:height="{geometry?.height ?? 0}px">
     {#if geometry}
       {#if geometry.events}
-        <span class="cap" style:top="{geometry.events.top}px" style:height="{geometry.events.height}px"
-          >events</span
-        >
+        <span class="cap" style:top="{geometry.events.top}px" style:height="{geometry.events.height}px">
+          events
+        </span>
       {/if}
       <ul aria-label="Layers">
         {#each layers as layer, i (layer.name)}
@@ -230,9 +241,9 @@
               <GlyphIcon name={layer.sign} size={15} />
               <b>{layer.title}</b>
               {#if layer.wrong > 0}
-                <span class="cnt">{count(layer.wrong)}</span>{#if !media.narrow}<span class="since"
-                    >wrong</span
-                  >{/if}
+                <span class="cnt">{count(layer.wrong)}</span>{#if !media.narrow}<span class="since">
+                    wrong
+                  </span>{/if}
               {:else if layer.since !== null}
                 <span class="since" title={wellSince(i, layer.since)} data-testid="stabilised">
                   {took(i, layer.since)}
@@ -253,15 +264,16 @@
           <GlyphIcon name="delivered" size={15} />
           <b>Delivery</b>
           {#if typeof run.delivery === 'object'}
-            <span class="share">{percentOf(run.delivery.reached, run.delivery.expected)}</span
-            >{#if !media.narrow}<span class="since">of {count(run.delivery.expected)}</span>{/if}
+            <span class="share">
+              {percentOf(run.delivery.reached, run.delivery.expected)}
+            </span>{#if !media.narrow}<span class="since">of {count(run.delivery.expected)}</span>{/if}
           {:else}<span class="since">{run.delivery}</span>{/if}
         </div>
       {/if}
       {#if geometry.overview}
-        <span class="cap" style:top="{geometry.overview.top}px" style:height="{geometry.overview.height}px"
-          >whole run</span
-        >
+        <span class="cap" style:top="{geometry.overview.top}px" style:height="{geometry.overview.height}px">
+          whole run
+        </span>
       {/if}
     {/if}
     <div class="plot" bind:this={host}></div>

@@ -93,9 +93,9 @@
       >
         {#snippet button()}
           <span class="nm">{network || 'Network'}</span>
-          {#if run.world.n && !media.compact}<small
-              >{count(run.world.n - (run.world.removed?.size ?? 0))} nodes</small
-            >{/if}
+          {#if run.world.n && !media.compact}<small>
+              {count(run.world.n - (run.world.removed?.size ?? 0))} nodes
+            </small>{/if}
           <Icon name="chevron" small />
         {/snippet}
         <NetworkPicker />
@@ -140,12 +140,13 @@
           aria-label="Follow the presenter"
           title="Show the same part of the map as the presenter"
           onclick={() => run.presenterMap.follow(true)}
-          ><Icon name="eye" /><span class="wide">Follow the presenter</span></button
         >
+          <Icon name="eye" /><span class="wide">Follow the presenter</span>
+        </button>
       {/if}
-      <button class="outline" disabled={opening.busy} onclick={() => void opening.copyRun()}
-        >Make my own copy</button
-      >
+      <button class="outline" disabled={opening.busy} onclick={() => void opening.copyRun()}>
+        Make my own copy
+      </button>
     {:else if opening.watched && run.welcomed && !sweepPage.sweep}
       {const watched = $derived(opening.watched)}
       <button class="outline" onclick={() => location.assign(watched)}>Back to watching</button>
@@ -170,8 +171,9 @@
         aria-label="End comparison"
         title="End comparison"
         onclick={() => void run.compare([])}
-        ><Icon name="close" /><span class="wide">End comparison</span></button
       >
+        <Icon name="close" /><span class="wide">End comparison</span>
+      </button>
     {/if}
     {#if sweepPage.sweep}
       <button class="ghost" onclick={() => sweepPage.leave()}><Icon name="undo" />Back to the run</button>
@@ -180,8 +182,10 @@
         class="ghost desk sweep"
         aria-pressed={ui.lesson !== null}
         title="Lessons: learn how it works, step by step"
-        onclick={() => (ui.lesson = ui.lesson === null ? 'all' : null)}><Icon name="book" />Lessons</button
-      >{/if}
+        onclick={() => (ui.lesson = ui.lesson === null ? 'all' : null)}
+      >
+        <Icon name="book" />Lessons
+      </button>{/if}
     {#if inPage}
       <div class="wide">
         <Popover label="About this page" align="right" width={400}>
@@ -195,27 +199,34 @@
         aria-pressed={sweepPage.sweep !== null}
         title="Repeat this run with other settings (W)"
         onclick={() => (sweepPage.sweep && !sweepPage.sweep.id ? sweepPage.leave() : sweepPage.open(null))}
-        ><Icon name="sweep" />Sweep</button
       >
+        <Icon name="sweep" />Sweep
+      </button>
     {/if}
     {#if !sweepPage.sweep}<button
         class="icon desk"
         aria-label="Present"
         title="Present: large type, for a projector (T)"
-        onclick={() => ui.present(true)}><Icon name="present" /></button
-      >{/if}
+        onclick={() => ui.present(true)}
+      >
+        <Icon name="present" />
+      </button>{/if}
     <button
       class="icon wide"
       aria-label={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
       title={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
-      onclick={() => theme.toggle()}><Icon name={theme.name === 'dark' ? 'sun' : 'moon'} /></button
+      onclick={() => theme.toggle()}
     >
+      <Icon name={theme.name === 'dark' ? 'sun' : 'moon'} />
+    </button>
     <button
       class="icon desk keys"
       aria-label="Keyboard shortcuts"
       title="Keyboard shortcuts (?)"
-      onclick={() => (ui.keys = !ui.keys)}><Icon name="keyboard" /></button
+      onclick={() => (ui.keys = !ui.keys)}
     >
+      <Icon name="keyboard" />
+    </button>
     {#if !sweepPage.sweep}<Share />{/if}
   {/if}
 </header>

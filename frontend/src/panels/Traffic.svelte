@@ -85,9 +85,9 @@
         {plural(aMinute, 'publication')} a minute.
       </p>{/if}
     {#snippet button()}
-      {#if before}<button type="button" class="outline" disabled={opening.busy} onclick={() => begin(null)}
-          >Switch it off</button
-        >{/if}
+      {#if before}<button type="button" class="outline" disabled={opening.busy} onclick={() => begin(null)}>
+          Switch it off
+        </button>{/if}
     {/snippet}
   </StartRun>
 </form>

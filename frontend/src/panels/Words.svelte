@@ -35,14 +35,14 @@
     <li class={[verdict && 'verdict']}>
       <GlyphIcon name={glyph} size={18} />
       <div>
-        <b
-          >{text}{#if term}{' '}<Term {term} />.{/if}</b
-        >
+        <b>
+          {text}{#if term}{' '}<Term {term} />.{/if}
+        </b>
         {#if more}<span class="rest">{more}</span>{/if}
         {#if latest && run.offers('publish') && i === sentences.length - 1}
-          <button class="link" onclick={() => (ui.why = latest.number)}
-            >{latest.done ? 'Its way' : 'Why?'}</button
-          >
+          <button class="link" onclick={() => (ui.why = latest.number)}>
+            {latest.done ? 'Its way' : 'Why?'}
+          </button>
         {/if}
       </div>
     </li>

@@ -55,9 +55,9 @@
   value={text}></textarea>
 {#if problem}<ErrorMessage {problem} />{/if}
 <div class="files">
-  <button class="outline" onclick={() => void copy()}
-    ><Icon name={copied ? 'tick' : 'copy'} />{copied ? 'Copied' : 'Copy BibTeX'}</button
-  >
+  <button class="outline" onclick={() => void copy()}>
+    <Icon name={copied ? 'tick' : 'copy'} />{copied ? 'Copied' : 'Copy BibTeX'}
+  </button>
   <button class="outline" onclick={() => void download('scenario')}><Icon name="down" />Scenario</button>
   <button class="outline" onclick={() => void download('report')}><Icon name="down" />Run report</button>
 </div>

@@ -15,17 +15,20 @@
   <button
     class="outline"
     disabled={shownMaps.size === 0}
-    onclick={async () => save(await asPng(title), 'map.png')}><Icon name="down" />PNG</button
+    onclick={async () => save(await asPng(title), 'map.png')}
   >
-  <button class="outline" disabled={shownMaps.size === 0} onclick={() => save(asSvg(title), 'map.svg')}
-    ><Icon name="down" />SVG</button
-  >
+    <Icon name="down" />PNG
+  </button>
+  <button class="outline" disabled={shownMaps.size === 0} onclick={() => save(asSvg(title), 'map.svg')}>
+    <Icon name="down" />SVG
+  </button>
   <button
     class="outline clip"
     disabled={shownMaps.size === 0 || type === null || clip.left !== null}
     onclick={() => void clip.record(title)}
-    >{#if clip.left === null}<Icon name="play" />Record {CLIP_S} s{:else}{Math.ceil(clip.left)} s left{/if}</button
   >
+    {#if clip.left === null}<Icon name="play" />Record {CLIP_S} s{:else}{Math.ceil(clip.left)} s left{/if}
+  </button>
 </div>
 {#if clip.left !== null}
   <progress max={CLIP_S} value={CLIP_S - clip.left} aria-label="Recording"></progress>

@@ -123,25 +123,27 @@
         <button
           class="ghost"
           aria-expanded={way === name}
-          onclick={() => (way = way === name ? null : (name as keyof typeof WAYS))}>{title}</button
+          onclick={() => (way = way === name ? null : (name as keyof typeof WAYS))}
         >
+          {title}
+        </button>
       {/each}
     </div>
     {#if way === 'live'}
       <CopyField url={watchUrl} label="Link to watch live" testid="watch-url" />
       <p class="help">
         Others see what you do, as you do it.
-        <button class="link" onclick={() => (ui.code = { url: watchUrl, title: 'Watch live' })}
-          >Show a QR code</button
-        > (Q)
+        <button class="link" onclick={() => (ui.code = { url: watchUrl, title: 'Watch live' })}>
+          Show a QR code
+        </button> (Q)
       </p>
     {:else if way === 'picture'}<Pictures title={question} />
     {:else if way === 'embed' && whole}
       {#if address}<EmbedCode {address} {whole} {moment} />
       {:else}<p class="help">
-          Other pages cannot load a file from your disk. Publish it first: <code
-            >ringcast page --out FOLDER</code
-          >.
+          Other pages cannot load a file from your disk. Publish it first: <code>
+            ringcast page --out FOLDER
+          </code>.
         </p>{/if}
     {:else if way === 'cite'}<Cite link={moment} />{/if}
     {#if file}

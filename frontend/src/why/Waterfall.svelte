@@ -30,8 +30,10 @@
           class="name"
           aria-pressed={k === row}
           title={name}
-          onclick={() => onpick(k, subscriber.way.at(-1) ?? null)}>{name}</button
+          onclick={() => onpick(k, subscriber.way.at(-1) ?? null)}
         >
+          {name}
+        </button>
         <div class="bars">
           {#each bars[k] ?? [] as bar (bar.hop)}
             {const { sender, receiver } = $derived(why.hops[bar.hop] ?? { sender: '', receiver: null })}

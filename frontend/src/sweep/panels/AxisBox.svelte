@@ -47,10 +47,9 @@
     </button>
   {:else}
     <label class={['box', wrong !== undefined && 'wrong']}>
-      <span title={field?.help}
-        >{title.title}{#if title.unit && title.unit.length < 6}<span class="unit">{title.unit}</span
-          >{/if}</span
-      >
+      <span title={field?.help}>
+        {title.title}{#if title.unit && title.unit.length < 6}<span class="unit">{title.unit}</span>{/if}
+      </span>
       <input
         class="mono"
         value={typed ?? formatAxis(axis)}
@@ -72,17 +71,19 @@
     class="icon remove"
     aria-label="Do not vary {title.title}"
     title="Remove"
-    onclick={() => draft.remove(axis.path)}><Icon name="close" small /></button
+    onclick={() => draft.remove(axis.path)}
   >
+    <Icon name="close" small />
+  </button>
   {#if choices.length && open}
     <div class="options">
       {#each choices as { label, note, on }, i (i)}
         <label title={on && last ? 'At least one value is needed' : undefined}>
           <input type="checkbox" checked={on} disabled={on && last} onchange={() => toggle(i)} />
           <span>{label}</span>
-          {#if unplayable[label]}<span class="note problem" title={unplayable[label]}
-              >{unplayable[label]}</span
-            >
+          {#if unplayable[label]}<span class="note problem" title={unplayable[label]}>
+              {unplayable[label]}
+            </span>
           {:else if note}<span class="note">{note}</span>{/if}
         </label>
       {/each}
@@ -97,14 +98,14 @@
     <p class="help">{titleOfPath(other.path, draft.fields).title} changes with it: {shortAxis(other, 40)}</p>
   {/each}
   {#if open || compared}
-    <label class="compare"
-      ><input
+    <label class="compare">
+      <input
         type="checkbox"
         checked={compared}
         onpointerdown={(e) => e.preventDefault()}
         onchange={(e) => (draft.compare = e.currentTarget.checked ? axis.path : null)}
-      />compare its values in pairs</label
-    >
+      />compare its values in pairs
+    </label>
   {/if}
 </div>
 

@@ -27,9 +27,9 @@
     <span class="quiet">
       <select {value} onchange={(e) => set(e.currentTarget.value)}>
         {#if none}<option value="">nothing</option>{/if}
-        {#each result.dims.filter((d) => !none || d.key !== roles.x) as dim (dim.key)}<option value={dim.key}
-            >{dim.title}</option
-          >{/each}
+        {#each result.dims.filter((d) => !none || d.key !== roles.x) as dim (dim.key)}<option value={dim.key}>
+            {dim.title}
+          </option>{/each}
       </select><Icon name="chevron" small />
     </span>
   </label>
@@ -65,18 +65,22 @@
       {#if spread || numeric}<button
           class="chip"
           aria-pressed={view.logX}
-          onclick={() => result.setView({ logX: !view.logX })}>log x</button
-        >{/if}
+          onclick={() => result.setView({ logX: !view.logX })}
+        >
+          log x
+        </button>{/if}
       {#if !spread}<button
           class="chip"
           aria-pressed={view.logY}
-          onclick={() => result.setView({ logY: !view.logY })}>log y</button
-        >{/if}
+          onclick={() => result.setView({ logY: !view.logY })}
+        >
+          log y
+        </button>{/if}
     {/if}
     {#if view.chart !== 'heat'}
-      <button class="chip" aria-pressed={view.dots} onclick={() => result.setView({ dots: !view.dots })}
-        >runs</button
-      >
+      <button class="chip" aria-pressed={view.dots} onclick={() => result.setView({ dots: !view.dots })}>
+        runs
+      </button>
     {/if}
   </div>
 </div>

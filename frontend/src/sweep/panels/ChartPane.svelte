@@ -82,12 +82,12 @@
         fill="none"
         stroke-dasharray="5 5"
       />
-      <g fill="var(--ink)"
-        ><circle cx="40" cy="18" r="3" /><circle cx="42" cy="30" r="3" /><circle cx="88" cy="34" r="3" /></g
-      >
-      <g fill="none" stroke="var(--line-2)" stroke-width="1.6"
-        ><circle cx="140" cy="40" r="3" /><circle cx="190" cy="46" r="3" /></g
-      >
+      <g fill="var(--ink)">
+        <circle cx="40" cy="18" r="3" /><circle cx="42" cy="30" r="3" /><circle cx="88" cy="34" r="3" />
+      </g>
+      <g fill="none" stroke="var(--line-2)" stroke-width="1.6">
+        <circle cx="140" cy="40" r="3" /><circle cx="190" cy="46" r="3" />
+      </g>
     </svg>
     {#if !result.job}
       <h1>Loading the sweep</h1>

@@ -32,9 +32,9 @@
   {#if wrong}<p class="help wrong" role="alert">{wrong}</p>{/if}
   <div class="row">
     <button type="button" class="outline" onclick={apply}>Use this</button>
-    <label class="link file"
-      >Open a file<input type="file" class="aloud" accept=".json" onchange={read} /></label
-    >
+    <label class="link file">
+      Open a file<input type="file" class="aloud" accept=".json" onchange={read} />
+    </label>
     <button type="button" class="link" onclick={onclose}>Back to the form</button>
   </div>
 </div>

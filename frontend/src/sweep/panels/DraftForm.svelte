@@ -44,8 +44,10 @@
       <span>{draft.titleOf(axis)}</span><button
         type="button"
         class="link"
-        onclick={() => draft.remove(pathOf(axis))}>remove</button
+        onclick={() => draft.remove(pathOf(axis))}
       >
+        remove
+      </button>
     </div>
   {/if}
 {/snippet}
@@ -54,8 +56,9 @@
   <header>
     <p class="over">
       {#if draft.scenario.ofThisRun}New sweep from this run{:else}{draft.origin} ·
-        <button type="button" class="link" onclick={() => draft.reset()}>start from this run instead</button
-        >{/if}
+        <button type="button" class="link" onclick={() => draft.reset()}>
+          start from this run instead
+        </button>{/if}
     </p>
     <textarea
       class="title"
@@ -73,9 +76,9 @@
       <h2>Vary</h2>
       {#each varied as axis (pathOf(axis))}{@render box(axis)}
       {:else}<p class="help">
-          Nothing yet. Click a parameter in <button type="button" class="link" onclick={toList}
-            >the list</button
-          >.
+          Nothing yet. Click a parameter in <button type="button" class="link" onclick={toList}>
+            the list
+          </button>.
         </p>{/each}
     </section>
     <section aria-label="Compare">
@@ -108,9 +111,9 @@
       {#if draft.scenario.random && draft.scenario.namesLinks}
         <p class="help">All seeds play on the network of the run, because its events name links.</p>
       {:else if draft.scenario.random}
-        <label class="same"
-          ><input type="checkbox" bind:checked={draft.scenario.sameNetwork} />the same network for all seeds</label
-        >
+        <label class="same">
+          <input type="checkbox" bind:checked={draft.scenario.sameNetwork} />the same network for all seeds
+        </label>
       {/if}
       {#if draft.has('duration_s')}<p class="help">How long a run lasts varies.</p>{:else}
         <NumberField
@@ -149,9 +152,9 @@
     </section>
     {#if draft.missingTraffic}
       <p class="help">{draft.missingTraffic}</p>
-      <button type="button" class="solid wide" onclick={() => (draft.scenario.traffic = true)}
-        >Add traffic</button
-      >
+      <button type="button" class="solid wide" onclick={() => (draft.scenario.traffic = true)}>
+        Add traffic
+      </button>
     {/if}
     <button
       class={[draft.missingTraffic ? 'outline' : 'solid', 'wide']}

@@ -54,8 +54,10 @@
         aria-disabled={!some}
         href={some ? sweepsApi.file(result.id, `/${file}`) : undefined}
         download="{name}-{file}"
-        onclick={() => (open = false)}>{title}</a
+        onclick={() => (open = false)}
       >
+        {title}
+      </a>
     {/each}
     <button class="item" disabled={!result.chart} onclick={() => void picture('svg')}>This chart, SVG</button>
     <button class="item" disabled={!result.chart} onclick={() => void picture('png')}>This chart, PNG</button>

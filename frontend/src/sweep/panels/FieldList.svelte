@@ -52,9 +52,9 @@
           onclick={() => void draft.toggle(field)}
         >
           <Icon name={chosen ? 'tick' : 'plus'} small />
-          <span class="name"
-            >{field.title}{#if field.unit}<span class="mute">{' '}{field.unit}</span>{/if}</span
-          >
+          <span class="name">
+            {field.title}{#if field.unit}<span class="mute">{' '}{field.unit}</span>{/if}
+          </span>
           <span class="now">{now(field)}</span>
           <span class="range">{draft.trying === field.path ? 'trying the values…' : allowed(field)}</span>
         </button>
@@ -62,9 +62,9 @@
           <p class="refusal" role="alert">
             {#if field.path === 'topology' && draft.base?.events?.length}
               Other networks lack nodes or links that the events of this run name ({draft.refusal.reason}).
-              <button class="link" onclick={() => void draft.replaceEvents(field)}
-                >Use automatic traffic instead of the events</button
-              >
+              <button class="link" onclick={() => void draft.replaceEvents(field)}>
+                Use automatic traffic instead of the events
+              </button>
             {:else}{field.title} cannot vary here: {draft.refusal.reason}.{/if}
           </p>
         {/if}

@@ -27,8 +27,8 @@
             type="checkbox"
             checked={draft.measured.includes(measure.name)}
             onchange={() => draft.measure(measure.name)}
-          />{capitalise(measure.title)}</label
-        >
+          />{capitalise(measure.title)}
+        </label>
       {/each}
     {/each}
   </div>

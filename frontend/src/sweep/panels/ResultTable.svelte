@@ -67,11 +67,11 @@
             </th>
             {#each columns as xi (xi)}
               {const found = $derived(figures(row, xi))}
-              <td class="r"
-                >{#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1]}<span class="mute"
-                      >{' '}± {found[1]}</span
-                    >{/if}{:else}–{/if}</td
-              >
+              <td class="r">
+                {#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1]}<span class="mute">
+                      {' '}± {found[1]}
+                    </span>{/if}{:else}–{/if}
+              </td>
             {/each}
           </tr>
         {/each}

@@ -90,9 +90,9 @@
       {opening.busy ? 'Opening…' : 'Open this run'}
     </button>
     {#if spread && spread.median_run !== null && spread.median_run !== run.run}
-      <button class="ghost wide" disabled={opening.busy} onclick={() => void openMedian(result, run.point)}
-        >Open the median run</button
-      >
+      <button class="ghost wide" disabled={opening.busy} onclick={() => void openMedian(result, run.point)}>
+        Open the median run
+      </button>
     {/if}
   </div>
 {/if}

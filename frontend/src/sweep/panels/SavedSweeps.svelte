@@ -67,8 +67,9 @@
             aria-label="Delete {job.name}"
             onclick={() => void remove(job.id)}
             onblur={() => (doomed = '')}
-            >{#if doomed === job.id}Delete{:else}<Icon name="close" small />{/if}</button
           >
+            {#if doomed === job.id}Delete{:else}<Icon name="close" small />{/if}
+          </button>
         {/if}
       </li>
     {/each}

@@ -94,9 +94,9 @@
         value={result.view.metric}
         onchange={(e) => result.setView({ metric: e.currentTarget.value })}
       >
-        {#each result.metrics as name (name)}<option value={name}
-            >{capitalise(measureOf(name, result.protocol).title)}</option
-          >{/each}
+        {#each result.metrics as name (name)}<option value={name}>
+            {capitalise(measureOf(name, result.protocol).title)}
+          </option>{/each}
       </select><Icon name="chevron" small />
     </div>
   </section>
@@ -113,11 +113,11 @@
   <section class="progress">
     <p class="row">
       <b data-testid="sweep-done">{count(job.done)} of {plural(job.runs, 'run')}</b>
-      <span class="mute"
-        >{#if job.state === 'running' && job.left_s !== null}{durationText(job.left_s)} left{:else}<StateSign
+      <span class="mute">
+        {#if job.state === 'running' && job.left_s !== null}{durationText(job.left_s)} left{:else}<StateSign
             state={job.state}
-          />{/if}</span
-      >
+          />{/if}
+      </span>
     </p>
     <div
       class="bar"
@@ -137,16 +137,17 @@
       </p>
     {/if}
     {#if job.failed}
-      <button class="link failed" aria-expanded={more} onclick={() => (more = !more)}
-        >{plural(job.failed, 'run')} failed{more ? '' : ': why?'}</button
-      >
+      <button class="link failed" aria-expanded={more} onclick={() => (more = !more)}>
+        {plural(job.failed, 'run')} failed{more ? '' : ': why?'}
+      </button>
       {#if more}
         <ul class="failures">
           {#each result.failures as failure (failure.run)}
             <li>
-              <button onclick={() => void result.select(failure.run)}
-                ><b>Seed {failure.seed}</b> {failure.error}</button
-              >
+              <button onclick={() => void result.select(failure.run)}>
+                <b>Seed {failure.seed}</b>
+                {failure.error}
+              </button>
             </li>
           {/each}
         </ul>
@@ -165,8 +166,10 @@
     {#if !active}<button
         class="outline"
         title="The same with {count(2 * (result.document?.repetitions ?? 0))} seeds, as a new sweep"
-        onclick={() => void seeds()}>Add seeds</button
-      >{/if}
+        onclick={() => void seeds()}
+      >
+        Add seeds
+      </button>{/if}
     <button class="outline" onclick={change}>Change</button>
     <Exports {result} />
   </div>
