@@ -69,6 +69,7 @@ class AddNode(Command):
         v = network.add_node(self.id, self.x, self.y, self.z or 0.0)
         simulation.reshape(lambda sim: sim.add_node())
         simulation.sync_inputs([v])
+        simulation.inputs.fill_wants(simulation.sim.st, simulation.topics, [v], of=range(v))
         simulation.connect(
             v, [network.index(node) for node in self.links] or simulation.possible_neighbours(v)
         )

@@ -37,6 +37,7 @@ class _Subscription(Request):
 
     def ask(self, simulation: Simulation, v: int, number: int) -> None:
         simulation.topics.subscribe(v, number, self.on)
+        simulation.inputs.fill_wants(simulation.sim.st, simulation.topics, range(simulation.sim.n), of=[v])
         simulation.sim.inject(v, simulation.spec.services[self.do](number))
 
 

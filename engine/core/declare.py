@@ -193,7 +193,7 @@ class Param(NamedTuple):
     """One parameter of a protocol: what a form and a checker need.
 
     With the default ALL_NODES it chooses nodes, such as "b*" (engine.networks.node_choice). Rules find the choice not in
-    `st.par` but in the `Input` of the same name, which is 1 at the nodes that are meant, or for them over the axis `node`.
+    `st.par` but in the `Input` of the same name, which is 1 at the nodes that are meant.
     """
 
     name: str

@@ -1,7 +1,7 @@
 """AODV as publish/subscribe: the publisher sends each event to every subscriber by itself.
 
-Source: the baseline of MFT §6; routes as in RFC 3561 (engine/layers/aodv.py). Publishers know all subscribers from the
-beginning, as if from a file: the parameter `subscribers`. A node that does not want a channel ignores its events.
+Source: the baseline of MFT §6; routes as in RFC 3561 (engine/layers/aodv.py). There, publishers know all subscribers
+from the beginning. Here the engine tells them of every subscription at once, which costs no message.
 
 An event takes as many messages as there are links on the ways to all subscribers, and the searches for these ways.
 Stabilises: no.
@@ -9,11 +9,9 @@ Stabilises: no.
 Weaknesses, kept on purpose: publishers must know all subscribers, and searches flood the network.
 """
 
-from collections.abc import Mapping
-from typing import Annotated, Any, NamedTuple, Protocol
+from typing import Annotated, NamedTuple, Protocol
 
 from engine.core.declare import (
-    ALL_NODES,
     Column,
     Input,
     Int,
@@ -21,7 +19,6 @@ from engine.core.declare import (
     Message,
     Net,
     NodeId,
-    Param,
     ProtocolSpec,
     Table,
 )
@@ -31,10 +28,10 @@ from engine.layers.application import Publish, Subscribe, Unsubscribe
 
 
 class Unicasts(NamedTuple):
-    """What a node wants, and whom it sends events to."""
+    """What a node wants, and what all others want."""
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
-    subscribers: Annotated[Table[int], "node", Input("gets all events")]
+    all_wants: Annotated[Table[int], "node", Input("its subscribed channels", 0, "channels")]
 
 
 class Next(NamedTuple):
@@ -66,7 +63,7 @@ def on_publish(st: UnicastState, net: Net, v: int, j: int, m: Publish) -> None:
 
 def on_next(st: UnicastState, net: Net, v: int, j: int, m: Next) -> None:
     for s in range(max(0, m.s), st.env.n):
-        if s != v and st.unicasts.subscribers[v][s] == 1:
+        if s != v and st.unicasts.all_wants[v][s] >> m.channel & 1:
             net.after(v, 0.0, Send(s, m.channel, m.publication))
             if s + 1 < st.env.n:
                 net.after(v, 0.0, Next(s + 1, m.channel, m.publication))
@@ -76,13 +73,6 @@ def on_next(st: UnicastState, net: Net, v: int, j: int, m: Next) -> None:
 def on_arrived(st: UnicastState, net: Net, v: int, j: int, m: Arrived) -> None:
     if st.unicasts.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)
-
-
-def check(par: Mapping[str, Any]) -> list[str]:
-    """Returns warnings."""
-    if par["subscribers"] != ALL_NODES:
-        return []
-    return ["subscribers names all nodes: publishers search for each one, so large networks deliver little"]
 
 
 UNICASTS = Layer(
@@ -100,16 +90,7 @@ UNICASTS = Layer(
         Arrived: on_arrived,
     },
     messages=(Message(Next, "next", "local", "The next subscriber of an event."),),
-    check=check,
     overlays={"subscriptions": {"wants": "wants"}},
-    params=(
-        Param(
-            "subscribers",
-            ALL_NODES,
-            "Subscribers",
-            'To which nodes publishers send all events, such as "s*".',
-        ),
-    ),
 )
 
 

@@ -5,6 +5,7 @@ from typing import Any, TypeAlias
 
 from engine.core.declare import Field, Input, ProtocolSpec, fields
 from engine.run.live_network import LiveNetwork
+from engine.run.topics import Channels
 
 Value: TypeAlias = Callable[[LiveNetwork, int, Sequence[int]], Any]
 """Of a node, given its radio neighbours."""
@@ -25,14 +26,12 @@ VALUES: Mapping[tuple[str, tuple[str, ...]], Value] = {
 
 PLACES = ("x", "y", "peer_x", "peer_y")
 """Those that change when nodes move."""
+ALL_WANTS = ("all_wants", ("node",))
+"""The channels that each node subscribes to, as bits. For protocols whose publishers know all subscribers."""
 
 
 def _chosen(field: Field) -> Value:
-    """Whether a parameter that chooses nodes means a node; over the axis `node`: the same of all nodes."""
-    if field.axes:
-        return lambda network, v, peers: [
-            int(w in network.chosen[field.name]) for w in range(len(network.ids))
-        ]
+    """Whether a parameter that chooses nodes means a node."""
     return lambda network, v, peers: int(v in network.chosen[field.name])
 
 
@@ -55,6 +54,7 @@ class Inputs:
         choices = {p.name for p in spec.all_params() if p.chooses_nodes}
         self._filled += [(key, f, _chosen(f)) for key, f in declared if f.name in choices]
         self._places = [entry for entry in self._filled if entry[1].name in PLACES]
+        self._with_all_wants = [key for key, f in declared if (f.name, f.axes) == ALL_WANTS]
         self.only_peers = any(field.name == "is_peer" for _, field, _ in self._filled)
         """Whether applications run on peers alone: on clients, where the network has some."""
 
@@ -67,6 +67,15 @@ class Inputs:
     def fill_places(self, st: Any, network: LiveNetwork, peers: Sequence[Sequence[int]]) -> None:
         """The same for all nodes after they moved: only what tells where they are."""
         self._write(self._places, st, network, peers, range(len(peers)))
+
+    def fill_wants(self, st: Any, topics: Channels, nodes: Sequence[int], *, of: Sequence[int]) -> None:
+        """Tell `nodes` what the nodes `of` subscribe to."""
+        for key in self._with_all_wants:
+            table = getattr(st, key).all_wants
+            for w in of:
+                wants = sum(1 << c for c, subscribers in topics.subscribers.items() if w in subscribers)
+                for v in nodes:
+                    table[v][w] = wants
 
     @staticmethod
     def _write(

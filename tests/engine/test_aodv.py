@@ -15,13 +15,15 @@ from engine.run.run import Run
 from tests.engine.support import play, publish, subscribe
 
 
-def document(topology: dict[str, Any], subscribers: Any, events: list[dict[str, Any]]) -> dict[str, Any]:
+def document(
+    topology: dict[str, Any], subscribers: list[str], events: list[dict[str, Any]]
+) -> dict[str, Any]:
     """Events are published to these subscribers, who want them from the beginning."""
     return {
         "version": 1,
         "topology": topology,
-        "protocol": {"name": "aodv", "params": {"subscribers": subscribers}},
-        "events": [*(subscribe(node) for node in subscribers if subscribers != "*"), *events],
+        "protocol": {"name": "aodv"},
+        "events": [*map(subscribe, subscribers), *events],
         "duration_s": 40,
     }
 
@@ -72,14 +74,14 @@ def test_events_for_a_node_that_nobody_finds_are_dropped() -> None:
 
 def test_a_node_sends_only_so_many_requests_a_second() -> None:
     star = {"kind": "star", "n": 40}
-    run = play(document(star, "*", [subscribe("30"), publish("1", 10)]), 9.99)
+    run = play(document(star, [str(v) for v in range(2, 40)], [publish("1", 10)]), 9.99)
     own = run.simulation.sim.st.aodv.request
     for second in range(1, 4):
         run.advance(10.0 + second)
         assert own[1] <= (second + 1) * RREQ_RATELIMIT
     run.advance(40.0)
     assert own[1] > 3 * RREQ_RATELIMIT
-    assert list(run.publications[0].delivered) == [30]
+    assert sorted(run.publications[0].delivered) == list(range(2, 40))
 
 
 def test_readers_see_routes_and_what_waits_for_one() -> None:
@@ -118,9 +120,19 @@ def test_any_layer_can_send_by_aodv(engine: str, monkeypatch: pytest.MonkeyPatch
     assert (run.publications[0].messages, list(run.publications[0].delivered)) == (2 + 4, [4])
 
 
-def test_it_warns_when_publishers_send_to_every_node() -> None:
-    def warnings(subscribers: str) -> list[str]:
-        return registry.warnings(AODV, registry.parameters(AODV, {"subscribers": subscribers}, ["p", "s"]))
-
-    assert "all nodes" in warnings("*")[0]
-    assert warnings("s*") == []
+@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+def test_publishers_send_only_to_those_who_subscribe_to_the_channel(engine: str) -> None:
+    events = [
+        {**subscribe("4"), "channel": "another"},
+        publish("0", 10),
+        {**subscribe("3"), "t": 15, "do": "unsubscribe"},
+        publish("0", 20),
+        {"t": 25, "do": "add-node", "id": "new", "x": 0, "y": 1, "links": ["0"]},
+        publish("new", 30),
+    ]
+    run = play(document({"kind": "line", "n": 5}, ["1", "3"], events), engine=engine)
+    assert [(p.messages, sorted(p.delivered)) for p in run.publications] == [
+        (1 + 3, [1, 3]),
+        (1, [1]),
+        (2, [1]),
+    ]
