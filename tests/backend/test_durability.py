@@ -99,6 +99,16 @@ def test_a_killed_server_loses_no_confirmed_command_and_a_second_at_most(
         assert viewer.until("welcome")["set_back"] is None, "this time it was stopped properly"
 
 
+def test_a_system_that_stops_all_processes_at_once_causes_no_error(start: Callable[..., Process]) -> None:
+    server = start("setsid")
+    session = server.create()
+    with server.viewer(session) as viewer:
+        viewer.until("welcome")
+        os.killpg(server.process.pid, signal.SIGTERM)
+        server.process.wait(60)
+    assert server.log.read_text() == ""
+
+
 def test_the_second_server_of_a_folder_says_where_the_first_is(
     start: Callable[..., Process], tmp_path: Path
 ) -> None:

@@ -40,6 +40,7 @@ def main(sock: socket.socket, settings: Settings, host: str, server: str) -> Non
     """What the process does, from its start to its end. `server`: the id of the one that it plays for."""
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the server, which then stops this
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the fork server ignores it
     if sys.platform != "win32":
         limit = int(settings.session_mb * 1e6)
         resource.setrlimit(resource.RLIMIT_DATA, (limit, limit))
@@ -98,7 +99,7 @@ class Player:
             _check_reserve()
         async for name, *arguments in self._pipe.messages():
             self._handle(name, arguments)
-        os._exit(1)  # the server has died
+        os._exit(0 if self._stopping else 1)  # `_stop` has closed the pipe, or the server has died
 
     def _begin_to_stop(self) -> None:
         self._stopping = self._stopping or asyncio.ensure_future(self._stop())

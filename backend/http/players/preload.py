@@ -2,11 +2,15 @@
 
 import gc
 import os
+import signal
 from importlib import import_module
 
 from backend.http.players import player
 
 __all__ = ["player"]
+
+# A system that stops signals all processes at once. This one must still report how its copies end; it ends after them.
+signal.signal(signal.SIGTERM, signal.SIG_IGN)
 
 os.environ["OPENBLAS_NUM_THREADS"] = "1"  # no engine needs its threads, and a copy would not have them
 import_module("numpy")  # the engine imports it late, which would be half of the start of each session
