@@ -189,7 +189,6 @@ class Opening {
       }
       const created = await api.create(asked)
       if (this.latestAsked !== asked) return false
-      notices.clearOffers()
       clearAddress()
       this.openCreated(created, { kind: 'none' })
       if (previousRuns) this.previousRuns = [...this.previousRuns, previousRuns].slice(-MAX_PREVIOUS_RUNS)
@@ -205,7 +204,6 @@ class Opening {
     if (!previousRuns) return
     this.previousRuns = this.previousRuns.slice(0, -1)
     this.resumePlaying = previousRuns.playing
-    notices.clearOffers()
     clearAddress()
     saveSession({ id: previousRuns.id, token: previousRuns.token, from: '' })
     this.connect(previousRuns, { kind: 'none' })
@@ -243,6 +241,7 @@ class Opening {
   }
 
   private connect(session: { id: string; token: string | null }, address: Address): void {
+    notices.clearOffers()
     this.obstacle = null
     this.fromLink = address.kind === 'link' || address.kind === 'short'
     // A class comes along to the presenter's next run.
