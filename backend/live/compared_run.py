@@ -17,7 +17,7 @@ from backend.live.adapted_document import AdaptedDocument
 from backend.live.branches import Branch, Branches, common_events
 from backend.live.broadcast import Broadcast
 from backend.live.clock import SLICE_S, Slices, cpu_time
-from backend.live.snapshots import LAST_S, LONG_EVENTS, Snapshots, is_passing
+from backend.live.snapshots import LAST_S, LONG_EVENTS, Snapshots, is_fast_forwarding
 from backend.live.state_machine import State
 from backend.live.viewer import Viewer
 from engine.commands.registry import AnyCommand
@@ -231,7 +231,7 @@ class ComparedRun:
 
         def play() -> Run:
             run = self.snapshots.compiled(scenario, since, t) or self.snapshots.run_towards(scenario, since)
-            if is_passing(run):
+            if is_fast_forwarding(run):
                 run.advance(max(0.0, t - LAST_S))
                 run.leave_compiled()
             run.advance(t)

@@ -28,7 +28,7 @@ from backend.live.comparison import Comparison
 from backend.live.hall import Hall
 from backend.live.prepared import Prepared, PreparedRun, key_of
 from backend.live.saving import Saving
-from backend.live.snapshots import LAST_S, Snapshots, commands_given, is_passing
+from backend.live.snapshots import LAST_S, Snapshots, commands_given, is_fast_forwarding
 from backend.live.start import Start
 from backend.live.state_machine import Playback, State, Trigger
 from backend.live.viewer import Viewer
@@ -238,7 +238,7 @@ class Session(Actor):
     async def _play_on(self) -> bool:
         """Play a slice; True if there is more to do at once."""
         goal = self.playback.goal if self.playback.replaying else None
-        if is_passing(self.run) and (goal is None or self.run.now >= goal - LAST_S):
+        if is_fast_forwarding(self.run) and (goal is None or self.run.now >= goal - LAST_S):
             await self.load.build(self.run.leave_compiled)
             self._slices.restart()
             self.broadcast.trace()
@@ -297,7 +297,7 @@ class Session(Actor):
         if expected is not None and not expected.is_due(self.run, until, self.first_command):
             expected = None
         stop = until if expected is None else expected.t
-        if is_passing(self.run):
+        if is_fast_forwarding(self.run):
             stop = min(stop, until - LAST_S)
         if self.playback.breakpoint is not None:
             stop = min(stop, max(self.run.now, self.playback.breakpoint.next_look(self.run.now)))

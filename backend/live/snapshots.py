@@ -133,7 +133,7 @@ class Snapshots:
             if run.events <= events:
                 break
             before_s *= 10
-        if is_passing(run):
+        if is_fast_forwarding(run):
             run.leave_compiled()
         return run
 
@@ -157,7 +157,7 @@ class Snapshots:
             return None
 
 
-def is_passing(run: Run) -> bool:
+def is_fast_forwarding(run: Run) -> bool:
     """Whether the compiled engine only plays most of a long way, and the other one is to take over."""
     return run.engine == "compiled" and not run.is_large
 

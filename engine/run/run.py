@@ -494,10 +494,6 @@ class Run:
         }
         return marshal.dumps(state)
 
-    def interpreted(self, *, trace: str = "publications") -> Run:
-        """A run on the interpreted engine that goes on exactly from here."""
-        return Run.resume(self.snapshot(), trace=trace)
-
     def leave_compiled(self, *, judged: bool = True) -> None:
         """Go on with the interpreted engine, whose rules can be watched one by one. `judged`: see the class."""
         if self.simulation.compiled:

@@ -127,7 +127,7 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
             counts["command refused" if errors[0] else "commands"] += 1
             if found := differences(slow.drain(), fast.drain()):
                 return [f"command {command}{line}" for line in found]
-            twins.append(fast.interpreted(trace="all"))
+            twins.append(Run.resume(fast.snapshot(), trace="all"))
             with patch("engine.run.run.LARGE_NODES", 0):
                 if fast.is_large:
                     twins.append(Run(fast.scenario, trace="all", saved=fast.kept()))

@@ -216,7 +216,7 @@ def test_uneven_times_turn_the_queue_into_a_heap_and_play_alike() -> None:
         was_heap.append(bool(fast.simulation.sim.k[IS_HEAP]))
     assert was_heap[-1], "thousands of entries wait far in the future, which is what a calendar is bad at"
     assert len(slow.simulation.sim.event_queue) > 5_000
-    twin = fast.interpreted()
+    twin = Run.resume(fast.snapshot())
     for run in (slow, fast, twin):
         run.advance(4.0)
     assert slow.digest == fast.digest == twin.digest

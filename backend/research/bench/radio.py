@@ -85,7 +85,7 @@ def measure_one(
     compiled = empty_result(run, power)
     if stretch_s:
         play(run, whole_s / 2, compiled)
-        other = run.interpreted(trace="none")
+        other = Run.resume(run.snapshot(), trace="none")
         until = whole_s / 2 + stretch_s
         play(run, until, compiled)
     else:
