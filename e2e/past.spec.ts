@@ -130,7 +130,5 @@ test('play until a layer breaks', async ({ page }) => {
   await menuItem(page, 'Switch off')
   await until(page, () => !window.ringcast.playing)
   await expect(page.getByRole('status').filter({ hasText: 'Paused: Tree breaks' })).toBeVisible()
-  expect(
-    await page.evaluate(() => window.ringcast.layers.find(({ name }) => name === 'tree')?.wrong),
-  ).toBeGreaterThan(0)
+  await until(page, () => window.ringcast.layers.some(({ name, wrong }) => name === 'tree' && wrong > 0))
 })

@@ -1,6 +1,6 @@
 /** Why was this one missed? */
 import { test } from './fixtures.ts'
-import { clickNode, expect, openSession, speed, until } from './page.ts'
+import { clickNode, expect, openSession, rested, speed, until } from './page.ts'
 
 const LINE = {
   version: 1,
@@ -50,7 +50,7 @@ test('why one subscriber missed a publication, and the way to another', async ({
 
   await page.keyboard.press('Escape')
   await expect(answer).toHaveCount(0)
-  await until(page, () => window.ringcast.live)
+  await rested(page)
 
   // Its mark on the timeline asks the same.
   const timeline = await page.getByRole('slider', { name: 'Moment shown' }).boundingBox()
