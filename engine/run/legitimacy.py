@@ -1,7 +1,7 @@
 """Distance to legitimacy: how many variables of each layer are wrong, node by node.
 
-The layers bring their judges. A node is judged again only when a row that the judge reads has changed. Messages on
-their way do not count.
+The layers bring their judges. A node is judged again only when a row that the judge reads has changed; where a judge
+looks at all nodes, any such row. Messages on their way do not count.
 """
 
 from collections import namedtuple
@@ -30,7 +30,8 @@ class Legitimacy:
         self.truth: Any = None
         self._most = spec.name_of(Role.MOST_NEIGHBOURS)
         self._judged = [(layer, layer.judge) for layer in spec.judged if layer.judge is not None]
-        self._rows = [_Rows(layer) for layer in spec.judged]
+        self._rows = [_Rows(spec, layer, judge) for layer, judge in self._judged]
+        self._filters = 0  # how many the run had at the last look
         self._counts: list[list[int]] = []  # by layer and node
         own = [layer.key for layer, judge in self._judged if judge.truth is not None]
         self._shape = _shape(*own)
@@ -65,11 +66,13 @@ class Legitimacy:
             for rows in self._rows:
                 rows.forget()
         for k, (_, judge) in enumerate(self._judged):
-            counts = self._counts[k]
+            counts, changed = self._counts[k], self._rows[k].changed(st)
+            if not changed:
+                continue
             if judge.at_node is None:
-                changed: Collection[int] = range(st.env.n)
+                changed = range(st.env.n)
                 counts[:] = self._everywhere(judge, st)
-            elif changed := self._rows[k].changed(st):
+            else:
                 for v in changed:
                     counts[v] = judge.at_node(st, truth, v)
             for v in changed:
@@ -85,7 +88,11 @@ class Legitimacy:
         return wrong
 
     def _update(self, st: Any) -> None:
-        changed = False  # also for the layers above
+        filters = len(st.content.filter_keys) if hasattr(st, "content") else 0
+        changed, self._filters = (
+            filters != self._filters,
+            filters,
+        )  # a change also counts for the layers above
         for rows, (_, judge) in zip(self._rows, self._judged, strict=True):
             if judge.update is not None and judge.update(st, self.truth):
                 changed = True
@@ -116,11 +123,14 @@ def _shape(*own: str) -> Any:
 
 
 class _Rows:
-    """The fields of a layer that its judge reads, as they were at the last look."""
+    """The fields that a layer's judge reads, as they were at the last look."""
 
-    def __init__(self, layer: Layer) -> None:
-        read = names_read(layer.judge.at_node) if layer.judge and layer.judge.at_node else ()
-        self._key, self._fields = layer.key, [f for f in fields(layer.state) if f.name in read]
+    def __init__(self, spec: ProtocolSpec, layer: Layer, judge: Judge) -> None:
+        function = judge.at_node or judge.everywhere
+        assert function is not None
+        read = names_read(function)
+        layers = [layer] if judge.at_node else [other for other in spec.layers if other.key in read]
+        self._fields = [(each.key, f) for each in layers for f in fields(each.state) if f.name in read]
         self._columns: list[list[Any]] = [[] for _ in self._fields]
         self._all_changed = True
 
@@ -131,8 +141,8 @@ class _Rows:
     def changed(self, st: Any) -> Collection[int]:
         """The nodes whose rows have changed since the last call."""
         found = set()
-        for field, old in zip(self._fields, self._columns, strict=True):
-            column = getattr(getattr(st, self._key), field.name)
+        for (key, field), old in zip(self._fields, self._columns, strict=True):
+            column = getattr(getattr(st, key), field.name)
             if field.axes[1:] == ("near",):
                 column = [rows.contents() if isinstance(rows, LongRows) else rows for rows in column]
             if column != old:

@@ -1,0 +1,30 @@
+"""Judges are called only after a change, and count the same as if they were called every time."""
+
+import pytest
+
+from engine.registry import PROTOCOLS
+from engine.run.legitimacy import Legitimacy
+from tests.engine.support import play, subscribe
+
+
+@pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.judged])
+def test_no_count_is_ever_outdated(name: str) -> None:
+    spec = PROTOCOLS[name]
+    requests = [subscribe("1"), {**subscribe("5"), "t": 8, "channel": "late"}] if spec.services else []
+    faults = [
+        {"t": 12, "do": "corrupt", "node": "*", "layer": "*"},
+        {"t": 18, "do": "fail-node", "node": "2"},
+    ]
+    document = {
+        "version": 1,
+        "topology": {"kind": "ring", "n": 6},
+        "protocol": {"name": name},
+        "events": [*requests, *faults],
+        "duration_s": 25,
+    }
+    run = play(document, 0.1)
+    sim, afresh = run.simulation.sim, Legitimacy(spec)
+    for tenth in range(2, 250):
+        run.advance(tenth / 10)
+        afresh.network_changed()
+        assert list(run.simulation.judged()) == afresh.judge(sim.st, sim.peers, sim.works, sim.alive)
