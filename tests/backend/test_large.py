@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from engine.run.run import Run
+from engine.run.run import BRIEF, Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Serving, kind, scenario, serving, settings_for
 from tests.backend.test_past import after, ask, moment, play_to, shown
@@ -77,6 +77,20 @@ def test_steps_lead_back_to_the_same_states(server: Serving, monkeypatch: pytest
         for state in reversed(states[:-1]):
             viewer.send(type="step", what="event", back=True)
             assert after(viewer, state["events"])["digest"] == state["digest"]
+
+
+def test_a_watched_run_keeps_its_trace_brief() -> None:
+    def records(nodes: list[int] | None) -> list[int]:
+        run, counts = Run(load_scenario(scenario(topology=GRID, events=[])), engine="compiled"), []
+        run.watch("all", nodes)
+        for t in range(10, 601, 10):
+            run.advance(t)
+            if t % 300 == 0:
+                counts.append(len(run.drain()))
+        return counts
+
+    assert all(BRIEF < count < 1.5 * BRIEF for count in records([]))
+    assert min(records(None)) > 3 * BRIEF
 
 
 def test_a_large_session_outlives_its_server(tmp_path: Path) -> None:
