@@ -88,7 +88,7 @@
     z-index: 30;
     right: 16px;
     top: 60px;
-    width: min(720px, calc(100vw - 32px));
+    width: min(990px, calc(100vw - 32px));
     max-height: calc(100dvh - 80px);
     overflow: auto;
     background: var(--panel);
@@ -106,10 +106,10 @@
   }
   h3 {
     font-weight: 600;
-    margin: 6px 0;
+    padding: 12px 0 6px;
   }
   .cols {
-    columns: 200px;
+    columns: 280px;
     column-gap: 24px;
   }
   .cols > div {

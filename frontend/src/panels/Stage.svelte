@@ -180,6 +180,9 @@
   .compares {
     grid-template-rows: 52px minmax(0, 1fr) 48px;
   }
+  .below > :global(nav) {
+    margin-left: auto;
+  }
   .calm .below {
     background: none !important;
     border: 0 !important;

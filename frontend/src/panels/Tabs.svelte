@@ -23,7 +23,6 @@
   nav {
     display: flex;
     background: var(--panel);
-    z-index: 6;
   }
   button {
     flex: 1;

@@ -218,6 +218,7 @@
   }
   dl {
     display: flex;
+    flex: none;
     gap: 16px;
     padding: 6px 12px;
     border: 1px solid var(--line-2);
