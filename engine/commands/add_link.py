@@ -20,6 +20,7 @@ class AddLink(Command):
     title = "Link"
     wording = Wording("{link}", "are linked", "were linked", "links are added")
     symbol, effect = "join", "change"
+    edits_network = True
     reshapes = True
     menu = Menu("node", "k", when="router")
 
@@ -65,6 +66,7 @@ class RemoveLink(Command):
     title = "Remove"
     wording = Wording("{link}", "is removed", "was removed", "links are removed")
     symbol, effect = "cross", "fault"
+    edits_network = True
     menu = Menu("link", "delete")
 
     do: Literal["remove-link"]

@@ -22,6 +22,7 @@ class AddNode(Command):
     title = "Add a node"
     wording = Wording("{id}", "joins", "joined", "nodes join")
     symbol, effect = "join", "change"
+    edits_network = True
     reshapes = True
 
     do: Literal["add-node"]

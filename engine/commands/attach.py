@@ -19,6 +19,7 @@ class Attach(Command):
     title = "Attach to a router"
     wording = Wording("{node}", "moves to {to}", "moved to {to}", "clients move")
     symbol, effect = "move", "change"
+    edits_network = True
     reshapes = True
     menu = Menu("node", "m", when="client")
 

@@ -63,6 +63,8 @@ class Command(Part):
     menu: ClassVar[Menu | None] = None
     service: ClassVar[bool] = False
     """Whether it needs a protocol with a service of the same name."""
+    edits_network: ClassVar[bool] = False
+    """Whether it changes which nodes or links there are, so that later events may no longer fit."""
     reshapes: ClassVar[bool] = False
     """Whether it may call `Simulation.reshape`, for which a compiled run needs memory for an interpreted copy."""
 

@@ -19,6 +19,7 @@ class MoveNode(Command):
     title = "Move"
     wording = Wording("{node}", "moves", "moved", "nodes move")
     symbol, effect = "move", "change"
+    edits_network = True
     reshapes = True
     menu = Menu("node", "m", when="router")
 

@@ -20,6 +20,7 @@ class RemoveNode(Command):
     title = "Remove"
     wording = Wording("{node}", "is removed", "was removed", "nodes are removed")
     symbol, effect = "cross", "fault"
+    edits_network = True
     menu = Menu("node", "delete")
 
     do: Literal["remove-node"]

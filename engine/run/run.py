@@ -351,6 +351,8 @@ class Run:
         event.check_state(self.simulation, "event")
         event.check_live(self.simulation, "event")
         grown = self.sized_document().with_event(event)
+        if event.edits_network:
+            self._check_later_events(grown, event)
         try:
             # Also those that the rest of the document will need.
             _check_channels(grown, self.protocol, self._room)
@@ -361,6 +363,18 @@ class Run:
             raise ScenarioError(path, error.value, error.allowed, error.problem) from None
         self.scenario = grown
         return index
+
+    def _check_later_events(self, grown: Scenario, event: Command) -> None:
+        """Refuse a command after which the rest of the document could not be played, and so not be opened again."""
+        last_s = max(later.t for later in grown.events)
+        if last_s <= self.now:
+            return
+        try:
+            check_events(grown, self.schedule.registry.network)
+        except ScenarioError as error:
+            allowed = f"the same after {last_s:g} s, or in a scenario without {error.path.split('.')[0]}"
+            problem = "a later event of this scenario would no longer be possible"
+            raise ScenarioError("event.do", event.do, allowed, problem) from None
 
     def sized_document(self) -> Scenario:
         """The document with the room for subscriptions that this run has, which else would follow from its events."""

@@ -113,6 +113,24 @@ def test_a_removed_node_takes_its_links_along() -> None:
         assert working(again) == {"01", "34", "13"}
 
 
+@pytest.mark.parametrize(
+    "command",
+    [
+        {"do": "remove-node", "node": "2"},
+        {"do": "remove-link", "link": ["1", "2"]},
+        {"do": "move-node", "node": "2", "x": 50, "y": 50},
+    ],
+)
+def test_what_a_later_event_needs_stays_until_then(command: dict[str, Any]) -> None:
+    run = Run(load_scenario(scenario(MOTES, [{"t": 5, "do": "fail-link", "link": ["1", "2"]}])))
+    with pytest.raises(ScenarioError, match=r"a later event.*after 5 s.*events\[0\]"):
+        run.command(command)
+    run.command({"do": "remove-node", "node": "4"})
+    run.advance(6.0)
+    run.command(command)
+    assert Run.resume(run.snapshot()).digest == run.digest
+
+
 def test_the_last_node_stays() -> None:
     events = [{"t": k, "do": "remove-node", "node": str(k)} for k in range(5)]
     Run(load_scenario(scenario(MOTES, events[:4])))
