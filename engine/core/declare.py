@@ -260,8 +260,8 @@ class Judge:
     """How many of a layer's variables are wrong. `truth` is what tree and ring should be (`engine.layers.truth`).
 
     Either `at_node(st, truth, v)` counts them at node v, and of the state reads only row v; or `everywhere(st, truth,
-    wrong)` looks at all nodes, and adds to `wrong[v]`. Both are called again only after a change of the truth, or of a
-    field that they name, themselves or in a function that they call.
+    wrong)` looks at all nodes, and adds to `wrong[v]`. `at_node` is called again only after a change of the truth, or of a
+    field that it names, itself or in functions that it calls by their plain names. `cached`: so is `everywhere`.
 
     What the layer should hold beyond tree and ring, `update(st, truth)` works out before each look; it returns whether that
     has changed, which may change what is right in the layers above too. It is kept under the layer's key, `truth.pubsub`,
@@ -277,6 +277,7 @@ class Judge:
     update: Callable[[Any, Any], bool] | None = None
     truth: type | None = None
     entry: Callable[[Any, Any, int, int, int], bool] | None = None
+    cached: bool = False
 
 
 @dataclass(frozen=True)

@@ -135,7 +135,7 @@ def entry(st: RoutesState, truth: Any, x: int, channel: int, s: int) -> bool:
     return is_wrong(st, truth, x, s, broker_of(st, truth, s))
 
 
-JUDGE = Judge(everywhere=judge, entry=entry)
+JUDGE = Judge(everywhere=judge, entry=entry, cached=True)
 
 
 def facts(st: RoutesState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:

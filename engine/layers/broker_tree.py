@@ -235,7 +235,7 @@ BROKER_TREE = Layer(
         "brokers": {"is_broker": "brokers"},
         "tree": {"root": "leader", "depth": "hops", "parent": "parent"},
     },
-    judge=Judge(everywhere=judge, update=find_leaders, truth=Leaders),
+    judge=Judge(everywhere=judge, update=find_leaders, truth=Leaders, cached=True),
     facts=facts,
     check=check,
     params=(

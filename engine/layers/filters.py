@@ -167,7 +167,7 @@ def is_right(st: FiltersState, truth: Truth, node: int, k: int, count: int) -> b
     return False
 
 
-JUDGE = Judge(everywhere=judge)
+JUDGE = Judge(everywhere=judge, cached=True)
 
 
 def facts(st: Any, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:

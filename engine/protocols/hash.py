@@ -444,7 +444,7 @@ BROKER = Layer(
         Message(Sub, "SUB", "subscription", "A subscription on its way to its broker."),
         Message(Copy, "COPY", "subscription", "A copy for the broker's neighbours."),
     ),
-    judge=Judge(everywhere=judge),
+    judge=Judge(everywhere=judge, cached=True),
     facts=facts,
     table=table,
     check=application.check_leases,

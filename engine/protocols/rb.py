@@ -334,7 +334,7 @@ RENDEZVOUS = Layer(
         Message(Note, "NOTE", "publication", "An event on its way to subscribers."),
         Message(Sub, "SUB", "subscription", "A subscription on its way to a rendezvous."),
     ),
-    judge=Judge(everywhere=judge),
+    judge=Judge(everywhere=judge, cached=True),
     facts=facts,
     table=table,
     check=application.check_leases,

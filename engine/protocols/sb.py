@@ -250,7 +250,7 @@ PATHS = Layer(
         Message(Sub, "SUB", "subscription", "A filter, and who wants it."),
         Message(Unsub, "UNSUB", "subscription", "A filter, and who no longer wants it."),
     ),
-    judge=Judge(everywhere=judge),
+    judge=Judge(everywhere=judge, cached=True),
     facts=filters.facts,
     table=filters.table,
     check=application.check_leases,

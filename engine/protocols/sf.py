@@ -166,7 +166,7 @@ FORWARDED_FILTERS = Layer(
         Message(Sub, "SUB", "subscription", "A filter, and who wants it."),
         Message(Unsub, "UNSUB", "subscription", "A filter, and who no longer wants it."),
     ),
-    judge=Judge(everywhere=judge),
+    judge=Judge(everywhere=judge, cached=True),
     facts=filters.facts,
     table=filters.table,
     params=(

@@ -455,7 +455,7 @@ PATHS = Layer(
         Message(Renew, "RENEW", "subscription", "All subscriptions of a peer, once more."),
         Message(Unsub, "UNSUB", "subscription", "The end of a subscription."),
     ),
-    judge=Judge(everywhere=judge),
+    judge=Judge(everywhere=judge, cached=True),
     overlays={"paths": {"contacts": "next"}},
     facts=facts,
     table=table,

@@ -1,7 +1,7 @@
 """Distance to legitimacy: how many variables of each layer are wrong, node by node.
 
-The layers bring their judges. A node is judged again only when a row that the judge reads has changed; where a judge
-looks at all nodes, any such row. Messages on their way do not count.
+The layers bring their judges. A node is judged again only when a row that the judge reads has changed; where a
+`cached` judge looks at all nodes, any such row. Messages on their way do not count.
 """
 
 from collections import namedtuple
@@ -67,14 +67,12 @@ class Legitimacy:
                 rows.forget()
         for k, (_, judge) in enumerate(self._judged):
             counts, changed = self._counts[k], self._rows[k].changed(st)
-            if not changed:
-                continue
-            if judge.at_node is None:
-                changed = range(st.env.n)
-                counts[:] = self._everywhere(judge, st)
-            else:
+            if judge.at_node is not None:
                 for v in changed:
                     counts[v] = judge.at_node(st, truth, v)
+            elif changed or not judge.cached:
+                changed = range(st.env.n)
+                counts[:] = self._everywhere(judge, st)
             for v in changed:
                 counts[v] *= alive[v]
                 self.bits[v] = self.bits[v] & ~(1 << k) | (counts[v] > 0) << k
@@ -126,9 +124,8 @@ class _Rows:
     """The fields that a layer's judge reads, as they were at the last look."""
 
     def __init__(self, spec: ProtocolSpec, layer: Layer, judge: Judge) -> None:
-        function = judge.at_node or judge.everywhere
-        assert function is not None
-        read = names_read(function)
+        function = judge.at_node or (judge.everywhere if judge.cached else None)
+        read = names_read(function) if function else ()
         layers = [layer] if judge.at_node else [other for other in spec.layers if other.key in read]
         self._fields = [(each.key, f) for each in layers for f in fields(each.state) if f.name in read]
         self._columns: list[list[Any]] = [[] for _ in self._fields]
