@@ -9,7 +9,7 @@ from engine.registry import PROTOCOLS
 
 FROM_S = 39.0
 """When the demos begin: all structures stand, and a publication is about to start."""
-ROLES = {"brokers": "b*", "subscribers": "s*"}
+ROLES = {"brokers": "b*"}
 """Parameters for the systems that choose nodes by them."""
 
 
