@@ -51,10 +51,7 @@ class Engine:
         if self.sim.observing:
             compiled = hasattr(self.sim, "digest_hex")
             return int(self.sim.digest_hex() if compiled else self.sim.digest.hex(), 16)
-        if hasattr(self.sim, "held"):
-            table = next(c for c in self.sim.columns if (c.layer, c.field.name) == ("tree", "dist"))
-            return sum(table.table().lists())
-        return sum(self.sim.st.tree.dist)
+        return sum(map(int, self.sim.st.tree.dist))  # compiled, they have 16 bits
 
 
 class Stack(Engine):
