@@ -1,7 +1,6 @@
 /** Starts, restarts and stops the real server, each on a port and in a data folder of its own. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -38,13 +37,6 @@ export class Server {
     const server = new Server(await freePort(), data, settings, host)
     await server.up()
     return server
-  }
-
-  /** CPU milliseconds that it has used since it was started. */
-  get cpu(): number {
-    const [, fields = ''] = readFileSync(`/proc/${this.child?.pid}/stat`, 'utf8').split(') ')
-    const [user = NaN, system = NaN] = fields.split(' ').slice(11, 13).map(Number)
-    return (user + system) * 10 // Linux counts hundredths of a second
   }
 
   get url(): string {

@@ -153,11 +153,9 @@ try {
   await timeComparison(page, session)
   await page.close()
   const seeks = await timeSeeks(browser)
-  report('another moment of ten minutes of 210 nodes', median(seeks.times), 200, 'ms')
-  const [fastest, slowest] = [seeks.times[0] ?? 0, seeks.times.at(-1) ?? 0]
-  process.stdout.write(
-    `    ${fastest.toFixed(0)} to ${slowest.toFixed(0)} ms; CPU of the server ${seeks.cpu.toFixed(0)} ms\n`,
-  )
+  report('another moment of ten minutes of 210 nodes', median(seeks), 200, 'ms')
+  const [fastest, slowest] = [seeks[0] ?? 0, seeks.at(-1) ?? 0]
+  process.stdout.write(`    ${fastest.toFixed(0)} to ${slowest.toFixed(0)} ms\n`)
 } finally {
   await browser.close()
   await server.close()

@@ -9,15 +9,8 @@ const PRESS_MS = 80
 /** Nobody clicks on the next moment as soon as he sees one. */
 const LOOK_MS = 300
 
-export interface Seeks {
-  /** Milliseconds from releasing the pointer on the timeline to the picture of that moment, ascending. */
-  times: number[]
-  /** CPU milliseconds of the server for each. */
-  cpu: number
-}
-
-/** Shows moments all over a run of the first example. */
-export async function timeSeeks(browser: Browser): Promise<Seeks> {
+/** Milliseconds from releasing the pointer to the picture, ascending, for moments all over the first example. */
+export async function timeSeeks(browser: Browser): Promise<number[]> {
   const server = await Server.start()
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   try {
@@ -35,7 +28,6 @@ export async function timeSeeks(browser: Browser): Promise<Seeks> {
     while ((await xOf(page, 0)) < lanes.x - 1) await page.mouse.wheel(0, 200)
     const [first, last] = [await xOf(page, 5), await xOf(page, LONG_S)]
     await watchReleases(page)
-    const before = server.cpu
     for (let i = 0; i < SEEKS; i++) {
       // The golden ratio spreads the moments evenly, each far from the one before.
       await page.mouse.click(first + ((i * 0.618034) % 1) * (last - first), y, { delay: PRESS_MS })
@@ -43,7 +35,7 @@ export async function timeSeeks(browser: Browser): Promise<Seeks> {
       await page.waitForTimeout(LOOK_MS)
     }
     const times = await page.evaluate(() => window.seekTimes)
-    return { times: times.toSorted((a, b) => a - b), cpu: (server.cpu - before) / SEEKS }
+    return times.toSorted((a, b) => a - b)
   } finally {
     await page.close()
     await server.dispose()
