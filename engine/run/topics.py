@@ -42,7 +42,7 @@ class Channels:
 
     def of_node(self, v: int) -> list[str]:
         """What node v subscribes to, for readers."""
-        return [self.filter_name(number) for number, nodes in self.subscribers.items() if v in nodes]
+        return [self.filter_name(number) for number, nodes in sorted(self.subscribers.items()) if v in nodes]
 
     def matching(self, event: int) -> set[int]:
         """The nodes with a subscription that matches."""
