@@ -50,6 +50,7 @@ test('why one subscriber missed a publication, and the way to another', async ({
 
   await page.keyboard.press('Escape')
   await expect(answer).toHaveCount(0)
+  await until(page, () => window.ringcast.live)
   await rested(page)
 
   // Its mark on the timeline asks the same.

@@ -114,8 +114,6 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
             refused = attempt(partial(in_slices, run, until, r.choice([None, 1000])))
             if refused != refusal:
                 return [f"{stage}, {which}: refused {refused!r}, not {refusal!r}"]
-            if refusal and run.simulation.too_small() and run.now != slow.now:
-                continue  # a full table is noticed at the end of a slice, and these differ
             found = differences(expected, seen(run))
             if found:
                 return [f"{stage}, {which}{line}" for line in found]

@@ -41,6 +41,6 @@ def test_a_publication_that_timers_pass_on_makes_a_hop_at_every_node(run: Run) -
 
 
 def test_hops_go_on_from_a_snapshot(run: Run) -> None:
-    run.leave_compiled()
+    run = Run.resume(run.snapshot())
     run.advance(20.0)
     assert hops(run) == {0: 1, 2: 1, 3: 2, 4: 3}
