@@ -261,7 +261,8 @@ class Judge:
 
     Either `at_node(st, truth, v)` counts them at node v, and of the state reads only row v; or `everywhere(st, truth,
     wrong)` looks at all nodes, and adds to `wrong[v]`. `at_node` is called again only after a change of the truth, or of a
-    field that it names, itself or in functions that it calls by their plain names. `cached`: so is `everywhere`.
+    field that it reads. With `cached`, the same holds for `everywhere`. The engine finds these fields in the judge's code
+    and in the global functions that it calls.
 
     What the layer should hold beyond tree and ring, `update(st, truth)` works out before each look; it returns whether that
     has changed, which may change what is right in the layers above too. It is kept under the layer's key, `truth.pubsub`,

@@ -1,6 +1,6 @@
 """AODV as publish/subscribe: the publisher sends each event to every subscriber by itself.
 
-Source: the baseline of MFT §6; routes as in RFC 3561 (engine/layers/aodv.py). There, publishers know all subscribers
+Source: the baseline of MFT §6; routes as in RFC 3561 (engine/layers/aodv.py). In MFT, publishers know all subscribers
 from the beginning. Here the engine tells them of every subscription at once, which costs no message.
 
 An event takes as many messages as there are links on the ways to all subscribers, and the searches for these ways.

@@ -1,7 +1,7 @@
 """Distance to legitimacy: how many variables of each layer are wrong, node by node.
 
-The layers bring their judges. A node is judged again only when a row that the judge reads has changed; where a
-`cached` judge looks at all nodes, any such row. Messages on their way do not count.
+The layers bring their judges. A node is judged again only when a row that the judge reads has changed. A judge of
+all nodes is called every time, unless it is `cached`. Messages on their way do not count.
 """
 
 from collections import namedtuple
@@ -87,10 +87,8 @@ class Legitimacy:
 
     def _update(self, st: Any) -> None:
         filters = len(st.content.filter_keys) if hasattr(st, "content") else 0
-        changed, self._filters = (
-            filters != self._filters,
-            filters,
-        )  # a change also counts for the layers above
+        changed = filters != self._filters  # a change also counts for the layers above
+        self._filters = filters
         for rows, (_, judge) in zip(self._rows, self._judged, strict=True):
             if judge.update is not None and judge.update(st, self.truth):
                 changed = True

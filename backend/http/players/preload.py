@@ -9,7 +9,7 @@ from backend.http.players import player
 
 __all__ = ["player"]
 
-# A system that stops signals all processes at once. This one must still report how its copies end; it ends after them.
+# At shutdown all processes get SIGTERM. The fork server must stay to report the exit codes of its children.
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
 
 os.environ["OPENBLAS_NUM_THREADS"] = "1"  # no engine needs its threads, and a copy would not have them
