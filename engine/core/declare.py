@@ -29,6 +29,7 @@ from typing import (
 )
 
 from engine.core.errors import ProtocolBug
+from engine.core.promises import Promises, undeclared
 from engine.core.rng import Stream
 
 NONE = -1
@@ -367,6 +368,12 @@ class ProtocolSpec:
     requests: tuple[Message, ...] = ()
     compiled: bool = True
     check: Check | None = None
+    promises: Promises | None = None
+
+    @property
+    def promised(self) -> Promises:
+        """Its `promises`; without these, what follows from `stabilises`."""
+        return self.promises or undeclared(self.stabilises)
 
     @cached_property
     def state(self) -> Any:

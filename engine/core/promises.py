@@ -1,0 +1,63 @@
+"""What a protocol promises. `ringcast check` tests each promise, and the documentation lists them."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+
+
+class Promise(StrEnum):
+    """After this, and time to settle, each publication reaches each connected subscriber once, and nobody else."""
+
+    QUIET = "quiet"
+    BURST = "burst"
+    LINK_FAILS = "link-fails"
+    ONE_WAY = "one-way"
+    NODE_FAILS = "node-fails"
+    REBOOT = "reboot"
+    JOIN = "join"
+    PARTITION = "partition"
+    MERGE = "merge"
+    CLIENT_MOVES = "client-moves"
+    CORRUPTION = "corruption"
+
+
+MEANINGS = {
+    Promise.QUIET: "Nothing fails. Nodes subscribe to several channels, also at 0 s, and unsubscribe.",
+    Promise.BURST: "Many publications are under way at once.",
+    Promise.LINK_FAILS: "Links fail, and may come back. The network stays connected.",
+    Promise.ONE_WAY: "Links fail in one direction. The other links connect the network.",
+    Promise.NODE_FAILS: "Nodes fail, also the root, the leader or a hub. The rest stays connected.",
+    Promise.REBOOT: "Nodes start again with empty memory. Their applications still subscribe.",
+    Promise.JOIN: "Nodes and links are added.",
+    Promise.PARTITION: "The network falls apart. Each part delivers within itself.",
+    Promise.MERGE: "The network falls apart, and its parts meet again.",
+    Promise.CLIENT_MOVES: "Clients change their router.",
+    Promise.CORRUPTION: "Variables and messages get arbitrary values.",
+}
+
+
+@dataclass(frozen=True)
+class Promises:
+    """A protocol makes every promise but those in `weaknesses`, where a sentence gives the reason and its source.
+
+    The times hold for default parameters, an ideal radio and up to 24 nodes.
+
+    settle_s: from the start, a fault or a subscription until the promises hold.
+    deliver_s: from a publication to its last delivery.
+    """
+
+    weaknesses: Mapping[Promise, str] = field(default_factory=dict)
+    settle_s: float = 90.0
+    deliver_s: float = 2.0
+
+    @property
+    def made(self) -> tuple[Promise, ...]:
+        """The promises that are made."""
+        return tuple(promise for promise in Promise if promise not in self.weaknesses)
+
+
+def undeclared(stabilises: bool) -> Promises:
+    """The promises of a protocol that declares none: one that stabilises recovers from every fault."""
+    if stabilises:
+        return Promises({Promise.BURST: "It is not declared."})
+    return Promises({p: "The protocol does not stabilise." for p in Promise if p is not Promise.QUIET})
