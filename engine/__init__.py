@@ -1,3 +1,3 @@
 """Ringcast's protocol engine: pure Python, no I/O, deterministic."""
 
-ENGINE_VERSION = "2.0.1"
+ENGINE_VERSION = "2.1.0"
