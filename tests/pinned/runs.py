@@ -1,0 +1,80 @@
+"""The runs whose digests are pinned: a small one for each protocol and kind of radio.
+
+    python -m tests.pinned.runs psvr mft      rewrites the pins of these protocols
+
+A changed digest changes what shared links and stored sessions show. Rewrite a pin only where the result was wrong.
+"""
+
+import argparse
+import json
+import sys
+from pathlib import Path
+
+from engine.registry import protocol, protocols
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+FOLDER = Path(__file__).with_name("digests")
+RADIOS = {
+    "ideal": {"kind": "ideal"},
+    "unfair": {"kind": "ideal", "order": "random"},
+    "measured": {"kind": "measured"},
+    "unit-disk": {"kind": "unit-disk"},
+    "log-distance": {"kind": "log-distance", "tx_dbm": -5.0, "shadowing_db": 1.0},
+}
+
+# a - b - c
+# |   |   |
+# d - e - f
+NODES = [{"id": node, "x": 20 * (k % 3), "y": 20 * (k // 3)} for k, node in enumerate("abcdef")]
+LINKS = [list(link) for link in ("ab", "bc", "de", "ef", "ad", "be", "cf")]
+FAULTS = [
+    {"t": 22, "do": "fail-link", "link": ["a", "b"]},
+    {"t": 24, "do": "fail-node", "node": "c"},
+    {"t": 30, "do": "restore-node", "node": "c"},
+    {"t": 47, "do": "corrupt", "node": "e", "layer": "*"},
+]
+REQUESTS = [
+    *({"t": 12, "do": "subscribe", "node": node, "channel": "x"} for node in "aef"),
+    *({"t": t, "do": "publish", "node": "c", "channel": "x"} for t in (18, 44)),
+    *({"t": t, "do": "publish", "node": "d", "channel": "x"} for t in (20, 45)),
+]
+
+
+def document(name, radio):
+    links = {"links": LINKS, "quality": [[0.95, 0.9]] * len(LINKS)}
+    return {
+        "version": 1,
+        "seed": 1,
+        "topology": {"kind": "explicit", "nodes": NODES}
+        | (links if radio == "measured" else {"range_m": 25}),
+        "radio": RADIOS[radio],
+        "protocol": {"name": name},
+        "events": FAULTS + (REQUESTS if protocol(name).services else []),
+        "duration_s": 52,
+    }
+
+
+def outcome(scenario, engine="interpreted"):
+    """The digest of a run, and two counts that tell a reader of a diff what has changed."""
+    run = Run(scenario, engine=engine)
+    run.advance(scenario.duration_s)
+    deliveries = sum(len(publication.delivered) for publication in run.publications)
+    return {"digest": run.digest, "messages": sum(run.counts.values()), "deliveries": deliveries}
+
+
+def pins(name):
+    return json.loads((FOLDER / f"{name}.json").read_text("utf-8"))
+
+
+def rewrite(name):
+    found = {radio: outcome(load_scenario(document(name, radio))) for radio in RADIOS}
+    (FOLDER / f"{name}.json").write_text(json.dumps(found, indent=2) + "\n", "utf-8")
+    sys.stdout.write(f"{name}: {', '.join(str(pin['deliveries']) for pin in found.values())} deliveries\n")
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description="Rewrite the pinned digests of some protocols.")
+    parser.add_argument("names", nargs="+", choices=protocols(), metavar="PROTOCOL")
+    for name in parser.parse_args().names:
+        rewrite(name)

@@ -1,0 +1,34 @@
+"""Runs keep their digests. A change of shared code alters both engines alike, so only a pin notices it."""
+
+from pathlib import Path
+from typing import get_args
+
+import pytest
+
+from engine.radios.registry import Models, load_radio
+from engine.registry import protocol, protocols
+from engine.scenario import share_link
+from engine.scenario.scenario import load_scenario
+from tests.pinned.runs import FOLDER, RADIOS, document, outcome, pins
+
+
+@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize("name", protocols())
+def test_a_run_has_its_pinned_digest(name, radio):
+    found = outcome(load_scenario(document(name, radio)))
+    assert found == pins(name)[radio], f"If the old result was wrong: python -m tests.pinned.runs {name}"
+    assert found["deliveries"] or not protocol(name).services
+
+
+def test_every_protocol_and_kind_of_radio_is_pinned():
+    assert {path.stem for path in FOLDER.glob("*.json")} == set(protocols())
+    assert {type(load_radio(radio)) for radio in RADIOS.values()} == set(get_args(Models))
+
+
+def test_a_link_of_the_first_format_plays_as_in_2_0_1():
+    link = (Path(__file__).parents[1] / "world" / "link.s1").read_text("utf-8").strip()
+    assert outcome(share_link.decode(link).scenario) == {
+        "digest": "9c78068c5e72e77c",
+        "messages": 3369,
+        "deliveries": 1,
+    }
