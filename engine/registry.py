@@ -180,4 +180,5 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
 
 def _param(p: Param, layer: str) -> dict[str, Any]:
     choices = [{"value": value, "title": title} for value, title in p.choices]
-    return {**p._asdict(), "layer": layer, "kind": p.kind, "role": p.role or "", "choices": choices}
+    plain = {name: value for name, value in p._asdict().items() if name != "size"}
+    return {**plain, "layer": layer, "kind": p.kind, "role": p.role or "", "choices": choices}

@@ -28,7 +28,7 @@ class AdaptedDocument:
         ] = {}  # by the id of the command, which is kept with it
 
     def settle(self, run: Run) -> None:
-        """Keep the room for subscriptions that this run has, so that later documents fit its snapshots."""
+        """Keep the sizes of this run's tables, so that later documents fit its snapshots."""
         self.protocol = run.sized_document().protocol
 
     def of(self, scenario: Scenario) -> Scenario:

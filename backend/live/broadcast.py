@@ -87,7 +87,7 @@ class Broadcast:
         self.reader = TraceReader(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = 0.0
-        self._warned_of: int | None = None
+        self._warned_of: tuple[int, int] | None = None
         self._warnings: list[str] = []
         self._note_progress()
         self.trace()
@@ -205,8 +205,8 @@ class Broadcast:
         )
 
     def _latest_warnings(self) -> list[str]:
-        """The run's warnings, which can only change with its network."""
-        changes = self.run.simulation.changes
+        """The run's warnings, which can only change with its network or its document."""
+        changes = self.run.simulation.changes, len(self.run.scenario.events)
         if changes != self._warned_of:
             self._warned_of, self._warnings = changes, self.run.warnings()
         return self._warnings

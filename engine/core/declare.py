@@ -28,6 +28,7 @@ from typing import (
     get_type_hints,
 )
 
+from engine.core.demand import Size
 from engine.core.errors import ProtocolBug
 from engine.core.promises import Promises, undeclared
 from engine.core.rng import Stream
@@ -210,6 +211,7 @@ class Param(NamedTuple):
     multiple_of: str = (
         ""  # a shorter time that must pass several times meanwhile: a sweep varies both in proportion
     )
+    size: Size | None = None  # of a table that grows with the scenario, unless the document sets it
 
     @property
     def kind(self) -> str:

@@ -8,6 +8,7 @@ So copies cannot breed, whatever the load.
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Int, Message, Net, Param
+from engine.core.demand import Demand, Size
 from engine.layers.neighbourhood import NEVER
 
 PROTECTED = 0.1  # share of `remember_s` in which an entry makes room for no other
@@ -62,6 +63,11 @@ def on_flood(st: Any, net: Net, v: int, j: int, m: Flood) -> None:
         flood(st, net, v, m.channel, m.publication, m.hops)
 
 
+def memory_needed(demand: Demand) -> int:
+    """The publications that can reach a node while an entry is protected."""
+    return demand.publications_within(PROTECTED * demand.params["remember_s"] + demand.crossing_s)
+
+
 FLOOD = Message(
     Flood, "FLOOD", "publication", "A publication that lost its way, passed on by everybody.", shown=("hops",)
 )
@@ -70,9 +76,11 @@ PARAMS = (
         "memory",
         32,
         "Memory",
-        "Publications that a node can remember. It floods no others. 0: no floods.",
+        "Publications that a node can remember. It floods no others. 0: no floods."
+        " Unless it is set, it grows with the scenario.",
         0,
         1024,
+        size=Size(memory_needed, "a node does not flood what it cannot remember"),
     ),
     Param(
         "remember_s",

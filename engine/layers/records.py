@@ -20,9 +20,11 @@ from collections.abc import Callable
 from typing import Any
 
 from engine.core.declare import NONE, Param, Role
+from engine.core.demand import Size
 from engine.layers.by_content import MOST, matches
 
 LARGEST = (1 << 31) - 1  # publication number
+CROSSINGS = 4  # of the network, by which one copy of a publication may lag behind another in an overlay
 
 LEASES = 0  # of the choice `renewal`
 RENEWAL = Param(
@@ -48,9 +50,14 @@ REMEMBERED = Param(
     "remembered",
     30,
     "Remembered publications",
-    "So many publications a node recognises when they come again, and delivers once.",
+    "So many publications a node recognises when they come again, and delivers once."
+    " Unless it is set, it grows with the scenario.",
     1,
     1000,
+    size=Size(
+        lambda demand: demand.publications_within(CROSSINGS * demand.crossing_s),
+        "nodes deliver again what they have forgotten",
+    ),
 )
 
 

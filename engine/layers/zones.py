@@ -39,6 +39,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.layers import zone_sizes
 from engine.layers.rectangles import SIDE, UP, Area, cut, distance_to, halve, is_behind, is_near, overlap
 from engine.layers.truth import Truth
 
@@ -165,6 +166,15 @@ def write_contact(st: ZonesState, net: RoutedNet, v: int, w: int, x: int, y: int
     return k
 
 
+def listed(st: ZonesState, v: int) -> int:
+    """How many places for contacts a message carries: all that are in use, and the padding."""
+    contact = st.zones.contact[v]
+    end = len(contact)
+    while end > st.par.padding and contact[end - 1] == NONE:
+        end -= 1
+    return end
+
+
 def is_mate(st: ZonesState, v: int, k: int) -> bool:
     """Whether the k-th contact is a peer of v's own zone."""
     z = st.zones
@@ -186,10 +196,11 @@ def gap(st: ZonesState, v: int, d: int) -> int:
     while goes_on and at < end:
         goes_on = False
         for k in range(len(st.zones.contact[v])):
-            theirs = zone_of_contact(st, v, k)
-            begin, until = (theirs.top, theirs.bottom) if d < UP else (theirs.left, theirs.right)
-            if leads(st, v, k, d) and begin <= at < until:
-                at, goes_on = until, True
+            if st.zones.contact[v][k] != NONE:
+                theirs = zone_of_contact(st, v, k)
+                begin, until = (theirs.top, theirs.bottom) if d < UP else (theirs.left, theirs.right)
+                if begin <= at < until and is_behind(mine, theirs, d):
+                    at, goes_on = until, True
     return at if at < end else NONE
 
 
@@ -266,7 +277,7 @@ def pass_on(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
                 best, least = w, apart
     is_own_place = st.par.zones == JOINED and m.overlay != NONE
     if is_own_place and (best == NONE or least >= distance_to(zone_of(st, v), m.x, m.y)):
-        tell(st, net, v, m.peer, 1, len(z.contact[v]))
+        tell(st, net, v, m.peer, 1, listed(st, v))
     elif best != NONE and best != m.peer and m.zones < st.env.n:
         net.send(v, Join(best, v, m.peer, m.x, m.y, m.zones + 1, m.overlay))
 
@@ -282,7 +293,7 @@ def on_join(st: ZonesState, net: RoutedNet, v: int, j: int, m: Join) -> None:
     elif later > 0:
         admit(st, net, v, m)
     else:
-        tell(st, net, v, m.peer, 1, len(st.zones.contact[v]))
+        tell(st, net, v, m.peer, 1, listed(st, v))
 
 
 def admit(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
@@ -298,9 +309,7 @@ def admit(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
         net.send(v, Join(first, v, m.peer, m.x, m.y, m.zones + 1, m.overlay))
         return
     a = halve(before, m.x, m.y, z.x[v], z.y[v])
-    net.send(
-        v, Grant(m.peer, v, z.overlay[v], a.left, a.right, a.top, a.bottom, len(z.contact[v]), z.contact[v])
-    )
+    net.send(v, Grant(m.peer, v, z.overlay[v], a.left, a.right, a.top, a.bottom, listed(st, v), z.contact[v]))
     set_zone(st, v, halve(before, z.x[v], z.y[v], m.x, m.y))
     write_contact(st, net, v, m.peer, m.x, m.y, a)
     tell_contacts(st, net, v)
@@ -476,6 +485,6 @@ ZONES = Layer(
         Param(
             "silent_s", 2.5, "Silence", "A contact that was not heard for this long is gone.", 0.2, 300.0, "s"
         ),
-        Param("contacts", 48, "Room for contacts", "How many contacts a peer may have at once.", 4, 1000),
+        *zone_sizes.PARAMS,
     ),
 )

@@ -5,14 +5,16 @@ and whatever a fault wrote there is overwritten by as many new ones. No structur
 A publication takes n messages: one broadcast by the publisher, one by each other node of its part, leaves included.
 
 Weaknesses, kept on purpose: the cost does not depend on how few subscribe. With more publications under way than the memory
-holds, a node takes an old one for new, passes it on again and delivers it twice. A path without a circle has
-fewer than n hops: frames that made more are dropped, else such copies could breed for ever.
+holds, a node takes an old one for new, passes it on again and delivers it twice. So the memory is sized from the
+scenario, unless it is set. A path without a circle has fewer than n hops: frames that made more are dropped, else such
+copies could breed for ever.
 """
 
 from collections.abc import Callable
 from typing import Annotated, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Column, Input, Int, Layer, Message, Net, Param, ProtocolSpec, Table
+from engine.core.demand import Size
 from engine.layers import application
 from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState
@@ -105,9 +107,14 @@ FLOOD = Layer(
             "memory",
             16,
             "Memory",
-            "Publications that a node remembers. With more of them under way at once it delivers duplicates.",
+            "Publications that a node remembers. With more of them under way at once it delivers duplicates."
+            " Unless it is set, it grows with the scenario.",
             1,
             MOST,
+            size=Size(
+                lambda demand: demand.publications_within(demand.crossing_s),
+                "nodes send and deliver again what they have forgotten",
+            ),
         ),
     ),
 )

@@ -56,6 +56,11 @@ class IdealRadio(Radio):
         """See Radio."""
         return self.delay_s if self.order == "fifo" else None
 
+    @property
+    def slow_hop_s(self) -> float:
+        """See Radio."""
+        return self.constant_delay_s or self.worst_delay_s
+
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
         """See Radio. Only for the delays of an unfair scheduler."""
         delays = Physical(min_delay_s=self.delay_s, max_delay_s=self.worst_delay_s)

@@ -50,6 +50,11 @@ class Radio(Variant):
         """The time that every message takes; None: frames travel through `medium`."""
         return None
 
+    @property
+    def slow_hop_s(self) -> float:
+        """The time that a message takes to a neighbour under load. Memories of publications are sized by it."""
+        return self.constant_delay_s or 0.1
+
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
         """The medium for nodes at these positions; `peers` are the radio neighbours by node.
 

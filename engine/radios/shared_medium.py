@@ -49,6 +49,12 @@ class SharedMedium(Radio):
         default=64, description="frames that a node keeps waiting"
     )
 
+    @property
+    def slow_hop_s(self) -> float:
+        """See Radio: a publication that finds the medium busy at every try."""
+        frame_s = BYTE * (self.overhead_bytes + self.payload_bytes) / self.bitrate_bps
+        return self.jitter_s + (1 + self.backoffs) * (self.backoff_s + frame_s)
+
     def shared(self, physical: Physical, gain: list[list[tuple[int, float]]], **tables: Any) -> Medium:
         """The medium: `physical` has the powers, `gain` and `tables` are described at Medium, the settings say the rest."""
         ack_bits = BYTE * (max(0, self.overhead_bytes - HEADER_BYTES) + self.ack_bytes)

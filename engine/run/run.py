@@ -42,6 +42,8 @@ from engine.run.live_network import LiveNetwork
 from engine.run.memory import check_memory, parts_of
 from engine.run.recoveries import Recoveries
 from engine.run.simulation import Simulation
+from engine.run.sizes import MORE_RECORDS as MORE_RECORDS
+from engine.run.sizes import ScenarioDemand, Sizes
 from engine.run.topics import Channels, Contents
 from engine.scenario.scenario import Scenario, as_document, load_event, load_scenario
 from engine.scenario.schedule import Schedule, check_events
@@ -55,7 +57,6 @@ WORTH_COMPILING = 300_000  # events; below this the interpreted engine has ended
 LARGE_NODES = 2_000  # with more, the interpreted engine does not keep up with the clock for long
 HAS_NUMBA = find_spec("numba") is not None  # else there is no compiled engine, as in a browser
 BRIEF = 4_000  # records between two calls of `drain`: see `watch`
-MORE_RECORDS = 64  # room for subscriptions that are yet to come
 CHANNELS = 8  # room for them, where the protocol has no parameter for that
 
 
@@ -98,8 +99,6 @@ class Run:
         if values.get(depth) == 0:
             most = values.get(spec.name_of(Role.MOST_NEIGHBOURS), network.n)
             values[depth] = _deepest(network, self.root, most, ways)
-        if values.get(spec.name_of(Role.RECORDS)) == 0:
-            values[spec.name_of(Role.RECORDS)] = subscriptions + MORE_RECORDS
         self._room = values.get(spec.name_of(Role.CHANNELS), CHANNELS if spec.services else 0)
         self.params = values
         self._reported_quality = dict(zip(network.links, network.quality or (), strict=False))
@@ -129,6 +128,9 @@ class Run:
         more = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
         self.sample_s = scenario.radio.sample_s * more if judged else inf
         self.schedule = Schedule(scenario, network)
+        demand = ScenarioDemand(scenario, network, values, self.schedule.planned, subscriptions)
+        self.sizes = Sizes(spec, scenario.protocol.params, demand)
+        self.params |= self.sizes.automatic
         timers = [self.params[name] for layer in spec.layers for name in layer.every.values()]
         # About how many events a virtual second has: each timer makes a node send to all its neighbours.
         self.events_per_s = sum(1.0 / s for s in timers) * (len(self.network.ids) + 2 * len(network.links))
@@ -362,6 +364,7 @@ class Run:
             path = error.path.replace(f"events[{index}]", "event", 1)
             raise ScenarioError(path, error.value, error.allowed, error.problem) from None
         self.scenario = grown
+        self.sizes.demand.add(event)
         return index
 
     def _check_later_events(self, grown: Scenario, event: Command) -> None:
@@ -377,12 +380,8 @@ class Run:
             raise ScenarioError("event.do", event.do, allowed, problem) from None
 
     def sized_document(self) -> Scenario:
-        """The document with the room for subscriptions that this run has, which else would follow from its events."""
-        name, choice = self.protocol.name_of(Role.RECORDS), self.scenario.protocol
-        if not name or choice.params.get(name, 0) != 0:
-            return self.scenario
-        fixed = choice.model_copy(update={"params": {**choice.params, name: self.params[name]}})
-        return self.scenario.model_copy(update={"protocol": fixed})
+        """The document with the sizes of this run's tables, which else would follow from its events."""
+        return self.sizes.written_into(self.scenario)
 
     def event(self, index: int) -> tuple[int | None, Command]:
         """A command by its index: the event of the document that it belongs to (None: the workload), and itself.
@@ -475,7 +474,7 @@ class Run:
 
     def warnings(self) -> list[str]:
         """What the parameters do, by themselves or to this network as it is now, that one might not expect: in words."""
-        return warnings(self.protocol, self.params) + views.warnings(self.simulation)
+        return warnings(self.protocol, self.params) + self.sizes.warnings() + views.warnings(self.simulation)
 
     # --- keeping
 

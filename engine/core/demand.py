@@ -1,0 +1,54 @@
+"""How a parameter declares that it is the size of a table, and follows from the scenario unless the document sets it.
+
+    Param("memory", 16, …, size=Size(lambda demand: demand.publications_within(demand.crossing_s)))
+
+The size is then what the scenario needs, from the default up to the parameter's limit. `engine.run.sizes` works it out.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, NamedTuple, Protocol
+
+
+class Demand(Protocol):
+    """What a scenario asks of the nodes, with its workload and storms."""
+
+    @property
+    def params(self) -> Mapping[str, Any]:
+        """All parameters, as the document or their defaults give them."""
+
+    @property
+    def subscriptions(self) -> int:
+        """The most at once, with those that have ended but are not forgotten yet."""
+
+    @property
+    def nodes(self) -> int:
+        """How many nodes there are at the start."""
+
+    @property
+    def joins(self) -> int:
+        """How many nodes join; of a storm, an estimate."""
+
+    @property
+    def movers(self) -> int:
+        """How many nodes walk, are moved, or change their router."""
+
+    @property
+    def peer_places(self) -> Sequence[tuple[int, int]]:
+        """Where each peer of an overlay is at the start, as the inputs `x` and `y` have it."""
+
+    @property
+    def crossing_s(self) -> float:
+        """An estimate from above of the time that a flood takes."""
+
+    def publications_within(self, seconds: float) -> int:
+        """The most publications in any interval of this length."""
+
+
+class Size(NamedTuple):
+    """How many entries a scenario needs.
+
+    `shortage` says what happens with fewer, and becomes a warning. A table that has a `TooSmall` field needs none.
+    """
+
+    needed: Callable[[Demand], int]
+    shortage: str = ""

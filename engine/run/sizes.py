@@ -1,0 +1,116 @@
+"""The sizes of tables, where they follow from the scenario: see `engine.core.demand`.
+
+Tables are allocated once. A live command would change what the document needs, and with that its replay. So the first one
+writes the sizes into the document.
+"""
+
+from bisect import bisect_right, insort
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+from math import ceil
+from typing import Any
+
+from engine.commands.attach import Attach
+from engine.commands.command import Command
+from engine.commands.corrupt import Corrupt
+from engine.commands.move_node import MoveNode
+from engine.commands.note import Note
+from engine.commands.publish import Publish
+from engine.commands.request import Request
+from engine.core.declare import Param, ProtocolSpec, Role
+from engine.core.demand import Size
+from engine.networks.network import Network, depths
+from engine.run.live_network import LiveNetwork
+from engine.scenario.scenario import Scenario
+
+MORE_RECORDS = 64  # room for subscriptions that are yet to come
+SIZE_OF_RECORDS = Size(lambda demand: demand.subscriptions + MORE_RECORDS)
+ECHO_HOPS = 2  # a neighbour sends a flood back
+
+
+class ScenarioDemand:
+    """The `Demand` of a scenario. `workload`: its commands. What takes long is worked out when a table asks for it."""
+
+    def __init__(
+        self,
+        scenario: Scenario,
+        network: Network,
+        params: Mapping[str, Any],
+        workload: Sequence[Command],
+        subscriptions: int,
+    ) -> None:
+        self._scenario, self._network = scenario, network
+        self.params, self.subscriptions, self.nodes = dict(params), subscriptions, network.n
+        self.joins = ceil(sum(event.new_nodes for event in scenario.events))
+        self._published = sorted(c.t for c in (*workload, *scenario.events) if isinstance(c, Publish))
+
+    @cached_property
+    def movers(self) -> int:
+        scenario = self._scenario
+        moved = {event.node for event in scenario.events if isinstance(event, Attach | MoveNode)}
+        return len(moved) + len(scenario.mobility.ways(self._network, scenario.seed).legs)
+
+    @cached_property
+    def peer_places(self) -> list[tuple[int, int]]:
+        network = LiveNetwork.of(self._network, None)
+        return [network.place(v) for v in range(self.nodes) if network.is_peer(v)]
+
+    @cached_property
+    def crossing_s(self) -> float:
+        """No way is longer than twice the depth of a tree. Where links change, it may pass every node."""
+        scenario, hops = self._scenario, self.nodes + self.joins
+        if not scenario.mobility.moves and all(
+            isinstance(e, Request | Corrupt | Note) for e in scenario.events
+        ):
+            hops = min(hops, 2 * max(depths(self._network.adjacency, [])))
+        return (hops + ECHO_HOPS) * scenario.radio.slow_hop_s
+
+    def publications_within(self, seconds: float) -> int:
+        times = self._published
+        return max((bisect_right(times, t + seconds) - k for k, t in enumerate(times)), default=0)
+
+    def add(self, command: Command) -> None:
+        """Count a live publication."""
+        if isinstance(command, Publish):
+            insort(self._published, command.t)
+
+
+class Sizes:
+    """The tables of a run. `automatic` has the sizes that the document leaves open, by parameter."""
+
+    def __init__(self, spec: ProtocolSpec, given: Mapping[str, Any], demand: ScenarioDemand) -> None:
+        self.demand = demand
+        self._declared = [(p, size) for p in spec.all_params() if (size := _size_of(p))]
+        self.automatic = {
+            p.name: min(max(p.default, size.needed(demand)), int(p.hi))
+            for p, size in self._declared
+            if _is_open(p, given)
+        }
+
+    def written_into(self, scenario: Scenario) -> Scenario:
+        """The document with these sizes."""
+        choice = scenario.protocol
+        params = {**choice.params, **self.automatic}
+        if params == choice.params:
+            return scenario
+        return scenario.model_copy(update={"protocol": choice.model_copy(update={"params": params})})
+
+    def warnings(self) -> list[str]:
+        """A sentence for each table that is smaller than the scenario may need. A size of 0 turns a table off."""
+        values = self.demand.params | self.automatic
+        return [
+            f"{p.name} = {values[p.name]} is less than the {needed} that this scenario may need: {size.shortage}"
+            for p, size in self._declared
+            if size.shortage and 0 < values[p.name] < (needed := size.needed(self.demand))
+        ]
+
+
+def _size_of(p: Param) -> Size | None:
+    return p.size or (SIZE_OF_RECORDS if p.role is Role.RECORDS else None)
+
+
+def _is_open(p: Param, given: Mapping[str, Any]) -> bool:
+    """Whether the document leaves a size to the run: by silence, or with a 0 that stands for that."""
+    if p.default == 0 or p.role is Role.RECORDS:
+        return bool(given.get(p.name, p.default) == 0)
+    return p.name not in given

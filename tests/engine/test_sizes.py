@@ -1,0 +1,103 @@
+"""Tables that are sized from the scenario."""
+
+import pytest
+
+from engine.layers.zone_sizes import most_contacts
+from engine.run.run import Run
+from tests.engine.support import play, publish, subscribe
+
+GRID = {"kind": "grid", "n": 16}
+BURST = [subscribe("15", t=5), *[publish("0", 10)] * 17]
+
+
+def document(protocol, topology, events, duration_s=12, params=None, **more):
+    choice = {"name": protocol, "params": params or {}}
+    return {
+        "version": 1,
+        "topology": topology,
+        "protocol": choice,
+        "events": events,
+        "duration_s": duration_s,
+        **more,
+    }
+
+
+def is_exact(run):
+    return all(p.expected and not p.missing() and not p.duplicates for p in run.publications)
+
+
+def test_seventeen_floods_at_once_take_one_broadcast_a_node_each():
+    run = play(document("flooding", GRID, BURST))
+    assert run.counts["PUB"] == 17 * 16
+    assert is_exact(run)
+    assert run.warnings() == []
+
+
+@pytest.mark.parametrize("radio", [{"delay_s": 0.12}, {"order": "slow-links", "worst_delay_s": 0.3}])
+def test_the_memory_holds_a_workload_on_a_slow_radio(radio):
+    workload = {"publishers": 16, "subscribers": 3, "rate_per_s": 8, "start_s": 8, "end_s": 9}
+    run = play(document("flooding", GRID, [], workload=workload, radio={"kind": "ideal", **radio}))
+    assert run.counts["PUB"] == 16 * len(run.publications) > 1000
+
+
+def test_a_memory_that_is_set_stays_and_gets_a_warning():
+    run = play(document("flooding", GRID, BURST, params={"memory": 16}))
+    assert run.counts["PUB"] > 17 * 16
+    assert [text[:31] for text in run.warnings()] == ["memory = 16 is less than the 17"]
+
+
+def test_a_size_lies_between_the_default_and_the_limit():
+    apart = play(document("flooding", GRID, [publish("0", t) for t in range(40)]), 0)
+    assert apart.params["memory"] == 16
+    at_once = play(document("flooding", GRID, [publish("0", 5)] * 1100), 0)
+    assert at_once.warnings()[0].startswith("memory = 1024 is less than the 1100")
+
+
+def test_live_publications_get_a_warning_and_replay_exactly():
+    run = play(document("flooding", GRID, []), 10)
+    for _ in range(17):
+        assert run.warnings() == []
+        run.command({"do": "publish", "node": "0", "channel": "c"})
+    runs = run, Run(run.scenario), Run.resume(run.snapshot())
+    for each in runs:
+        each.advance(12)
+        assert each.digest == run.digest
+        assert each.warnings()[0].startswith("memory = 16 ")
+
+
+def test_the_fallback_floods_a_whole_burst():
+    events = [subscribe("3"), {"t": 20, "do": "fail-node", "node": "1"}, *[publish("0", 20.001)] * 40]
+    square = {
+        "kind": "explicit",
+        "nodes": [{"id": v} for v in "0123"],
+        "links": [list(x) for x in ("01", "02", "13", "23")],
+    }
+    assert is_exact(play(document("psvr2", square, events, 22, {"root": "1"})))
+    assert not is_exact(play(document("psvr2", square, events, 22, {"root": "1", "memory": 32})))
+
+
+def test_a_burst_that_two_filters_match_is_delivered_once():
+    content = {"a": "1", "b": "2", "c": "3"}
+    events = [{"t": 25, "do": "subscribe", "node": "5", "content": {k: x}} for k, x in content.items()]
+    events += [{"t": 30, "do": "publish", "node": "0", "content": content}] * 40
+    assert is_exact(play(document("rb", GRID, events, 32)))
+    assert not is_exact(play(document("rb", GRID, events, 32, {"remembered": 30})))
+
+
+def test_sixty_clients_at_four_routers_have_room_for_their_contacts():
+    crowd = {"kind": "zones", "Z": 2, "clients": 60}
+    run = play(document("spine", crowd, [subscribe("c1", t=6), publish("c0", 13)], 14, seed=4), judged=False)
+    assert is_exact(run)
+
+
+def test_room_for_peers_that_join_later_changes_no_message():
+    joins = [{"t": 10, "do": "add-node", "id": f"n{k}", "x": 0, "y": 0, "links": ["0"]} for k in range(60)]
+    grown, plain = (play(document("spine", GRID, events), 5) for events in (joins, []))
+    assert grown.params["contacts"] >= 60
+    assert plain.params["contacts"] == 48
+    assert grown.digest == plain.digest
+
+
+def test_contacts_on_a_lattice_are_the_mates_and_the_peers_of_four_zones():
+    places = [(x << 18, y << 18) for x in range(4) for y in range(4)]
+    assert most_contacts(places * 3) == 2 + 4 * 3
