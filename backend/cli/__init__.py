@@ -1,7 +1,7 @@
 """The command `ringcast`.
 
 Exit codes: 0; 2 for the user's mistakes, in one line on standard error that says what, where and what is allowed; 1 for
-our own. `-` is standard input or output.
+our own, and when `check` finds a failure. `-` is standard input or output.
 """
 
 import argparse
@@ -14,8 +14,8 @@ from collections.abc import Callable, Sequence
 from typing import NoReturn
 
 from backend.address import add_address
+from backend.cli import check, documents, figure, lesson, operator, page, play, study, worst
 from backend.cli import compile as compiling
-from backend.cli import documents, figure, lesson, operator, page, play, study, worst
 from backend.errors import Refusal
 from backend.extras import MissingExtra, require
 from backend.http.players import fork_server
@@ -52,6 +52,7 @@ def parser() -> argparse.ArgumentParser:
 
     operator.add_to(commands)
     play.add_to(commands)
+    check.add_to(commands)
     documents.add_to(commands)
     lesson.add_to(commands)
     figure.add_to(commands)

@@ -1,0 +1,60 @@
+"""A test case: a small network and what happens to it, as plain data."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, TypeAlias
+
+Event: TypeAlias = Mapping[str, Any]
+"""As in a scenario document."""
+Link: TypeAlias = tuple[str, str]
+
+
+class InvalidCase(Exception):
+    """No scenario can say this, or an event names something that is not there."""
+
+
+@dataclass(frozen=True)
+class Case:
+    """`homes[k]` is the router of client c<k>. Events are in order of time.
+
+    guarded: whether every access of a rule to the state is watched, which takes several times as long.
+    """
+
+    seed: int
+    routers: tuple[str, ...]
+    links: tuple[Link, ...]
+    homes: tuple[str, ...] = ()
+    events: tuple[Event, ...] = ()
+    guarded: bool = False
+
+    @property
+    def clients(self) -> list[str]:
+        """Their ids."""
+        return [f"c{k}" for k in range(len(self.homes))]
+
+    @property
+    def nodes(self) -> list[str]:
+        """The ids of routers, clients and nodes that join, in the order of a run."""
+        return [*self.routers, *self.clients, *(e["id"] for e in self.events if e["do"] == "add-node")]
+
+    def document(self, protocol: Mapping[str, Any], duration_s: float) -> dict[str, Any]:
+        """The scenario document. Raises InvalidCase."""
+        return {
+            "version": 1,
+            "seed": self.seed,
+            **self.network(),
+            "protocol": dict(protocol),
+            "events": [dict(event) for event in self.events if event["t"] <= duration_s],
+            "duration_s": duration_s,
+        }
+
+    def network(self) -> dict[str, Any]:
+        """The document's `topology` and `clients`. Raises InvalidCase."""
+        nodes, links = [{"id": router} for router in self.routers], list(map(list, self.links))
+        topology = {"kind": "explicit", "nodes": nodes, "links": links}
+        if not self.homes:
+            return {"topology": topology}
+        at = list(dict.fromkeys(self.homes))
+        if any(home != at[k % len(at)] for k, home in enumerate(self.homes)):
+            raise InvalidCase("a document gives clients to their routers in turn")
+        return {"topology": topology, "clients": {"count": len(self.homes), "at": at}}

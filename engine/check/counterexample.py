@@ -1,0 +1,81 @@
+"""A failing case for people: one sentence, a scenario document and a share link."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from itertools import groupby
+from typing import Any
+
+from engine import ENGINE_VERSION
+from engine.check.case import Case, Event
+from engine.check.failure import Failure
+from engine.check.findings import in_words
+from engine.check.model import subject
+from engine.documents.wording import listed
+from engine.scenario.scenario import load_scenario
+from engine.scenario.share_link import Shared, encode
+
+LEAD_S = 3.0
+CLAUSES = {
+    "subscribe": ("{node} subscribes to {subject}", "subscriptions begin"),
+    "unsubscribe": ("{node} unsubscribes from {subject}", "subscriptions end"),
+    "publish": ("{node} publishes on {subject}", "publications start"),
+    "fail-node": ("{node} fails", "nodes fail"),
+    "restore-node": ("{node} restarts", "nodes restart"),
+    "fail-link": ("link {link} fails", "links fail"),
+    "restore-link": ("link {link} works again", "links work again"),
+    "add-link": ("link {link} is added", "links are added"),
+    "add-node": ("{id} joins next to {links}", "nodes join"),
+    "attach": ("{node} moves to {to}", "clients move"),
+    "corrupt": ("{node} is corrupted", "nodes are corrupted"),
+    "corrupt-messages": ("the messages in flight are corrupted", "corruptions of messages happen"),
+}
+"""For one event, and for many in a row."""
+
+
+@dataclass(frozen=True)
+class Counterexample:
+    """A case and its failure. `protocol` is the document's field of that name."""
+
+    protocol: Mapping[str, Any]
+    case: Case
+    failure: Failure
+
+    def document(self) -> dict[str, Any]:
+        """The scenario, which ends when the failure has shown."""
+        name = f"Counterexample: {self.failure.kind}"
+        return {"name": name, **self.case.document(self.protocol, self.failure.end_s)}
+
+    def link(self) -> str:
+        """The fragment of a share link, which opens shortly before the failure."""
+        end_s = max(0.0, self.failure.t - 1) if self.failure.ends_run else self.failure.end_s
+        lead_s = min(end_s, end_s - self.failure.t + LEAD_S)
+        return encode(Shared(load_scenario(self.document()), ENGINE_VERSION, end_s=end_s, lead_s=lead_s))
+
+    def sentence(self) -> str:
+        """The network, what happens in it, and what goes wrong."""
+        case, failure = self.case, self.failure
+        network = listed(["–".join(link) for link in case.links] or case.routers)
+        if case.homes:
+            network += " with " + " and ".join(map("{} at {}".format, case.clients, case.homes))
+        events = [event for event in case.events if event["t"] <= failure.end_s]
+        if not failure.ends_run and [e["t"] for e in events if e["do"] == "publish"] == [failure.t]:
+            events = [event for event in events if event["do"] != "publish"]  # the failure names it
+        clauses = []
+        for do, group in groupby(events, lambda event: event["do"]):
+            alike = list(group)
+            many = f"{len(alike)} {CLAUSES[do][1]} from {alike[0]['t']:g} s on"
+            clauses += [many] if len(alike) > 3 else map(_clause, alike)
+        return f"In the network {network}: {', '.join(clauses)}{', and ' if clauses else ''}{failure.text}."
+
+
+def _clause(event: Event) -> str:
+    words = {
+        **event,
+        "link": ("→" if event.get("oneway") else "–").join(event.get("link", ())),
+        "links": " and ".join(event.get("links", ())),
+    }
+    if event.get("node") == "*":
+        words["node"] = "every node"
+    if "channel" in event or "content" in event:
+        words["subject"] = in_words(subject(event))
+    return f"{CLAUSES[event['do']][0].format(**words)} at {event['t']:g} s"

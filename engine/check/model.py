@@ -1,0 +1,208 @@
+"""Who must get a publication, from the case alone.
+
+This module shares no code with the engine, the judges or the delivery log: it has its own graph search and its own
+matching of filters. An import contract keeps it so.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from itertools import groupby
+from math import inf
+from typing import Any
+
+from engine.check.case import Case, Event, InvalidCase, Link
+from engine.core.promises import Promise
+
+REQUESTS = ("subscribe", "unsubscribe", "publish")
+CORRUPTIONS = ("corrupt", "corrupt-messages")
+BURST = 8  # more publications than these within a second are a burst
+
+
+def subject(event: Event) -> Mapping[str, Any]:
+    """The filter or the content of a request."""
+    return event.get("content") or {"channel": event["channel"]}
+
+
+def matches(wanted: Mapping[str, Any], content: Mapping[str, Any]) -> bool:
+    """Whether the content has each attribute of the filter: with that value, in that range, or below that topic."""
+
+    def fits(want: Any, value: Any) -> bool:
+        if isinstance(want, list):
+            return bool(want[0] <= value <= want[1])
+        if isinstance(want, str) and want.endswith("/#"):
+            return f"{value}/".startswith(want[:-1])
+        return bool(want == value)
+
+    return all(name in content and fits(want, content[name]) for name, want in wanted.items())
+
+
+def components(nodes: Iterable[str], links: Iterable[Link]) -> dict[str, str]:
+    """For each node, one that stands for its connected component. Links to other nodes do not count."""
+    near: dict[str, list[str]] = {node: [] for node in nodes}
+    for a, b in links:
+        if a in near and b in near:
+            near[a].append(b)
+            near[b].append(a)
+    found: dict[str, str] = {}
+    for first in near:
+        stack = [first]
+        while stack:
+            if (node := stack.pop()) not in found:
+                found[node] = first
+                stack += near[node]
+    return found
+
+
+def is_connected(nodes: Iterable[str], links: Iterable[Link]) -> bool:
+    """Whether the nodes are exactly one component."""
+    return len(set(components(nodes, links).values())) == 1
+
+
+@dataclass
+class Subscription:
+    """What a node wants, and when."""
+
+    node: str
+    wanted: Mapping[str, Any]
+    begin: float
+    end: float = inf
+
+
+@dataclass(frozen=True)
+class Expectation:
+    """A publication, the matching subscriptions of other nodes that it can reach, and the promises that this takes."""
+
+    t: float
+    node: str
+    content: Mapping[str, Any]
+    subscriptions: tuple[Subscription, ...]
+    needs: frozenset[Promise]
+
+
+class Model:
+    """The network and the subscriptions after the events of a case, and what was expected on the way.
+
+    Raises InvalidCase.
+    """
+
+    def __init__(self, case: Case) -> None:
+        self.routers, self.links = list(case.routers), list(case.links)
+        self.home = dict(zip(case.clients, case.homes, strict=True))
+        self.failed: set[str] = set()
+        self.cut: set[Link] = set()  # directed
+        self.subscriptions: list[Subscription] = []
+        self.publications: list[Expectation] = []
+        self.faults = [0.0]
+        """When the network or the memory of nodes changed. The start counts."""
+        self.corruptions = [e["t"] for e in case.events if e["do"] in CORRUPTIONS]
+        self._past = {Promise.QUIET}
+        self.changes = {0.0: self.needs()}
+        """By the time of each fault and each change of a subscription: the promises that it takes to settle."""
+        if not is_connected(self.routers, self.links) or not set(case.homes) <= set(self.routers):
+            raise InvalidCase("the network must be connected at the start")
+        for t, events in groupby(case.events, lambda event: event["t"]):
+            self.play(t, list(events))
+
+    def play(self, t: float, events: list[Event]) -> None:
+        """Follow all events of one moment."""
+        recent = sum(p.t > t - 1 for p in self.publications) + sum(e["do"] == "publish" for e in events)
+        if recent > BURST:
+            self._past.add(Promise.BURST)
+        for event in events:
+            named = [event.get("node", "*"), event.get("to", "*"), *event.get("link", event.get("links", ()))]
+            if not set(named) <= {"*", *self.routers, *self.home}:
+                raise InvalidCase("unknown node")
+            if event["do"] not in REQUESTS:
+                self._change_network(event)
+                self.faults.append(t)
+            elif event["node"] not in self.failed:
+                self._request(event)
+        if any(event["do"] != "publish" for event in events):
+            part = self.parts()
+            if any((b, a) in self.cut and part.get(a, a) == part.get(b, b) for a, b in self.cut):
+                self._past.add(Promise.LINK_FAILS)  # links between parts belong to a partition
+            self.changes[t] = self.needs()
+
+    def live_routers(self) -> list[str]:
+        """The routers that have not failed."""
+        return [router for router in self.routers if router not in self.failed]
+
+    def live_links(self) -> list[Link]:
+        """The links that work both ways."""
+        whole = (link for link in self.links if self.cut.isdisjoint((link, link[::-1])))
+        return [link for link in whole if self.failed.isdisjoint(link)]
+
+    def parts(self) -> dict[str, str]:
+        """The component of each live node. A client of a failed router is alone."""
+        live = [node for node in (*self.routers, *self.home) if node not in self.failed]
+        return components(live, [*self.live_links(), *self.home.items()])
+
+    def needs(self) -> frozenset[Promise]:
+        """The promises that it takes to deliver now."""
+        present = {
+            Promise.NODE_FAILS: bool(self.failed),
+            Promise.PARTITION: not is_connected(self.live_routers(), self.live_links()),
+        }
+        return frozenset(self._past | {promise for promise, holds in present.items() if holds})
+
+    def active(self) -> list[Subscription]:
+        """The subscriptions that have not ended."""
+        return [s for s in self.subscriptions if s.end == inf]
+
+    def _request(self, event: Event) -> None:
+        t, node, about = event["t"], event["node"], subject(event)
+        same = [s for s in self.active() if (s.node, s.wanted) == (node, about)]
+        if event["do"] == "publish":
+            part = self.parts()
+            in_reach = (s for s in self.active() if s.node != node and part.get(s.node) == part[node])
+            matching = tuple(s for s in in_reach if matches(s.wanted, about))
+            self.publications.append(Expectation(t, node, about, matching, self.needs()))
+        elif event["do"] == "subscribe" and not same:
+            self.subscriptions.append(Subscription(node, about, t))
+        elif event["do"] == "unsubscribe" and same:
+            same[0].end = t
+
+    def _change_network(self, event: Event) -> None:
+        match event["do"]:
+            case "fail-node":
+                self.failed.add(event["node"])
+            case "restore-node":
+                self.failed.discard(event["node"])
+                self._past.add(Promise.REBOOT)
+            case "fail-link" if event.get("oneway"):
+                self.cut.add(self._link(event, exists=True))
+                self._past.add(Promise.ONE_WAY)
+            case "fail-link":
+                a, b = self._link(event, exists=True)
+                self.cut |= {(a, b), (b, a)}
+            case "restore-link":
+                a, b = self._link(event, exists=True)
+                self._note_merge([a, b])
+                self.cut -= {(a, b), (b, a)}
+            case "add-link":
+                self._note_merge(event["link"])
+                self.links.append(self._link(event, exists=False))
+                self._past.add(Promise.JOIN)
+            case "add-node":
+                self._note_merge(event["links"])
+                self.routers.append(event["id"])
+                self.links += [(other, event["id"]) for other in event["links"]]
+                self._past.add(Promise.JOIN)
+            case "attach":
+                self.home[event["node"]] = event["to"]
+                self._past.add(Promise.CLIENT_MOVES)
+            case do if do in CORRUPTIONS:
+                self._past.add(Promise.CORRUPTION)
+            case do:
+                raise InvalidCase(f"the model does not know {do}")
+
+    def _link(self, event: Event, *, exists: bool) -> Link:
+        a, b = event["link"]
+        if a == b or exists != ((a, b) in self.links or (b, a) in self.links):
+            raise InvalidCase("no such link" if exists else "not a new link")
+        return a, b
+
+    def _note_merge(self, ends: Iterable[str]) -> None:
+        part = self.parts()
+        if len({part[end] for end in ends if end in part}) > 1:
+            self._past.add(Promise.MERGE)

@@ -1,0 +1,60 @@
+"""The small connected networks of the checker's cases."""
+
+from collections.abc import Iterable, Sequence
+from itertools import combinations
+from math import isqrt
+from string import ascii_uppercase
+from typing import TypeVar
+
+from engine.check.case import Case
+from engine.core.rng import Stream
+
+T = TypeVar("T")
+NAMES = ascii_uppercase
+ROUND = 100  # cases, after which the sizes begin again
+MAX_CLIENTS = 6
+
+
+class Dice(Stream):
+    """Random choices that are the same on every machine."""
+
+    def chance(self, probability: float) -> bool:
+        return self.uniform() < probability
+
+    def between(self, low: int, high: int) -> int:
+        return low + self.below(high - low + 1)
+
+    def one(self, among: Sequence[T]) -> T:
+        return among[self.below(len(among))]
+
+    def shuffled(self, items: Iterable[T]) -> list[T]:
+        return sorted(items, key=lambda _: self.word())
+
+
+def size_of(number: int) -> int:
+    """The routers of a case: 2 to 17. Most cases are small, because most faults show there."""
+    k = number % ROUND
+    return min(2 + (k + 1) // 2, 5 + 13 * k**3 // ROUND**3)
+
+
+def network(dice: Dice, n: int, *, cycles: bool, clients: bool) -> Case:
+    """A case without events. `cycles`: so that something can fail without a partition."""
+    order = dice.shuffled(NAMES[:n])  # ties are broken by node order, so it must not follow the shape
+    pairs = {(min(order[a], order[b]), max(order[a], order[b])) for a, b in _shape(dice, n, cycles)}
+    count = dice.between(2, min(n + 1, MAX_CLIENTS)) if clients else 0
+    at = dice.shuffled(order)[: dice.between(1, MAX_CLIENTS)]
+    homes = tuple(at[k % len(at)] for k in range(count))
+    return Case(dice.between(1, 9999), tuple(NAMES[:n]), tuple(sorted(pairs)), homes)
+
+
+def _shape(dice: Dice, n: int, cycles: bool) -> list[tuple[int, int]]:
+    line, star = [(v - 1, v) for v in range(1, n)], [(0, v) for v in range(1, n)]
+    tree = [(dice.below(v), v) for v in range(1, n)]
+    others = dice.shuffled(pair for pair in combinations(range(n), 2) if pair not in tree)
+    width = max(2, isqrt(n))
+    grid = [(v - 1, v) for v in range(n) if v % width] + [(v - width, v) for v in range(width, n)]
+    fan = line + star  # the shallowest network, and without its hub the deepest
+    shapes = [[*line, (0, n - 1)], grid, fan, tree + others[:1], tree + others[: n // 2], tree + others[:n]]
+    if n > 12:
+        shapes += [fan] * 3
+    return dice.one(shapes if cycles else [*shapes, line, star, tree, tree])

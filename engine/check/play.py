@@ -1,0 +1,96 @@
+"""Play a case on the interpreted engine, and note what its applications get."""
+
+import traceback
+from collections import Counter
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from engine.check.failure import Failure, Kind
+from engine.check.guard import Guard, NotLocal, TimeStands
+from engine.core.errors import ScenarioError
+from engine.core.trace import DELIVER, SEND
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+SAMPLE_S = 1.0
+LASTING_S = 20  # heavy traffic for so long is a storm
+NO_RULES = [Path(__file__).parents[1] / name for name in ("check", "core", "run")]
+
+
+class Delivery(NamedTuple):
+    """`publication` counts from 1."""
+
+    t: float
+    node: str
+    publication: int
+
+
+@dataclass
+class Observed:
+    """What a run did. `verdicts` has, by time, the layers that their judges call wrong."""
+
+    deliveries: list[Delivery] = field(default_factory=list)
+    verdicts: list[tuple[float, list[str]]] = field(default_factory=list)
+    failure: Failure | None = None
+
+
+def play(document: dict[str, Any], *, guarded: bool) -> Observed:
+    """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused."""
+    run = Run(load_scenario(document), drawn=False)
+    run.sample_s = SAMPLE_S
+    guard, seen = Guard(run.simulation.sim), Observed()
+    if guarded:
+        guard.watch_state()
+    try:
+        kind, text = Kind.STORM, _advance(run, seen)
+    except TimeStands:
+        kind, text = Kind.STORM, "nodes send to themselves without end, and time stands still"
+    except NotLocal as error:
+        kind, text = Kind.NOT_LOCAL, f"{_place(error)} uses {error} of another node"
+    except ScenarioError as error:
+        if error.path.startswith("events"):
+            raise
+        kind, text = Kind.STOPS, f"the run stops, because {error.path} is {error.problem}"
+    except Exception as error:  # a rule may raise anything
+        kind, text = Kind.RAISES, f"{_place(error)} raises {type(error).__name__}: {error}"
+    if text:
+        seen.failure = Failure(kind, f"at {run.now:.1f} s {text}", run.now, round(run.now + 0.01, 2))
+    seen.verdicts = [
+        (t, [x for x, n in zip(run.layers, wrong, strict=True) if n]) for t, wrong in run.samples
+    ]
+    return seen
+
+
+def _advance(run: Run, seen: Observed) -> str:
+    """Play second by second. Returns what kind of storm ended the run; empty: none did.
+
+    The limits grow with n², which is what it costs if every node floods the network.
+    """
+    copies: Counter[int] = Counter()
+    heavy_s = 0
+    while run.now < run.scenario.duration_s:
+        before, ids = sum(run.simulation.sim.counts), run.network.ids
+        budget = 10_000 + 500 * len(ids) ** 2
+        done = run.advance(min(run.now + 1, run.scenario.duration_s), budget)
+        sent, pairs = sum(run.simulation.sim.counts) - before, len(ids) ** 2
+        for record in run.drain():
+            if record[0] == DELIVER:
+                seen.deliveries.append(Delivery(record[1], ids[record[3]], record[5]))
+            elif record[0] == SEND and (number := getattr(record[7], "publication", 0)) > 0:
+                copies[number] += 1
+        heavy_s = heavy_s + 1 if sent > 40 + 10 * pairs else 0
+        if not done:
+            return f"messages multiply: {sent:,} within a second"
+        if heavy_s == LASTING_S:
+            return f"messages do not die down: {sent:,} a second"
+        if (most := max(copies.values(), default=0)) > 100 + 20 * pairs:
+            return f"one publication has been sent {most:,} times"
+    return ""
+
+
+def _place(error: Exception) -> str:
+    """The innermost function of the protocol that was running, with its file and line."""
+    frames = traceback.extract_tb(error.__traceback__)
+    frame = next((f for f in reversed(frames) if Path(f.filename).parent not in NO_RULES), frames[-1])
+    return f"{frame.name} ({Path(frame.filename).name}:{frame.lineno})"

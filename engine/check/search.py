@@ -1,0 +1,89 @@
+"""Search for a small case in which a protocol breaks a promise.
+
+checker = Checker("psvr")
+if found := checker.search(range(100)):
+    print(checker.shrink(found).sentence())
+"""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from engine.check.case import Case, InvalidCase
+from engine.check.counterexample import Counterexample
+from engine.check.failure import Failure, Kind
+from engine.check.findings import Findings
+from engine.check.generate import generate
+from engine.check.model import Model
+from engine.check.networks import size_of
+from engine.check.play import play
+from engine.check.shrink import shrink
+from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
+from engine.registry import protocol
+
+
+class Checker:
+    """Checks a protocol for `promises`, by default those that it makes. Raises ScenarioError.
+
+    `passed` counts the cases by the promise that they are about, `deliveries` those that they owed.
+    """
+
+    def __init__(
+        self, name: str, promises: Sequence[Promise] = (), params: Mapping[str, Any] | None = None
+    ) -> None:
+        self.spec = protocol(name)
+        self.promises = tuple(dict.fromkeys(promises)) or self.spec.promised.made
+        if not self.promises:
+            raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
+        self.protocol = {"name": name, **({"params": dict(params)} if params else {})}
+        self.passed: Counter[Promise] = Counter()
+        self.deliveries: Counter[Promise] = Counter()
+
+    def search(
+        self, numbers: Iterable[int], seed: int = 1, on_progress: Callable[[int], None] = lambda done: None
+    ) -> Counterexample | None:
+        """Play the cases with these numbers, smallest first, up to the first that fails."""
+        for number in sorted(numbers, key=size_of):
+            case = generate(self.spec, self.promises, seed, number)
+            failure, owed = self.examine(case)
+            if failure is not None:
+                return Counterexample(self.protocol, case, failure)
+            promise = self.promises[number % len(self.promises)]
+            self.passed[promise] += 1
+            self.deliveries[promise] += owed
+            on_progress(self.passed.total())
+        return None
+
+    def examine(self, case: Case) -> tuple[Failure | None, int]:
+        """Play a case: its gravest failure, and how many deliveries it owed. Raises InvalidCase, ScenarioError."""
+        model, promised = Model(case), self.spec.promised
+        ends = [max(model.changes) + promised.settle_s, *(p.t for p in model.publications)]
+        seen = play(case.document(self.protocol, max(ends) + promised.deliver_s), guarded=case.guarded)
+        if seen.failure is not None:
+            return seen.failure, 0
+        found = Findings(self.spec, {Promise.QUIET, *self.promises}, model, seen)
+        return min(found.failures, key=lambda f: (f.kind.rank, f.t), default=None), found.owed
+
+    def shrink(self, found: Counterexample) -> Counterexample:
+        """A case that fails in the same way, and that no single step makes smaller."""
+
+        def still_fails(case: Case) -> bool:
+            nonlocal found
+            try:
+                failure, _ = self.examine(case)
+            except (InvalidCase, ScenarioError):
+                return False
+            if failure is None or failure.kind is not found.failure.kind:
+                return False
+            found = Counterexample(self.protocol, case, failure)
+            return True
+
+        # The guard is slow. But only under it a traceback has the rules as they are written.
+        case = replace(found.case, guarded=found.failure.kind in (Kind.NOT_LOCAL, Kind.RAISES))
+        needed = tuple(e for e in case.events if e["do"] != "publish" or e["t"] == found.failure.t)
+        if not still_fails(replace(case, events=needed)):
+            still_fails(case)
+        shrink(found.case, still_fails, self.spec.promised.settle_s)
+        return found

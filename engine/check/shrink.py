@@ -1,0 +1,104 @@
+"""Make a failing case smaller, until no single step makes it smaller still.
+
+The steps: leave out events (delta debugging), merge a node into another, drop clients and links, and shorten pauses. A
+step may give any case at all: the model works out anew what that one owes.
+"""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from typing import Any
+
+from engine.check.case import Case, Event
+from engine.check.networks import NAMES
+
+
+def shrink(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> Case:
+    """The last case for which `still_fails` was true."""
+    tried = {repr(case)}
+
+    def is_better(candidate: Case) -> bool:
+        is_new = repr(candidate) not in tried
+        tried.add(repr(candidate))
+        return is_new and still_fails(candidate)
+
+    def shorter(case: Case) -> Iterator[Case]:
+        return _shorter_pauses(case, settle_s)
+
+    before = None
+    while case != before:
+        before = case
+        for step in (_fewer_events, _fewer_nodes, _fewer_links, shorter, _tidied):
+            while smaller := next(filter(is_better, step(case)), None):
+                case = smaller
+    return case
+
+
+def _fewer_events(case: Case) -> Iterator[Case]:
+    events, size = case.events, len(case.events)
+    while size:
+        for k in reversed(range(0, len(events), size)):
+            yield replace(case, events=events[:k] + events[k + size :])
+        size //= 2
+
+
+def _fewer_nodes(case: Case) -> Iterator[Case]:
+    """A router takes over the links and events of its neighbour, or of its client."""
+    clients = case.clients
+    yield _renamed(replace(case, homes=()), dict(zip(clients, case.homes, strict=True)))
+    for k, client in enumerate(clients):
+        names = {client: case.homes[k], **dict(zip(clients[k + 1 :], clients[k:], strict=False))}
+        yield _renamed(replace(case, homes=case.homes[:k] + case.homes[k + 1 :]), names)
+    for event in case.events:
+        if event["do"] == "add-node":
+            without = replace(case, events=tuple(e for e in case.events if e is not event))
+            yield from (_renamed(without, {event["id"]: other}) for other in event["links"])
+            links = tuple((other, event["id"]) for other in event["links"] if other in case.routers)
+            yield replace(without, routers=(*case.routers, event["id"]), links=case.links + links)
+    for link in case.links:
+        for kept, gone in (link, link[::-1]):
+            yield _renamed(replace(case, routers=tuple(r for r in case.routers if r != gone)), {gone: kept})
+    for gone in case.routers:
+        links = tuple(link for link in case.links if gone not in link)
+        yield replace(case, routers=tuple(r for r in case.routers if r != gone), links=links)
+
+
+def _fewer_links(case: Case) -> Iterator[Case]:
+    for link in case.links:
+        events = tuple(e for e in case.events if set(e.get("link", ())) != set(link))
+        yield replace(case, links=tuple(x for x in case.links if x != link), events=events)
+
+
+def _shorter_pauses(case: Case, settle_s: float) -> Iterator[Case]:
+    events = case.events
+    for k, event in enumerate(events):
+        pause = event["t"] - (events[k - 1]["t"] if k else 0)
+        # A fault keeps a moment of its own, so that one can watch it.
+        least = 0 if event["do"] == "subscribe" or (k and event["do"] == events[k - 1]["do"]) else 1
+        for shorter in sorted({least, 10, settle_s, max(least, int(pause))}):
+            if shorter < pause:
+                earlier = ({**e, "t": e["t"] - pause + shorter} for e in events[k:])
+                yield replace(case, events=(*events[:k], *earlier))
+
+
+def _tidied(case: Case) -> Iterator[Case]:
+    yield _renamed(case, dict(zip((n for n in case.nodes if n not in case.clients), NAMES, strict=False)))
+    yield replace(case, seed=1)
+
+
+def _renamed(case: Case, names: Mapping[str, str]) -> Case:
+    """The case with other ids. Where two nodes become one, the link between them goes, with its events."""
+
+    def new(value: Any) -> Any:
+        return names.get(value, value) if isinstance(value, str) else list(dict.fromkeys(map(new, value)))
+
+    def changed(event: Event) -> Event:
+        return {k: new(x) if k in ("node", "to", "id", "link", "links") else x for k, x in event.items()}
+
+    links = {(min(ends), max(ends)) for ends in map(new, case.links) if len(ends) == 2}
+    return replace(
+        case,
+        routers=tuple(map(new, case.routers)),
+        links=tuple(sorted(links)),
+        homes=tuple(map(new, case.homes)),
+        events=tuple(e for e in map(changed, case.events) if len(e.get("link", ())) != 1),
+    )
