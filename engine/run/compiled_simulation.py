@@ -232,4 +232,6 @@ class CompiledSimulation(Simulation):
         return checkpoint.save(self.sim)
 
     def restore(self, saved: dict[str, Any]) -> None:
+        sample_s = self.sim.net.clock[kernel.SAMPLE_S]  # a run may go on without the judges that it had
         checkpoint.load(self.sim, saved)
+        self.sim.net.clock[kernel.SAMPLE_S] = sample_s
