@@ -557,6 +557,11 @@ class CompiledSimulator:
             gone = (rows[:, slot] >= 0) & np.isin(begins + rows[:, slot], left)
             rows[gone, slot] = links.degree[rows[gone, node]] - 1
 
+    def set_parameter(self, name: str, value: int) -> None:
+        """Change what rules read as `st.par.<name>`."""
+        self.par = self.par._replace(**{name: value})
+        self.st = self.st._replace(par=self.st.par._replace(**{name: value}))
+
     def attach(self, v: int, router: int) -> None:
         """Client v is attached to another router."""
         self.home[v] = self.net.home[v] = router

@@ -177,9 +177,7 @@ class Role(StrEnum):
     RECORDS = "records"  # subscriptions there is room for; 0 becomes as many as the scenario has at once, and some more
     FORGET = "forget"  # how long nodes remember a subscription that is not renewed
     MOST_NEIGHBOURS = "most_neighbours"  # links that a node may use
-    MAX_DEPTH = (
-        "max_depth"  # how deep a tree may get; 0 becomes twice the depth of the network's own tree, plus 8
-    )
+    MAX_DEPTH = "max_depth"  # how deep a tree may get; 0: it follows the network (engine.run.depth_limit)
     QUALITY_IN = (
         "quality_in"  # the share of frames heard from which on a link is used; 0: quality does not matter
     )

@@ -501,6 +501,10 @@ class Simulator:
         for a in changed:
             self.update_receivers(a)
 
+    def set_parameter(self, name: str, value: int) -> None:
+        """Change what rules read as `st.par.<name>`."""
+        setattr(self.st.par, name, value)
+
     def attach(self, v: int, router: int) -> None:
         """Client v is attached to another router."""
         self.underlay.home[v] = router

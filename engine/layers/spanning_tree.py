@@ -214,7 +214,7 @@ SPANNING_TREE = Layer(
             0,
             "Deepest tree",
             "How far away the root may be. This limit makes nodes forget a root that has failed. "
-            "0: twice the depth of the network's tree, plus 8.",
+            "0: twice the depth of the network's tree, plus 8; it rises when the tree outgrows it.",
             0,
             20000,
             "hops",

@@ -16,7 +16,7 @@ from dataclasses import replace
 from functools import partial
 from importlib.util import find_spec
 from itertools import combinations
-from math import ceil, inf, sqrt
+from math import ceil, inf
 from typing import TYPE_CHECKING, Any
 
 from engine import ENGINE_VERSION
@@ -30,13 +30,12 @@ from engine.core.rng import Stream
 from engine.core.simulator import JITTER
 from engine.core.trace import COMMAND, Record
 from engine.documents.limits import MAX_NODES
-from engine.layers.truth import structure
-from engine.mobility.mobility import Ways
-from engine.networks.network import Network, central_node, depths
+from engine.networks.network import Network, central_node
 from engine.networks.node_choice import choose
 from engine.registry import as_tuple, parameters, protocol, warnings
 from engine.run import snapshot, views
 from engine.run.deliveries import Publication
+from engine.run.depth_limit import first_limit, next_limit
 from engine.run.inputs import knows_places
 from engine.run.live_network import LiveNetwork
 from engine.run.memory import check_memory, parts_of
@@ -53,6 +52,7 @@ if TYPE_CHECKING:
 
 NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
 RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be judged for minutes
+CHECK_S = 1.0  # between two checks of tables and depth: fixed times, whatever the engine, judges and slices
 WORTH_COMPILING = 300_000  # events; below this the interpreted engine has ended before the code is loaded
 LARGE_NODES = 2_000  # with more, the interpreted engine does not keep up with the clock for long
 HAS_NUMBA = find_spec("numba") is not None  # else there is no compiled engine, as in a browser
@@ -96,9 +96,10 @@ class Run:
         root, depth = spec.name_of(Role.ROOT), spec.name_of(Role.MAX_DEPTH)
         if root and values.get(spec.name_of(Role.LEADER)) != "smallest":
             self.root = network.index_by_id[values[root]] if values[root] else central_node(network)
-        if values.get(depth) == 0:
+        self._automatic_depth = depth if values.get(depth) == 0 else ""  # the name of the parameter
+        if self._automatic_depth:
             most = values.get(spec.name_of(Role.MOST_NEIGHBOURS), network.n)
-            values[depth] = _deepest(network, self.root, most, ways)
+            values[depth] = (state or {}).get("depth_limit") or first_limit(network, self.root, most, ways)
         self._room = values.get(spec.name_of(Role.CHANNELS), CHANNELS if spec.services else 0)
         self.params = values
         self._reported_quality = dict(zip(network.links, network.quality or (), strict=False))
@@ -137,6 +138,8 @@ class Run:
         self.simulation = self._simulate(engine, compiling, movement)
         self.layers = self.simulation.legitimacy.layers if judged else []
         _check_channels(scenario, spec, self._room)
+        self._check_s = CHECK_S if self._automatic_depth or self.simulation.has_tables else inf
+        self._checks = 0  # passed so far
         self._ticks = 0  # samples due so far on the regular grid
         self.samples: list[tuple[float, tuple[int, ...]]] = []
         self.since: list[float | None] = [None] * len(self.layers)
@@ -261,18 +264,19 @@ class Run:
         """Play to virtual time `until`; False if about `budget` engine events were played before that.
 
         It never stops within a moment: at the same time a run is always in the same state.
-        Raises ScenarioError when a command cannot take effect; the run then stays right before it.
+        Raises ScenarioError when a command cannot take effect; the run then stays right before it. The same for a table
+        that was too small: the run stays at the next whole second, command or end of the scenario.
         """
-        sim, end = self.simulation.sim, until
+        sim, end, last_check = self.simulation.sim, until, self._last_check()
         while True:
             due = self.schedule.due
             grid = self.simulation.next_sample((self._ticks + 1) * self.sample_s)
             step = (self._steps + 1) * self._step_s
-            stop = min(until, grid, step, until if due is None else due)
+            check = (self._checks + 1) * self._check_s
+            stop = min(until, grid, step, check, last_check, until if due is None else due)
             before = sim.events
             done = self.simulation.run(stop, budget)
             self._collect()
-            self._check_tables()
             if not done:
                 until, budget = self.now, None  # the rest of this moment, its sample and commands too
                 continue
@@ -284,12 +288,32 @@ class Run:
             elif step <= stop:
                 self._steps += 1
                 self.simulation.move()
+            elif check <= stop:
+                self._check_tables()
+                self._follow_depth()
+                self._checks += 1
             elif due is not None and due <= stop:
+                self._check_tables()
                 index, event = self.schedule.peek()
                 event.check_state(self.simulation, f"events[{index}]" if index >= 0 else event.do)
                 self._apply(*self.schedule.pop())
+            elif last_check <= stop:
+                self._check_tables()
+                last_check = inf
             elif stop >= until:
                 return until >= end
+
+    def _last_check(self) -> float:
+        """The end of the scenario, if tables are still to be checked there."""
+        end = self.scenario.duration_s
+        return end if self.simulation.has_tables and self.now <= end else inf
+
+    def _follow_depth(self) -> None:
+        """Raise an automatic limit on the depth that the tree has outgrown."""
+        name = self._automatic_depth
+        if name and (limit := next_limit(self.simulation, self.params[name])) != self.params[name]:
+            self.params[name] = limit
+            self.simulation.set_parameter(name, limit)
 
     def _check_tables(self) -> None:
         """Raises ScenarioError when a table was too small, unless a memory fault may have filled it."""
@@ -298,7 +322,7 @@ class Run:
             raise error
 
     def step_event(self) -> bool:
-        """Play one engine event, after any command and sample that is due before it; False if none is left.
+        """Play one engine event, after any command, sample and check that is due before it; False if none is left.
 
         The compiled engine plays a broadcast with all its receivers.
         """
@@ -309,6 +333,10 @@ class Run:
             self.advance(due)
         while (grid := min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)) < t:
             self.advance(grid)
+        while (check := (self._checks + 1) * self._check_s) < t:
+            self.advance(check)
+        if (check := self._last_check()) < t:
+            self.advance(check)
         self.simulation.step()
         self._collect()
         return True
@@ -347,6 +375,7 @@ class Run:
         """The same with a command whose `t` is now."""
         index = len(self.scenario.events)
         self.advance(self.now)  # what is left of this moment comes first, also when the document is replayed
+        self._check_tables()
         event = self.schedule.named(index, command, "event")
         event.check_network(self.schedule.registry, "event")
         event.check_protocol(self.protocol, "event")
@@ -474,7 +503,8 @@ class Run:
 
     def warnings(self) -> list[str]:
         """What the parameters do, by themselves or to this network as it is now, that one might not expect: in words."""
-        return warnings(self.protocol, self.params) + self.sizes.warnings() + views.warnings(self.simulation)
+        of_network = views.warnings(self.simulation, fixed_depth=not self._automatic_depth)
+        return warnings(self.protocol, self.params) + self.sizes.warnings() + of_network
 
     # --- keeping
 
@@ -498,6 +528,8 @@ class Run:
             "simulation": snapshot.save(simulation),
             "ticks": self._ticks,
             "steps": self._steps,
+            "checks": self._checks,
+            "depth_limit": self.params.get(self._automatic_depth),
             "walked": None if movement is None else [movement.steps, movement.stands],
             "samples": [[t, list(wrong)] for t, wrong in self.samples],
             "since": list(self.since),
@@ -532,6 +564,7 @@ class Run:
         if self.sample_s < inf:
             self.simulation.judged()
         self._ticks = saved["ticks"]
+        self._checks = saved.get("checks", int(self.now / self._check_s))  # not in snapshots before 2.1.0
         self.samples = [(t, tuple(wrong)) for t, wrong in saved["samples"]]
         self.since = list(saved["since"])
         self.recoveries.fill(saved["recoveries"])
@@ -559,21 +592,6 @@ def _unpacked(saved: dict[str, Any] | bytes) -> dict[str, Any]:
     """A copy of a snapshot, which a run may change."""
     copied: dict[str, Any] = marshal.loads(saved if isinstance(saved, bytes) else marshal.dumps(saved))
     return copied
-
-
-def _deepest(network: Network, root: int, most: int, ways: Ways) -> int:
-    """What a parameter for the largest depth is by default: twice the depth of the legitimate tree, plus 8.
-
-    Where nodes move, the tree is at least as deep as there are hops across their area.
-    """
-    (left, top), (right, bottom) = ways.corners
-    across = ceil(sqrt((right - left) ** 2 + (bottom - top) ** 2) / (network.range_m or inf))
-    near = network.adjacency
-    if max(map(len, near)) <= most:  # all links are used, so a plain search finds the same, and far sooner
-        dist = depths(near, [] if root == NONE else [root])
-    else:
-        dist = structure(near, [[1] * len(row) for row in near], [1] * network.n, root=root, most=most).dist
-    return 2 * max(across, *dist) + 8
 
 
 def _topics(scenario: Scenario, workload: Sequence[Command]) -> Contents:

@@ -354,6 +354,16 @@ class Simulation:
             problem = "too many subscriptions at once"
             raise ScenarioError(f"protocol.params.{name}", getattr(self.par, name), allowed, problem)
 
+    def set_parameter(self, name: str, value: int) -> None:
+        """Change a parameter that only rules read: neither a period nor the size of a table."""
+        self.par = self.par._replace(**{name: value})
+        self.sim.set_parameter(name, value)
+
+    @property
+    def has_tables(self) -> bool:
+        """Whether the protocol has tables that can be too small."""
+        return bool(self._tables)
+
     def too_small(self) -> ScenarioError | None:
         """The error for a table that had no room for something; None: there was room for everything."""
         for key, field, parameter in self._tables:

@@ -238,8 +238,8 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
     return str(value)
 
 
-def warnings(simulation: Simulation) -> list[str]:
-    """What limits among the parameters do to the network as it is now."""
+def warnings(simulation: Simulation, *, fixed_depth: bool = True) -> list[str]:
+    """What limits among the parameters do to the network as it is now. `fixed_depth`: that limit does not rise."""
     sim, par = simulation.sim, simulation.par
     neighbours, depth = simulation.spec.name_of(Role.MOST_NEIGHBOURS), simulation.spec.name_of(Role.MAX_DEPTH)
     most, deepest = getattr(par, neighbours, sim.n), getattr(par, depth, sim.n)
@@ -254,7 +254,7 @@ def warnings(simulation: Simulation) -> list[str]:
                 f"{neighbours} = {most} cuts the network into {cut} parts; without this limit there would be {free}"
             )
     lost = sum(dist > deepest for dist in simulation.trees().dist)
-    if lost and simulation.overlay("tree", "depth") is not None:
+    if lost and fixed_depth and simulation.overlay("tree", "depth") is not None:
         found.append(
             f"{depth} = {deepest} is less than the tree is deep: {lost} of the nodes are farther from their root"
         )

@@ -1,0 +1,63 @@
+"""The automatic limit on the depth of a tree: twice the depth of the network's tree, plus 8.
+
+Nodes forget a failed root by counting up to the limit, so a low limit heals sooner. But faults, joins and moves can make
+the tree deeper than any limit below the number of nodes. So the limit follows from the first network, and is worked out
+again when it keeps a node from a root that it can reach. It never falls. It depends on the run's past alone, so a live
+command replays exactly from the document.
+"""
+
+from math import ceil, inf, sqrt
+
+from engine.core.declare import NONE
+from engine.layers.truth import structure
+from engine.mobility.mobility import Ways
+from engine.networks.network import Network, depths
+from engine.run.simulation import Simulation
+
+
+def first_limit(network: Network, root: int, most: int, ways: Ways) -> int:
+    """The limit at the start; `most`: links that a node may use.
+
+    Where nodes move, the tree is at least as deep as there are hops across their area.
+    """
+    (left, top), (right, bottom) = ways.corners
+    across = ceil(sqrt((right - left) ** 2 + (bottom - top) ** 2) / (network.range_m or inf))
+    near = network.adjacency
+    if max(map(len, near)) <= most:  # all links are used, so a plain search finds the same, and far sooner
+        dist = depths(near, [] if root == NONE else [root])
+    else:
+        dist = structure(near, [[1] * len(row) for row in near], [1] * network.n, root=root, most=most).dist
+    return _limit_for(max(across, *dist))
+
+
+def next_limit(simulation: Simulation, limit: int) -> int:
+    """A higher limit if the nodes' tree has grown to this one and the network goes on beyond it; else the same."""
+    sim, path = simulation.sim, simulation.spec.overlays.get("tree", {}).get("depth")
+    if path is None or limit >= sim.n - 1:
+        return limit
+    key, field = path.split(".")
+    held = getattr(getattr(sim.st, key), field)
+    if limit not in held:  # nearly always, and far cheaper than the search
+        return limit
+    at_limit = [v for v in range(sim.n) if sim.alive[v] and held[v] == limit]
+    if not at_limit:
+        return limit
+    near, root = _links_in_use(simulation), sim.st.env.root
+    dist = depths(near, [] if root == NONE else [root])
+    return _limit_for(max(dist)) if any(dist[w] > limit for v in at_limit for w in near[v]) else limit
+
+
+def _limit_for(depth: int) -> int:
+    return 2 * depth + 8
+
+
+def _links_in_use(simulation: Simulation) -> list[list[int]]:
+    """Per node: its neighbours over working links that both ends use. Loss and limits on the degree leave out some."""
+    sim = simulation.sim
+    works = sim.works
+    up = simulation.overlay("neighbourhood", "up") or works
+    used = [
+        {w for w, is_open, is_up in zip(*rows, strict=True) if is_open and is_up and sim.alive[w]}
+        for rows in zip(sim.peers, works, up, strict=True)
+    ]
+    return [[w for w in row if v in used[w]] for v, row in enumerate(used)]
