@@ -38,7 +38,7 @@ CHECKS = (
 """Path prefixes of POST requests whose documents may be heavy; all of them share a process."""
 FREE = ("/api/unlink", "/api/moments")
 """Those that need not be counted."""
-COUNTED = ("/why", "/origin")
+COUNTED = ("/why", "/origin", "/messages")
 """Questions about a run whose answers take long; so many of one address are allowed, as with POST requests."""
 WITHOUT_RUN = ("", "/scenario")
 """What can be told of a session on disk without waking it."""
