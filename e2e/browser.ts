@@ -2,7 +2,7 @@
  * Finds a Chromium to test with, so that nobody has to install one.
  *
  * In this order: the one that E2E_CHROMIUM names, Playwright's own, the system's, and the one inside the npm package
- * `@sparticuz/chromium`, which is unpacked once, with the libraries a bare system lacks.
+ * `@sparticuz/chromium`, which is unpacked once, with the libraries a bare system lacks. E2E_CHROMIUM=npm names that one.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
@@ -19,7 +19,10 @@ export interface Browser {
 const SYSTEM = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
 const CACHE = resolve(import.meta.dirname, '../.cache')
 
-/** The same everywhere: no sandbox, since CI often runs as root; no graphics card; no calls home. */
+/** Stands for this machine on a network. The browser maps it to loopback. */
+export const LAN_HOST = 'lecturer.test'
+
+/** The same everywhere: no sandbox, since CI often runs as root; no graphics card; no host but loopback. */
 export const ARGUMENTS = [
   '--no-sandbox',
   '--disable-gpu',
@@ -27,10 +30,13 @@ export const ARGUMENTS = [
   '--disable-component-update',
   '--disable-sync',
   '--no-first-run',
+  '--no-proxy-server',
+  `--host-resolver-rules=MAP ${LAN_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost`,
 ]
 
 export async function findBrowser(): Promise<Browser> {
   const named = process.env.E2E_CHROMIUM
+  if (named === 'npm') return unpacked()
   if (named) {
     if (!existsSync(named)) throw new Error(`E2E_CHROMIUM=${named} does not exist`)
     return { executablePath: named }

@@ -19,6 +19,14 @@ function paintSeldom(every: number): void {
   window.cancelAnimationFrame = (id) => window.clearTimeout(id)
 }
 
+function skipIntroduction(): void {
+  try {
+    localStorage.setItem('ringcast.introduced', '1')
+  } catch {
+    // Storage is denied, as in a frame of another site. The page shows no introduction there.
+  }
+}
+
 interface PerTest {
   /** A server of the test's own, to be stopped and started at will: `await page.goto(ownServer.url)`. */
   ownServer: Server
@@ -44,7 +52,7 @@ export const test = base.extend<PerTest, PerWorker>({
     async ({}, use) => {
       // What earlier tests left running would slow the later ones down.
       // So would Spark, which a look at the sweep form starts. Tests that play sweeps have their own server.
-      const server = await Server.start({ RINGCAST_PAUSE_S: '1', RINGCAST_MASTER: 'spark://127.0.0.1:1' })
+      const server = await Server.start({ RINGCAST_PAUSE_S: '1', RINGCAST_MASTER: 'none' })
       await use(server)
       await server.dispose()
     },
@@ -77,7 +85,7 @@ export const test = base.extend<PerTest, PerWorker>({
   newcomer: [false, { option: true }],
 
   context: async ({ context, newcomer }, use) => {
-    if (!newcomer) await context.addInitScript(() => localStorage.setItem('ringcast.introduced', '1'))
+    if (!newcomer) await context.addInitScript(skipIntroduction)
     if (!MEASURING) await context.addInitScript(paintSeldom, PAINT_MS)
     await use(context)
   },

@@ -15,7 +15,7 @@ export default defineConfig<object, PerWorker>({
   workers: MEASURING ? 1 : 2,
   retries: 0, // one that passes only at times is broken
   forbidOnly: !!process.env.CI,
-  timeout: 120_000, // a busy machine is slow, not broken
+  timeout: 110_000, // a busy machine is slow, not broken
   expect: { timeout: 20_000 },
   reporter: 'list',
   projects: [

@@ -6,6 +6,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { LAN_HOST } from './browser.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
 const PYTHON = join(ROOT, '.venv/bin/python')
@@ -22,19 +23,17 @@ export class Server {
   readonly port: number
   readonly data: string
   private readonly settings: Record<string, string>
-  private readonly host: string
 
-  private constructor(port: number, data: string, settings: Record<string, string>, host: string) {
+  private constructor(port: number, data: string, settings: Record<string, string>) {
     this.port = port
     this.data = data
     this.settings = settings
-    this.host = host
   }
 
   /** A running server; `settings` are environment variables. */
-  static async start(settings: Record<string, string> = {}, host = '127.0.0.1'): Promise<Server> {
+  static async start(settings: Record<string, string> = {}): Promise<Server> {
     const data = await mkdtemp(join(tmpdir(), 'ringcast-e2e-'))
-    const server = new Server(await freePort(), data, settings, host)
+    const server = new Server(await freePort(), data, settings)
     await server.up()
     return server
   }
@@ -43,14 +42,25 @@ export class Server {
     return `http://127.0.0.1:${this.port}`
   }
 
+  /** Its address as another computer would see it: no secure context, and not this machine by its name. */
+  get lanUrl(): string {
+    return `http://${LAN_HOST}:${this.port}`
+  }
+
   /** Start it and wait until it answers. */
   async up(): Promise<void> {
     const child = spawn(
       PYTHON,
-      ['-m', 'backend.cli', 'serve', '--host', this.host, '--port', `${this.port}`],
+      ['-m', 'backend.cli', 'serve', '--host', '127.0.0.1', '--port', `${this.port}`],
       {
         cwd: ROOT,
-        env: { ...process.env, PYTHONUNBUFFERED: '1', RINGCAST_DATA: this.data, ...this.settings },
+        env: {
+          ...process.env,
+          PYTHONUNBUFFERED: '1',
+          RINGCAST_DATA: this.data,
+          RINGCAST_HOSTS: LAN_HOST,
+          ...this.settings,
+        },
         stdio: ['ignore', 'pipe', 'pipe'],
       },
     )

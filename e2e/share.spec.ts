@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { test } from './fixtures.ts'
-import { Server } from './server.ts'
 import { clickNode, clickable, expect, grown, live, menuItem, openMesh, openNetworks, until } from './page.ts'
 
 test('a shared moment opens shortly before it, with a question, and is the identical run until somebody acts', async ({
@@ -106,32 +105,28 @@ test.describe('a link that cannot be opened', () => {
 test('others on the network can open the links, and copy them without a clipboard', async ({
   page,
   context,
+  server,
 }) => {
-  const server = await Server.start({}, '0.0.0.0')
-  try {
-    const health = await page.request.get(`${server.url}/api/health`)
-    const { lan_url: lan } = (await health.json()) as { lan_url: string | null }
-    test.skip(lan === null, 'this machine has no network')
-    await openMesh(page, server.url)
-    await page.getByRole('button', { name: 'Share' }).click()
-    await page.getByRole('button', { name: 'Watch live' }).click()
-    const watch = await page.getByTestId('watch-url').inputValue()
-    expect(new URL(watch).origin).toBe(lan)
-    expect(new URL(await page.getByTestId('share-url').inputValue()).origin).toBe(lan)
+  const lan = server.lanUrl
+  // A server on loopback has no address for others. tests/backend/test_addresses.py tests how it finds one.
+  const health = (await (await page.request.get('/api/health')).json()) as object
+  await page.route('/api/health', (route) => route.fulfill({ json: { ...health, lan_url: lan } }))
+  await openMesh(page, server.url)
+  await page.getByRole('button', { name: 'Share' }).click()
+  await page.getByRole('button', { name: 'Watch live' }).click()
+  const watch = await page.getByTestId('watch-url').inputValue()
+  expect(new URL(watch).origin).toBe(lan)
+  expect(new URL(await page.getByTestId('share-url').inputValue()).origin).toBe(lan)
 
-    const student = await context.newPage()
-    await student.goto(watch)
-    await live(student)
-    expect(await student.evaluate(() => 'clipboard' in navigator)).toBe(false)
-    await student.getByRole('button', { name: 'Share' }).click()
-    await student.getByRole('button', { name: 'Watch live' }).click()
-    await student.getByRole('button', { name: 'Copy: Link to watch live' }).click()
-    await expect(student.getByTestId('watch-url')).toHaveValue(watch)
-    expect(await student.evaluate(() => getSelection()?.toString())).toBe(watch)
-  } finally {
-    await context.close()
-    await server.dispose()
-  }
+  const student = await context.newPage()
+  await student.goto(watch)
+  await live(student)
+  expect(await student.evaluate(() => 'clipboard' in navigator)).toBe(false)
+  await student.getByRole('button', { name: 'Share' }).click()
+  await student.getByRole('button', { name: 'Watch live' }).click()
+  await student.getByRole('button', { name: 'Copy: Link to watch live' }).click()
+  await expect(student.getByTestId('watch-url')).toHaveValue(watch)
+  expect(await student.evaluate(() => getSelection()?.toString())).toBe(watch)
 })
 
 test('a watcher sees the run, cannot act on it, can fork it, and comes back', async ({

@@ -1,7 +1,6 @@
 /** The page that needs no server, as one file from the disk. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { Server } from './server.ts'
 import { clickNode, clickable, expect, live, menuItem, openMesh, until } from './page.ts'
 
 /** Pauses the run, and returns its link from the # on. */
@@ -57,28 +56,20 @@ test('a link of a server opens in the file', async ({ page, server, staticHost }
   await opensIdentically(page, staticHost.file + (await share(page)))
 })
 
-test('the copy of a student plays in his own browser', async ({ page, context }) => {
-  const server = await Server.start({}, '0.0.0.0')
-  try {
-    const health = await page.request.get(`${server.url}/api/health`)
-    const { lan_url: lan } = (await health.json()) as { lan_url: string | null }
-    test.skip(lan === null, 'this machine has no network')
-    await openMesh(page, server.url)
-    const session = await page.evaluate(() => window.ringcast.session)
-    const student = await context.newPage()
-    await student.goto(`${lan}/#watch.${session}`)
-    await live(student)
-    await student.getByRole('button', { name: 'Make my own copy' }).click()
-    await student.waitForURL(`${lan}/page/#s*`)
-    await live(student)
-    await until(student, () => window.ringcast.verified === true, 60_000)
-    expect(await student.evaluate(() => window.ringcast.session)).not.toBe(session)
-    await student.getByRole('button', { name: 'Back to watching' }).click()
-    await student.waitForFunction((id) => window.ringcast?.session === id && window.ringcast.live, session)
-  } finally {
-    await context.close()
-    await server.dispose()
-  }
+test('the copy of a student plays in his own browser', async ({ page, context, server }) => {
+  const lan = server.lanUrl
+  await openMesh(page, server.url)
+  const session = await page.evaluate(() => window.ringcast.session)
+  const student = await context.newPage()
+  await student.goto(`${lan}/#watch.${session}`)
+  await live(student)
+  await student.getByRole('button', { name: 'Make my own copy' }).click()
+  await student.waitForURL(`${lan}/page/#s*`)
+  await live(student)
+  await until(student, () => window.ringcast.verified === true, 60_000)
+  expect(await student.evaluate(() => window.ringcast.session)).not.toBe(session)
+  await student.getByRole('button', { name: 'Back to watching' }).click()
+  await student.waitForFunction((id) => window.ringcast?.session === id && window.ringcast.live, session)
 })
 
 test.describe('a start that fails', () => {

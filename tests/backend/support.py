@@ -18,7 +18,7 @@ from backend.cli.serve import Server, listening, make_server
 from backend.settings import Settings
 from tests.backend.decode import Frame, Mirror, decode
 
-PATIENCE_S = 60.0  # a busy machine is slow, not broken
+PATIENCE_S = 15.0
 
 LINE: dict[str, Any] = {
     "version": 1,
@@ -74,8 +74,8 @@ class Serving:
 
 @contextmanager
 def serving(settings: Settings, host: str = "127.0.0.1") -> Iterator[Serving]:
-    """A server on a free port, for the time of a with block."""
-    sock = listening(host, 0)
+    """A server on a free port, for the time of a with block. It acts as one at `host`, but listens on loopback."""
+    sock = listening("127.0.0.1", 0)
     server = make_server(settings, host, sock)
     server.announce = lambda text: None  # type: ignore[method-assign]
     thread = threading.Thread(target=server.run, kwargs={"sockets": [sock]}, daemon=True)

@@ -3,11 +3,12 @@
 import socket
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
 from backend.cli import parser
-from backend.cli.serve import where
+from backend.cli.serve import listening, where
 from backend.http import addresses
 from backend.http.addresses import lan_host
 from tests.backend.support import serving, settings_for
@@ -84,6 +85,17 @@ def test_pages_at_the_address_for_others_may_use_the_server(
 
 
 @pytest.mark.parametrize("host", ["0.0.0.0", "127.0.0.1"])
-def test_another_name_is_refused_wherever_the_server_listens(host: str, tmp_path: Path) -> None:
+def test_another_name_is_refused_wherever_the_server_listens(
+    host: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(addresses, "_route_source", lambda family: "127.0.0.1")
     with serving(settings_for(tmp_path), host) as server:
         assert server.http.get("/api/health", headers={"Host": "evil.example"}).status_code == 421
+
+
+def test_all_addresses_of_ipv6_include_those_of_ipv4(monkeypatch: pytest.MonkeyPatch) -> None:
+    sock = Mock()
+    monkeypatch.setattr(socket, "socket", lambda family, kind: sock)
+    listening("::", 8000)
+    sock.setsockopt.assert_any_call(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
+    sock.bind.assert_called_once_with(("::", 8000, 0, 0))

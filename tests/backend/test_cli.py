@@ -1,5 +1,6 @@
 """The command line: what is printed, where mistakes go, and the exit codes."""
 
+import errno
 import io
 import json
 import os
@@ -10,6 +11,7 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
@@ -247,13 +249,25 @@ def test_version_and_help(call: Call) -> None:
         (["schema", "nothing"], "run-report"),
         (["serve", "--port", "70000"], "0 to 65535"),
         (["serve", "--port", "x"], "0 to 65535"),
-        (["serve", "--host", "no.such.host.invalid"], "--host"),
-        (["serve", "--host", "203.0.113.7"], "--host"),
         (["serve", "--host", "127.0.0.1", "--class"], "not allowed with"),
     ],
 )
 def test_mistakes_are_told_in_one_line(call: Call, document: str, argv: list[str], words: str) -> None:
     assert words in mistake(call(*[document if a == "DOC" else a for a in argv]))
+
+
+@pytest.mark.parametrize(
+    ("host", "step", "error"),
+    [
+        ("no.such.host.invalid", "socket.getaddrinfo", socket.gaierror()),
+        ("203.0.113.7", "socket.socket.bind", OSError(errno.EADDRNOTAVAIL, "")),
+    ],
+)
+def test_a_host_that_is_not_this_machine_is_a_mistake(
+    call: Call, host: str, step: str, error: OSError, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(step, Mock(side_effect=error))
+    assert "--host" in mistake(call("serve", "--host", host))
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,6 @@
 """One Spark session for all tests of this folder."""
 
+import socket
 from collections.abc import Iterator
 
 import pytest
@@ -12,3 +13,11 @@ def session() -> Iterator[Session]:
     made = connect("local[2]")
     yield made
     made.stop()
+
+
+@pytest.fixture
+def closed_address() -> Iterator[str]:
+    """HOST:PORT on loopback that refuses connections. No other program can take the port."""
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield f"127.0.0.1:{reserved.getsockname()[1]}"

@@ -56,13 +56,14 @@ def test_a_dry_run_tells_and_writes_nothing(tmp_path: Path) -> None:
     [
         ((), {"axes": [{"path": "radoi.loss", "values": [1]}]}, "axes[0].path: radoi: unknown field"),
         (("--master", "spork://here"), {}, "master: no Spark master"),
-        (("--master", "sc://127.0.0.1:1"), {}, "master: nobody answers there"),
+        (("--master", "sc://CLOSED"), {}, "master: nobody answers there"),
         (("--conf", "memory=2g"), {}, "--conf: no setting for Spark"),
     ],
 )
 def test_mistakes_are_named_before_anything_runs(
-    tmp_path: Path, words: tuple[str, ...], document: dict[str, Any], says: str
+    tmp_path: Path, words: tuple[str, ...], document: dict[str, Any], says: str, closed_address: str
 ) -> None:
+    words = tuple(word.replace("CLOSED", closed_address) for word in words)
     text = json.dumps({**sweep().plain, "compare": None, **document})
     result = ringcast("sweep", "-", "--out", str(tmp_path / "out"), *words, text=text)
     assert result.returncode == 2

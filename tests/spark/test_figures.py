@@ -44,9 +44,9 @@ def test_a_figure_is_the_same_to_the_byte(tmp_path: Path, monkeypatch: pytest.Mo
 
 
 def test_a_master_that_does_not_answer_is_the_users_mistake(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+    closed_address: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    words = ["figure", "psvr-7", "--out", str(tmp_path), "--master", "spark://127.0.0.1:1"]
+    words = ["figure", "psvr-7", "--out", str(tmp_path), "--master", f"spark://{closed_address}"]
     assert main(words) == 2
     assert "nobody answers there" in capsys.readouterr().err
     assert list(tmp_path.iterdir()) == []

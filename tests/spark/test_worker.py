@@ -12,7 +12,6 @@ from typing import Any
 import pytest
 
 from engine.sweeps import Folder
-from spark_batch.play import Player
 from tests.spark.support import folder, plain_loop, rows, sweep
 
 Line = dict[str, Any]
@@ -114,9 +113,7 @@ def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_p
     second = worker("--master", "local[2]")
     second.say(do="run", job="b", out=str(other.path))
     assert second.ended("b")["state"] == "done"
-    found, player = rows(other), Player(of)
-    assert [row["run"] for row in found] == list(range(of.runs))
-    assert found[::7] == [player.row(run) for run in range(0, of.runs, 7)]
+    assert rows(other) == plain_loop(of)
     now = {number: other.chunk(number).stat().st_mtime_ns for number in other.chunks()}
     # A task of the killed process may just have finished its chunk; what was whole before was not touched.
     assert {number for number in kept if kept[number] != now[number]} == set()
@@ -144,8 +141,10 @@ def test_it_ends_with_its_java_so_that_the_server_starts_another(
     assert all(line["is"] != "ended" for line in one.lines)
 
 
-def test_a_master_that_nobody_answers_at_is_trouble(worker: Callable[..., Worker]) -> None:
-    one = worker("--master", "spark://127.0.0.1:1")
+def test_a_master_that_nobody_answers_at_is_trouble(
+    closed_address: str, worker: Callable[..., Worker]
+) -> None:
+    one = worker("--master", f"spark://{closed_address}")
     message = one.until(lambda line: True)
     assert message["is"] == "trouble"
     assert "nobody answers there" in message["reason"]

@@ -1,14 +1,18 @@
 """./run and ./test answer the user's mistakes in one line, before they install anything."""
 
 import ast
+import errno
 import os
 import socket
 import subprocess
 import sys
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from tools.commands import _check_port
+from tools.console import Stop
 from tools.install import base_python
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -36,10 +40,10 @@ def test_what_is_no_port_is_refused(port: str) -> None:
     assert "is no port; allowed are 0 to 65535" in done.stderr
 
 
-def test_an_address_of_another_machine_is_refused() -> None:
-    done = call("./run", "--host", "192.0.2.1", "--port", "0")
-    assert done.returncode == 2
-    assert done.stderr.startswith("error: --host 192.0.2.1 is no address of this machine")
+def test_an_address_of_another_machine_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("socket.socket.bind", Mock(side_effect=OSError(errno.EADDRNOTAVAIL, "")))
+    with pytest.raises(Stop, match=r"^--host 192\.0\.2\.1 is no address of this machine"):
+        _check_port("192.0.2.1", 0)
 
 
 def test_an_unknown_suite_is_answered_with_the_known_ones() -> None:
