@@ -1,6 +1,7 @@
-"""The quantile of Student's t for 95 % confidence intervals."""
+"""The 95 % confidence interval of a mean, by Student's t. Sweeps and figures share it."""
 
 import math
+from typing import Any
 
 NORMAL = 1.959963984540054
 TABLE = (
@@ -12,11 +13,21 @@ TABLE = (
 
 
 def t95(df: int) -> float:
-    """The 97.5 % quantile of Student's t for `df` degrees of freedom. Beyond the table: a series in 1/df, to six digits."""
+    """The 97.5 % quantile of Student's t for `df` degrees of freedom."""
     if df < 1:
         return math.nan
     if df <= len(TABLE):
         return TABLE[df - 1]
+    return float(beyond_table(df))
+
+
+def half_width(n: int, sd: float) -> float:
+    """Half the width of the interval for `n` values with this standard deviation. NaN for fewer than two."""
+    return t95(n - 1) * sd / math.sqrt(n) if n > 1 else math.nan
+
+
+def beyond_table(df: Any) -> Any:
+    """`t95` as a series in 1/df, to six digits beyond the table. `df`: a number, or a column of Spark."""
     z = NORMAL
     g1 = (z**3 + z) / 4
     g2 = (5 * z**5 + 16 * z**3 + 3 * z) / 96

@@ -165,7 +165,7 @@ def test_a_cell_is_mean_sd_and_interval() -> None:
     found = cell("x", {"n": 1}, "m", [1.0, 2.0, 3.0, 4.0])
     assert (found.n, found.mean) == (4, 2.5)
     assert found.sd == pytest.approx(1.290994)
-    assert found.half == pytest.approx(1.265, abs=1e-3)
+    assert found.half == pytest.approx(2.054, abs=1e-3)
 
 
 def test_unknown_figures_are_refused(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:

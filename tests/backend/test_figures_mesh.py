@@ -11,8 +11,7 @@ import pytest
 from backend.research.figures import FIGURES, hash_4, make
 from backend.research.figures.curves import Plan, Points
 from backend.research.figures.mesh_runs import HASH, SB, SPINE, play_systems, topics
-from backend.research.figures.radio_runs import small_cell
-from backend.research.figures.result import Verdict
+from backend.research.figures.result import Verdict, cell
 
 MESH = [name for name in FIGURES if name.startswith(("hash-", "spine-"))]
 SMALL = {
@@ -86,7 +85,7 @@ def expected(z: int, attributes: int = 1, matches: int = 1) -> dict[tuple[str, s
 
 def verdicts(module: str, axis: str, at: dict[int, dict[tuple[str, str], float]]) -> list[Verdict]:
     cells = [
-        small_cell(series, {axis: x}, metric, [value, value])
+        cell(series, {axis: x}, metric, [value, value])
         for x, found in at.items()
         for (series, metric), value in found.items()
     ]

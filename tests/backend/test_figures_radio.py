@@ -17,9 +17,8 @@ from backend.research.figures.radio_runs import (
     connected_networks,
     delivery_columns,
     network_of,
-    small_cell,
 )
-from backend.research.figures.result import Cell, FigureResult
+from backend.research.figures.result import Cell, FigureResult, cell
 from engine.run.batch import varied
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -142,28 +141,26 @@ def test_a_run_too_short_to_tell_stops_the_figure() -> None:
 
 
 def test_small_samples_have_wide_intervals() -> None:
-    found = small_cell("x", {"n": 1}, "m", [1.0, 2.0, 3.0, 4.0])
-    assert found.half == pytest.approx(3.182 * 1.290994 / 2, rel=1e-6)
-    assert small_cell("x", {}, "m", [1.0, 2.0]).half == pytest.approx(12.706 * 0.5, rel=1e-6)
-    assert small_cell("x", {}, "m", [0.0, 1.0] * 100).half == pytest.approx(0.0695, abs=1e-4)
+    found = cell("x", {"n": 1}, "m", [1.0, 2.0, 3.0, 4.0])
+    assert found.half == pytest.approx(3.182446 * 1.290994 / 2, rel=1e-6)
+    assert cell("x", {}, "m", [1.0, 2.0]).half == pytest.approx(12.706205 * 0.5, rel=1e-6)
+    assert cell("x", {}, "m", [0.0, 1.0] * 100).half == pytest.approx(0.0699, abs=1e-4)
 
 
 def cells_8(apart: float) -> list[Cell]:
     """Made-up results in which PSVR delivers so much less than Shen."""
     axes = {"side_m": 1.0, "degree": 8.0}
     cells = [
-        small_cell("network", axes, "degree", [8.0, 8.1]),
-        small_cell("network", axes, "tree_depth", [3.0, 3.0]),
+        cell("network", axes, "degree", [8.0, 8.1]),
+        cell("network", axes, "tree_depth", [3.0, 3.0]),
     ]
     for name in psvr_8.SERIES:
         less = 0.0 if name.startswith("Shen") else apart
-        cells.append(small_cell(name, axes, "ratio", [0.95 - less, 0.94 - less]))
-        cells.append(small_cell(name, axes, "messages", [9.0 + 5 * less, 9.1 + 5 * less]))
-        cells.append(small_cell(name, axes, "wrong_tree", [0.0, 1.0]))
+        cells.append(cell(name, axes, "ratio", [0.95 - less, 0.94 - less]))
+        cells.append(cell(name, axes, "messages", [9.0 + 5 * less, 9.1 + 5 * less]))
+        cells.append(cell(name, axes, "wrong_tree", [0.0, 1.0]))
     differences = [-apart, -apart + 0.01]
-    return cells + [
-        small_cell(f"PSVR - Shen, {pair}", axes, "difference", differences) for pair in psvr_8.PAIRS
-    ]
+    return cells + [cell(f"PSVR - Shen, {pair}", axes, "difference", differences) for pair in psvr_8.PAIRS]
 
 
 def test_the_verdict_on_equal_throughput_follows_the_difference() -> None:
@@ -175,11 +172,11 @@ def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
     """Made-up results in which PSVR 2 delivers so much less than Shen, heals in this time and sends so much."""
     cells = []
     for suffix in psvr2.RADIOS:
-        cells += [small_cell(f"{x}{suffix}", {"degree": 9.0}, "ratio", [0.9, 0.91]) for x in psvr2.PROTOCOLS]
-        cells.append(small_cell(f"PSVR 2 - Shen{suffix}", {"degree": 9.0}, "difference", [-apart, -apart]))
+        cells += [cell(f"{x}{suffix}", {"degree": 9.0}, "ratio", [0.9, 0.91]) for x in psvr2.PROTOCOLS]
+        cells.append(cell(f"PSVR 2 - Shen{suffix}", {"degree": 9.0}, "difference", [-apart, -apart]))
     for title, seconds, sent in (("PSVR 2", healed_s, upkeep), ("PSVR", 20.0, 4.0), ("Shen", 5.0, 2.0)):
         for metric, x in (("healed_failure", seconds), ("healed_corruption", seconds), ("upkeep", sent)):
-            cells += [small_cell(title + suffix, {"degree": 9.0}, metric, [x, x]) for suffix in psvr2.RADIOS]
+            cells += [cell(title + suffix, {"degree": 9.0}, metric, [x, x]) for suffix in psvr2.RADIOS]
     return cells
 
 
@@ -195,11 +192,11 @@ def cells_11(small: float, large: float, during: float) -> list[Cell]:
     for kind in psvr_11.DRAWS:
         for n, mean in ((10, small), (50, large)):
             axes: dict[str, float] = {"nodes": n, "tx_dbm": -10.0}
-            cells.append(small_cell(kind, axes, "ratio", [mean, mean + 0.01, mean - 0.01], box=True))
+            cells.append(cell(kind, axes, "ratio", [mean, mean + 0.01, mean - 0.01], box=True))
     for metric, x in (("ratio", 0.9), ("depth", 3.0)):
-        cells.append(small_cell("by power", {"nodes": 50, "tx_dbm": -10.0}, metric, [x, x]))
+        cells.append(cell("by power", {"nodes": 50, "tx_dbm": -10.0}, metric, [x, x]))
     for name, x in (("during - before", during), ("after - during", -during), ("after - before", 0.0)):
-        cells.append(small_cell(f"episodes, {name}", {}, "change", [x, x + 0.01, x - 0.01]))
+        cells.append(cell(f"episodes, {name}", {}, "change", [x, x + 0.01, x - 0.01]))
     return cells
 
 
@@ -213,7 +210,7 @@ def test_the_verdicts_on_the_testbed_follow_the_numbers() -> None:
 
 
 def test_cells_of_a_small_sample_are_written_with_their_interval(tmp_path: Path) -> None:
-    cells = [small_cell("x", {"n": 1}, "m", [1.0, 2.0])]
+    cells = [cell("x", {"n": 1}, "m", [1.0, 2.0])]
     written = FigureResult(cells, [], lambda figure, drawn: None).write(tmp_path, "f")
     (row,) = rows(written[0])
     assert float(row["ci95_low"]) == pytest.approx(1.5 - 6.353, abs=1e-3)

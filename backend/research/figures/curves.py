@@ -7,8 +7,7 @@ from typing import NamedTuple
 from matplotlib.figure import Figure
 
 from backend.research.figures.drawing import draw_means
-from backend.research.figures.radio_runs import small_cell
-from backend.research.figures.result import Cell, FigureResult, Verdict
+from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from backend.research.plots import GREY, style_axes
 
 Samples = Mapping[tuple[str, str], Sequence[float]]
@@ -82,7 +81,7 @@ class Curves:
         for k, x in enumerate(plan.places):
             on_progress(k / len(plan.places))
             for (series, metric), sample in self.play(x, plan).items():
-                cells.append(small_cell(series, {self.axis: x}, metric, sample))
+                cells.append(cell(series, {self.axis: x}, metric, sample))
         return FigureResult(cells, self.verdicts(Points(self.axis, cells)), self._draw, (7.5, 4.6))
 
     def _draw(self, figure: Figure, cells: list[Cell]) -> None:

@@ -19,9 +19,8 @@ from backend.research.figures.radio_runs import (
     THREADS,
     connected_networks,
     delivery_columns,
-    small_cell,
 )
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
 from backend.research.plots import GREY, style_axes
 from engine.networks.network import Network, central_node
 from engine.registry import protocol
@@ -76,23 +75,23 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
             for suffix, radio in RADIOS.items():
                 samples = _deliveries(square, name, own, radio, list(networks))
                 ratios[title + suffix] = samples["ratio"]
-                cells += [small_cell(title + suffix, axes, metric, x) for metric, x in samples.items()]
+                cells += [cell(title + suffix, axes, metric, x) for metric, x in samples.items()]
                 done += 1
                 on_progress(done / steps)
             for metric, seconds in _healing(name, list(networks.values())).items():
-                cells.append(small_cell(title, axes, metric, seconds))
+                cells.append(cell(title, axes, metric, seconds))
             done += 1
             on_progress(done / steps)
         for title, params in STEPS.items():
             sample = _deliveries(square, "psvr", params, {}, list(networks))["ratio"]
-            cells.append(small_cell(title, axes, "ratio", sample))
+            cells.append(cell(title, axes, "ratio", sample))
             done += 1
             on_progress(done / steps)
         for suffix, radio in RADIOS.items():
             for metric, x in _deliveries(square, "psvr2", NO_FLOODS, radio, list(networks)).items():
-                cells.append(small_cell(f"PSVR 2, no floods{suffix}", axes, metric, x))
+                cells.append(cell(f"PSVR 2, no floods{suffix}", axes, metric, x))
             both = zip(ratios[f"PSVR 2{suffix}"], ratios[f"Shen{suffix}"], strict=True)
-            cells.append(small_cell(f"PSVR 2 - Shen{suffix}", axes, "difference", [a - b for a, b in both]))
+            cells.append(cell(f"PSVR 2 - Shen{suffix}", axes, "difference", [a - b for a, b in both]))
     return FigureResult(cells, _verdicts(cells), _draw, (9.0, 7.0))
 
 

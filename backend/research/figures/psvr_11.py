@@ -23,9 +23,8 @@ from backend.research.figures.radio_runs import (
     connected_networks,
     delivery_columns,
     network_of,
-    small_cell,
 )
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, overlap
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell, overlap
 from engine.commands.arrivals import exponential
 from engine.core.rng import Stream
 from engine.networks.network import central_node, hops_from
@@ -129,8 +128,8 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         ratio = dict(zip(all_seeds, columns["ratio"], strict=True))
         axes: dict[str, float] = {"nodes": n, "tx_dbm": TX_DBM}
         for name, seeds in draws.items():
-            cells.append(small_cell(name, axes, "ratio", [ratio[s] for s in seeds], box=True))
-        cells.append(small_cell("connected, PSVR 2", axes, "ratio", beside["ratio"], box=True))
+            cells.append(cell(name, axes, "ratio", [ratio[s] for s in seeds], box=True))
+        cells.append(cell("connected, PSVR 2", axes, "ratio", beside["ratio"], box=True))
         middle = median_low([ratio[s] for s in draws["connected"]])
         representative[n] = next(s for s in draws["connected"] if ratio[s] == middle)
         if n == plan.power_size:
@@ -149,14 +148,14 @@ def _power(n: int, tx_dbm: float, seeds: Sequence[int], plan: Plan, ratios: list
     base = document(n, plan.test_s, tx_dbm)
     networks = [network_of(varied(base, {"seed": seed})) for seed in seeds]
     depths = [max(hops_from(central_node(net), net.adjacency).values()) for net in networks]
-    return [small_cell("by power", axes, "ratio", ratios), small_cell("by power", axes, "depth", depths)]
+    return [cell("by power", axes, "ratio", ratios), cell("by power", axes, "depth", depths)]
 
 
 def _with_long_runs(plan: Plan, cells: list[Cell], representative: dict[int, int]) -> FigureResult:
     interference = episodes(plan)
     for e in interference:
         axes = {"t_s": e.start, "t_end_s": e.end}
-        cells.append(small_cell("interference", axes, "loss", [e.loss]))
+        cells.append(cell("interference", axes, "loss", [e.loss]))
     with ThreadPoolExecutor(THREADS) as pool:
         order = sorted(plan.long_sizes, reverse=True)  # the longest first
         publications_by_size = list(pool.map(lambda n: long_run(n, representative[n], plan), order))
@@ -168,7 +167,7 @@ def _with_long_runs(plan: Plan, cells: list[Cell], representative: dict[int, int
             sample = shares(publications, k * WINDOW_S, (k + 1) * WINDOW_S)
             if sample:
                 axes = {"nodes": n, "tx_dbm": TX_DBM, "t_s": k * WINDOW_S, "t_end_s": (k + 1) * WINDOW_S}
-                cells.append(small_cell(series, axes, "ratio", sample))
+                cells.append(cell(series, axes, "ratio", sample))
         for e in interference:
             before = fmean(shares(publications, e.start - WINDOW_S, e.start))
             during = fmean(shares(publications, e.start, e.end))
@@ -176,7 +175,7 @@ def _with_long_runs(plan: Plan, cells: list[Cell], representative: dict[int, int
             changes["during - before"].append(during - before)
             changes["after - before"].append(after - before)
             changes["after - during"].append(after - during)
-    cells += [small_cell(f"episodes, {name}", {}, "change", sample) for name, sample in changes.items()]
+    cells += [cell(f"episodes, {name}", {}, "change", sample) for name, sample in changes.items()]
     return FigureResult(cells, _verdicts(cells), draw, (11.0, 4.4))
 
 

@@ -13,8 +13,8 @@ from typing import Any, NamedTuple
 
 from matplotlib.figure import Figure
 
-from backend.research.figures.radio_runs import SETTLED, connected_networks, delivery_columns, small_cell
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement
+from backend.research.figures.radio_runs import SETTLED, connected_networks, delivery_columns
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
 from backend.research.plots import GREY, style_axes
 from engine.networks.network import central_node, hops_from
 from engine.run.batch import varied
@@ -101,8 +101,8 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         depths = [max(hops_from(central_node(net), net.adjacency).values()) for net in networks]
         axes = {"side_m": side, "degree": fmean(degrees)}
         cells += [
-            small_cell("network", axes, "degree", degrees),
-            small_cell("network", axes, "tree_depth", depths),
+            cell("network", axes, "degree", degrees),
+            cell("network", axes, "tree_depth", depths),
         ]
         ratios: dict[str, list[float]] = {}
         for name, changes in SERIES.items():
@@ -111,14 +111,14 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
             on_progress(done / total)
             ratios[name] = columns["ratio"]
             sent = zip(columns["transmissions"], columns["publications"], strict=True)
-            cells.append(small_cell(name, axes, "ratio", columns["ratio"]))
-            cells.append(small_cell(name, axes, "messages", [a / b for a, b in sent]))
+            cells.append(cell(name, axes, "ratio", columns["ratio"]))
+            cells.append(cell(name, axes, "messages", [a / b for a, b in sent]))
             for layer in LAYERS:
                 if f"wrong.{layer}" in columns:
-                    cells.append(small_cell(name, axes, f"wrong_{layer}", columns[f"wrong.{layer}"]))
+                    cells.append(cell(name, axes, f"wrong_{layer}", columns[f"wrong.{layer}"]))
         for name, (ours, theirs) in PAIRS.items():
             both = zip(ratios[ours], ratios[theirs], strict=True)
-            cells.append(small_cell(f"PSVR - Shen, {name}", axes, "difference", [a - b for a, b in both]))
+            cells.append(cell(f"PSVR - Shen, {name}", axes, "difference", [a - b for a, b in both]))
     return FigureResult(cells, _verdicts(cells), _draw, (7.5, 4.6))
 
 

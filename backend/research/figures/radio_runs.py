@@ -1,16 +1,14 @@
 """Networks that follow from a radio, and many compiled runs on them: shared by PSVR Fig. 8 and 11."""
 
-import math
 import os
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from backend.research.figures.parallel import play_runs
-from backend.research.figures.result import NORMAL_95, Cell, cell
+from backend.research.figures.result import Cell, cell
 from engine.networks.network import Network, components
 from engine.run.batch import varied
 from engine.scenario.scenario import load_scenario
-from engine.sweeps.student_t import TABLE, t95
 
 THREADS = min(os.cpu_count() or 1, 8)
 SETTLED = {
@@ -23,24 +21,7 @@ SETTLED = {
 """Parameters of the lower layers in all of these runs: a link is used once its quality is good, and given up late."""
 
 
-class SmallSampleCell(Cell):
-    """The cell of a small sample: its interval follows from Student's t."""
-
-    @property
-    def half(self) -> float:
-        """Half the width of the confidence interval of the mean."""
-        degrees = self.n - 1
-        if degrees < 1:
-            return math.nan
-        t = round(t95(degrees), 3) if degrees <= len(TABLE) else NORMAL_95
-        return t * self.sd / math.sqrt(self.n)
-
-
-def small_cell(
-    series: str, axes: dict[str, Any], metric: str, sample: Sequence[float], *, box: bool = False
-) -> Cell:
-    """The cell of a sample that may be small."""
-    return SmallSampleCell(**vars(cell(series, axes, metric, sample, box=box)))
+SmallSampleCell, small_cell = Cell, cell  # released names
 
 
 def network_of(document: Mapping[str, Any]) -> Network:

@@ -11,12 +11,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from backend.research.plots import save
+from engine.sweeps.student_t import NORMAL, half_width
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
 QUANTILES = (0.05, 0.25, 0.5, 0.75, 0.95)
-NORMAL_95 = 1.959964  # samples are in the hundreds: Student's t is the same to two digits
+NORMAL_95 = NORMAL  # a released name
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,7 @@ class Cell:
     @property
     def half(self) -> float:
         """Half the width of the confidence interval of the mean."""
-        return NORMAL_95 * self.sd / math.sqrt(self.n) if self.n > 1 else math.nan
+        return half_width(self.n, self.sd)
 
 
 def cell(

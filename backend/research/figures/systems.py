@@ -13,8 +13,7 @@ from matplotlib.figure import Figure
 
 from backend.research.common_scenario import BASE, COLLIDING, SETTINGS, WALKING
 from backend.research.figures.parallel import map_calls
-from backend.research.figures.radio_runs import small_cell
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
 from backend.research.plots import GREY
 from engine.registry import PROTOCOLS
 from engine.run.batch import Row, play_one, varied
@@ -69,7 +68,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
             raise RuntimeError(f"{system}, {setting}: {errors[0]}")
         for metric, column in COLUMNS.items():
             if sample := [value for value in map(column.value, rows) if value is not None]:
-                cells.append(small_cell(system, {"setting": setting}, metric, sample))
+                cells.append(cell(system, {"setting": setting}, metric, sample))
     return FigureResult(cells, [_verdict(cells, setting) for setting in settings], _draw, (12.5, 5.4))
 
 

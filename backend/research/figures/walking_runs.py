@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 
 from backend import examples
 from backend.research.figures.parallel import play_runs
-from backend.research.figures.radio_runs import THREADS, SmallSampleCell, small_cell
-from backend.research.figures.result import Cell
+from backend.research.figures.radio_runs import THREADS
+from backend.research.figures.result import Cell, cell
 from engine.sweeps import Sweep, load_sweep
 from engine.sweeps.metrics import with_ratios
 
@@ -150,10 +150,8 @@ def cells(
                 metric = METRICS[name]
                 sample = [x for row in rows if (x := metric.measured(row)) is not None]
                 if sample:
-                    found.append(small_cell(series, axes, name, sample))
+                    found.append(cell(series, axes, name, sample))
                 if (mean := metric.published(theirs)) is not None:
                     sd = float(theirs[metric.sd]) if metric.sd else nan
-                    found.append(
-                        SmallSampleCell(series + AUTHORS, axes, name, int(theirs["n_reps"]), mean, sd)
-                    )
+                    found.append(Cell(series + AUTHORS, axes, name, int(theirs["n_reps"]), mean, sd))
     return found
