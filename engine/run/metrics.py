@@ -93,6 +93,8 @@ class Metric(NamedTuple):
     """Whether it looks better the fewer subscribers are reached: near ones get a publication first, and more surely."""
     of_routed: bool = False
     """Whether only protocols have it that tell whom they know how to reach (`Layer.counts_routed`)."""
+    null_is_worst: bool = False
+    """Whether a run without a value has not healed by its end."""
 
     def names(self, spec: ProtocolSpec) -> list[str]:
         """The metrics of this family that a protocol has."""
@@ -271,20 +273,21 @@ METRICS = (
     Metric("end_s", "virtual time played", "Cost", "", lambda r: r.run.now, unit="s", counted=False),
     Metric(
         "healed_s", "time to heal", "Healing", "less", lambda r: r.healed_s, unit="s", counted=False,
-        help="From the last fault until all layers are correct.",
+        help="From the last fault until all layers are correct.", null_is_worst=True,
     ),
     Metric(
         "stabilised_s", "time until the {} is stable", "Healing", "less", lambda r: r.stabilised_s,
-        family="layer", unit="s", counted=False, help="After the last fault.",
+        family="layer", unit="s", counted=False, help="After the last fault.", null_is_worst=True,
     ),
     Metric(
         "stabilised_rounds", "rounds until the {} is stable", "Healing", "less",
         lambda r: {name: rounds(s, r.run.round_s) for name, s in r.stabilised_s.items()},
-        family="layer", help="After the last fault.",
+        family="layer", help="After the last fault.", null_is_worst=True,
     ),
     Metric(
         "legitimate_s", "time since when the {} is legitimate", "Healing", "less",
         lambda r: dict(zip(r.run.layers, r.run.since, strict=True)), family="layer", unit="s", counted=False,
+        null_is_worst=True,
     ),
     Metric("wrong", "wrong variables of the {}", "Healing", "less", _wrong, family="layer", help="At the end."),
     Metric("sent", "{} messages", "Messages", "less", lambda r: r.run.counts, family="message"),
