@@ -35,6 +35,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Seconds,
 )
+from engine.core.promises import Promises
 from engine.layers import application, next_subscribers, on_ring, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe, renewed
 from engine.layers.next_subscribers import Pub
@@ -256,4 +257,5 @@ PSVR = ProtocolSpec(
     ),
     requests=application.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=120.0),
 )

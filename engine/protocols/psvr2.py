@@ -48,6 +48,7 @@ from engine.core.declare import (
     Table,
     with_defaults,
 )
+from engine.core.promises import Promises
 from engine.layers import application, fallback_flood, next_subscribers, on_ring, on_tree, quiet_ring
 from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.fallback_flood import FLOOD, SEEN, Flood, flood, forget, on_flood, remember
@@ -338,4 +339,5 @@ PSVR2 = ProtocolSpec(
     params=(on_tree.ROOT, on_ring.SHORTCUTS, application.CHANNELS),
     requests=application.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=90.0),
 )

@@ -31,6 +31,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Seconds,
 )
+from engine.core.promises import Promises
 from engine.layers import application, next_subscribers, on_ring, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe, renewed
 from engine.layers.on_ring import closest, towards
@@ -225,4 +226,5 @@ RINGPS = ProtocolSpec(
     params=(on_tree.ROOT, on_ring.SHORTCUTS, application.CHANNELS),
     requests=application.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=120.0),
 )

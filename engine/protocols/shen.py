@@ -34,6 +34,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Table,
 )
+from engine.core.promises import Promise, Promises
 from engine.layers import application, branches, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.branches import wrong as wrong_branches
@@ -244,4 +245,10 @@ SHEN = ProtocolSpec(
     params=(on_tree.ROOT, application.CHANNELS),
     requests=application.REQUESTS,
     stabilises=False,
+    promises=Promises(
+        {
+            Promise.CORRUPTION: "Subscriptions are not renewed, so entries lost at the same time stay lost (PSVR §2)."
+        },
+        settle_s=90.0,
+    ),
 )

@@ -14,6 +14,7 @@ from collections.abc import Callable
 from typing import Annotated, Any, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Column, Input, Int, Layer, Message, Net, Period, ProtocolSpec, Table
+from engine.core.promises import Promises
 from engine.layers import application, branches, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import slots
@@ -162,4 +163,5 @@ SINGLE_TREE = ProtocolSpec(
     params=(on_tree.ROOT, application.CHANNELS),
     requests=application.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=70.0),
 )

@@ -35,6 +35,7 @@ from engine.core.declare import (
     Slot,
     Table,
 )
+from engine.core.promises import Promises
 from engine.layers import application
 from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots, up
@@ -337,4 +338,5 @@ SOURCE_TREES = ProtocolSpec(
     params=(application.CHANNELS,),
     requests=application.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=50.0),
 )
