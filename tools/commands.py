@@ -22,7 +22,7 @@ Install what is missing, run the test suites, and print how many tests passed.
 suites:
 {suites}
 
-Without a name all suites but quick run, even if one of them fails. With one name its output is shown at once,
+Without a name all suites but quick and long run, even if one of them fails. With one name its output is shown at once,
 and arguments after `--` are passed to its tool: ./test python -- -k tree"""
 LOCK = (
     "Write requirements*.lock and package-lock.json from pyproject.toml, requirements*.in and package.json."
@@ -159,7 +159,7 @@ def _test(rest: Sequence[str]) -> int:
     parser.add_argument(
         "suite",
         nargs="*",
-        help="suites to run (default: all but quick)",
+        help="suites to run (default: all but quick and long)",
     )
     # argparse would take `--` away and with it the border between the two kinds of arguments.
     border = rest.index("--") if "--" in rest else len(rest)

@@ -16,7 +16,7 @@ import xml.etree.ElementTree as ElementTree
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from tools import docs, static_page
@@ -67,6 +67,7 @@ class Check:
     report: Path | None = None
     reader: Reader | None = None
     env: dict[str, str] = field(default_factory=dict)
+    limit_s: float | None = None  # instead of LIMIT_S
 
 
 @dataclass(frozen=True)
@@ -121,13 +122,13 @@ _SVELTE_CHECK = ("--tsconfig", "frontend/tsconfig.json", "--fail-on-warnings")
 _PRETTIER_CACHE = ("--cache", "--cache-strategy", "content", "--cache-location", CACHE / "prettier")
 _TWO_REPORTS = ("--reporter=default", "--reporter=json")
 _VITEST, _PLAYWRIGHT = REPORTS / "unit.json", REPORTS / "e2e.json"
-_SERVER, _SPARK = "tests/backend", "tests/spark"
+_SERVER, _SPARK, _CHECK, _LONG = "tests/backend", "tests/spark", "tests/check", "tests/long"
+_RELEASED = "tests/released"
 _COMPILED = [
     "tests/engine/test_add_link.py",
     "tests/engine/test_batch.py",
     "tests/engine/test_compiled.py",
     "tests/engine/test_compiled_cache.py",
-    "tests/engine/test_delivery.py",
     "tests/engine/test_engines_agree.py",
     "tests/engine/test_hops.py",
     "tests/engine/test_kernels.py",
@@ -211,13 +212,23 @@ SUITES = {
     ),
     "python": Suite(
         "pytest: the engine, the networks and the tools",
-        [_pytest("pytest", without=[_SERVER, _SPARK, *_COMPILED])],
+        [_pytest("pytest", without=[_SERVER, _SPARK, _CHECK, _LONG, _RELEASED, *_COMPILED])],
         background=True,
     ),
     "server": Suite(
         "pytest: the server and the command line",
         [_pytest("server", _SERVER, without=[*_COMPILED, *_RESEARCH])],
         needs_page=True,
+    ),
+    "released": Suite(
+        "pytest: names, flags, routes and data of earlier releases",
+        [_pytest("released", _RELEASED)],
+        needs_page=True,
+    ),
+    "check": Suite(
+        "pytest: the checker, and a sample of its cases for every protocol",
+        [_pytest("check", _CHECK)],
+        background=True,
     ),
     "compiled": Suite(
         "pytest: the compiled engine",
@@ -257,7 +268,11 @@ SUITES["quick"] = Suite(
     "format, lint, types, layers, unit and some of pytest, in a minute",
     [*(check for name in QUICK for check in SUITES[name].checks), _pytest("quick", *_QUICK)],
 )
-ALL = [name for name in SUITES if name != "quick"]
+SUITES["long"] = Suite(
+    "pytest: checks that take long or need system packages",
+    [replace(_pytest("long", _LONG), limit_s=6 * LIMIT_S)],
+)
+ALL = [name for name in SUITES if name not in ("quick", "long")]
 
 
 def run(names: Sequence[str], extra: Sequence[str]) -> int:
@@ -362,7 +377,12 @@ def _run_check(
     started = time.monotonic()
     command = [*check.command, *extra]
     code = run_logged(
-        check.name, command, None if aloud else log, env | check.env, limit_s=LIMIT_S, background=background
+        check.name,
+        command,
+        None if aloud else log,
+        env | check.env,
+        limit_s=check.limit_s or LIMIT_S,
+        background=background,
     )
     seconds = time.monotonic() - started
     counts = Counts()
