@@ -12,6 +12,10 @@ Deviations, each an erratum of the print:
   4. A SUB also carries whether it is on its way down. While a tree is being repaired, nodes disagree about parents, and
      without this SUBs multiply in circles; with it a SUB climbs, then descends, and ends.
 
+The lease is constant, or follows from the length of the ring (§4.3). The paper gives no formula. With
+`lease_per_position_s`, δ_S is that time for each ring position, rounded to a multiple of `lease_s`, from 1 to 4,096 times.
+T_wb grows by the same factor. Each node uses the length that the ring layer has told it.
+
 Weaknesses: with very few subscribers a publication takes more messages than on a tree. After a fault, entries for old
 ring positions stay until they expire; `psvr2` mends that.
 """
@@ -34,6 +38,7 @@ from engine.core.declare import (
     Position,
     ProtocolSpec,
     Seconds,
+    Table,
 )
 from engine.core.promises import Promises
 from engine.layers import application, next_subscribers, on_ring, on_tree
@@ -45,6 +50,18 @@ from engine.layers.spanning_tree import from_child, from_parent
 from engine.layers.virtual_ring import RingState, in_half, in_open, own
 
 AS_PRINTED, OWN_CHANNELS, OLD_CANDIDATES = 1, 1, 2  # places in the lists of choices
+MOST_PERIODS = 4096  # of `lease_s` in one lease
+LEASE_PER_POSITION = Param(
+    "lease_per_position_s",
+    0.0,
+    "Lease per ring position",
+    "Longer rings renew less often: this time for each position, rounded to a multiple of the lease. "
+    "The time to forget grows in proportion. 0: the lease is constant.",
+    0.0,
+    10.0,
+    "s",
+)
+WAITED = Int("periods since the last renewal", 0, MOST_PERIODS, needs=LEASE_PER_POSITION.name)
 
 
 class PubSub(NamedTuple):
@@ -54,6 +71,7 @@ class PubSub(NamedTuple):
     ns: Annotated[Cube[int], "channel", "pos", Position("next subscriber", NONE, NONE)]
     heard: Annotated[Cube[float], "channel", "pos", Seconds("renewed")]
     spare: Annotated[Cube[int], "channel", "pos", Position("candidate while stale", NONE, NONE)]
+    waited: Annotated[Table[int], "1", WAITED]
 
 
 class Sub(NamedTuple):
@@ -85,6 +103,25 @@ def on_unsubscribe(st: PsvrState, net: Net, v: int, j: int, m: Unsubscribe) -> N
     st.pubsub.wants[v] &= ~(1 << m.channel)
 
 
+def lease_factor(st: PsvrState, v: int) -> int:
+    """δ_S of node v, in periods of `lease_s` (§4.3)."""
+    if st.par.lease_per_position_s == 0.0:
+        return 1
+    periods = st.ring.length[v] * st.par.lease_per_position_s / st.par.lease_s
+    return max(1, min(int(periods + 0.5), MOST_PERIODS))
+
+
+def renew_when_due(st: PsvrState, net: Net, v: int) -> None:
+    """Every `lease_s`. A longer lease counts these periods, so no fault can stop its timer."""
+    if st.par.lease_per_position_s > 0.0:
+        waited = st.pubsub.waited[v]
+        if waited[0] + 1 < lease_factor(st, v):
+            waited[0] += 1
+            return
+        waited[0] = 0
+    renew(st, net, v)
+
+
 def renew(st: PsvrState, net: Net, v: int) -> None:
     """TIMER_SUB, every δ_S, and at once on subscribing."""
     size = len(own(st, v))
@@ -114,7 +151,7 @@ def on_sub(st: PsvrState, net: Net, v: int, j: int, m: Sub) -> None:
 def update_next(st: PsvrState, net: Net, v: int, c: int, sp: int) -> None:
     """UpdSn for one subscriber position."""
     ns, heard, spare = st.pubsub.ns[v][c], st.pubsub.heard[v][c], st.pubsub.spare[v][c]
-    length, now = st.ring.length[v], net.now()
+    length, now, lease = st.ring.length[v], net.now(), st.par.lease_s * lease_factor(st, v)
     if length == 0:
         return
     for k in own(st, v):
@@ -126,13 +163,13 @@ def update_next(st: PsvrState, net: Net, v: int, c: int, sp: int) -> None:
             ns[k], heard[k] = sp, now
             if st.par.update != OLD_CANDIDATES:
                 spare[k] = NONE  # erratum 3
-        elif now - heard[k] > st.par.lease_s and (spare[k] == NONE or in_half(sp, p, spare[k], length)):
+        elif now - heard[k] > lease and (spare[k] == NONE or in_half(sp, p, spare[k], length)):
             spare[k] = sp
 
 
 def clean(st: PsvrState, net: Net, v: int) -> None:
     """TIMER_CLEAN: what was not renewed for T_wb gives way to its candidate."""
-    rs, now, forget, each = st.pubsub, net.now(), st.par.forget_s, own(st, v)
+    rs, now, forget, each = st.pubsub, net.now(), st.par.forget_s * lease_factor(st, v), own(st, v)
     table = rs.ns[v]
     for c in range(st.env.channels):
         ns = table[c]
@@ -183,13 +220,13 @@ def route(st: PsvrState, net: Net, v: int, cur: int, ep: int, c: int, publicatio
 
 def table(st: PsvrState, v: int, c: int, now: float) -> dict[str, Any]:
     """RS(v) for one channel: a row a position."""
-    rs, rows = st.pubsub, []
+    rs, rows, factor = st.pubsub, [], lease_factor(st, v)
     for k in own(st, v):
         p, ns, spare = st.ring.pos[v][k], rs.ns[v][c][k], rs.spare[v][c][k]
-        age = renewed(now - rs.heard[v][c][k], st.par.lease_s) if ns != NONE else None
+        age = renewed(now - rs.heard[v][c][k], st.par.lease_s * factor) if ns != NONE else None
         rows.append((k, p, (p, ns, age, spare)))
     columns = (("Position", ""), ("Next", "position"), ("Renewed", ""), ("Candidate", "position"))
-    note = f"An entry not renewed for {st.par.forget_s:g} s gives way to its candidate."
+    note = f"An entry not renewed for {st.par.forget_s * factor:g} s gives way to its candidate."
     return {"title": "Next subscriber, by position", "columns": columns, "rows": rows, "note": note}
 
 
@@ -199,7 +236,7 @@ PUBSUB = Layer(
     title="Pub/sub",
     summary="Each node stores the next subscriber after each of its ring positions. Publications jump towards it.",
     state=PubSub,
-    every={renew: "lease_s", clean: "clean_s"},
+    every={renew_when_due: "lease_s", clean: "clean_s"},
     on={Subscribe: on_subscribe, Unsubscribe: on_unsubscribe, Publish: on_publish, Sub: on_sub, Pub: on_pub},
     messages=(
         Message(Pub, "PUB", "publication", "A publication on its way.", shown=("from_pos", "goal", "ep")),
@@ -209,7 +246,7 @@ PUBSUB = Layer(
     judge=next_subscribers.JUDGE,
     facts=next_subscribers.facts,
     table=table,
-    params=application.LEASES,
+    params=(*application.LEASES, LEASE_PER_POSITION),
     check=application.check_leases,
 )
 

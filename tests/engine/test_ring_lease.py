@@ -1,0 +1,67 @@
+"""PSVR §4.3: the lease may follow from the length of the ring, which is 2(n - 1)."""
+
+from itertools import pairwise
+
+import pytest
+
+from engine.core.trace import SEND
+from engine.protocols.psvr import Sub, table, update_next
+from tests.engine.support import FakeNet, converge, play, publish, scenario, stack, subscribe
+
+PARAMS = {"lease_s": 1.0, "forget_s": 2.5, "lease_per_position_s": 0.5}
+
+
+def line(n, events=(), **params):
+    """Node 0 subscribes. The run stands at 40 s."""
+    document = scenario({"kind": "line", "n": n}, [subscribe("0"), *events], 40, params=PARAMS | params)
+    return play(document, trace="SUB")
+
+
+def assert_renews_every(run, lease_s):
+    run.drain()
+    run.advance(run.now + 5 * lease_s)
+    times = [r[1] for r in run.drain() if r[0] == SEND and r[4] == 0 and isinstance(r[7], Sub)]
+    assert [b - a for a, b in pairwise(times[:4])] == pytest.approx([lease_s] * 3, rel=0.1)  # timers jitter
+
+
+@pytest.mark.parametrize(
+    ("n", "per_position_s", "lease_s"), [(7, 0.0, 1), (7, 0.01, 1), (3, 0.5, 2), (7, 0.5, 6), (7, 0.3, 4)]
+)
+def test_the_lease_is_in_proportion_to_the_ring(n, per_position_s, lease_s):
+    run = line(n, lease_per_position_s=per_position_s)
+    assert_renews_every(run, lease_s)
+    assert not any(any(wrong) for t, wrong in run.samples if t > 40), "a live subscriber was forgotten"
+
+
+def test_the_lease_follows_a_ring_that_shrinks_and_grows():
+    run = line(7)
+    for do, lease_s in (("fail-node", 2), ("restore-node", 6)):
+        run.command({"do": do, "node": "3"})
+        converge(run, 60)
+        assert_renews_every(run, lease_s)
+
+
+def test_the_time_to_forget_grows_in_proportion():
+    leaves = {"t": 40, "do": "unsubscribe", "node": "0", "channel": "c"}
+    run = line(7, [subscribe("0", "renews all", t=40), leaves, publish("6", 54), publish("6", 57)])
+    run.advance(58)
+    assert [p.messages for p in run.publications] == [6, 0]  # 6 times 2.5 s after the last renewal
+    assert "15 s" in table(run.simulation.state(), 6, 0, run.now)["note"]
+
+
+@pytest.mark.parametrize(("now", "candidate"), [(5.9, -1), (6.1, 8)])
+def test_an_entry_is_stale_after_the_longer_lease(now, candidate):
+    st = stack(list(pairwise(range(7))), 7, **PARAMS)
+    st.ring.length[0], st.ring.size[0], st.ring.pos[0][0], st.pubsub.ns[0][0][0] = 12, 1, 0, 4
+    update_next(st, FakeNet(now), 0, 0, 8)
+    assert st.pubsub.spare[0][0][0] == candidate
+
+
+def test_it_heals_after_corruption():
+    run = line(7)
+    for _ in range(3):
+        run.command({"do": "corrupt", "node": "*", "layer": "*"})
+        converge(run, 90)
+        run.command(publish("6", run.now))
+        run.advance(run.now + 1)
+    assert [(set(p.delivered), p.duplicates) for p in run.publications] == [({0}, 0)] * 3
