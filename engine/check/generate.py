@@ -60,14 +60,17 @@ class _Story:
         self.events: list[Event] = []
         self.only_clients = bool(start.homes) and (Inputs(spec).only_peers or dice.chance(0.5))
         self.is_busy = dice.chance(0.5)
-        self.filters = self.contents = CHANNELS[: dice.one((1, 2, 2, 3))]
+        self.filters = self.contents = CHANNELS[: dice.between(2, 3)]
         if spec.by_content and dice.chance(0.4):
             self.filters, self.contents = FILTERS, CONTENTS
 
     def tell(self, steps: Sequence[Promise]) -> None:
         dice, promised = self.dice, self.spec.promised
         self.t += dice.one((0, 0, 1, 15))
-        for _ in range(dice.between(2, min(len(self._users()) + 2, 12))):
+        eager = dice.one(self._users())
+        for wanted in dice.shuffled(self.filters)[:2]:
+            self._request("subscribe", [eager], wanted)
+        for _ in range(dice.between(0, min(len(self._users()) + 2, 12))):
             self._request("subscribe", self._users(), dice.one(self.filters))
         for k, promise in enumerate(steps):
             self._wait(promised.settle_s if dice.chance(0.25) else dice.between(0 if k else 8, 25))

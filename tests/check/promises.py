@@ -1,0 +1,68 @@
+"""What the sample of `./test` and the full check of `./test long` share."""
+
+from dataclasses import dataclass, field
+from random import Random
+
+from engine.check.case import Case
+from engine.check.generate import generate
+from engine.check.search import Checker
+from engine.core.promises import Promise
+from engine.registry import protocol
+from engine.scenario.scenario import load_scenario
+from tests.engine.random_scenarios import any_way
+
+AS_IN_PAPERS = ("renewal", "zones")  # choices besides the default that do not stabilise
+TOPOLOGIES = [
+    {"kind": "zones", "Z": 2, "clients": 5},
+    {"kind": "zones", "Z": 3, "clients": 6},
+    {"kind": "gnp", "n": 8, "mean_degree": 5},
+    {"kind": "line", "n": 6},
+]
+
+
+@dataclass(frozen=True)
+class OnTopology(Case):
+    """A case on a generated topology: Hash's lattice of zones cannot be written as an explicit one."""
+
+    topology: dict = field(default_factory=dict)
+
+    def network(self):
+        return {"topology": self.topology}
+
+
+def on(topology, seed):
+    document = {
+        "version": 1,
+        "seed": seed,
+        "topology": topology,
+        "protocol": {"name": "psvr"},
+        "duration_s": 1,
+    }
+    network = load_scenario(document).network(drawn=False)
+    ids, home = network.ids, network.home or range(network.n)
+    routers = tuple(ids[v] for v in range(network.n) if home[v] == v)
+    links = tuple((ids[a], ids[b]) for a, b in network.links if home[b] == b)
+    return OnTopology(seed, routers, links, tuple(ids[v] for v in home[len(routers) :]), topology=topology)
+
+
+def check_defaults(name, numbers):
+    checker = Checker(name)
+    found = checker.search(numbers)
+    assert found is None, checker.shrink(found).sentence()
+    assert checker.passed.keys() == set(checker.promises)
+    if checker.spec.services:
+        assert all(checker.deliveries[p] > checker.passed[p] for p in checker.promises)
+
+
+def check_choices(name, numbers):
+    """With random choices among the parameters. Those that do not stabilise get a quiet network."""
+    spec, owed = protocol(name), 0
+    for number in numbers:
+        r, is_quiet = Random(number), number % 3 == 0
+        params = {key: x for key, x in any_way(r, spec).items() if is_quiet or key not in AS_IN_PAPERS}
+        checker = Checker(name, [Promise.QUIET] if is_quiet else (), params)
+        case = generate(spec, checker.promises, 1, number, on(r.choice(TOPOLOGIES), number))
+        failure, deliveries = checker.examine(case)
+        assert failure is None, (number, params)
+        owed += deliveries
+    assert owed > len(numbers) or not spec.services

@@ -1,0 +1,58 @@
+"""`ringcast check`, where there is neither numba nor numpy, as in a browser."""
+
+import json
+import subprocess
+import sys
+
+import pytest
+
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from engine.scenario.share_link import decode
+
+MAIN = "import sys; sys.modules['numpy'] = sys.modules['numba'] = None; from backend.cli import main; sys.exit(main())"
+
+
+def check(*words):
+    command = [sys.executable, "-c", MAIN, "check", *map(str, words)]
+    return subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
+
+
+def test_a_protocol_that_passes_leaves_no_file(tmp_path):
+    done = check("shen", "--cases", 3, "--out", tmp_path)
+    assert (done.returncode, list(tmp_path.iterdir())) == (0, [])
+    assert "passes 3 of 3 cases" in done.stdout
+    assert "corruption    not promised." in done.stdout
+    assert "reboot        not tested" in done.stdout
+
+
+def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
+    done = check("psvr", "--param", "update=own-channels", "--out", tmp_path / "new")
+    assert done.returncode == 1, done.stderr
+    document = json.loads((tmp_path / "new" / "counterexample.json").read_text())
+    assert document["topology"] == {
+        "kind": "explicit",
+        "nodes": [{"id": "A"}, {"id": "B"}],
+        "links": [["A", "B"]],
+    }
+    assert decode(done.stdout.splitlines()[2]).scenario == load_scenario(document)
+    for params, missing in (({"update": "own-channels"}, 1), ({}, 0)):
+        run = Run(load_scenario({**document, "protocol": {"name": "psvr", "params": params}}))
+        run.advance(document["duration_s"])
+        assert [len(p.missing()) for p in run.publications] == [missing]
+
+
+@pytest.mark.parametrize(
+    ("words", "problem"),
+    [
+        (["psrv"], "unknown protocol"),
+        (["psvr", "--cases", 0], "whole numbers from 1"),
+        (["psvr", "--param", "rule"], "NAME=VALUE"),
+        (["psvr", "--param", "lease_s=soon"], "not a number"),
+        (["psvr", "--out", __file__], "this is a file"),
+    ],
+)
+def test_a_mistake_in_the_arguments_is_no_failure_of_the_protocol(words, problem):
+    done = check(*words)
+    assert (done.returncode, done.stdout) == (2, "")
+    assert problem in done.stderr

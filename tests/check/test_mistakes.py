@@ -1,0 +1,100 @@
+"""The checker finds mistakes of one line, names their kind, and makes them small."""
+
+from dataclasses import replace
+
+import pytest
+
+from engine.check.case import Case
+from engine.check.failure import Kind
+from engine.check.search import Checker
+from engine.core.declare import Judge
+from engine.core.promises import Promise
+from engine.registry import PROTOCOLS
+
+DELIVER = "net.deliver(v, m.channel, m.publication)"
+IN_PSVR = {
+    "delivers to everybody": ("if st.pubsub.wants[v] >> m.channel & 1:", "if True:"),
+    "never unsubscribes": ("st.pubsub.wants[v] &= ~(1 << m.channel)", "pass"),
+    "unsubscribes from all": ("wants[v] &= ~(1 << m.channel)", "wants[v] = 0"),
+    "one channel a node": ("wants[v] |= 1 << m.channel", "wants[v] = 1 << m.channel"),
+    "never renews": ('{renew: "lease_s", clean: "clean_s"}', '{clean: "clean_s"}'),
+    "never forgets": ("if now - heard[k] > forget:", "if False:"),
+    "forwards no SUB": ("if rest != 0 and has_child(st, v):", "if False:"),
+    "only own channels": ("if st.par.update == OWN_CHANNELS:", "if True:"),
+    "the printed rule": ("printed = st.par.rule == AS_PRINTED", "printed = True"),
+    "keeps the end point": ("Pub(p, goal, new_ep,", "Pub(p, goal, ep,"),
+    "first position only": ("for k in range(count):", "for k in range(1):"),
+    "any subscriber is next": ("if ns[k] == NONE or in_half(sp, p, ns[k], length):", "if True:"),
+}
+
+
+def smallest(name, cases, promises=()):
+    checker = Checker(name, promises)
+    found = checker.search(range(cases))
+    assert found is not None
+    return checker.shrink(found)
+
+
+@pytest.mark.parametrize("mistake", IN_PSVR)
+def test_a_mistake_in_psvr_shows_within_seven_cases_and_on_four_nodes(mistake, mutate, monkeypatch):
+    mutate("psvr", *IN_PSVR[mistake])
+    found = smallest("psvr", 7)
+    assert len(found.case.nodes) <= 4
+    monkeypatch.undo()
+    assert Checker("psvr").examine(found.case)[0] is None
+
+
+def test_a_mistake_that_only_corruption_shows(mutate):
+    mutate("psvr", "if heard[k] > now:", "if False:")
+    assert Checker("psvr", [Promise.QUIET]).search(range(5)) is None
+    assert "corrupt" in [event["do"] for event in smallest("psvr", 5, [Promise.CORRUPTION]).case.events]
+
+
+@pytest.mark.parametrize(
+    ("wrong", "kind", "words"),
+    [
+        ("pass", Kind.MISSED, "does not get what"),
+        (f"{DELIVER}; {DELIVER}", Kind.TWICE, "twice"),
+        (f"{DELIVER}; net.deliver(v, 0, 9999)", Kind.UNWANTED, "that nobody has published"),
+        ("1 // 0", Kind.RAISES, "raises ZeroDivisionError"),
+        ("net.unicast(v, 99, m)", Kind.RAISES, "on_pub (mutant.py:"),
+        (f"{DELIVER}; st.flood.wants[st.hood.peer[v][j]]", Kind.NOT_LOCAL, "st.flood.wants of another node"),
+        (f"{DELIVER}; max(st.flood.wants)", Kind.NOT_LOCAL, "on_pub (mutant.py:"),
+        ("net.deliver(st.hood.peer[v][j], m.channel, m.publication)", Kind.NOT_LOCAL, "net.deliver"),
+    ],
+)
+def test_each_kind_of_failure_is_named(wrong, kind, words, mutate):
+    mutate("flooding", DELIVER, wrong)
+    found = smallest("flooding", 7)
+    assert (found.failure.kind, len(found.case.nodes)) == (kind, 2)
+    assert words in found.sentence()
+
+
+@pytest.mark.parametrize(
+    ("line", "words"),
+    [
+        ("net.broadcast(v, m)", "one publication has been sent"),
+        ("net.broadcast(v, m); net.broadcast(v, m)", "messages multiply"),
+        ("net.broadcast(v, Pub(0, 0, 0)); return", "do not die down"),
+        ("net.after(v, 0.0, m)", "time stands still"),
+    ],
+)
+def test_a_storm_is_stopped(line, words, mutate):
+    mutate("flooding", "m: Pub) -> None:\n", f"m: Pub) -> None:\n    {line}\n")
+    publications = tuple({"t": t, "do": "publish", "node": "A", "channel": "x"} for t in (10, 40))
+    failure, _ = Checker("flooding").examine(Case(1, ("A", "B"), (("A", "B"),), events=publications))
+    assert failure.kind is Kind.STORM
+    assert words in failure.text
+
+
+@pytest.mark.parametrize(("wrong", "kind"), [(0, Kind.MISJUDGED), (1, Kind.UNSETTLED)])
+def test_a_judge_that_lies_is_found(wrong, kind, monkeypatch):
+    psvr = PROTOCOLS["psvr"]
+    layers = tuple(replace(layer, judge=Judge(lambda st, truth, v: wrong)) for layer in psvr.layers)
+    monkeypatch.setitem(PROTOCOLS, "psvr", replace(psvr, layers=layers))
+    assert Checker("psvr").search(range(20)).failure.kind is kind
+
+
+def test_a_tree_that_may_not_get_deeper_is_found():
+    found = Checker("single-tree", [Promise.NODE_FAILS], {"max_depth": 10}).search(range(90, 100))
+    assert found.failure.kind is Kind.MISSED

@@ -1,0 +1,79 @@
+"""The model against examples and against NetworkX; and that the cases have all that they should."""
+
+from collections import Counter
+
+import networkx as nx
+import pytest
+
+from engine.check.case import Case, InvalidCase
+from engine.check.generate import generate
+from engine.check.model import Model, matches
+from engine.core.promises import Promise
+from engine.registry import protocol
+
+
+def link(do, ends, **more):
+    return {"do": f"{do}-link", "link": list(ends), **more}
+
+
+def node(do, name):
+    return {"do": f"{do}-node", "node": name}
+
+
+def after(*events):
+    """A triangle ABC with D at C, and c0 at B. All subscribe, the events happen, and A publishes."""
+    subscriptions = [{"do": "subscribe", "node": name, "channel": "x"} for name in (*"ABCD", "c0")]
+    story = [*subscriptions, *events, {"do": "publish", "node": "A", "channel": "x"}]
+    links = tuple(map(tuple, ("AB", "BC", "AC", "CD")))
+    return Model(Case(1, tuple("ABCD"), links, ("B",), tuple({"t": t, **e} for t, e in enumerate(story))))
+
+
+@pytest.mark.parametrize(
+    ("events", "reached", "needs"),
+    [
+        ([], "B C D c0", ""),
+        ([{"do": "unsubscribe", "node": "C", "channel": "x"}], "B D c0", ""),
+        ([link("fail", "AB")], "B C D c0", "link-fails"),
+        ([link("fail", "CD")], "B C c0", "partition"),
+        ([link("fail", "CD"), link("restore", "DC")], "B C D c0", "merge"),
+        ([link("fail", "DC", oneway=True)], "B C c0", "one-way partition"),
+        ([node("fail", "B")], "C D", "node-fails"),
+        ([node("fail", "C")], "B c0", "node-fails partition"),
+        ([node("fail", "C"), node("restore", "C")], "B C D c0", "reboot"),
+        ([node("fail", "B"), {"do": "attach", "node": "c0", "to": "D"}], "C D c0", "node-fails client-moves"),
+    ],
+)
+def test_who_must_get_it_and_which_promises_that_takes(events, reached, needs):
+    (publication,) = after(*events).publications
+    assert [s.node for s in publication.subscriptions] == reached.split()
+    assert publication.needs == {"quiet", *needs.split()}
+
+
+@pytest.mark.parametrize("event", [node("fail", "Z"), link("fail", "AD"), link("add", "BA"), {"do": "halt"}])
+def test_what_cannot_happen_is_refused(event):
+    with pytest.raises(InvalidCase):
+        after(event)
+
+
+def test_filters():
+    assert matches({"temp": [10, 30]}, {"temp": 30, "room": "a"})
+    assert not matches({"temp": [10, 30], "room": "a"}, {"temp": 30})
+    assert [matches({"c": "x/#"}, {"c": topic}) for topic in ("x", "x/y/z", "xy")] == [True, True, False]
+
+
+def test_cases_are_varied_and_their_parts_are_those_of_networkx():
+    seen = Counter()
+    for number in range(200):
+        case = generate(protocol("brokers"), list(Promise), 1, number)
+        model = Model(case)
+        graph = nx.Graph([*model.links, *model.home.items()])
+        graph.remove_edges_from(model.cut)
+        graph.remove_nodes_from(model.failed)
+        part = model.parts()
+        for name in graph:
+            assert {w for w in part if part[w] == part[name]} == nx.node_connected_component(graph, name)
+        seen.update(model.needs())
+        seen.update({event["do"] for event in case.events} | {key for event in case.events for key in event})
+    assert (
+        min(seen[what] for what in (*Promise, "unsubscribe", "content", "corrupt-messages", "add-link")) >= 5
+    )
