@@ -31,9 +31,9 @@ class Recovery:
 
     @property
     def end(self) -> float | None:
-        """When all layers had become legitimate; None: they are not."""
+        """When all layers had become legitimate; None: they are not, or none is judged."""
         times = [t for t in self.since if t is not None]
-        return max(times, default=self.t) if len(times) == len(self.since) else None
+        return max(times, default=None) if len(times) == len(self.since) else None
 
     def seconds(self) -> list[float | None]:
         """From the fault to legitimacy, by layer."""
@@ -67,7 +67,7 @@ class Recoveries:
                 recovery.since[k] = None
             elif recovery.since[k] is None:
                 recovery.since[k] = t
-        if any(wrong):
+        if any(wrong) or not self.layers:
             recovery.after = None
         elif recovery.after is None:
             recovery.after = list(counts)

@@ -41,7 +41,7 @@ def run_report(run: Run) -> dict[str, Any]:
             {"of": x.of, "event": x.event.model_dump(mode="json", by_alias=True, exclude_none=True)}
             for x in run.schedule.written
         ],
-        "parts": parts(simulation, trees),
+        "parts": parts(simulation, trees, judged=bool(run.layers)),
         "warnings": run.warnings(),
         "ring": ring(simulation, trees),
     }
@@ -79,7 +79,7 @@ def faults(
     simulation: Simulation, published: list[Publication], recoveries: Recoveries, round_s: float
 ) -> list[dict[str, Any]]:
     """What followed each fault: how long each layer took, what was sent meanwhile, and what was delivered."""
-    names = simulation.legitimacy.layers
+    names = simulation.legitimacy.layers if recoveries.layers else []
     times = [p.t for p in published]
     kept = list(recoveries.all)
     found = []
@@ -110,9 +110,9 @@ def faults(
     return found
 
 
-def parts(simulation: Simulation, trees: Trees) -> list[dict[str, Any]]:
+def parts(simulation: Simulation, trees: Trees, *, judged: bool = True) -> list[dict[str, Any]]:
     """The connected parts, largest first: how many nodes, the true root, the wrong variables of each layer in it."""
-    bits, layers = wrong_bits(simulation), simulation.legitimacy.layers
+    bits, layers = wrong_bits(simulation), simulation.legitimacy.layers if judged else []
     by_root: dict[int, list[int]] = {}
     for v, root in enumerate(trees.root):
         if root != NONE and not simulation.is_client(root):
