@@ -26,6 +26,7 @@ from engine.protocols.single_tree import SINGLE_TREE
 from engine.protocols.source_trees import SOURCE_TREES
 from engine.protocols.spine import SPINE
 from engine.protocols.token_ring import TOKEN_RING
+from engine.scenario.migrations import migrated
 
 PROTOCOLS: dict[str, ProtocolSpec] = {
     spec.name: spec
@@ -71,6 +72,7 @@ def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str])
     Choices stay words; `ids` are the nodes a node parameter may name. Raises ScenarioError.
     """
     declared = {p.name: p for p in spec.all_params()}
+    given = migrated(spec.name, given)
     for name in given:
         if name not in declared:
             problem = f"{spec.title} has no such parameter"

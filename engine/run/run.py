@@ -44,6 +44,7 @@ from engine.run.simulation import Simulation
 from engine.run.sizes import MORE_RECORDS as MORE_RECORDS
 from engine.run.sizes import ScenarioDemand, Sizes
 from engine.run.topics import Channels, Contents
+from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario, as_document, load_event, load_scenario
 from engine.scenario.schedule import Schedule, check_events
 
@@ -504,7 +505,8 @@ class Run:
     def warnings(self) -> list[str]:
         """What the parameters do, by themselves or to this network as it is now, that one might not expect: in words."""
         of_network = views.warnings(self.simulation, fixed_depth=not self._automatic_depth)
-        return warnings(self.protocol, self.params) + self.sizes.warnings() + of_network
+        removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
+        return removed + warnings(self.protocol, self.params) + self.sizes.warnings() + of_network
 
     # --- keeping
 
