@@ -34,6 +34,9 @@ def add_options(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--runs", type=int, default=100_000, help="runs of each kind, at least (default: %(default)s)"
     )
+    parser.add_argument(
+        "--slices", type=int, default=SLICES, help="turns of each kind (default: %(default)s)"
+    )
 
 
 def documents(runs: int) -> dict[str, dict[str, Any]]:
@@ -132,7 +135,7 @@ def run(args: Namespace) -> int:
     try:
         with get_context("spawn").Pool(PROCESSES) as pool:
             for kind, document in documents(args.runs).items():
-                race(session, pool, kind, load_sweep(document), SLICES)
+                race(session, pool, kind, load_sweep(document), args.slices)
     finally:
         session.stop()
     return 0

@@ -3,8 +3,21 @@
 import argparse
 from importlib import import_module
 
-PARTS = ("engine", "classroom", "kernels", "live", "moving", "radio", "scale", "spark", "steps")
+PARTS = (
+    "engine",
+    "classroom",
+    "interpreted",
+    "kernels",
+    "live",
+    "moving",
+    "radio",
+    "scale",
+    "spark",
+    "steps",
+)
 """The first is the default."""
+FORMER_DEFAULT = "backend.research.bench.interpreted"
+"""The default of version 1.0.0. Its options still choose it."""
 
 
 def parser(part: str | None) -> argparse.ArgumentParser:
@@ -17,12 +30,18 @@ def parser(part: str | None) -> argparse.ArgumentParser:
         epilog="" if part else f"Other benchmarks, each with its own --help: {others}.",
     )
     module.add_options(options)
+    if part is None:
+        import_module(FORMER_DEFAULT).add_options(options)
     return options
 
 
 def main(argv: list[str]) -> int:
     """Run one of the benchmarks."""
+    if argv and argv[0].partition("=")[0] in import_module(FORMER_DEFAULT).FLAGS:
+        argv = ["interpreted", *argv]
     part = argv[0] if argv and argv[0] in PARTS else None
+    if part is None and not {"-h", "--help"} & set(argv):
+        part, argv = PARTS[0], [PARTS[0], *argv]  # which refuses the options of the former default
     args = parser(part).parse_args(argv[1:] if part else argv)
     code: int = import_module(f"backend.research.bench.{part or PARTS[0]}").measure(args)
     return code

@@ -25,6 +25,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--runs", type=count, default=100_000, metavar="N", help="runs of each kind (default: %(default)s)"
     )
+    parser.add_argument("--quick", action="store_true", help="400 runs in two slices, for tests")
     parser.add_argument("--write", metavar="DIR", help="also write the table into DIR/performance.md")
 
 
@@ -62,7 +63,8 @@ def markdown(slices: list[dict[str, Any]]) -> str:
 def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print the table. Raises: MissingExtra"""
     require("spark", "bench spark")
-    command = [sys.executable, "-m", "spark_batch", "bench", "--runs", str(args.runs)]
+    size = ["--runs", "400", "--slices", "2"] if args.quick else ["--runs", str(args.runs)]
+    command = [sys.executable, "-m", "spark_batch", "bench", *size]
     slices: list[dict[str, Any]] = []
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None

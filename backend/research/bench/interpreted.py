@@ -1,0 +1,70 @@
+"""`ringcast bench interpreted`: the interpreted engine beside SimPy. Deprecated: use `ringcast bench engine`."""
+
+import argparse
+import sys
+import time
+from concurrent.futures import ProcessPoolExecutor
+from multiprocessing import get_context
+
+from backend.research.bench.contender import make
+from backend.research.bench.report import peak_mb
+from backend.research.bench.workload import DEGREE, SEED, network
+from backend.terminal import clear_progress, count, show_progress
+from engine.core.errors import ScenarioError
+
+FLAGS = ("--nodes", "--repeat", "--memory-nodes")
+CONTENDERS = {
+    "ringcast, tree layer": ("beacons interpreted", 15.0),
+    "SimPy, lean": ("simpy lean", 8.0),
+    "SimPy, idiomatic": ("simpy idiomatic", 3.0),
+    "ringcast, PSVR stack": ("psvr interpreted", 15.0),
+    "ringcast, PSVR stack, digest": ("psvr interpreted digest", 15.0),
+}
+"""By title: the contender, and the virtual seconds that it plays."""
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """The command's options."""
+    add = parser.add_argument_group("options of the deprecated `ringcast bench interpreted`").add_argument
+    add("--nodes", type=count, default=1000, help="size of the network (default: %(default)s)")
+    add(
+        "--repeat",
+        type=count,
+        default=3,
+        help="runs of each contender; the best counts (default: %(default)s)",
+    )
+    add("--memory-nodes", type=int, default=10_000, help="size for the memory figure; 0 leaves it out")
+
+
+def _peak_mb(nodes: int) -> float:
+    make("psvr interpreted", network(nodes, DEGREE, SEED)).play(3.0)
+    return peak_mb()
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Run the benchmark and print rates and ratios. Raises: ScenarioError"""
+    for flag, nodes in (("--nodes", args.nodes), ("--memory-nodes", args.memory_nodes)):
+        if nodes and nodes <= DEGREE:
+            raise ScenarioError(flag, nodes, f"more than {DEGREE}, the mean degree", "too few")
+    sys.stderr.write("ringcast bench interpreted is deprecated; use ringcast bench engine\n")
+    peers, best = network(args.nodes, DEGREE, SEED), dict.fromkeys(CONTENDERS, 0.0)
+    for turn in range(args.repeat):
+        for title, (name, until) in CONTENDERS.items():
+            show_progress(f"turn {turn + 1}: {title}")
+            contender = make(name, peers)
+            begin = time.process_time()
+            contender.play(until)
+            best[title] = max(best[title], contender.events / (time.process_time() - begin) / 1e6)
+    clear_progress()
+    say, lean, idiomatic = sys.stdout.write, best["SimPy, lean"], best["SimPy, idiomatic"]
+    say(
+        f"{args.nodes} nodes, mean degree {DEGREE}; millions of events per CPU second, best of {args.repeat}\n"
+    )
+    say(f"{'':<40}{'M events/s':>12}{'x lean SimPy':>14}{'x idiomatic':>14}\n")
+    for title, rate in best.items():
+        say(f"{title:<40}{rate:>12.3f}{rate / lean:>14.2f}{rate / idiomatic:>14.2f}\n")
+    if args.memory_nodes:
+        with ProcessPoolExecutor(1, get_context("spawn")) as fresh:
+            mb = fresh.submit(_peak_mb, args.memory_nodes).result()
+        say(f"PSVR stack on {args.memory_nodes:,} nodes: peak memory {mb:,.0f} MB\n")
+    return 0
