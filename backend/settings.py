@@ -87,6 +87,9 @@ class Settings(BaseModel):
     )
     pause_s: float = Field(60.0, gt=0, description="seconds without a viewer until a session pauses")
     park_s: float = Field(600.0, gt=0, description="seconds without a viewer until a session is put on disk")
+    stop_s: float = Field(
+        4.0, gt=0, description="seconds for putting all sessions on disk when the server stops"
+    )
     keep_links_days: float = Field(
         365.0, gt=0, description="days a short link is kept after it was last opened"
     )
@@ -95,6 +98,9 @@ class Settings(BaseModel):
         30.0, gt=0, description="days a parked session is kept after its last visit"
     )
 
+    frame_s: float = Field(0.05, gt=0, description="seconds between frames")
+    slice_s: float = Field(0.008, gt=0, description="seconds that the engine plays without a break")
+    undo_nodes: int | None = Field(None, ge=0, description="nodes in all snapshots of a session")
     snapshots_mb: float = Field(
         32.0, ge=0, description="megabytes of snapshots for looking back and undo, per session"
     )

@@ -130,6 +130,15 @@ class StoredLink(BaseModel):
     kept_until: str
 
 
+class Checked(BaseModel):
+    """A scenario that can be run."""
+
+    ok: Literal[True] = True
+    nodes: int
+    links: int
+    events: int
+
+
 class ProtocolAsked(Asked):
     """A protocol's parameters, as far as they are given."""
 
@@ -141,6 +150,7 @@ class NetworkFormat(BaseModel):
 
     name: str
     title: str
+    writable: bool = Field(description="`ringcast topology --to` can write it")
 
 
 class MovementFile(Asked):
@@ -182,6 +192,7 @@ class Health(BaseModel):
     version: str = Field(description="of the engine")
     sessions: int = Field(description="in memory")
     viewers: int
+    uptime_s: float
     lan_url: str | None = Field(
         description="where other machines on the network open the page; null: nowhere"
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import secrets
+import time
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Annotated
 
@@ -32,6 +33,7 @@ class State:
     jobs: Jobs
     host: str
     """Where the server listens."""
+    started: float = field(default_factory=time.monotonic)
     operator_key: str = field(default_factory=secrets.token_urlsafe)
     """Whoever has it may end any session or sweep. `ringcast serve` writes it into the data folder."""
     cards: dict[str, Card] = field(default_factory=dict)

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 FULL, DELTA = 1, 2
-HEADER = struct.Struct("<2sBBIdIIIH2x")
+HEADER = struct.Struct("<2sBBIdIIIHH")
 SECTION = struct.Struct("<BBHI")
 MAGIC, VERSION = b"RC", 1
 
@@ -54,9 +54,22 @@ def section(tag: int, id: int, count: int, *columns: bytes) -> bytes:
     return SECTION.pack(tag, id, 0, count) + payload + bytes(-len(payload) % 8)
 
 
-def frame(kind: int, number: int, t: float, n: int, m: int, epoch: int, sections: Sequence[bytes]) -> bytes:
-    """A complete frame."""
-    head = HEADER.pack(MAGIC, VERSION, kind, number & 0xFFFFFFFF, t, n, m, epoch & 0xFFFFFFFF, len(sections))
+def frame(
+    kind: int, number: int, t: float, n: int, m: int, epoch: int, sections: Sequence[bytes], left_out: int
+) -> bytes:
+    """A complete frame; `left_out` messages in flight found no room."""
+    head = HEADER.pack(
+        MAGIC,
+        VERSION,
+        kind,
+        number & 0xFFFFFFFF,
+        t,
+        n,
+        m,
+        epoch & 0xFFFFFFFF,
+        len(sections),
+        min(left_out, 0xFFFF),
+    )
     return b"".join([head, *sections])
 
 

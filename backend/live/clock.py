@@ -9,8 +9,6 @@ from typing import TypeVar
 MAX_LAG_S = 0.25
 """Wall time that a run may be behind. What is lost beyond that is not made up for."""
 
-SLICE_S = 0.008
-"""How long the engine runs without a break."""
 
 SHORTEST_SHARE = 0.2
 """Part of a slice that is left to a run, however many others are busy."""

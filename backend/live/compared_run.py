@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING
 from backend.live.adapted_document import AdaptedDocument
 from backend.live.branches import Branch, Branches, common_events
 from backend.live.broadcast import Broadcast
-from backend.live.clock import SLICE_S, Slices, cpu_time
+from backend.live.clock import Slices, cpu_time
 from backend.live.snapshots import LAST_S, LONG_EVENTS, Snapshots, is_fast_forwarding
 from backend.live.state_machine import State
 from backend.live.viewer import Viewer
@@ -41,9 +41,9 @@ class ComparedRun:
         branch = Branch(run.scenario, run.now, session.first_command)
         self.broadcast = Broadcast(run, session.playback, Branches(branch), session.first_command, None)
         size = int(session.settings.snapshots_mb * 1e6)
-        self.snapshots = Snapshots(size, session.first_command, run)
+        self.snapshots = Snapshots(size, session.first_command, run, session.settings.undo_nodes)
         self._source = session.present.scenario  # the session's document, as far as it was taken over
-        self._slices = Slices(SLICE_S, session.load)
+        self._slices = Slices(session.settings.slice_s, session.load)
         self._replay: asyncio.Task[Run] | None = None
 
     # --- for viewers and requests, as a session has it

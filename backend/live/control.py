@@ -22,6 +22,7 @@ from backend.live.messages import (
     Point,
     Redo,
     Rename,
+    Reset,
     Seek,
     Select,
     Show,
@@ -37,7 +38,7 @@ from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import load_event, load_variants
 
-ABOUT_MOMENT = (Command, Fork, Redo, Step, Switch, Undo, Until)
+ABOUT_MOMENT = (Command, Fork, Redo, Reset, Step, Switch, Undo, Until)
 """These are about the moment shown, so they wait until a replay has led there."""
 
 
@@ -85,6 +86,11 @@ async def handle(run: Session | ComparedRun, viewer: Viewer, message: Any) -> No
             case Seek(t=t):
                 if session.latest_seek in (None, message):
                     await session.seek(t)
+            case Reset():
+                was_playing = session.playback.playing
+                await session.seek(0.0)
+                if was_playing:
+                    session.play()
             case Step(what=what, back=back):
                 await session.step(what, back)
             case Command(event=event):

@@ -86,11 +86,11 @@ class Frames:
 
     def encode(self, batch: TraceBatch, shown: Shown) -> bytes:
         """The frame, with what happened since the last one."""
-        sends, drops = self._flights(batch, shown)
+        sends, drops, left_out = self._flights(batch, shown)
         if not shown:
             self._in_flight.extend(sends)
         events = binary_frames.events(self._layers, sends, drops, batch.samples, batch.deliveries)
-        return self._frame(self.complete, [*self._sections, *events])
+        return self._frame(self.complete, [*self._sections, *events], left_out)
 
     def for_newcomers(self) -> bytes:
         """The state as of the last frame, with the traffic that was in the air."""
@@ -100,7 +100,7 @@ class Frames:
             flying = [row for row in self._in_flight if row[0] + row[1] >= state.t and row not in drawn]
             samples = self.run.samples[-1:] if self.run is not self._present else []
             events = binary_frames.events(self._layers, [*path, *flying], samples=samples)
-            self._newcomers = self._frame(True, [*state.full(), *events])
+            self._newcomers = self._frame(True, [*state.full(), *events], 0)
         return self._newcomers
 
     def _latest_path(self) -> list[Send]:
@@ -123,26 +123,33 @@ class Frames:
         targets = (to,) if to >= 0 else views.receivers(self.run.simulation, v, kind)
         return [(t, delay, v, w, *fields, kind) for w in targets]
 
-    def _frame(self, complete: bool, sections: list[bytes]) -> bytes:
+    def _frame(self, complete: bool, sections: list[bytes], left_out: int) -> bytes:
         kind, state = binary_frames.FULL if complete else binary_frames.DELTA, self.state
         n, m = len(state.positions), len(state.links)
-        return binary_frames.frame(kind, self.number, state.t, n, m, self.world.epoch, sections)
+        return binary_frames.frame(kind, self.number, state.t, n, m, self.world.epoch, sections, left_out)
 
-    def _flights(self, batch: TraceBatch, shown: Shown) -> tuple[list[Send], list[Drop]]:
-        """Messages that took off and were lost: traffic and what is `shown`, as many as a frame has room for."""
+    def _flights(self, batch: TraceBatch, shown: Shown) -> tuple[list[Send], list[Drop], int]:
+        """Messages that took off and were lost: traffic and what is `shown`. Last: how many found no room."""
         records = batch.traffic
         if shown:  # traffic first: it must not be crowded out
             records = records + [r for r in batch.records if self._is_shown(r, shown)]
         sends: list[Send] = []
         drops: list[Drop] = []
+        left_out = 0
         for record in records:
-            if record[0] == self._takes_off and len(sends) < MAX_SENDS:
+            if record[0] == self._takes_off and left_out:
+                left_out += 1  # at least: nobody needs its receivers
+            elif record[0] == self._takes_off:
                 _, t, _, until, v, to, kind, m = record
                 delay = until - t if record[0] == AIRBORNE else self._delay_s
-                sends += self._rows(t, delay, v, to, kind, m)
+                rows = self._rows(t, delay, v, to, kind, m)
+                if len(sends) + len(rows) > MAX_SENDS:
+                    left_out += len(rows)
+                else:
+                    sends += rows
             elif record[0] == DROP and len(drops) < MAX_SENDS:
                 drops.append((record[1], record[4], record[3], record[5], record[6]))
-        return sends[:MAX_SENDS], drops
+        return sends, drops, left_out
 
     def _is_shown(self, record: Record, shown: Shown) -> bool:
         """Whether a record that is no traffic is wanted."""

@@ -59,6 +59,12 @@ class Seek(Strict):
     )
 
 
+class Reset(Strict):
+    """Deprecated: `seek` to 0, and `play` if the run was playing."""
+
+    type: Literal["reset"]
+
+
 class Until(Strict):
     """Play until this happens next, then pause."""
 
@@ -234,6 +240,7 @@ ClientMessage: TypeAlias = Annotated[
     | Play
     | Pause
     | Seek
+    | Reset
     | Until
     | Speed
     | Step
@@ -370,6 +377,7 @@ class RunState(Outgoing):
         True, description="false: the server's disk refuses, so that a restart would lose the run"
     )
     recovery: Recovery
+    repair: Recovery = Field(description="deprecated: the same as `recovery`")
     hunt: Hunt | None = None
     warnings: list[Short] = Field(
         [], description="what parameters do, by themselves or to this network now, that one might not expect"

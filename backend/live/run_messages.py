@@ -66,6 +66,12 @@ def run_state(
     """How the run stands."""
     recovery, round_s = run.recoveries.last, run.round_s
     seconds = recovery.seconds()
+    latest = Recovery(
+        t=recovery.t,
+        caused_by=recovery.caused_by,
+        seconds=seconds,
+        rounds=[rounds(s, round_s) for s in seconds],
+    )
     return RunState(
         t=run.now,
         present=None if playback.present is None else playback.present.t,
@@ -89,12 +95,8 @@ def run_state(
         redoable=redoable,
         jumps=jumps,
         saved=saved,
-        recovery=Recovery(
-            t=recovery.t,
-            caused_by=recovery.caused_by,
-            seconds=seconds,
-            rounds=[rounds(s, round_s) for s in seconds],
-        ),
+        recovery=latest,
+        repair=latest,
         hunt=hunt,
         warnings=warnings,
     )

@@ -23,7 +23,7 @@ from backend.live.actor import Action, Actor
 from backend.live.branches import Branch, Branches
 from backend.live.breakpoint import Breakpoint
 from backend.live.broadcast import Broadcast
-from backend.live.clock import MAX_LAG_S, SLICE_S, Load, Slices, cpu_time
+from backend.live.clock import MAX_LAG_S, Load, Slices, cpu_time
 from backend.live.comparison import Comparison
 from backend.live.hall import Hall
 from backend.live.prepared import Prepared, PreparedRun, key_of
@@ -40,8 +40,6 @@ from engine.scenario.scenario import as_document
 
 log = logging.getLogger("ringcast")
 
-FRAME_S = 0.05
-"""Between two frames."""
 REPLAY_FRAME_S = 0.25
 FOLLOW_S = 0.25
 """While another session replays for this one, too, it looks so often how far that is."""
@@ -92,7 +90,9 @@ class Session(Actor):
         stored_branches.restore(self.branches, start.branches)
         self.broadcast = Broadcast(run, self.playback, self.branches, self.first_command, self.expected)
         self.hall = Hall(self.broadcast, start.led)
-        self.snapshots = Snapshots(int(settings.snapshots_mb * 1e6), self.first_command, run)
+        self.snapshots = Snapshots(
+            int(settings.snapshots_mb * 1e6), self.first_command, run, settings.undo_nodes
+        )
         if run.now > 0.0:
             self.snapshots.played(START_S)
         self.changed = True  # since it was last written to disk
@@ -101,7 +101,7 @@ class Session(Actor):
         self.set_back: float | None = None  # where it was found after the server had been killed
         self._document = (run.scenario, as_document(run.scenario))
         self.load = load or Load()
-        self._slices = Slices(SLICE_S, self.load)
+        self._slices = Slices(settings.slice_s, self.load)
         self._next_frame = 0.0
         self.latest_seek: messages.Seek | None = None
         self.comparison = Comparison(self)
@@ -321,7 +321,7 @@ class Session(Actor):
         self.broadcast.emit(now, at_once)
         self.comparison.emit(now, at_once)
         took = self.clock() - now
-        pause = REPLAY_FRAME_S if self.playback.replaying else FRAME_S
+        pause = REPLAY_FRAME_S if self.playback.replaying else self.settings.frame_s
         # On time with the last frame, so that the pace is even, but never right behind it.
         self._next_frame = max(self._next_frame + pause, now + max(0.6 * pause, FRAME_SHARE * took))
 

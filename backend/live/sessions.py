@@ -37,8 +37,6 @@ log = logging.getLogger("ringcast")
 
 T = TypeVar("T")
 
-STOP_S = 4.0
-"""Time for putting all sessions on disk when the server stops."""
 JANITOR_S = 1.0
 SAVE_S = 5.0
 """What is not confirmed, such as the name of a branch, is written at most this often."""
@@ -298,11 +296,11 @@ class Sessions:
             log.error("old sessions and links could not be deleted: %s", error)
 
     async def close(self) -> None:
-        """Park everything, small networks first. After `STOP_S` seconds only documents are written, to be replayed."""
+        """Park everything, small networks first. After `stop_s` seconds only documents are written, to be replayed."""
         self.closing = True
         if self._janitor is not None:
             self._janitor.cancel()
-        end = time.monotonic() + STOP_S
+        end = time.monotonic() + self.settings.stop_s
         sessions = sorted(self.live.values(), key=lambda s: len(s.run.network.ids))
         self.live.clear()
         message = "the server stops; the session is kept and comes back with it"

@@ -57,14 +57,15 @@ class Snapshot:
 
 
 class Snapshots:
-    """The snapshots of one session, by time; `most_bytes` in all of them together.
+    """The snapshots of one session, by time; `most_bytes` and `most_nodes` in all of them together.
 
     The first `planned` events of the document are the same on every branch. `run`: the first one.
     """
 
-    def __init__(self, most_bytes: int, planned: int, run: Run) -> None:
+    def __init__(self, most_bytes: int, planned: int, run: Run, most_nodes: int | None = None) -> None:
         self.most_bytes, self.planned, self.events_per_s = most_bytes, planned, run.events_per_s
         self.engine = run.engine
+        self.most_nodes = inf if most_nodes is None else most_nodes
         self.all: list[Snapshot] = []
         self._cost_s = 0.0
         self._played_s = 0.0
@@ -81,7 +82,8 @@ class Snapshots:
 
     def add(self, run: Run) -> Snapshot | None:
         """Take a snapshot now, unless the network is too large for that, or the run is not judged."""
-        if run.sample_s == inf or BYTES_A_NODE[self.engine] * len(run.network.ids) > self.most_bytes:
+        n = len(run.network.ids)
+        if run.sample_s == inf or BYTES_A_NODE[self.engine] * n > self.most_bytes or n > self.most_nodes:
             return None
         start = cpu_time()
         given = commands_given(run, self.planned)
@@ -90,14 +92,14 @@ class Snapshots:
         data = zlib.compress(run.kept(), 1)
         taken = Snapshot(run.now, run.events, given, latest, data)
         insort(self.all, taken, key=lambda snapshot: snapshot.t)
-        self._thin_out()
+        self._thin_out(n)
         self._cost_s = cpu_time() - start
         self._played_s = 0.0
         return taken
 
-    def _thin_out(self) -> None:
+    def _thin_out(self, nodes: int) -> None:
         kept, size = self.all, sum(len(snapshot.data) for snapshot in self.all)
-        while size > self.most_bytes and len(kept) > 1:
+        while (size > self.most_bytes or nodes * len(kept) > self.most_nodes) and len(kept) > 1:
             now = kept[-1].t + RECENT_S
             gaps = (
                 (kept[i + 1].t - kept[i - 1].t) / (now - kept[i].t) if i else kept[1].t / now

@@ -18,6 +18,7 @@ class Frame:
     n: int
     m: int
     epoch: int
+    left_out: int
     columns: dict[int, tuple[list[int] | None, list[int]]] = field(default_factory=dict)
     links: tuple[list[int] | None, list[int]] | None = None
     positions: tuple[list[int] | None, list[list[int]]] | None = None
@@ -47,8 +48,8 @@ def decode(data: bytes) -> Frame:
     magic, version, kind = data[:2], data[2], data[3]
     assert (magic, version) == (b"RC", 1)
     assert kind in (1, 2)
-    number, t, n, m, epoch, sections = struct.unpack_from("<IdIIIH", data, 4)
-    frame = Frame(kind, number, t, n, m, epoch)
+    number, t, n, m, epoch, sections, left_out = struct.unpack_from("<IdIIIHH", data, 4)
+    frame = Frame(kind, number, t, n, m, epoch, left_out)
     at = 32
     for _ in range(sections):
         tag, id, zero, count = struct.unpack_from("<BBHI", data, at)

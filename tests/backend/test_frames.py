@@ -12,12 +12,12 @@ I32 = st.integers(-(2**31), 2**31 - 1)
 
 
 def whole(kind: int, sections: list[bytes], n: int, m: int, number: int = 7) -> bytes:
-    return binary_frames.frame(kind, number, 1.5, n, m, 3, sections)
+    return binary_frames.frame(kind, number, 1.5, n, m, 3, sections, 2)
 
 
 def test_the_header_is_as_documented() -> None:
-    data = binary_frames.frame(binary_frames.FULL, 9, 2.25, 5, 4, 3, [])
-    assert data.hex() == "5243010109000000000000000000024005000000040000000300000000000000"
+    data = binary_frames.frame(binary_frames.FULL, 9, 2.25, 5, 4, 3, [], 17)
+    assert data.hex() == "5243010109000000000000000000024005000000040000000300000000001100"
 
 
 @given(st.lists(I32, min_size=1, max_size=60), st.data())
@@ -71,7 +71,7 @@ def test_what_happened_comes_out_as_it_went_in() -> None:
     assert found.drops == drops
     assert found.samples == samples
     assert found.deliveries == deliveries
-    assert (found.number, found.epoch) == (7, 3)
+    assert (found.number, found.epoch, found.left_out) == (7, 3, 2)
 
 
 def test_a_change_everywhere_is_sent_as_a_full_column() -> None:

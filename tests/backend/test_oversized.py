@@ -60,6 +60,7 @@ def test_no_request_builds_a_large_network(
         for address, body in (
             ("sessions", {"scenario": document}),
             ("sessions", {"link": link}),
+            ("scenarios/check", document),
             ("networks", document),
             ("unlink", {"fragment": link}),
             ("links", {"fragment": link}),

@@ -18,7 +18,7 @@ from backend.errors import Problem, Refusal
 from backend.http.errors import answer
 from backend.http.players.process import Ended, PlayerProcess, Response
 from backend.live.messages import Bye, Close
-from backend.live.sessions import STOP_S, unknown
+from backend.live.sessions import unknown
 from backend.live.viewer import close_reason
 from backend.settings import Settings
 
@@ -29,6 +29,7 @@ log = logging.getLogger("ringcast")
 
 SESSIONS = "/api/sessions"
 CHECKS = (
+    "/api/scenarios/check",
     "/api/unlink",
     "/api/moments",
     "/api/networks",
@@ -44,7 +45,7 @@ WITHOUT_RUN = ("", "/scenario")
 """What can be told of a session on disk without waking it."""
 IDLE_S = 3.0
 PATIENCE_S = 2.0
-"""Beyond `STOP_S`, for a process that puts its session on disk."""
+"""Beyond `Settings.stop_s`, for a process that puts its session on disk."""
 MOST_FAULTS = 2
 """After so many faults, a session is not tried again for `FORGIVE_S`."""
 FORGIVE_S = 600.0
@@ -119,7 +120,7 @@ class Players:
                     del self._faults[id]
 
     async def _stop(self, process: PlayerProcess) -> None:
-        await process.stop(STOP_S + PATIENCE_S)
+        await process.stop(self.state.settings.stop_s + PATIENCE_S)
 
     async def delete(self, id: str, reason: str) -> None:
         """End a session for good, even if it hangs, and tell its viewers why."""

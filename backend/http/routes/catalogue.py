@@ -2,6 +2,7 @@
 
 import asyncio
 import re
+import time
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Query, Request
@@ -12,6 +13,7 @@ from backend.http import json_schemas
 from backend.http.addresses import http_url, lan_host
 from backend.http.bodies import (
     Caution,
+    Checked,
     Document,
     Health,
     MovementFile,
@@ -22,6 +24,7 @@ from backend.http.bodies import (
 )
 from backend.http.errors import refusals
 from backend.http.services import Server
+from backend.live.limits import build
 from backend.protocols import Protocol
 from backend.static_page import docs
 from engine import ENGINE_VERSION
@@ -31,6 +34,7 @@ from engine.networks.builtin import CatalogueEntry, catalogue
 from engine.networks.formats.registry import FORMATS
 from engine.radios.registry import load_radio
 from engine.registry import describe, parameters, protocol, protocols, warnings
+from engine.scenario.scenario import load_scenario
 
 router = APIRouter(prefix="/api", tags=["catalogue"])
 Name = Annotated[str, Path(max_length=100)]
@@ -45,6 +49,7 @@ async def health(server: Server, request: Request) -> Health:
         version=ENGINE_VERSION,
         sessions=len(playing.live),
         viewers=playing.viewers,
+        uptime_s=round(time.monotonic() - server.started, 1),
         lan_url=http_url(lan, request.scope["server"][1], request.url.is_secure) if lan else None,
         page_file=server.settings.page_file.is_file(),
         docs=docs() is not None,
@@ -68,7 +73,9 @@ async def network(
 @router.get("/formats")
 async def formats() -> list[NetworkFormat]:
     """The formats that POST /api/networks reads."""
-    return [NetworkFormat(name=form.name, title=form.title) for form in FORMATS]
+    return [
+        NetworkFormat(name=form.name, title=form.title, writable=form.write is not None) for form in FORMATS
+    ]
 
 
 @router.post(
@@ -159,3 +166,11 @@ async def schema(name: Name) -> dict[str, Any]:
 def named(text: str, names: list[str]) -> list[str]:
     """Those of the names that the text has, in its order."""
     return [word for word in dict.fromkeys(re.findall(r"\w+", text)) if word in names]
+
+
+@router.post("/scenarios/check", responses=refusals(413, 429))
+async def check(server: Server, request: Request, scenario: Document) -> Checked:
+    """Whether a scenario can be run; a refusal says why not."""
+    server.rates.take(request)
+    run = await asyncio.to_thread(lambda: build(load_scenario(scenario), server.settings))
+    return Checked(nodes=len(run.network.ids), links=len(run.network.links), events=len(run.scenario.events))

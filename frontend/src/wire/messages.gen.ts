@@ -92,6 +92,14 @@ export interface Challenge {
   solution: Record<string, unknown>;
 }
 
+/** A scenario that can be run. */
+export interface Checked {
+  ok: true;
+  nodes: number;
+  links: number;
+  events: number;
+}
+
 /** One value of a parameter that is chosen from a list. */
 export interface Choice {
   value: string;
@@ -359,6 +367,7 @@ export interface Health {
   /** in memory */
   sessions: number;
   viewers: number;
+  uptime_s: number;
   /** where other machines on the network open the page; null: nowhere */
   lan_url: string | null;
   /** whether /ringcast.html is there: the page as a file without a server */
@@ -609,6 +618,8 @@ export interface NetworkFacts {
 export interface NetworkFormat {
   name: string;
   title: string;
+  /** `ringcast topology --to` can write it */
+  writable: boolean;
 }
 
 /** Where a new session starts from: exactly one of `scenario`, `link`, `example`. */
@@ -858,6 +869,11 @@ export interface Rename {
   name: string;
 }
 
+/** Deprecated: `seek` to 0, and `play` if the run was playing. */
+export interface Reset {
+  type: 'reset';
+}
+
 /** How a run does in a lesson's challenge. */
 export interface Result {
   /** other run: not one of the challenge */
@@ -920,6 +936,8 @@ export interface RunState {
   /** false: the server's disk refuses, so that a restart would lose the run */
   saved: boolean;
   recovery: Recovery;
+  /** deprecated: the same as `recovery` */
+  repair: Recovery;
   hunt: Hunt | null;
   /** what parameters do, by themselves or to this network now, that one might not expect */
   warnings: string[];
@@ -1399,6 +1417,7 @@ export type ClientMessage =
   | Play
   | Pause
   | Seek
+  | Reset
   | Until
   | Speed
   | Step
