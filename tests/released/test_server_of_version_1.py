@@ -1,0 +1,84 @@
+"""The routes, messages, settings and commands of 1.0.0 do what its documentation said."""
+
+import re
+
+import pytest
+
+from backend.settings import Settings
+from tests.backend.support import LINE, kind, serving, settings_for, wait_for
+
+
+@pytest.mark.parametrize("processes", [False, True])
+def test_a_scenario_is_checked(tmp_path, processes):
+    with serving(settings_for(tmp_path, processes=processes, max_nodes=5)) as server:
+        answer = server.http.post("/api/scenarios/check", json=LINE)
+        assert answer.json() == {"ok": True, "nodes": 5, "links": 4, "events": 1}
+        for path, value in (("seed", -1), ("topology", {"kind": "line", "n": 6})):
+            answer = server.http.post("/api/scenarios/check", json={**LINE, path: value})
+            assert (answer.status_code, answer.json()["error"]["path"]) == (422, path)
+
+
+def test_the_uptime_grows(server_of):
+    http = server_of("1.0.0").http
+    first = http.get("/api/health").json()["uptime_s"]
+    wait_for(lambda: http.get("/api/health").json()["uptime_s"] > first >= 0, "a longer uptime")
+
+
+def test_formats_say_whether_they_are_writable(server_of):
+    writable = {form["name"]: form["writable"] for form in server_of("1.0.0").http.get("/api/formats").json()}
+    assert (writable["graphml"], writable["cooja"]) == (True, False)
+
+
+@pytest.mark.parametrize("playing", [False, True])
+def test_reset_goes_back_to_the_start_and_time_goes_on_if_it_did(server_of, playing):
+    server = server_of("1.0.0")
+    session = server.create({"scenario": LINE, "from_s": 50, "play": playing})
+    server.http.get(f"/api/sessions/{session['id']}/report")  # waits for the replay
+    with server.viewer(session) as viewer:
+        viewer.send(type="reset")
+        run = viewer.until(lambda m: kind(m) == "run" and m["t"] < 50 and m["replaying"] is None)
+        assert run["repair"] == run["recovery"]
+        if playing:
+            viewer.until(lambda m: kind(m) == "run" and 0 < m["t"] < 50 and m["playing"])
+        else:
+            assert (run["t"], run["playing"]) == (0, False)
+
+
+def settings(folder, **env):
+    return Settings.from_env({f"RINGCAST_{name}": value for name, value in env.items()}, data=folder)
+
+
+def test_the_times_of_frames_and_slices_reach_the_session(tmp_path):
+    with serving(settings(tmp_path, FRAME_S="5000", SLICE_S="0.002")) as server:
+        made = server.create({"scenario": LINE})
+        session = server.sessions.live[made["id"]]
+        assert session._slices.slice_s == 0.002
+        with server.viewer(made):
+            wait_for(lambda: session._next_frame > session.clock() + 1000, "a late frame")
+
+
+@pytest.mark.parametrize(("nodes", "kept"), [("0", 0), ("12", 2), ("", 4)])
+def test_undo_nodes_limits_the_snapshots(tmp_path, nodes, kept):
+    with serving(settings(tmp_path, UNDO_NODES=nodes)) as server:
+        session = server.sessions.live[server.create()["id"]]
+        run = session.snapshots.run_towards(session.run.scenario, 0.0)
+        for t in range(1, 5):
+            run.advance(t)
+            session.snapshots.add(run)
+        assert len(session.snapshots.all) == kept
+
+
+@pytest.mark.parametrize(("seconds", "has_snapshot"), [("1e-9", False), ("1000", True)])
+def test_a_server_without_time_to_stop_writes_only_documents(tmp_path, seconds, has_snapshot):
+    with serving(settings(tmp_path, STOP_S=seconds)) as server:
+        id = server.create()["id"]
+    with serving(settings(tmp_path)) as server:
+        assert (server.server.state.store.load(id).snapshot is not None) == has_snapshot
+
+
+@pytest.mark.parametrize(("command", "memory"), [("bench", 0), ("bench interpreted", 20)])
+def test_the_benchmark_of_the_interpreted_engine(ringcast, command, memory):
+    text = ringcast(*command.split(), "--nodes", 30, "--repeat", 1, "--memory-nodes", memory)
+    assert text.startswith("30 nodes")
+    assert re.search(r"SimPy, lean +[\d.]+ +1\.00 ", text)
+    assert ("on 20 nodes: peak memory" in text) == bool(memory)

@@ -1,0 +1,99 @@
+"""Documents, links, sessions and sweeps of released versions open whole, and keep their results."""
+
+import csv
+import io
+import json
+
+import pytest
+
+from backend.jobs import folders
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from engine.sweeps import load_sweep
+from tests.backend.support import kind
+from tests.released.support import CORRECTED, HERE, each, frozen, keeps_digest, versions
+
+each_sweep = pytest.mark.parametrize("version", versions("sweep.json"))
+
+
+def get(server, path):
+    return server.http.get(f"/api/{path}").raise_for_status()
+
+
+def table(text):
+    return list(csv.DictReader(io.StringIO(text)))
+
+
+@each("runs.json")
+def test_a_document_keeps_its_digest_unless_it_is_listed_as_corrected(ringcast, version, name, then):
+    file = HERE / version / "scenarios" / f"{name}.json"
+    report = json.loads(ringcast("run", file, "--engine", "interpreted", "--report", "-"))
+    assert report["end_s"] == then["t"]
+    assert (report["digest"] == then["digest"]) == keeps_digest(version, name), "see corrected/README.md"
+
+
+def test_every_correction_names_a_scenario_and_a_reason():
+    assert set(CORRECTED) <= {path.stem for path in HERE.glob("*/scenarios/*.json")}
+    assert all(CORRECTED.values())
+
+
+@each("runs.json")
+def test_a_link_opens(server_of, version, name, then):
+    server = server_of(version)
+    assert get(server, f"links/{then['short']}").json()["fragment"] == then["link"]
+    session = server.create({"link": then["link"]})
+    report = get(server, f"sessions/{session['id']}/report").json()
+    assert report["end_s"] == then["t"]
+    if keeps_digest(version, name):
+        assert report["digest"] == then["digest"]
+    else:
+        assert version in session["note"]
+
+
+@each("sessions.json")
+def test_a_session_comes_back_with_its_branches(server_of, version, name, then):
+    server = server_of(version)
+    get(server, f"sessions/{then['id']}/report")  # waits for the replay
+    with server.viewer({**then, "ws": f"/ws/{then['id']}"}) as viewer:
+        welcome = viewer.all("welcome")[0]
+        assert (welcome["role"], welcome["run"]["t"]) == ("owner", then["t"])
+        assert welcome["scenario"].get("events", []) == then["events"]
+        if keeps_digest(version, name):
+            assert welcome["run"]["digest"] == then["digest"]
+        else:
+            assert version in welcome["note"]
+        others = [{key: b[key] for key in ("id", "name", "t")} for b in welcome["branches"]["others"]]
+        assert others == then["branches"]
+        for branch in others:
+            viewer.send(type="switch", ref=1, branch=branch["id"])
+            run = viewer.until(
+                lambda m, t=branch["t"]: kind(m) == "run" and m["t"] == t and not m["replaying"]
+            )
+            assert run["digest"] == then["branch_digest"]
+
+
+@each_sweep
+def test_a_sweep_has_its_results(server_of, version):
+    server, results = server_of(version), frozen(version, "sweep-results.json")
+    sweep = f"sweeps/{results['id']}"
+    assert get(server, sweep).json()["state"] == "done"
+    for name in ("rows.csv", "summary.csv"):
+        for now, then in zip(table(get(server, f"{sweep}/{name}").text), table(results[name]), strict=True):
+            assert then.items() <= now.items()
+    for part in ("document", "summary", "runs/0", "runs/0/network", "dots?metric=delivery_ratio"):
+        assert get(server, f"{sweep}/{part}").json()
+
+
+@each_sweep
+def test_a_sweep_is_found_without_the_database(server_of, version):
+    (entry,) = folders.recover(server_of(version).settings.data / "sweeps", set())
+    assert (entry.id, entry.state) == (frozen(version, "sweep-results.json")["id"], "done")
+
+
+@each_sweep
+def test_the_document_of_a_row_has_its_digest(version):
+    scenario = load_scenario(load_sweep(frozen(version, "sweep.json")).document(0))
+    run = Run(scenario)
+    run.advance(scenario.duration_s)
+    row = table(frozen(version, "sweep-results.json")["rows.csv"])[0]
+    assert (run.digest == row["digest"]) == keeps_digest(version, scenario.protocol.name)
