@@ -42,6 +42,27 @@ def overlap(a: Area, b: Area) -> Area:
     return Area(max(a.left, b.left), min(a.right, b.right), max(a.top, b.top), min(a.bottom, b.bottom))
 
 
+def overlaps(a: Area, b: Area) -> bool:
+    """Whether two rectangles have more in common than an edge."""
+    return shared(a.left, a.right, b.left, b.right) > 0 and shared(a.top, a.bottom, b.top, b.bottom) > 0
+
+
+def fits(a: Area, b: Area, d: int) -> bool:
+    """Whether b lies behind all of edge d of a."""
+    begin = UP if d < UP else LEFT
+    return is_behind(a, b, d) and b[begin] <= a[begin] and a[begin + 1] <= b[begin + 1]
+
+
+def with_edge(a: Area, d: int, at: int) -> Area:
+    """The rectangle with edge d elsewhere."""
+    return Area(
+        at if d == LEFT else a.left,
+        at if d == RIGHT else a.right,
+        at if d == UP else a.top,
+        at if d == DOWN else a.bottom,
+    )
+
+
 def distance_to(a: Area, x: int, y: int) -> int:
     """How far a place is from a rectangle, along both axes together; 0: inside."""
     return max(a.left - x, x - a.right + 1, 0) + max(a.top - y, y - a.bottom + 1, 0)

@@ -1,15 +1,15 @@
-"""Zones: rectangles that tile the area, one for the peers of each place. Stabilises: as the parameter `zones` says.
+"""Zones: rectangles that tile the area, one for the peers of each place. Stabilises: yes, by experiment.
 
 Source: SPINE §3.1, which takes them from CAN. The place of a peer is that of its router, 0 to 2^20 - 1 along both axes.
+A client keeps its place until its router is farther from it than `handover` (SPINE §3.2).
 
 `places`: halve the area, then both halves across the other axis, and so on. Of these cuts only those count that have peers
 on both sides. The first such cut between two peers follows from their two places (`cut`), so whoever knows its neighbours
 knows its zone: nothing is granted, split or merged, and when a neighbour falls silent, the cut between the two is gone.
-Stabilises: yes, by experiment.
 
 `joined`: SPINE's own rule. Whoever has the place of a newcomer in its zone halves it between the two (`halve`), so zones
 depend on who came first. Each peer begins with an overlay of its own, named after it, and joins any smaller one that it
-hears of. Stabilises: no. A zone whose peers have failed or moved away stays empty.
+hears of. Neighbours merge a zone whose peers have failed or moved away (`engine.layers.zone_repair`).
 
   JOIN   from zone to zone towards a place: who is there? A peer asks for its own place, starting at any node, and for the
          places behind an edge where it knows nobody.
@@ -18,14 +18,12 @@ hears of. Stabilises: no. A zone whose peers have failed or moved away stays emp
 """
 
 from collections.abc import Callable
-from typing import Annotated, Any, NamedTuple, Protocol
+from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import (
     NONE,
     Column,
-    Env,
     Flag,
-    Input,
     Int,
     Ints,
     Judge,
@@ -35,38 +33,38 @@ from engine.core.declare import (
     Param,
     Period,
     RoutedNet,
-    Seconds,
-    Table,
-    TooSmall,
 )
 from engine.layers import zone_sizes
-from engine.layers.rectangles import SIDE, UP, Area, cut, distance_to, halve, is_behind, is_near, overlap
+from engine.layers.rectangles import (
+    SIDE,
+    UP,
+    Area,
+    cut,
+    distance_to,
+    halve,
+    is_near,
+    overlap,
+    overlaps,
+)
 from engine.layers.truth import Truth
-
-PLACES, JOINED = range(2)  # of the choice `zones`
-
-
-class Zones(NamedTuple):
-    """A peer's place and zone, and those of its contacts."""
-
-    home: Annotated[Column[int], Input("router", 0, "node")]
-    is_peer: Annotated[Column[int], Input("takes part; the others only forward", 0, 1)]
-    x: Annotated[Column[int], Input("x", 0, SIDE)]
-    y: Annotated[Column[int], Input("y", 0, SIDE)]
-    overlay: Annotated[Column[int], NodeId("first peer of its overlay", "self")]
-    left: Annotated[Column[int], Int("left edge", 0, SIDE)]
-    right: Annotated[Column[int], Int("right edge", 0, SIDE, SIDE)]
-    top: Annotated[Column[int], Int("upper edge", 0, SIDE)]
-    bottom: Annotated[Column[int], Int("lower edge", 0, SIDE, SIDE)]
-    full: Annotated[Column[int], TooSmall(parameter="contacts")]
-    contact: Annotated[Table[int], "contacts", NodeId("contact")]
-    heard: Annotated[Table[float], "contacts", Seconds("last heard")]
-    contact_x: Annotated[Table[int], "contacts", Int("its x", 0, SIDE)]
-    contact_y: Annotated[Table[int], "contacts", Int("its y", 0, SIDE)]
-    contact_left: Annotated[Table[int], "contacts", Int("its left edge", 0, SIDE)]
-    contact_right: Annotated[Table[int], "contacts", Int("its right edge", 0, SIDE)]
-    contact_top: Annotated[Table[int], "contacts", Int("its upper edge", 0, SIDE)]
-    contact_bottom: Annotated[Table[int], "contacts", Int("its lower edge", 0, SIDE)]
+from engine.layers.zone_repair import Dissolve, enter, give_back, merge, note_loss, on_dissolve, repair
+from engine.layers.zone_state import (
+    HANDOVER,
+    JOINED,
+    PLACES,
+    Zones,
+    ZonesState,
+    find_contact,
+    gap,
+    is_mate,
+    listed,
+    place_of,
+    set_zone,
+    write_contact,
+    zone_of,
+    zone_of_contact,
+)
+from engine.layers.zone_state import leads as leads
 
 
 class Join(NamedTuple):
@@ -112,98 +110,6 @@ class Grant(NamedTuple):
     contacts: Annotated[Ints, NodeId("contact")]
 
 
-class ZonesState(Protocol):
-    """A stack with zones."""
-
-    @property
-    def env(self) -> Env: ...
-    @property
-    def par(self) -> Any: ...
-    @property
-    def zones(self) -> Zones: ...
-
-
-# --- what a peer knows
-
-
-def zone_of(st: ZonesState, v: int) -> Area:
-    """The zone of node v."""
-    z = st.zones
-    return Area(z.left[v], z.right[v], z.top[v], z.bottom[v])
-
-
-def set_zone(st: ZonesState, v: int, area: Area) -> None:
-    z = st.zones
-    z.left[v], z.right[v], z.top[v], z.bottom[v] = area.left, area.right, area.top, area.bottom
-
-
-def zone_of_contact(st: ZonesState, v: int, k: int) -> Area:
-    """The zone of the k-th contact, as v knows it."""
-    z = st.zones
-    return Area(z.contact_left[v][k], z.contact_right[v][k], z.contact_top[v][k], z.contact_bottom[v][k])
-
-
-def find_contact(st: ZonesState, v: int, w: int) -> int:
-    """Where w is among the contacts of v, or NONE. For w = NONE: a free place."""
-    contact = st.zones.contact[v]
-    for k in range(len(contact)):
-        if contact[k] == w:
-            return k
-    return NONE
-
-
-def write_contact(st: ZonesState, net: RoutedNet, v: int, w: int, x: int, y: int, area: Area) -> int:
-    """Note the place and zone of a peer among the contacts; NONE: there is no room."""
-    z, k = st.zones, find_contact(st, v, w)
-    if k == NONE:
-        k = find_contact(st, v, NONE)
-    if k == NONE:
-        z.full[v] = 1
-    else:
-        z.contact[v][k], z.heard[v][k], z.contact_x[v][k], z.contact_y[v][k] = w, net.now(), x, y
-        z.contact_left[v][k], z.contact_right[v][k] = area.left, area.right
-        z.contact_top[v][k], z.contact_bottom[v][k] = area.top, area.bottom
-    return k
-
-
-def listed(st: ZonesState, v: int) -> int:
-    """How many places for contacts a message carries: all that are in use, and the padding."""
-    contact = st.zones.contact[v]
-    end = len(contact)
-    while end > st.par.padding and contact[end - 1] == NONE:
-        end -= 1
-    return end
-
-
-def is_mate(st: ZonesState, v: int, k: int) -> bool:
-    """Whether the k-th contact is a peer of v's own zone."""
-    z = st.zones
-    return z.contact[v][k] != NONE and z.contact_x[v][k] == z.x[v] and z.contact_y[v][k] == z.y[v]
-
-
-def leads(st: ZonesState, v: int, k: int, d: int) -> bool:
-    """Whether the zone of the k-th contact lies behind edge d of v's."""
-    return st.zones.contact[v][k] != NONE and is_behind(zone_of(st, v), zone_of_contact(st, v, k), d)
-
-
-def gap(st: ZonesState, v: int, d: int) -> int:
-    """Where along edge d the first piece begins behind which v knows nobody; NONE: nowhere, or the area ends there."""
-    mine = zone_of(st, v)
-    if mine[d] == (SIDE if d & 1 else 0):
-        return NONE
-    at, end = (mine.top, mine.bottom) if d < UP else (mine.left, mine.right)
-    goes_on = True
-    while goes_on and at < end:
-        goes_on = False
-        for k in range(len(st.zones.contact[v])):
-            if st.zones.contact[v][k] != NONE:
-                theirs = zone_of_contact(st, v, k)
-                begin, until = (theirs.top, theirs.bottom) if d < UP else (theirs.left, theirs.right)
-                if begin <= at < until and is_behind(mine, theirs, d):
-                    at, goes_on = until, True
-    return at if at < end else NONE
-
-
 # --- rules
 
 
@@ -212,12 +118,18 @@ def greet(st: ZonesState, net: RoutedNet, v: int) -> None:
     z, now = st.zones, net.now()
     if z.is_peer[v] == 0:
         return
+    x, y = place_of(st, v)
+    if st.par.zones == JOINED:
+        repair(st, net, v)
+    z.identity_x[v], z.identity_y[v] = x, y
     mine = zone_of(st, v) if st.par.zones == JOINED else Area(0, SIDE, 0, SIDE)
     for k in range(len(z.contact[v])):
         if not now - st.par.silent_s <= z.heard[v][k] <= now or z.contact[v][k] == v:
+            if st.par.zones == JOINED:
+                note_loss(st, v, k)
             z.contact[v][k] = NONE
         elif z.contact[v][k] != NONE and st.par.zones == PLACES:
-            mine = cut(mine, z.x[v], z.y[v], z.contact_x[v][k], z.contact_y[v][k])
+            mine = cut(mine, x, y, z.contact_x[v][k], z.contact_y[v][k])
     set_zone(st, v, mine)
     tell_contacts(st, net, v)
     close_gaps(st, net, v)
@@ -239,7 +151,8 @@ def search(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 def ask(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
     """Ask w who is at the own place."""
-    net.send(v, Join(w, v, v, st.zones.x[v], st.zones.y[v], 0, st.zones.overlay[v]))
+    x, y = place_of(st, v)
+    net.send(v, Join(w, v, v, x, y, 0, st.zones.overlay[v]))
 
 
 def close_gaps(st: ZonesState, net: RoutedNet, v: int) -> None:
@@ -256,9 +169,10 @@ def close_gaps(st: ZonesState, net: RoutedNet, v: int) -> None:
 def tell(st: ZonesState, net: RoutedNet, v: int, w: int, asks: int, size: int) -> None:
     """Send the own place and zone to w, with the first `size` places for contacts."""
     z, a = st.zones, zone_of(st, v)
+    x, y = place_of(st, v)
     net.send(
         v,
-        Zone(w, v, z.x[v], z.y[v], a.left, a.right, a.top, a.bottom, z.overlay[v], asks, size, z.contact[v]),
+        Zone(w, v, x, y, a.left, a.right, a.top, a.bottom, z.overlay[v], asks, size, z.contact[v]),
     )
 
 
@@ -308,9 +222,10 @@ def admit(st: ZonesState, net: RoutedNet, v: int, m: Join) -> None:
     if first != v:
         net.send(v, Join(first, v, m.peer, m.x, m.y, m.zones + 1, m.overlay))
         return
-    a = halve(before, m.x, m.y, z.x[v], z.y[v])
+    x, y = place_of(st, v)
+    a = halve(before, m.x, m.y, x, y)
     net.send(v, Grant(m.peer, v, z.overlay[v], a.left, a.right, a.top, a.bottom, listed(st, v), z.contact[v]))
-    set_zone(st, v, halve(before, z.x[v], z.y[v], m.x, m.y))
+    set_zone(st, v, halve(before, x, y, m.x, m.y))
     write_contact(st, net, v, m.peer, m.x, m.y, a)
     tell_contacts(st, net, v)
 
@@ -319,10 +234,7 @@ def on_grant(st: ZonesState, net: RoutedNet, v: int, j: int, m: Grant) -> None:
     """Move to another overlay, and forget the contacts in the old one."""
     z = st.zones
     if st.par.zones == JOINED and z.is_peer[v] == 1 and m.overlay < z.overlay[v]:
-        z.overlay[v] = m.overlay
-        set_zone(st, v, Area(m.left, m.right, m.top, m.bottom))
-        for k in range(len(z.contact[v])):
-            z.contact[v][k] = NONE
+        enter(st, v, m.overlay, Area(m.left, m.right, m.top, m.bottom))
         tell(st, net, v, m.sender, 1, 0)
         introduce(st, net, v, m.size, m.contacts)
 
@@ -338,12 +250,16 @@ def on_zone(st: ZonesState, net: RoutedNet, v: int, j: int, m: Zone) -> None:
     z, before, theirs = st.zones, zone_of(st, v), Area(m.left, m.right, m.top, m.bottom)
     if z.is_peer[v] == 0 or m.sender == v or m.sender == NONE:
         return
+    x, y = place_of(st, v)
     k, mine = find_contact(st, v, m.sender), before
     is_new, is_other = k == NONE, st.par.zones == JOINED and m.overlay != z.overlay[v]
     if st.par.zones == PLACES:
-        mine = cut(before, z.x[v], z.y[v], m.x, m.y)
-    elif m.x == z.x[v] and m.y == z.y[v] and not is_other:
-        mine = overlap(before, theirs)  # whoever has heard of the latest newcomer has the smaller zone
+        mine = cut(before, x, y, m.x, m.y)
+    elif m.x == x and m.y == y and not is_other:
+        merge(st, v, net.now())  # the sender may just have done so
+        mine = overlap(zone_of(st, v), theirs)  # who has heard of the latest newcomer has the smaller zone
+    elif not is_other:
+        mine = give_back(st, v, theirs)
     set_zone(st, v, mine)
     if is_other or (mine == before and not is_near(mine, theirs)):
         if k != NONE:
@@ -391,15 +307,16 @@ def update(st: ZonesState, truth: Any) -> bool:
     """Work out the right zones when a peer is at another place, or as joined has another zone."""
     z, right, changed = st.zones, truth.zones, False
     for v in range(st.env.n):
-        changed = changed or right.x[v] != z.x[v] or right.y[v] != z.y[v]
+        x, y = place_of(st, v)
+        changed = changed or right.x[v] != x or right.y[v] != y
+        right.x[v], right.y[v] = x, y
         if st.par.zones == JOINED and z.is_peer[v] == 1:
             changed = changed or right_zone(truth, v) != zone_of(st, v)
     for v in range(st.env.n if changed else 0):
         zone = zone_of(st, v) if st.par.zones == JOINED else Area(0, SIDE, 0, SIDE)
         for w in range(st.env.n):
             if st.par.zones == PLACES and are_connected(st, truth, v, w):
-                zone = cut(zone, z.x[v], z.y[v], z.x[w], z.y[w])
-        right.x[v], right.y[v] = z.x[v], z.y[v]
+                zone = cut(zone, right.x[v], right.y[v], right.x[w], right.y[w])
         right.left[v], right.right[v], right.top[v], right.bottom[v] = (
             zone.left,
             zone.right,
@@ -425,7 +342,7 @@ def judge(st: ZonesState, truth: Any, v: int) -> int:
         return 0
     for d in range(4):
         wrong += gap(st, v, d) != NONE if st.par.zones == JOINED else mine[d] != right[d]
-    wrong += distance_to(right, st.zones.x[v], st.zones.y[v]) > 0
+    wrong += distance_to(right, truth.zones.x[v], truth.zones.y[v]) > 0
     for w in range(st.env.n):
         theirs = right_zone(truth, w)
         needed = are_connected(st, truth, v, w) and is_near(right, theirs)
@@ -433,8 +350,7 @@ def judge(st: ZonesState, truth: Any, v: int) -> int:
         if needed and truth.zones.x[w] == truth.zones.x[v] and truth.zones.y[w] == truth.zones.y[v]:
             wrong += theirs != right
         elif needed:
-            both = overlap(theirs, right)
-            wrong += both.left < both.right and both.top < both.bottom
+            wrong += overlaps(theirs, right)
     return wrong
 
 
@@ -458,11 +374,12 @@ ZONES = Layer(
     summary="Rectangles that tile the area: one for the peers of each place.",
     state=Zones,
     every={greet: "hello_s", search: "search_s"},
-    on={Join: on_join, Zone: on_zone, Grant: on_grant},
+    on={Join: on_join, Zone: on_zone, Grant: on_grant, Dissolve: on_dissolve},
     messages=(
         Message(Join, "JOIN", "structure", "Who is at this place?"),
         Message(Zone, "ZONE", "structure", "My place and my zone."),
         Message(Grant, "GRANT", "structure", "A zone for a newcomer."),
+        Message(Dissolve, "DISSOLVE", "structure", "The zones cannot be merged: all peers join anew."),
     ),
     judge=Judge(at_node=judge, update=update, truth=RightZones),
     overlays={
@@ -477,7 +394,10 @@ ZONES = Layer(
             "What the zones depend on.",
             choices=(
                 ("places", "on the places of peers; they heal from any state"),
-                ("joined", "on the order in which peers joined, as in the paper; they do not heal"),
+                (
+                    "joined",
+                    "on the order in which peers joined, as in the paper; neighbours merge an empty zone",
+                ),
             ),
         ),
         Period("hello_s", 1.0, "Hello period", "How often a peer tells its contacts its zone."),
@@ -485,6 +405,7 @@ ZONES = Layer(
         Param(
             "silent_s", 2.5, "Silence", "A contact that was not heard for this long is gone.", 0.2, 300.0, "s"
         ),
+        HANDOVER,
         *zone_sizes.PARAMS,
     ),
 )

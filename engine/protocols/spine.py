@@ -1,8 +1,7 @@
 """SPINE: subscriptions run along rows, publications along columns, and where they cross, events turn back.
 
 Source: Briones, Koldehofe, Rothermel: SPINE (I2CS 2008), Fig. 6 and 7. Stabilises: yes, by leases; the paper has none
-(`renewal`). With `zones = joined`, as in the paper, it does not. In the paper's words: Lt is `own`, Rt are the records,
-next(d) is `next[v][d]`.
+(`renewal`). In the paper's words: Lt is `own`, Rt are the records, next(d) is `next[v][d]`.
 
   SUB    from the subscriber to the left and to the right, zone by zone, and to all other peers of each zone. They all note
          who told them (`back`).
@@ -12,7 +11,8 @@ next(d) is `next[v][d]`.
   RENEW  the way of a SUB, for all subscriptions of a peer.
 
 Deviations: by Fig. 7 a CBR goes to all but the one it came from, so that it bounces between the peers of a zone. Here it
-names its targets. Fig. 6 leaves out the copies for the zone, which the text has.
+names its targets. Fig. 6 leaves out the copies for the zone, which the text has. At a hand-over a peer leaves its old
+place at once, not after a delay. Its old paths expire, and the peers of its new zone learn of it by the renewals.
 
 Weakness, kept on purpose: routes are long, because rows and columns ignore the links of the network.
 """
@@ -61,15 +61,8 @@ from engine.layers.records import (
 )
 from engine.layers.rectangles import DOWN, LEFT, RIGHT, SIDE, UP, is_behind
 from engine.layers.truth import Truth
-from engine.layers.zones import (
-    ZONES,
-    ZonesState,
-    are_connected,
-    find_contact,
-    is_mate,
-    leads,
-    zone_of,
-)
+from engine.layers.zone_state import ZonesState, find_contact, is_mate, leads, place_of, zone_of
+from engine.layers.zones import ZONES, are_connected
 
 WITHIN, OWN = 4, 5  # in place of a direction: to a peer of the same zone, or from the subscriber itself
 
@@ -170,9 +163,10 @@ def look(st: SpineState, net: RoutedNet, v: int) -> None:
 def nearest(st: SpineState, net: RoutedNet, v: int, d: int) -> int:
     """The contact behind edge d with the fewest hops, then the closest place; NONE: the area ends there."""
     z, best, least, closest = st.zones, NONE, 0, 0
+    x, y = place_of(st, v)
     for k in range(len(z.contact[v])):
         if leads(st, v, k, d):
-            dx, dy = z.contact_x[v][k] - z.x[v], z.contact_y[v][k] - z.y[v]
+            dx, dy = z.contact_x[v][k] - x, z.contact_y[v][k] - y
             hops, apart = net.distance(v, z.contact[v][k]), dx * dx + dy * dy
             if hops != NONE and (best == NONE or hops < least or (hops == least and apart < closest)):
                 best, least, closest = z.contact[v][k], hops, apart

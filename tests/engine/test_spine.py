@@ -1,6 +1,7 @@
 """SPINE: zones tile the area, rows and columns meet, and costs are those of the closed forms."""
 
 from collections.abc import Callable
+from itertools import combinations
 from statistics import mean
 from typing import Any
 
@@ -10,9 +11,10 @@ from hypothesis import strategies as some
 
 from engine.core.declare import NONE
 from engine.layers.rectangles import DOWN, LEFT, RIGHT, SIDE, UP, Area, cut, distance_to, halve, is_behind
+from engine.layers.zone_state import zone_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import converge, legitimate, subscribe
+from tests.engine.support import converge, legitimate, play, subscribe
 
 Z = 5
 LATTICE = {"kind": "zones", "Z": Z}
@@ -193,12 +195,84 @@ def test_zones_as_joined_are_shared_at_one_router_and_alike_in_both_engines() ->
     assert runs[0].digest == runs[1].digest
 
 
-def test_zones_as_joined_do_not_close_over_a_failed_peer() -> None:
-    run = begin(LATTICE, [], zones="joined")
-    converge(run, 60.0)
-    run.command({"do": "fail-node", "node": "r2-2"})
-    run.advance(run.now + 60.0)
-    assert not legitimate(run)
+def test_a_neighbour_merges_the_zone_of_a_failed_peer():
+    others = "01235678"
+    events = [subscribe(v, "x", t=15) for v in others] + [{"t": 20, "do": "fail-node", "node": "4"}]
+    run = begin({"kind": "grid", "n": 9}, events, zones="joined", lease_s=10.0, forget_s=25.0)
+    run.advance(19.9)
+    before = zones_now(run)
+    run.advance(60)
+    publish_from_everywhere_by(run, list(others))
+    assert sum(len(p.delivered) for p in run.publications) == 56
+    assert_tiled(run)
+    for v, zone in zones_now(run).items():
+        assert zone == before[v] or any(is_behind(before[v], before[4], d) for d in range(4))
+    assert run.counts["DISSOLVE"] == 0
 
 
-# --- healing
+def zones_now(run):
+    sim = run.simulation.sim
+    return {v: zone_of(sim.st, v) for v in range(sim.n) if sim.alive[v] and run.network.is_peer(v)}
+
+
+def assert_tiled(run):
+    zones = set(zones_now(run).values())
+    assert sum((a.right - a.left) * (a.bottom - a.top) for a in zones) == SIDE * SIDE
+    for a, b in combinations(zones, 2):
+        assert a.right <= b.left or b.right <= a.left or a.bottom <= b.top or b.bottom <= a.top
+
+
+FAULTS = {
+    "neighbours fail": [{"t": 20, "do": "fail-node", "nodes": ["c3", "c4", "c12", "c1", "c10"]}],
+    "the first peer reboots": [
+        {"t": 20, "do": "fail-node", "node": "c0"},
+        {"t": 21, "do": "restore-node", "node": "c0"},
+    ],
+    "a peer moves": [{"t": 20, "do": "attach", "node": "c7", "to": "0"}],
+    "corruption": [{"t": 20, "do": "corrupt", "node": "*", "layer": "*"}],
+}
+
+
+@pytest.mark.parametrize("fault", FAULTS)
+def test_zones_as_joined_tile_the_area_again_in_both_engines(fault):
+    document = {
+        "version": 1,
+        "topology": {"kind": "grid", "n": 9},
+        "clients": {"count": 13, "at": list("012345678")},
+        "protocol": {"name": "spine", "params": {"zones": "joined"}},
+        "events": [subscribe(v, "x") for v in ("c0", "c5", "c7")] + FAULTS[fault],
+        "duration_s": 80,
+    }
+    run = play(document, judged=False)
+    assert play(document, engine="compiled").digest == run.digest
+    assert_tiled(run)
+    publish_from_everywhere_by(run, ["c0", "c2", "c6", "c7", "c8"])
+
+
+# --- hand-over
+
+
+@pytest.mark.parametrize(("params", "places"), [({}, [0, 2, 2, 4]), ({"handover": 0}, [1, 2, 3, 4])])
+def test_a_client_takes_a_new_place_after_a_tenth_of_the_side(params, places):
+    """Sixteen routers in a row: one step is a fifteenth of the side."""
+    row = {
+        "kind": "explicit",
+        "nodes": [{"id": str(k), "x": 10 * k, "y": 0} for k in range(16)],
+        "range_m": 11,
+    }
+    document = {
+        "version": 1,
+        "topology": row,
+        "clients": {"at": ["0", "15"]},
+        "protocol": {"name": "spine", "params": params},
+        "events": [subscribe("c0", "x")],
+        "duration_s": 60,
+    }
+    run = play(document)
+    for router, place in enumerate(places, 1):
+        run.command({"do": "attach", "node": "c0", "to": str(router)})
+        run.advance(run.now + 3)
+        known_to_the_other = run.simulation.sim.st.zones.contact_x[17][0]
+        assert known_to_the_other == run.network.place(place)[0]
+        assert legitimate(run)
+        publish_from_everywhere_by(run, ["c1"])

@@ -1,7 +1,7 @@
 """Hash Fig. 8: messages of subscriptions that move, by how often each subscriber passes into another zone.
 
 Clients walk to random places, zone by zone. In Hash a client subscribes anew in each zone. In SPINE it does so, and ends
-the old subscription, once it is farther from where it last did than a tenth of the area's side (SPINE §3.2). SPINE's peers
+the old subscription, by the protocol's hand-over rule: after a tenth of the area's side (SPINE §3.2). SPINE's peers
 are the routers here, as in the other figures of this paper, so that both keep to the same lattice.
 """
 
@@ -11,10 +11,11 @@ from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import GAP_S, HASH, SPINE, Case, lattice, messages, play
 from backend.research.figures.result import Verdict, agreement
 from engine.core.rng import Stream
+from engine.layers.zone_state import HANDOVER, needs_handover
 
 PLANS = {"quick": Plan((0, 10), 2, 10), "full": Plan((0, 10, 20), 3, 50)}
 CLIENTS = 100
-THRESHOLD = 0.1  # of the side
+THRESHOLD = HANDOVER.default  # of the side
 
 Walk = list[tuple[int, int]]
 """The zones of a client, one after the other."""
@@ -56,7 +57,7 @@ def moving_subscriptions(side: int, crossings: int, seed: int, threshold: float)
     for k, walk in enumerate(walks(side, crossings, seed)):
         channel, at = f"{seed}.{k}", None
         for step, (x, y) in enumerate(walk):
-            if at is not None and (x - at[0]) ** 2 + (y - at[1]) ** 2 <= (threshold * side) ** 2:
+            if at is not None and not needs_handover(x - at[0], y - at[1], side, threshold):
                 continue
             t, new = GAP_S * step, f"r{x}-{y}"
             events.append({"t": t, "do": "subscribe", "node": new, "channel": channel})

@@ -2,8 +2,8 @@
 
 A node publishes every half second for 40 s. After 10 s eight subscribers crash and eight peers join at the same moment. The
 paper does not say how often peers send hellos, nor when they repair paths: here that follows from the hello period, which
-also is the period of the leases times two. Zones follow from places, because those that depend on who came first can stay
-without a peer after a crash.
+also is the period of the leases times two. Zones follow from places, because those that depend on who came first may have
+to be formed anew when neighbours crash together.
 """
 
 from functools import cache

@@ -1,0 +1,164 @@
+"""What a peer knows of the zones: its place, its zone and its contacts. The rules are in `engine.layers.zones`."""
+
+from typing import Annotated, Any, NamedTuple, Protocol
+
+from engine.core.declare import (
+    NONE,
+    Column,
+    Env,
+    Input,
+    Int,
+    NodeId,
+    Param,
+    RoutedNet,
+    Seconds,
+    Table,
+    TooSmall,
+)
+from engine.layers.rectangles import SIDE, UP, Area, is_behind
+
+PLACES, JOINED = range(2)  # of the choice `zones`
+HANDOVER = Param(
+    "handover",
+    0.1,
+    "Hand-over threshold",
+    "A client takes a new place when its router is farther from the old one than this share of the area's side.",
+    0.0,
+    1.5,
+)
+
+
+class Zones(NamedTuple):
+    """A peer's place and zone, and those of its contacts."""
+
+    home: Annotated[Column[int], Input("router", 0, "node")]
+    is_peer: Annotated[Column[int], Input("takes part; the others only forward", 0, 1)]
+    x: Annotated[Column[int], Input("x", 0, SIDE)]
+    y: Annotated[Column[int], Input("y", 0, SIDE)]
+    identity_x: Annotated[Column[int], Input("x of its identity", NONE, SIDE, NONE)]
+    identity_y: Annotated[Column[int], Input("y of its identity", NONE, SIDE, NONE)]
+    overlay: Annotated[Column[int], NodeId("first peer of its overlay", "self")]
+    left: Annotated[Column[int], Int("left edge", 0, SIDE)]
+    right: Annotated[Column[int], Int("right edge", 0, SIDE, SIDE)]
+    top: Annotated[Column[int], Int("upper edge", 0, SIDE)]
+    bottom: Annotated[Column[int], Int("lower edge", 0, SIDE, SIDE)]
+    full: Annotated[Column[int], TooSmall(parameter="contacts")]
+    contact: Annotated[Table[int], "contacts", NodeId("contact")]
+    heard: Annotated[Table[float], "contacts", Seconds("last heard")]
+    contact_x: Annotated[Table[int], "contacts", Int("its x", 0, SIDE)]
+    contact_y: Annotated[Table[int], "contacts", Int("its y", 0, SIDE)]
+    contact_left: Annotated[Table[int], "contacts", Int("its left edge", 0, SIDE)]
+    contact_right: Annotated[Table[int], "contacts", Int("its right edge", 0, SIDE)]
+    contact_top: Annotated[Table[int], "contacts", Int("its upper edge", 0, SIDE)]
+    contact_bottom: Annotated[Table[int], "contacts", Int("its lower edge", 0, SIDE)]
+    # Only as joined. By direction: the zone of a contact that fell silent.
+    lost: Annotated[Table[int], "16", Int("edge of a lost zone", 0, SIDE, needs="zones")]
+    lost_at: Annotated[Table[float], "4", Seconds("lost zone last heard", needs="zones")]
+    broken: Annotated[Table[int], "1", Int("hellos with a gap or an overlap", 0, SIDE, needs="zones")]
+
+
+class ZonesState(Protocol):
+    """A stack with zones."""
+
+    @property
+    def env(self) -> Env: ...
+    @property
+    def par(self) -> Any: ...
+    @property
+    def zones(self) -> Zones: ...
+
+
+def needs_handover(dx: int, dy: int, side: int, threshold: float) -> bool:
+    """Whether a peer that is so far from the place of its identity takes a new one (SPINE §3.2)."""
+    limit = threshold * side
+    return dx * dx + dy * dy > limit * limit
+
+
+def place_of(st: ZonesState, v: int) -> tuple[int, int]:
+    """The place of a peer: that of its router, but a client keeps that of its identity while the router is near it."""
+    z = st.zones
+    x, y = z.identity_x[v], z.identity_y[v]
+    if z.home[v] == v or x == NONE or needs_handover(z.x[v] - x, z.y[v] - y, SIDE, st.par.handover):
+        x, y = z.x[v], z.y[v]
+    return x, y
+
+
+def zone_of(st: ZonesState, v: int) -> Area:
+    """The zone of node v."""
+    z = st.zones
+    return Area(z.left[v], z.right[v], z.top[v], z.bottom[v])
+
+
+def set_zone(st: ZonesState, v: int, area: Area) -> None:
+    z = st.zones
+    z.left[v], z.right[v], z.top[v], z.bottom[v] = area.left, area.right, area.top, area.bottom
+
+
+def zone_of_contact(st: ZonesState, v: int, k: int) -> Area:
+    """The zone of the k-th contact, as v knows it."""
+    z = st.zones
+    return Area(z.contact_left[v][k], z.contact_right[v][k], z.contact_top[v][k], z.contact_bottom[v][k])
+
+
+def find_contact(st: ZonesState, v: int, w: int) -> int:
+    """Where w is among the contacts of v, or NONE. For w = NONE: a free place."""
+    contact = st.zones.contact[v]
+    for k in range(len(contact)):
+        if contact[k] == w:
+            return k
+    return NONE
+
+
+def write_contact(st: ZonesState, net: RoutedNet, v: int, w: int, x: int, y: int, area: Area) -> int:
+    """Note the place and zone of a peer among the contacts; NONE: there is no room."""
+    z, k = st.zones, find_contact(st, v, w)
+    if k == NONE:
+        k = find_contact(st, v, NONE)
+    if k == NONE:
+        z.full[v] = 1
+    else:
+        z.contact[v][k], z.heard[v][k], z.contact_x[v][k], z.contact_y[v][k] = w, net.now(), x, y
+        z.contact_left[v][k], z.contact_right[v][k] = area.left, area.right
+        z.contact_top[v][k], z.contact_bottom[v][k] = area.top, area.bottom
+    return k
+
+
+def listed(st: ZonesState, v: int) -> int:
+    """How many places for contacts a message carries: all that are in use, and the padding."""
+    contact = st.zones.contact[v]
+    end = len(contact)
+    while end > st.par.padding and contact[end - 1] == NONE:
+        end -= 1
+    return end
+
+
+def is_mate(st: ZonesState, v: int, k: int) -> bool:
+    """Whether the k-th contact is a peer of v's own zone."""
+    z = st.zones
+    if z.contact[v][k] == NONE:
+        return False
+    x, y = place_of(st, v)
+    return z.contact_x[v][k] == x and z.contact_y[v][k] == y
+
+
+def leads(st: ZonesState, v: int, k: int, d: int) -> bool:
+    """Whether the zone of the k-th contact lies behind edge d of v's."""
+    return st.zones.contact[v][k] != NONE and is_behind(zone_of(st, v), zone_of_contact(st, v, k), d)
+
+
+def gap(st: ZonesState, v: int, d: int) -> int:
+    """Where along edge d the first piece begins behind which v knows nobody; NONE: nowhere, or the area ends there."""
+    mine = zone_of(st, v)
+    if mine[d] == (SIDE if d & 1 else 0):
+        return NONE
+    at, end = (mine.top, mine.bottom) if d < UP else (mine.left, mine.right)
+    goes_on = True
+    while goes_on and at < end:
+        goes_on = False
+        for k in range(len(st.zones.contact[v])):
+            if st.zones.contact[v][k] != NONE:
+                theirs = zone_of_contact(st, v, k)
+                begin, until = (theirs.top, theirs.bottom) if d < UP else (theirs.left, theirs.right)
+                if begin <= at < until and is_behind(mine, theirs, d):
+                    at, goes_on = until, True
+    return at if at < end else NONE
