@@ -15,6 +15,7 @@ from typing import Annotated, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Column, Input, Int, Layer, Message, Net, Param, ProtocolSpec, Table
 from engine.core.demand import Size
+from engine.core.promises import Promises
 from engine.layers import application
 from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState
@@ -129,4 +130,5 @@ FLOODING = ProtocolSpec(
     params=(application.CHANNELS,),
     requests=application.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=8.0, deliver_s=1.0),
 )

@@ -37,6 +37,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.promises import Promises
 from engine.layers import application, by_content
 from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, key_of, matches
 from engine.layers.chord import CHORD, LONGEST, ChordState, are_connected, is_other, next_peer, works
@@ -365,4 +366,5 @@ RB = ProtocolSpec(
     layers=(CHORD, RENDEZVOUS),
     requests=by_content.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=60.0),
 )

@@ -34,6 +34,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.promises import Promises
 from engine.layers import application, by_content, filters
 from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, matches
 from engine.layers.filters import keep
@@ -280,4 +281,5 @@ SB = ProtocolSpec(
     layers=(NEIGHBOURHOOD, PATHS),
     requests=by_content.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=35.0, deliver_s=1.0),
 )

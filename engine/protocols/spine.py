@@ -38,6 +38,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.promises import Promises
 from engine.layers import application, by_content
 from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, matches
 from engine.layers.records import (
@@ -472,4 +473,5 @@ SPINE = ProtocolSpec(
     layers=(ZONES, PATHS),
     requests=by_content.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=70.0),
 )
