@@ -340,6 +340,7 @@ class Layer:
     judge: Judge | None = None
     check: Check | None = None
     counts_routed: bool = False
+    waits_for_tree: str = ""  # an input that is 1 until the tree first stands: see engine.run.tree_setup
 
 
 def with_defaults(layers: Sequence[Layer], **defaults: Any) -> tuple[Layer, ...]:

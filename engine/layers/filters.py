@@ -48,6 +48,7 @@ class Filters(NamedTuple):
     filter: Annotated[Table[int], "records", Int("filter", 0, MOST)]
     towards: Annotated[Table[int], "records", Slot("link towards it")]
     heard: Annotated[Table[float], "records", Seconds("renewed")]
+    waits: Annotated[Column[int], Input("waits for the first tree (only SF)", 0, 1)]
 
 
 class Pub(NamedTuple):

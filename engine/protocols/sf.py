@@ -1,7 +1,8 @@
 """SF, subscription forwarding: a subscription is sent once over every link of the tree; events follow it back.
 
 Source: Castelli, Costa, Picco: Modeling the Communication Costs of Content-based Routing (2008), the SF of SPINE §4.
-Stabilises: no. Deviation: the paper computes the tree in advance; here it is the spanning tree.
+Stabilises: no. Deviation: the paper computes the tree in advance; here it is the spanning tree, and
+subscriptions wait until that first stands.
 
   SUB, UNSUB   over every link of the tree, away from the subscriber.
   PUB          over every link behind which a filter matches (engine.layers.filters).
@@ -10,13 +11,14 @@ With `covering` a filter goes over a link once in each direction, however many n
 neighbours in its own name for all that are behind it. Nor does a filter go where another one covers it, as weather/# covers
 weather/+; it follows when that one ends.
 
-Weakness, kept on purpose: nothing is said twice. A subscription that was made before the tree stood, a lost SUB, or a link
-that leaves the tree: the tables stay wrong. `brokers` mends that with leases.
+Weakness, kept on purpose: nothing is said twice. After a lost SUB or a change of the tree, the tables
+stay wrong. `brokers` mends that with leases.
 """
 
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Int, Judge, Layer, Message, Net, NodeId, Param, ProtocolSpec
+from engine.core.promises import Promise, Promises
 from engine.layers import by_content, filters, on_tree
 from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, covers
 from engine.layers.filters import Filters, FiltersState, Pub, count_wrong, keep
@@ -49,12 +51,14 @@ class Unsub(NamedTuple):
 
 def on_subscribe(st: FiltersState, net: Net, v: int, j: int, m: Subscribe) -> None:
     add_own(st.filters, v, m.filter)
-    spread(st, net, v, NONE, Sub(v, m.filter))
+    if st.filters.waits[v] == 0:
+        spread(st, net, v, NONE, Sub(v, m.filter))
 
 
 def on_unsubscribe(st: FiltersState, net: Net, v: int, j: int, m: Unsubscribe) -> None:
     remove_own(st.filters, v, m.filter)
-    withdraw(st, net, v, NONE, Unsub(v, m.filter))
+    if st.filters.waits[v] == 0:
+        withdraw(st, net, v, NONE, Unsub(v, m.filter))
 
 
 def on_sub(st: FiltersState, net: Net, v: int, j: int, m: Sub) -> None:
@@ -169,6 +173,7 @@ FORWARDED_FILTERS = Layer(
     judge=Judge(everywhere=judge, cached=True),
     facts=filters.facts,
     table=filters.table,
+    waits_for_tree="waits",
     params=(
         Param(
             "covering",
@@ -183,6 +188,11 @@ FORWARDED_FILTERS = Layer(
 )
 
 
+FIXED_TREE = (
+    "The tree is computed in advance, and subscriptions do not follow its changes (SPINE §3.3, §4.1.1)."
+)
+SENT_ONCE = "A subscription is sent once, so a node that lacks it never gets it (SPINE §3.3, §4.1.1)."
+
 SF = ProtocolSpec(
     name="sf",
     title="Subscription forwarding (SF)",
@@ -192,4 +202,19 @@ SF = ProtocolSpec(
     params=(on_tree.ROOT,),
     requests=by_content.REQUESTS,
     stabilises=False,
+    promises=Promises(
+        {
+            Promise.LINK_FAILS: FIXED_TREE,
+            Promise.ONE_WAY: FIXED_TREE,
+            Promise.NODE_FAILS: FIXED_TREE,
+            Promise.REBOOT: SENT_ONCE,
+            Promise.JOIN: SENT_ONCE,
+            Promise.PARTITION: FIXED_TREE,
+            Promise.MERGE: SENT_ONCE,
+            Promise.CLIENT_MOVES: FIXED_TREE,
+            Promise.CORRUPTION: SENT_ONCE,
+        },
+        settle_s=25.0,
+        deliver_s=1.0,
+    ),
 )

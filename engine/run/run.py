@@ -44,6 +44,7 @@ from engine.run.simulation import Simulation
 from engine.run.sizes import MORE_RECORDS as MORE_RECORDS
 from engine.run.sizes import ScenarioDemand, Sizes
 from engine.run.topics import Channels, Contents
+from engine.run.tree_setup import TreeSetup
 from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario, as_document, load_event, load_scenario
 from engine.scenario.schedule import Schedule, check_events
@@ -139,7 +140,10 @@ class Run:
         self.simulation = self._simulate(engine, compiling, movement)
         self.layers = self.simulation.legitimacy.layers if judged else []
         _check_channels(scenario, spec, self._room)
-        self._check_s = CHECK_S if self._automatic_depth or self.simulation.has_tables else inf
+        self._setup = None
+        if any(layer.waits_for_tree for layer in spec.layers):
+            self._setup = TreeSetup(self.simulation, network, self.round_s + scenario.radio.slow_hop_s)
+        self._check_s = CHECK_S if self._automatic_depth or self._setup or self.simulation.has_tables else inf
         self._checks = 0  # passed so far
         self._ticks = 0  # samples due so far on the regular grid
         self.samples: list[tuple[float, tuple[int, ...]]] = []
@@ -292,6 +296,7 @@ class Run:
             elif check <= stop:
                 self._check_tables()
                 self._follow_depth()
+                self._follow_setup()
                 self._checks += 1
             elif due is not None and due <= stop:
                 self._check_tables()
@@ -315,6 +320,10 @@ class Run:
         if name and (limit := next_limit(self.simulation, self.params[name])) != self.params[name]:
             self.params[name] = limit
             self.simulation.set_parameter(name, limit)
+
+    def _follow_setup(self) -> None:
+        if self._setup is not None:
+            self._setup.release_if_ready(self.simulation)
 
     def _check_tables(self) -> None:
         """Raises ScenarioError when a table was too small, unless a memory fault may have filled it."""
@@ -355,6 +364,7 @@ class Run:
         return (1 + JITTER) * longest
 
     def _apply(self, index: int, event: Command) -> None:
+        self._follow_setup()
         event.apply(self.simulation, index)
         self.simulation.sim.record((COMMAND, self.now, index))
         self.applied.append(index)

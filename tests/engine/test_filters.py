@@ -140,11 +140,44 @@ def test_a_notification_takes_the_union_of_the_reverse_paths(seed: int) -> None:
     assert run.publications[0].delivered.keys() == set(subscribers) - {publisher}
 
 
-def test_a_subscription_before_the_tree_stands_stays_lost_without_leases() -> None:
-    topology = {"kind": "line", "n": 8}
-    events = [subscribe("0"), publish("7", 25.0)]
-    assert not legitimate(play(document("sf", topology, events)))
-    assert legitimate(play(document("brokers", topology, events, params=LEASES)))
+@pytest.mark.parametrize("covering", [0, 1])
+@pytest.mark.parametrize("topology", [{"kind": "line", "n": 3}, {"kind": "line", "n": 40}, GEOMETRIC])
+def test_subscriptions_wait_for_the_first_tree_and_are_sent_once(topology, covering):
+    ended = [subscribe("1", t=0.5), {"t": 1, "do": "unsubscribe", "node": "1", "channel": "c"}]
+    events = [subscribe("2"), *ended, publish("0", 30)]
+    run = play(document("sf", topology, events, 36, params={"covering": covering}))
+    assert run.publications[0].delivered.keys() == {2}
+    assert (run.counts["SUB"], run.counts["UNSUB"]) == (topology["n"] - 1, 0)
+    assert legitimate(run)
+
+
+def test_subscriptions_while_the_tree_grows_replay_and_resume_alike_in_both_engines():
+    run = play(document("sf", GEOMETRIC, [publish("19", 20)]), 0)
+    for v in range(16):
+        run.command({"do": "subscribe", "node": str(v), "channel": "c"})
+        run.advance(run.now + 0.7)
+        run = Run.resume(run.snapshot())
+    run.advance(21)
+    assert run.publications[0].delivered.keys() == set(range(16))
+    for engine in ("interpreted", "compiled"):
+        again = Run(run.scenario, engine=engine, judged=False)
+        again.advance(21)
+        assert again.digest == run.digest
+
+
+def test_subscriptions_do_not_wait_for_ever_where_no_tree_can_span_the_network():
+    events = [subscribe("0"), publish("1", 79)]
+    run = play(document("sf", {"kind": "line", "n": 4}, events, 80, params={"root": "0", "max_depth": 1}))
+    assert run.publications[0].delivered.keys() == {0}
+
+
+def test_a_change_of_the_tree_loses_a_subscription_without_leases():
+    topology = {"kind": "ring", "n": 4}
+    events = [subscribe("0"), {"t": 8, "do": "fail-link", "link": ["0", "1"]}, publish("1", 29)]
+    run = play(document("sf", topology, events, params={"root": "0"}))
+    assert run.publications[0].missing() == {0}
+    assert not legitimate(run)
+    assert legitimate(play(document("brokers", topology, events, params=LEASES | {"root": "0"})))
 
 
 def test_the_end_of_a_subscription_does_not_chase_its_renewal_around_a_ring() -> None:

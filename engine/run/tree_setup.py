@@ -1,0 +1,47 @@
+"""The start of a protocol whose paper computes its tree in advance: subscriptions wait until the tree first stands.
+
+The nodes cannot tell when that is, so the run does, through the input that `Layer.waits_for_tree` names. It looks every
+second and before each command. It tells them once: later changes of the tree are the protocol's own business.
+"""
+
+from typing import Any
+
+from engine.core.declare import NONE
+from engine.networks.network import Network, depths
+from engine.run.simulation import Simulation
+
+PATIENCE = 4  # times as long as a tree should take: then subscriptions start without one
+
+
+class TreeSetup:
+    """Holds back the subscriptions of a new simulation. `round_s`: the time in which the tree grows by a hop."""
+
+    def __init__(self, simulation: Simulation, network: Network, round_s: float) -> None:
+        self._layer = next(layer for layer in simulation.spec.layers if layer.waits_for_tree)
+        self._enough_s = (2 * max(depths(network.adjacency, [])) + 8) * round_s
+        self._tell(simulation, 1)
+
+    def release_if_ready(self, simulation: Simulation) -> None:
+        """If the tree stands for the first time, the applications repeat their subscriptions."""
+        sim = simulation.sim
+        if sim.now > 0 and self._waits(simulation)[0] and self._stands(simulation):
+            self._tell(simulation, 0)
+            for topic, nodes in sorted(simulation.topics.subscribers.items()):
+                for v in sorted(nodes):
+                    sim.inject(v, simulation.spec.services["subscribe"](topic))
+
+    def _stands(self, simulation: Simulation) -> bool:
+        """Whether each part has one tree, and the layers below are correct. Loss or motion may never allow that."""
+        sim = simulation.sim
+        roots = simulation.parents([v for v in range(sim.n) if sim.alive[v]]).count(NONE)
+        if roots > 1 + max(simulation.part()):
+            return bool(sim.now >= PATIENCE * self._enough_s)
+        layers = simulation.spec.layers
+        below = sum(layer.judge is not None for layer in layers[: layers.index(self._layer)])
+        return sim.now >= self._enough_s or not any(simulation.judged()[:below])
+
+    def _waits(self, simulation: Simulation) -> Any:
+        return getattr(getattr(simulation.sim.st, self._layer.key), self._layer.waits_for_tree)
+
+    def _tell(self, simulation: Simulation, waits: int) -> None:
+        self._waits(simulation)[:] = [waits] * simulation.sim.n
