@@ -4,9 +4,20 @@ Source: the baseline of MFT §6; routes as in RFC 3561 (engine/layers/aodv.py). 
 from the beginning. Here the engine tells them of every subscription at once, which costs no message.
 
 An event takes as many messages as there are links on the ways to all subscribers, and the searches for these ways.
-Stabilises: no.
+Stabilises: no; the RFC does not claim it, and no judge looks at the routes. Corrupted routes expire like any others.
 
-Weaknesses, kept on purpose: publishers must know all subscribers, and searches flood the network.
+Deviations: a node that cannot pass on an event sends a RERR, but also keeps the event and searches like its publisher; the
+local repair of §6.12 tries once, nearby, and before the RERR. A RREP that changes no route is passed on once, with the
+node's own route; §6.7 drops it, so that two searches for the same node hinder each other. A RERR goes to all neighbours,
+without a rate limit, and they raise their sequence numbers themselves (§6.11). There are no routes without a sequence
+number (§6.5), and a node tells apart only the latest 31 requests of another. The radio's acknowledgements take the place of
+RREP-ACK; a lost event also puts a neighbour on the blacklist, and an echo takes it off (§6.8). Only next hops in use are
+watched for silence (§6.9). All timeouts are those for a diameter of 35 (§10). Only a reboot is followed by the wait of
+§6.13, not the first start.
+
+Weaknesses, kept on purpose: publishers must know all subscribers, and searches flood the network. A node sends at most ten
+requests a second, so many subscribers are found slowly. After a reboot it routes nothing for 15 s. Each one-way link in the
+way can cost a search one of its three to seven requests. No route is longer than 255 hops.
 """
 
 from typing import Annotated, NamedTuple, Protocol
@@ -22,6 +33,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Table,
 )
+from engine.core.promises import Promises
 from engine.layers import application
 from engine.layers.aodv import AODV_LAYER, AodvState, Arrived, Send
 from engine.layers.application import Publish, Subscribe, Unsubscribe
@@ -103,4 +115,5 @@ AODV = ProtocolSpec(
     params=(application.CHANNELS,),
     requests=application.REQUESTS,
     stabilises=False,
+    promises=Promises(settle_s=40.0, deliver_s=25.0),
 )

@@ -7,7 +7,8 @@ import pytest
 
 from engine import registry
 from engine.core.declare import Net
-from engine.layers.aodv import AODV_LAYER, RREQ_RATELIMIT, Arrived, Send
+from engine.layers.aodv import AODV_LAYER, Arrived, Send
+from engine.layers.aodv_state import RREQ_RATELIMIT
 from engine.layers.application import Publish
 from engine.protocols.aodv import AODV, UNICASTS
 from engine.run import views
@@ -85,7 +86,7 @@ def test_a_node_sends_only_so_many_requests_a_second() -> None:
 
 
 def test_readers_see_routes_and_what_waits_for_one() -> None:
-    run = play(document({"kind": "line", "n": 4}, ["3"], [publish("0", 10)]), 11.0)
+    run = play(document({"kind": "line", "n": 4}, ["3"], [publish("0", 10)]), 12.5)
 
     def cells() -> list[list[str]]:
         table = views.inspect(run.simulation, 0)["table"]

@@ -31,19 +31,18 @@ def test_rules_stay_at_their_node_and_in_their_layer(layer: Layer) -> None:
 def test_no_rule_touches_another_node(protocol: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(simulation, "Simulator", partial(Simulator, guard=Guarded))
     requests = [subscribe("c1", t=9.0), publish("c0", 12.0)] if protocols()[protocol].services else []
-    corrupt_s = 13 if protocol == "aodv" else 1  # once corrupted, AODV finds no route
     # Corruption fills a store of events, and its rules search all of it for each event.
     params = {p.name: 64 for p in protocols()[protocol].all_params() if p.name == "store"}
     document = {
         "version": 1,
         "topology": {"kind": "zones", "Z": 3, "clients": 3},
         "protocol": {"name": protocol, "params": params},
-        "events": [{"t": corrupt_s, "do": "corrupt", "node": "*", "layer": "*"}, *requests],
-        "duration_s": corrupt_s + 12,
+        "events": [{"t": 1, "do": "corrupt", "node": "*", "layer": "*"}, *requests],
+        "duration_s": 13,
     }
     run = Run(load_scenario(document))
     Guarded.sim = run.simulation.sim
-    run.advance(corrupt_s + 12.0)
+    run.advance(13.0)
     assert not requests or run.publications[0].messages > 0
 
 

@@ -1,0 +1,170 @@
+"""AODV's route discovery: searches in expanding rings, requests and replies. Sections are of RFC 3561."""
+
+from engine.core.declare import NONE, Net
+from engine.layers.aodv_routes import (
+    admit,
+    break_link,
+    has_route,
+    is_newer,
+    is_rebooting,
+    is_within,
+    known_number,
+    learn,
+    raised,
+    renew,
+    traversal_s,
+)
+from engine.layers.aodv_state import (
+    ACTIVE_ROUTE_S,
+    BUSY_S,
+    MY_ROUTE_MS,
+    NET_DIAMETER,
+    NEVER,
+    PATH_DISCOVERY_S,
+    RREQ_RATELIMIT,
+    RREQ_RETRIES,
+    TTL_INCREMENT,
+    TTL_START,
+    TTL_THRESHOLD,
+    WINDOW,
+    AodvState,
+    Rrep,
+    Rreq,
+    Search,
+    Wait,
+)
+from engine.layers.event_store import LARGEST
+
+# --- the node that searches
+
+
+def start_search(st: AodvState, net: Net, v: int, w: int) -> None:
+    """§6.4: begin a little beyond the last known distance."""
+    a = st.aodv
+    radius = TTL_START if known_number(st, net, v, w) == NONE else a.hops[v][w] + TTL_INCREMENT
+    a.radius[v][w], a.retries[v][w], a.due_s[v][w] = min(radius, st.par.diameter), 0, net.now()
+    net.after(v, 0.0, Search(w, a.radius[v][w]))
+
+
+def abandon_search(st: AodvState, v: int, w: int) -> None:
+    """§6.3: drop the events that wait for w."""
+    st.aodv.radius[v][w], st.aodv.waiting[v][w] = 0, 0
+    owed = st.aodv.owed[v]
+    for k in range(len(owed)):
+        if owed[k] == w:
+            owed[k] = NONE
+
+
+def is_due(st: AodvState, net: Net, v: int, w: int, radius: int) -> bool:
+    """Whether a timeout belongs to the present search for w, and not to an earlier one."""
+    return w != NONE and radius > 0 and st.aodv.radius[v][w] == radius and st.aodv.due_s[v][w] <= net.now()
+
+
+def on_search(st: AodvState, net: Net, v: int, j: int, m: Search) -> None:
+    """§6.3: send a request, or wait if there were too many in this second."""
+    a, w, now = st.aodv, m.target, net.now()
+    if not is_due(st, net, v, w, m.radius):
+        return
+    if not 0.0 <= now - a.second[v] < 1.0:
+        a.second[v], a.requests[v] = now, 0
+    if a.requests[v] >= RREQ_RATELIMIT or is_rebooting(st, net, v):
+        a.due_s[v][w] = now + BUSY_S
+        net.after(v, BUSY_S, m)
+        return
+    a.requests[v], a.own[v], a.request[v] = a.requests[v] + 1, raised(a.own[v]), raised(a.request[v])
+    net.broadcast(v, Rreq(v, a.own[v], a.request[v], w, known_number(st, net, v, w), 0, m.radius))
+    patience = traversal_s(min(m.radius + 2, NET_DIAMETER)) * (1 << a.retries[v][w])
+    a.broadcast_s[v], a.due_s[v][w] = now, now + patience
+    net.after(v, patience, Wait(w, m.radius))
+
+
+def on_wait(st: AodvState, net: Net, v: int, j: int, m: Wait) -> None:
+    """No answer so far: ask farther away, at last everywhere and some more times. Then drop what waits."""
+    a, w = st.aodv, m.target
+    if not is_due(st, net, v, w, m.radius):
+        return
+    if m.radius < st.par.diameter:
+        farther = m.radius + TTL_INCREMENT
+        a.radius[v][w] = min(farther, st.par.diameter) if farther <= TTL_THRESHOLD else st.par.diameter
+    elif a.retries[v][w] < RREQ_RETRIES:
+        a.retries[v][w] += 1
+    else:
+        abandon_search(st, v, w)
+        return
+    net.after(v, 0.0, Search(w, a.radius[v][w]))
+
+
+# --- the others
+
+
+def is_new_request(st: AodvState, net: Net, v: int, origin: int, request: int) -> bool:
+    """§6.5: whether v sees a request for the first time. Bit k of the window stands for the k-th before the latest."""
+    a, latest = st.aodv, st.aodv.seen[v][origin]
+    if not is_within(net, a.seen_s[v][origin], PATH_DISCOVERY_S):
+        a.seen[v][origin], a.window[v][origin] = request, 0
+    elif is_newer(request, latest):
+        shift = min((request - latest) & LARGEST, WINDOW)
+        a.seen[v][origin], a.window[v][origin] = request, (a.window[v][origin] << shift) & LARGEST
+    k = (a.seen[v][origin] - request) & LARGEST
+    if k >= WINDOW or a.window[v][origin] >> k & 1:
+        return False
+    a.window[v][origin] |= 1 << k
+    a.seen_s[v][origin] = net.now()
+    return True
+
+
+def on_rreq(st: AodvState, net: Net, v: int, j: int, m: Rreq) -> None:
+    """§6.5, §6.6: note the way back, and answer or pass the request on."""
+    a, w = st.aodv, m.target
+    if not admit(st, net, v, j) or NONE in (m.origin, w) or m.origin == v:
+        return
+    if not is_new_request(st, net, v, m.origin, m.request):
+        return
+    hops = min(m.hops + 1, st.env.n)
+    lifetime_s = max(PATH_DISCOVERY_S - traversal_s(hops), ACTIVE_ROUTE_S)
+    learn(st, net, v, j, m.origin, m.own, hops, lifetime_s)
+    if w == v and is_newer(m.number, a.own[v]):
+        a.own[v] = m.number
+    if is_rebooting(st, net, v) or not has_route(st, net, v, m.origin):
+        return
+    known = known_number(st, net, v, w)
+    if w == v:
+        net.unicast(v, a.next[v][m.origin], Rrep(v, a.own[v], 0, m.origin, MY_ROUTE_MS))
+    elif can_offer(st, net, v, w, m.origin) and not is_newer(m.number, known):
+        offer(st, net, v, w, m.origin)
+    elif m.ttl > 1:
+        number = known if is_newer(known, m.number) else m.number
+        a.broadcast_s[v], a.answered[v][w] = net.now(), NONE
+        net.broadcast(v, Rreq(m.origin, m.own, m.request, w, number, hops, m.ttl - 1))
+
+
+def can_offer(st: AodvState, net: Net, v: int, w: int, origin: int) -> bool:
+    """Whether v lies between two nodes: it has routes to both, through different neighbours."""
+    has_both = has_route(st, net, v, w) and has_route(st, net, v, origin)
+    return has_both and st.aodv.next[v][w] != st.aodv.next[v][origin]
+
+
+def offer(st: AodvState, net: Net, v: int, w: int, origin: int) -> None:
+    """§6.6.2, §6.7: send v's route to w towards `origin`, with the lifetime that remains."""
+    a, back = st.aodv, st.aodv.next[v][origin]
+    lifetime_ms = min(int(1000.0 * (a.until[v][w] - net.now()) + 0.5), MY_ROUTE_MS)
+    a.used_s[v][w], a.answered[v][w] = net.now(), origin
+    renew(st, net, v, back, origin)
+    net.unicast(v, back, Rrep(w, a.number[v][w], a.hops[v][w], origin, lifetime_ms))
+
+
+def on_rrep(st: AodvState, net: Net, v: int, j: int, m: Rrep) -> None:
+    """§6.7: take the route, and pass it on if it is new to v or to the origin."""
+    a, w = st.aodv, m.target
+    a.heard[v][j], a.failed_s[v][j] = net.now(), NEVER  # a neighbour that answers has heard v
+    is_better = learn(st, net, v, j, w, m.number, m.hops + 1, m.lifetime_ms / 1000.0)
+    if NONE in (m.origin, w) or m.origin == v or is_rebooting(st, net, v):
+        return
+    if (is_better or a.answered[v][w] != m.origin) and can_offer(st, net, v, w, m.origin):
+        offer(st, net, v, w, m.origin)
+
+
+def on_rrep_back(st: AodvState, net: Net, v: int, j: int, m: Rrep) -> None:
+    """§6.8: the link may work in one direction only. The next request must come another way."""
+    st.aodv.failed_s[v][j] = net.now()
+    break_link(st, net, v, j)

@@ -1,0 +1,188 @@
+"""AODV's routing table: which routes a node takes, how long they last, and how they break. Sections are of RFC 3561.
+
+A route is active until it expires or breaks. Then it is invalid, and its sequence number counts as one higher. So no node
+that still routes through this one can offer it a route, which would be a loop. After the delete period it is forgotten.
+All three states follow from `next`, `until` and the time.
+"""
+
+from engine.core.declare import NONE, Net
+from engine.layers.aodv_state import (
+    ACTIVE_ROUTE_S,
+    ECHO_S,
+    HELLO_LOSS,
+    NEVER,
+    NODE_TRAVERSAL_S,
+    SEARCH_S,
+    AodvState,
+    Echo,
+    Rerr,
+    Send,
+)
+from engine.layers.event_store import LARGEST, oldest_for
+
+# --- times
+
+
+def is_within(net: Net, since: float, seconds: float) -> bool:
+    """Whether a moment is at most so long ago."""
+    return 0.0 <= net.now() - since <= seconds
+
+
+def traversal_s(hops: int) -> float:
+    """The time for so many hops, there and back."""
+    return 2.0 * NODE_TRAVERSAL_S * hops
+
+
+def delete_s(st: AodvState) -> float:
+    """DELETE_PERIOD of §10."""
+    return float(5.0 * max(ACTIVE_ROUTE_S, st.par.hello_s))
+
+
+def is_rebooting(st: AodvState, net: Net, v: int) -> bool:
+    """§6.13: whether v has lost its memory, and waits until no route leads through it. The first call starts the wait."""
+    a = st.aodv
+    if a.reboot_s[v] == NEVER:
+        a.reboot_s[v] = net.now() if a.has_run[v] == 1 else NEVER / 2
+        a.has_run[v] = 1
+    return is_within(net, a.reboot_s[v], delete_s(st))
+
+
+# --- sequence numbers, which roll over (§6.1)
+
+
+def raised(number: int) -> int:
+    return (number + 1) & LARGEST
+
+
+def is_newer(number: int, other: int) -> bool:
+    """Whether a number is ahead of another. Each is ahead of NONE."""
+    return number != NONE and (other == NONE or 0 < (number - other) & LARGEST <= LARGEST // 2)
+
+
+def known_number(st: AodvState, net: Net, v: int, w: int) -> int:
+    """The oldest sequence number that v accepts for a route to w; NONE: any."""
+    if has_route(st, net, v, w):
+        return st.aodv.number[v][w]
+    return raised(st.aodv.number[v][w]) if net.now() < st.aodv.until[v][w] + delete_s(st) else NONE
+
+
+# --- routes
+
+
+def has_route(st: AodvState, net: Net, v: int, w: int) -> bool:
+    return st.aodv.next[v][w] != NONE and st.aodv.until[v][w] > net.now()
+
+
+def learn(
+    st: AodvState,
+    net: Net,
+    v: int,
+    j: int,
+    w: int,
+    number: int,
+    hops: int,
+    lifetime_s: float = ACTIVE_ROUTE_S,
+) -> bool:
+    """Slot j leads to w. Take that way if it is newer, or as new and shorter (§6.2, §6.7); returns whether it was.
+
+    What w says of itself is never stale (§6.9).
+    """
+    a = st.aodv
+    if w in (v, NONE) or lifetime_s <= 0.0:
+        return False
+    known, is_active = known_number(st, net, v, w), has_route(st, net, v, w)
+    if hops > 1 and is_newer(known, number):
+        return False
+    is_better = not is_active or number != known or hops < a.hops[v][w]
+    if is_better:
+        if a.next[v][w] != j:
+            a.until[v][w] = net.now()
+        a.next[v][w], a.hops[v][w], a.number[v][w] = j, min(hops, st.env.n), number
+    if a.next[v][w] == j:
+        a.until[v][w] = max(a.until[v][w], net.now() + lifetime_s)
+    if a.radius[v][w] > 0:
+        a.radius[v][w] = 0
+        send_waiting(st, net, v, w)
+    return is_better
+
+
+def renew(st: AodvState, net: Net, v: int, j: int, w: int) -> None:
+    """§6.2: the route to w stays active if it leads through slot j, which is in use."""
+    if w != NONE and st.aodv.next[v][w] == j and has_route(st, net, v, w):
+        st.aodv.until[v][w] = max(st.aodv.until[v][w], net.now() + ACTIVE_ROUTE_S)
+
+
+def remember(st: AodvState, net: Net, v: int, w: int) -> None:
+    """§6.11: a neighbour may still route to w through v, so the delete period of an invalid route begins anew."""
+    if w != NONE and known_number(st, net, v, w) != NONE:
+        st.aodv.until[v][w] = max(st.aodv.until[v][w], net.now())
+
+
+def send_waiting(st: AodvState, net: Net, v: int, w: int) -> None:
+    """There is a route to w: send the oldest event that waits for it. The others follow one by one."""
+    a = st.aodv
+    k = oldest_for(a, v, w) if a.waiting[v][w] == 1 else NONE
+    if k == NONE:
+        a.waiting[v][w] = 0
+    else:
+        a.owed[v][k] = NONE
+        net.after(v, 0.0, Send(w, a.topic[v][k], a.kept[v][k]))
+
+
+# --- links and routes that break
+
+
+def is_silent(st: AodvState, net: Net, v: int, j: int) -> bool:
+    """§6.9, §6.10: whether v sends events to a neighbour, which must then send hellos, and hears nothing from it."""
+    is_active = is_within(net, st.aodv.sent_s[v][j], ACTIVE_ROUTE_S)
+    return is_active and not is_within(net, st.aodv.heard[v][j], HELLO_LOSS * st.par.hello_s)
+
+
+def admit(st: AodvState, net: Net, v: int, j: int) -> bool:
+    """§6.8: whether a broadcast from slot j counts. A neighbour on the blacklist gets an echo request instead (§6.10)."""
+    a = st.aodv
+    a.heard[v][j] = net.now()
+    if not is_within(net, a.failed_s[v][j], SEARCH_S):
+        return True
+    if not is_within(net, a.failed_s[v][j], ECHO_S):
+        a.failed_s[v][j] = net.now()
+        net.unicast(v, j, Echo(0))
+    return False
+
+
+def on_echo(st: AodvState, net: Net, v: int, j: int, m: Echo) -> None:
+    """Only a neighbour that has just heard v sends either kind, so the link works both ways."""
+    st.aodv.heard[v][j], st.aodv.failed_s[v][j] = net.now(), NEVER
+    if m.reply == 0:
+        net.unicast(v, j, Echo(1))
+
+
+def break_link(st: AodvState, net: Net, v: int, j: int) -> None:
+    """§6.11 (i): give up all routes through slot j."""
+    a, size = st.aodv, 0
+    for w in range(st.env.n):
+        if a.next[v][w] == j and has_route(st, net, v, w):
+            size = give_up(st, net, v, w, size)
+    if size > 0:
+        net.broadcast(v, Rerr(size, a.lost[v]))
+
+
+def give_up(st: AodvState, net: Net, v: int, w: int, size: int) -> int:
+    """Invalidate the route to w, and note w for the next RERR if it has precursors; returns the number of nodes noted."""
+    a = st.aodv
+    a.next[v][w], a.until[v][w] = NONE, net.now()
+    if is_within(net, a.used_s[v][w], ACTIVE_ROUTE_S):
+        a.lost[v][size] = w
+        size += 1
+    return size
+
+
+def on_rerr(st: AodvState, net: Net, v: int, j: int, m: Rerr) -> None:
+    st.aodv.heard[v][j] = net.now()
+    size = 0
+    for i in range(m.size):
+        w = m.lost[i]
+        if w != NONE and st.aodv.next[v][w] == j and has_route(st, net, v, w):
+            size = give_up(st, net, v, w, size)
+    if size > 0:
+        net.broadcast(v, Rerr(size, st.aodv.lost[v]))

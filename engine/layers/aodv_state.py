@@ -1,0 +1,146 @@
+"""The state, the messages and the constants (RFC 3561 §10) of AODV: see engine.layers.aodv."""
+
+from typing import Annotated, Any, NamedTuple, Protocol
+
+from engine.core.declare import NONE, Column, Env, Flag, Hops, Input, Int, Ints, NodeId, Seconds, Slot, Table
+from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED, TOPIC
+
+NEVER = -1000.0
+ACTIVE_ROUTE_S, NODE_TRAVERSAL_S, PATH_DISCOVERY_S = 3.0, 0.04, 5.6
+MY_ROUTE_MS = 6000
+SEARCH_S, SEARCH_REQUESTS = 22.0, 7  # of a search that finds nothing; the blacklist lasts as long (§6.8)
+ECHO_S = 0.2  # between two echo requests to a neighbour
+HELLO_LOSS = 2.2  # periods: two, which jitter makes up to a tenth longer
+BUSY_S = 0.1  # between two looks whether another request is allowed
+TTL_START, TTL_INCREMENT, TTL_THRESHOLD, NET_DIAMETER, MOST_HOPS = 1, 2, 7, 35, 255
+RREQ_RETRIES, RREQ_RATELIMIT = 2, 10
+WINDOW = 31  # requests of one origin that a node tells apart
+NUMBER = Int("sequence number", 0, LARGEST)
+
+
+class Aodv(NamedTuple):
+    """A node's route to every other, its searches, and what waits for a route."""
+
+    peer: Annotated[Table[int], "slot", Input("neighbour", 0, "node")]
+    heard: Annotated[Table[float], "slot", Seconds("Last heard", start=NEVER)]
+    sent_s: Annotated[Table[float], "slot", Seconds("Last event sent to it", start=NEVER)]
+    failed_s: Annotated[Table[float], "slot", Seconds("On the blacklist since", start=NEVER)]
+    has_run: Annotated[Column[int], Input("has been switched on before")]
+    reboot_s: Annotated[Column[float], Seconds("Begin of the wait after a reboot", start=NEVER)]
+    active_s: Annotated[Column[float], Seconds("Last event sent or received", start=NEVER)]
+    broadcast_s: Annotated[Column[float], Seconds("Last request sent or passed on", start=NEVER)]
+    own: Annotated[Column[int], Int("Own sequence number", 0, LARGEST)]
+    request: Annotated[Column[int], Int("Own latest request", 0, LARGEST)]
+    second: Annotated[
+        Column[float], Seconds("Begin of the second in which requests are counted", start=NEVER)
+    ]
+    requests: Annotated[Column[int], Int("Requests in it", 0, LARGEST)]
+    next: Annotated[Table[int], "node", Slot("Next hop")]
+    hops: Annotated[Table[int], "node", Hops("Hops")]
+    number: Annotated[Table[int], "node", Int("Sequence number of the route", 0, LARGEST)]
+    until: Annotated[Table[float], "node", Seconds("Valid until", start=NEVER)]
+    used_s: Annotated[Table[float], "node", Seconds("Last used by a precursor", start=NEVER)]
+    answered: Annotated[Table[int], "node", NodeId("Last told of the route")]
+    seen: Annotated[Table[int], "node", Int("Latest request seen of it", 0, LARGEST)]
+    seen_s: Annotated[Table[float], "node", Seconds("When that was", start=NEVER)]
+    window: Annotated[Table[int], "node", Int("Requests seen up to that one, as bits", 0, LARGEST)]
+    radius: Annotated[Table[int], "node", Int("Hops within which it is looked for", 0, MOST_HOPS)]
+    retries: Annotated[Table[int], "node", Int("Repeated searches everywhere", 0, RREQ_RETRIES)]
+    due_s: Annotated[Table[float], "node", Seconds("Next step of the search", start=NEVER)]
+    waiting: Annotated[Table[int], "node", Flag("Events may wait for it")]
+    lost: Annotated[Table[int], "node", NodeId("No longer reached")]
+    latest: Annotated[Column[int], LATEST]
+    kept: Annotated[Table[int], "store", KEPT]
+    topic: Annotated[Table[int], "store", TOPIC]
+    owed: Annotated[Table[int], "store", OWED]
+
+
+class Send(NamedTuple):
+    """From the layer above: an event for one node."""
+
+    target: Annotated[int, NodeId("to")]
+    channel: Annotated[int, Int("channel", 0, "channel")]
+    publication: Annotated[int, Int("publication", 0, 0)]
+
+
+class Arrived(NamedTuple):
+    """To the layer above: an event for this node."""
+
+    channel: Annotated[int, Int("channel", 0, "channel")]
+    publication: Annotated[int, Int("publication", 0, 0)]
+
+
+class Search(NamedTuple):
+    """To oneself: send a request for this node."""
+
+    target: Annotated[int, NodeId("to")]
+    radius: Annotated[int, Int("hops", 0, MOST_HOPS)]
+
+
+class Wait(NamedTuple):
+    """To oneself: there was time enough for an answer."""
+
+    target: Annotated[int, NodeId("to")]
+    radius: Annotated[int, Int("hops", 0, MOST_HOPS)]
+
+
+class Data(NamedTuple):
+    """An event for one node."""
+
+    target: Annotated[int, NodeId("to")]
+    channel: Annotated[int, Int("channel", 0, "channel")]
+    publication: Annotated[int, Int("publication", 0, 0)]
+    ttl: Annotated[int, Int("hops to go", 0, MOST_HOPS)]
+    origin: Annotated[int, NodeId("from")] = NONE
+
+
+class Rreq(NamedTuple):
+    """Who knows a way to `target`, at least as new as `number`? NONE: the sender knows no number."""
+
+    origin: Annotated[int, NodeId("from")]
+    own: Annotated[int, NUMBER]
+    request: Annotated[int, Int("request", 0, LARGEST)]
+    target: Annotated[int, NodeId("to")]
+    number: Annotated[int, Int("sequence number", NONE, LARGEST)]
+    hops: Annotated[int, Hops("hops")]
+    ttl: Annotated[int, Int("hops to go", 0, MOST_HOPS)]
+
+
+class Rrep(NamedTuple):
+    """Node `target` is so many hops away. For `origin`."""
+
+    target: Annotated[int, NodeId("to")]
+    number: Annotated[int, NUMBER]
+    hops: Annotated[int, Hops("hops")]
+    origin: Annotated[int, NodeId("for")]
+    lifetime_ms: Annotated[int, Int("lifetime", 0, MY_ROUTE_MS, unit="ms")] = MY_ROUTE_MS
+
+
+class Rerr(NamedTuple):
+    """The sender no longer has a way to these nodes."""
+
+    size: Annotated[int, Int("nodes", 0, "n")]
+    lost: Annotated[Ints, NodeId("node")]
+
+
+class Hello(NamedTuple):
+    """The sender is there."""
+
+    number: Annotated[int, NUMBER]
+
+
+class Echo(NamedTuple):
+    """Does the neighbour hear the sender? Or the reply: it does."""
+
+    reply: Annotated[int, Flag("reply")]
+
+
+class AodvState(Protocol):
+    """A protocol's state with this layer."""
+
+    @property
+    def env(self) -> Env: ...
+    @property
+    def par(self) -> Any: ...
+    @property
+    def aodv(self) -> Aodv: ...
