@@ -292,6 +292,7 @@ class Message:
     doc: str
     over: str = ""  # a broadcast meant for: "tree", or every neighbour
     shown: tuple[str, ...] = ()  # fields a report lists
+    optional: bool = False  # only an option sends it; it is numbered last, so digests without the option stay
 
     @property
     def is_far(self) -> bool:
@@ -384,9 +385,10 @@ class ProtocolSpec:
 
     @cached_property
     def messages(self) -> tuple[Message, ...]:
-        """Those of the top layer, of the others from the bottom up, and the requests."""
+        """Those of the top layer, of the others from the bottom up, the requests, and the optional ones."""
         *others, top = self.layers
-        return (*top.messages, *(m for layer in others for m in layer.messages), *self.requests)
+        declared = (*top.messages, *(m for layer in others for m in layer.messages), *self.requests)
+        return tuple(sorted(declared, key=lambda m: m.optional))
 
     @cached_property
     def message_types(self) -> tuple[type, ...]:
