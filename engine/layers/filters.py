@@ -118,16 +118,23 @@ def judge(st: FiltersState, truth: Truth, wrong: Any) -> None:
 
 def count_wrong(st: FiltersState, truth: Truth, wrong: Any, covering: int) -> None:
     """The same; with `covering` a filter need not be known where another one covers it."""
-    table, subscribers, count = st.filters, truth.spare, 0
+    table = st.filters
     for who in range(st.env.n):
-        if table.owned[who] > 0:
-            subscribers[count] = who
-            count += 1
         for i in range(table.owned[who] if truth.alive[who] else 0):
             for node in range(st.env.n):
                 if node != who and truth.part[node] == truth.part[who]:
                     j = slot_towards(truth, node, who)
                     wrong[node] += not is_known(st, truth, node, j, table.own[who][i], covering)
+    count_stale(st, truth, wrong)
+
+
+def count_stale(st: FiltersState, truth: Truth, wrong: Any) -> None:
+    """Count the records of filters that nobody wants behind their link."""
+    table, subscribers, count = st.filters, truth.spare, 0
+    for who in range(st.env.n):
+        if table.owned[who] > 0:
+            subscribers[count] = who
+            count += 1
     for node in range(st.env.n):
         for k in range(end_of_records(table, node) if truth.alive[node] else 0):
             if table.who[node][k] != NONE and truth.alive[table.who[node][k]]:
