@@ -32,6 +32,7 @@ nav:
       - faults.md
       - HTTP API and settings: api.md
       - WebSocket API: wire.md
+      - compatibility.md
   - Extend:
       - architecture.md
       - your-own-protocol.md

@@ -1,1 +1,23 @@
 """The server: live sessions of the engine, streamed to browsers."""
+
+import sys
+
+from engine.core.deprecation import Moved, MovedModules
+
+_FIGURES = "backend.research.figures"
+_PROGRESS = {"told": "on_progress"}
+MODULES = {
+    "backend.bench.plain": Moved("backend.research.bench.networkx_analysis", keywords={"kept": "members"}),
+    "backend.figures.routes": Moved(
+        f"{_FIGURES}.routes",
+        keywords=_PROGRESS,
+        routes=f"{_FIGURES}.routes:hops_by_degree",
+        routes_on=f"{_FIGURES}.routes:hops_on",
+    ),
+    "backend.figures.psvr_8": Moved(f"{_FIGURES}.psvr_8"),
+    "backend.figures.psvr_11": Moved(f"{_FIGURES}.psvr_11"),
+    "backend.wire": Moved("backend.live.messages", Repair="backend.live.messages:Recovery"),
+}
+"""Modules of version 1.0.0, and where their names are now."""
+
+sys.meta_path.append(MovedModules(MODULES))

@@ -29,6 +29,7 @@ from typing import (
 )
 
 from engine.core.demand import Size
+from engine.core.deprecation import takes_old_arguments
 from engine.core.errors import ProtocolBug
 from engine.core.promises import Promises, undeclared
 from engine.core.rng import Stream
@@ -189,6 +190,7 @@ class Role(StrEnum):
 ALL_NODES = "*"
 
 
+@takes_old_arguments
 class Param(NamedTuple):
     """One parameter of a protocol: what a form and a checker need.
 
@@ -300,6 +302,7 @@ class Message:
         return "to" in self.type.__annotations__
 
 
+@takes_old_arguments
 @dataclass(frozen=True)
 class Layer:
     """One layer: its state and rules. `every` maps a timer to the parameter that holds its period.
@@ -352,6 +355,7 @@ def with_defaults(layers: Sequence[Layer], **defaults: Any) -> tuple[Layer, ...]
     )
 
 
+@takes_old_arguments
 @dataclass(frozen=True)
 class ProtocolSpec:
     """Everything that the rest of the system needs of a protocol.

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import Column, Int, Message, Param, Period, Role
+from engine.core.deprecation import keep_old_constants
 from engine.core.errors import ScenarioError
 
 
@@ -85,3 +86,6 @@ def check_leases(par: Mapping[str, Any]) -> list[str]:
 def renewed(age: float, lease: float) -> str:
     """How long ago an entry was renewed (s), for a table."""
     return f"{max(0.0, age):.1f} s ago" + (", stale" if age > lease else "")
+
+
+keep_old_constants(__name__)

@@ -1,6 +1,7 @@
 """The stack below a protocol on the virtual ring, ready made: its layers, and the choice of shortcuts."""
 
 from engine.core.declare import NONE, Layer, Param, ProtocolSpec, Role
+from engine.core.deprecation import keep_old_constants, takes_old_arguments
 from engine.layers import on_tree
 from engine.layers.neighbourhood import slots, up
 from engine.layers.spanning_tree import is_tree
@@ -21,6 +22,7 @@ SHORTCUTS = Param(
 )
 
 
+@takes_old_arguments
 def on_the_ring(name: str, layer: Layer, source: str) -> ProtocolSpec:
     """A protocol of one self-stabilising layer on the virtual ring, with the layer's title and summary."""
     return ProtocolSpec(name, layer.title, layer.summary, source, (*LAYERS, layer), True, (on_tree.ROOT,))
@@ -49,3 +51,6 @@ def closest(st: RingState, v: int, p: int, goal: int, length: int) -> tuple[int,
                 if best < d <= limit and (d == 1 or not only_next):
                     slot, farthest, best = j, near[i], d
     return slot, farthest
+
+
+keep_old_constants(__name__)

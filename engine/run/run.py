@@ -25,6 +25,7 @@ from engine.commands.publish import Publish
 from engine.commands.registry import AnyCommand
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.declare import NONE, ProtocolSpec, Role
+from engine.core.deprecation import renamed_argument
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.rng import Stream
 from engine.core.simulator import JITTER
@@ -35,6 +36,7 @@ from engine.networks.node_choice import choose
 from engine.registry import as_tuple, parameters, protocol, warnings
 from engine.run import snapshot, views
 from engine.run.deliveries import Publication
+from engine.run.deprecated import DeprecatedMembers
 from engine.run.depth_limit import first_limit, next_limit
 from engine.run.inputs import knows_places
 from engine.run.live_network import LiveNetwork
@@ -62,7 +64,7 @@ BRIEF = 4_000  # records between two calls of `drain`: see `watch`
 CHANNELS = 8  # room for them, where the protocol has no parameter for that
 
 
-class Run:
+class Run(DeprecatedMembers):
     """One run of a scenario.
 
     trace: which messages `drain` returns: none, publications, or all. The digest covers all messages in any case.
@@ -559,11 +561,13 @@ class Run:
             self._trace(self._keep)
 
     @staticmethod
+    @renamed_argument("snapshot", "saved")
     def can_resume(saved: dict[str, Any]) -> bool:
         """Whether this engine wrote it."""
         return saved.get("engine") == ENGINE_VERSION
 
     @classmethod
+    @renamed_argument("snapshot", "saved")
     def resume(cls, saved: dict[str, Any], *, trace: str = "publications") -> Run:
         """The run of a snapshot."""
         return cls(load_scenario(saved["scenario"]), trace=trace, saved=saved)

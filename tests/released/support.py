@@ -9,6 +9,8 @@ from typing import Any
 
 import pytest
 
+from tests.backend.support import Serving, wait_for
+
 HERE = Path(__file__).parent
 CORRECTED = {path.stem: path.read_text("utf-8").strip() for path in HERE.glob("corrected/*.txt")}
 
@@ -37,3 +39,9 @@ def each(file: str) -> pytest.MarkDecorator:
 def keeps_digest(version: str, name: str) -> bool:
     # In 2.0.0 AODV sent to nodes that did not subscribe.
     return name not in CORRECTED and (version, name) != ("2.0.0", "aodv")
+
+
+def get(server: Serving, path: str) -> Any:
+    """The answer of the API. A session's report comes when its replay has ended."""
+    wait_for(lambda: server.http.get(f"/api/{path}").status_code != 503, "the end of the replay")
+    return server.http.get(f"/api/{path}").raise_for_status()

@@ -6,7 +6,7 @@ from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.test_compare import Two
-from tests.released.support import frozen
+from tests.released.support import frozen, get
 
 OLD = frozen("2.0.0", "scenarios/aodv.json")
 
@@ -42,7 +42,7 @@ def test_a_compared_run_with_it_plays(server_of, source):
     session = frozen("2.0.0", "sessions.json")["compare"]
     if source == "link":
         session = server.create({"link": frozen("2.0.0", "runs.json")["compare"]["link"]})
-    server.http.get(f"/api/sessions/{session['id']}/report").raise_for_status()  # waits for the replay
+    get(server, f"sessions/{session['id']}/report")  # waits for the replay
     both = Two(server, {**session, "ws": f"/ws/{session['id']}"}, {"protocol": OLD["protocol"]})
     with both.owner, both.other:
         assert both.owner.all("welcome")[0]["compared"]

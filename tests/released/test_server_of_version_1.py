@@ -6,6 +6,7 @@ import pytest
 
 from backend.settings import Settings
 from tests.backend.support import LINE, kind, serving, settings_for, wait_for
+from tests.released.support import get
 
 
 @pytest.mark.parametrize("processes", [False, True])
@@ -33,7 +34,7 @@ def test_formats_say_whether_they_are_writable(server_of):
 def test_reset_goes_back_to_the_start_and_time_goes_on_if_it_did(server_of, playing):
     server = server_of("1.0.0")
     session = server.create({"scenario": LINE, "from_s": 50, "play": playing})
-    server.http.get(f"/api/sessions/{session['id']}/report")  # waits for the replay
+    get(server, f"sessions/{session['id']}/report")  # waits for the replay
     with server.viewer(session) as viewer:
         viewer.send(type="reset")
         run = viewer.until(lambda m: kind(m) == "run" and m["t"] < 50 and m["replaying"] is None)

@@ -11,13 +11,9 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from tests.backend.support import kind
-from tests.released.support import CORRECTED, HERE, each, frozen, keeps_digest, versions
+from tests.released.support import CORRECTED, HERE, each, frozen, get, keeps_digest, versions
 
 each_sweep = pytest.mark.parametrize("version", versions("sweep.json"))
-
-
-def get(server, path):
-    return server.http.get(f"/api/{path}").raise_for_status()
 
 
 def table(text):

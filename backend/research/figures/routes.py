@@ -29,9 +29,9 @@ def hops_by_degree(
     return _with_names(map_calls(geometric_routes, [{**common, "seed": seed} for seed in seeds], on_progress))
 
 
-def hops_on(networks: Sequence[tuple[int, Sequence[tuple[int, int]]]]) -> list[Hops]:
+def hops_on(networks: Sequence[tuple[int, Sequence[tuple[int, int]]]], subscribers: int = 1) -> list[Hops]:
     """Hops on connected networks of `NODES` nodes, each given by a seed and its links."""
-    common = {"n": NODES, "subscribers": 1, "ways": list(WAYS.values())}
+    common = {"n": NODES, "subscribers": subscribers, "ways": list(WAYS.values())}
     return _with_names(
         map_calls(routes, [{**common, "seed": seed, "links": links} for seed, links in networks])
     )

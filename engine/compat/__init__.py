@@ -1,0 +1,64 @@
+"""The modules of version 1.0.0, and where their names are now. See docs/compatibility.md."""
+
+from engine.core.deprecation import Moved
+
+_CALLS = "engine.compat.calls"
+_PROGRESS = {"told": "on_progress"}
+
+MODULES = {
+    "engine.api": Moved("engine.run.run"),
+    "engine.batch": Moved(
+        "engine.run.batch", keywords={**_PROGRESS, "given": "parameters"}, measured="engine.run.batch:results"
+    ),
+    "engine.search": Moved("engine.run.worst_start", keywords=_PROGRESS),
+    "engine.core.agenda": Moved("engine.core.event_queue", Agenda="engine.core.event_queue:EventQueue"),
+    "engine.core.exact": Moved("engine.core.portable_math"),
+    "engine.core.fuse": Moved("engine.core.loop_fusion"),
+    "engine.oracle.delivery": Moved("engine.run.deliveries", Deliveries="engine.run.deliveries:DeliveryLog"),
+    "engine.oracle.legitimacy": Moved("engine.run.legitimacy", Judge="engine.run.legitimacy:Legitimacy"),
+    "engine.oracle.repairs": Moved(
+        "engine.run.recoveries",
+        Repair="engine.run.recoveries:Recovery",
+        Repairs="engine.run.recoveries:Recoveries",
+    ),
+    "engine.oracle.structure": Moved(
+        "engine.layers.truth", Truth="engine.compat.declarations:Truth", structure=f"{_CALLS}:structure"
+    ),
+    "engine.play.headless": Moved(
+        "engine.run.compiled_simulation", Headless="engine.run.compiled_simulation:CompiledSimulation"
+    ),
+    "engine.play.living": Moved("engine.run.live_network", Living="engine.run.live_network:LiveNetwork"),
+    "engine.play.scene": Moved("engine.run.simulation", Scene="engine.run.simulation:Simulation"),
+    "engine.sweeps.routes": Moved("engine.sweeps.static_runs"),
+    "engine.sweeps.student": Moved("engine.sweeps.student_t"),
+    "engine.world.builtin": Moved(
+        "engine.networks.builtin", BuiltinInfo="engine.networks.builtin:CatalogueEntry"
+    ),
+    "engine.world.data.bake": Moved("engine.networks.data.bake"),
+    "engine.world.data.mapped": Moved("engine.networks.data.mapped"),
+    "engine.world.events": Moved(
+        "engine.commands.registry",
+        AnyEvent="engine.commands.registry:AnyCommand",
+        Event="engine.commands.command:Command",
+    ),
+    "engine.world.explicit": Moved("engine.networks.explicit"),
+    "engine.world.jsonfile": Moved("engine.documents.json_reader"),
+    "engine.world.limits": Moved("engine.documents.limits"),
+    "engine.world.network": Moved("engine.networks.network"),
+    "engine.world.radio": Moved("engine.radios.registry", "engine.radios.scalar"),
+    "engine.world.readers": Moved("engine.scenario.read_file", read_network=f"{_CALLS}:read_network"),
+    "engine.world.scenario": Moved(
+        "engine.scenario.scenario",
+        load_scenario=f"{_CALLS}:load_scenario",
+        load_event=f"{_CALLS}:load_event",
+        load_topology=f"{_CALLS}:load_topology",
+        check_explicit=f"{_CALLS}:check_explicit",
+    ),
+    "engine.world.schedule": Moved("engine.scenario.schedule"),
+    "engine.world.schemas": Moved("engine.scenario.schemas"),
+    "engine.world.share": Moved("engine.scenario.share_link", encode=f"{_CALLS}:encode"),
+    "engine.world.topologies": Moved("engine.networks.topology", "engine.networks.explicit"),
+    "engine.world.topology": Moved("engine.networks.topology", build_network=f"{_CALLS}:build_network"),
+    "engine.world.workload": Moved("engine.scenario.workload", "engine.networks.node_choice"),
+    "engine.world.writers": Moved("engine.networks.formats.registry", keywords={"form": "name"}),
+}

@@ -1,0 +1,157 @@
+"""Protocols that are declared as in 1.0.0. Each converter takes the arguments of that version and returns today's.
+
+The built-in layers are declared through this module, so it imports them only where it needs them.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from pkgutil import resolve_name
+from typing import Any
+
+from engine.core.declare import NONE, Judge, Layer, Message, Param, ProtocolSpec, Role, fields
+from engine.layers.truth import parts
+
+Arguments = dict[str, Any]
+KINDS = ("int", "float", "choice", "node")
+ROLES = {
+    "root": Role.ROOT,
+    "leader": Role.LEADER,
+    "channels": Role.CHANNELS,
+    "max_depth": Role.MAX_DEPTH,
+    "max_neighbours": Role.MOST_NEIGHBOURS,
+}
+"""1.0.0 knew these parameters by their names."""
+KNOWN_TABLES = (
+    ("ring", {"wants", "ns"}, "engine.layers.next_subscribers:JUDGE"),
+    ("tree", {"wants", "own", "behind"}, "engine.protocols.shen:PUBSUB.judge"),
+    ("tree", {"wants", "behind"}, "engine.layers.branches:JUDGE"),
+)
+"""1.0.0 judged a layer `pubsub` by itself, if it stood on this layer and had these fields."""
+
+
+class Truth:
+    """`engine.layers.truth.Truth` as the judges of 1.0.0 read it."""
+
+    def __init__(self, now: Any) -> None:
+        self.up, self.part, self.dist, self.length, self.below = (
+            now.up,
+            now.part,
+            now.dist,
+            now.length,
+            now.below,
+        )
+        self.parent, self.parts = list(now.parent), parts(now)
+        self.root = [v if top == NONE else top for v, top in enumerate(now.root)]
+        self.children = [sorted(w for w in row if now.parent[w] == v) for v, row in enumerate(now.peer)]
+        self.pos = [row[:size] for row, size in zip(now.pos, now.size, strict=True)]
+        self.owner = [
+            now.owner[now.ring[top] : now.ring[top] + max(1, now.length[top])] for top, *_ in self.parts
+        ]
+        self.notes: dict[str, Any] = {}
+
+
+def _judge(count: Callable[[Truth, Any], Sequence[int]], key: str) -> Judge:
+    def everywhere(st: Any, truth: Any, wrong: Any) -> None:
+        old = getattr(truth, key)
+        if old.parent != truth.parent:  # the truth follows nodes that keep their parents
+            vars(old).update(vars(Truth(truth)))
+        wrong[:] = count(old, st)
+
+    return Judge(everywhere=everywhere, truth=Truth)
+
+
+def _named(names: str, args: Sequence[Any], given: Arguments) -> Arguments:
+    return dict(**dict(zip(names.split()[: len(args)], args, strict=True)), **given)
+
+
+def _is_old_param(args: Sequence[Any], given: Arguments) -> bool:
+    # Today a choice may have the default "node", and then a number follows the help.
+    has_one_more = (
+        isinstance(args[4], str)
+        if len(args) > 4
+        else len(args) + len(given.keys() & {"default", "title", "help"}) == 5
+    )
+    return "kind" in given or (has_one_more and args[1] in KINDS)
+
+
+def _param(*args: Any, **given: Any) -> Arguments:
+    named = _named("name kind default title help lo hi unit choices symbol", args, given)
+    number = {"int": int, "float": float}.get(named.pop("kind"))
+    default = named["default"] if number is None else number(named["default"])
+    return {**named, "default": default, "role": ROLES.get(named["name"])}
+
+
+def _is_old_layer(args: Sequence[Any], given: Arguments) -> bool:
+    has_params = len(args) > 7 and any(isinstance(x, Param) for x in args[7])
+    has_gate = len(args) > 8 and isinstance(args[8], str)
+    return callable(given.get("judge")) or has_params or has_gate
+
+
+def _layer(*args: Any, **given: Any) -> Arguments:
+    named = _named("name key title summary state every on params gate facts table judge check", args, given)
+    if callable(named.get("judge")):
+        named["judge"] = _judge(named["judge"], named["key"])
+    return named
+
+
+def _is_old_spec(args: Sequence[Any], given: Arguments) -> bool:
+    return "state" in given or (len(args) > 4 and isinstance(args[4], type))
+
+
+def _spec(*args: Any, **given: Any) -> Arguments:
+    order = "name title summary source state layers messages params overlays stabilises compiled"
+    named = _named(f"{order} subscribe unsubscribe publish check", args, given)
+    del named["state"]
+    services = {named.pop(do, None): do for do in ("subscribe", "unsubscribe", "publish")}
+    messages, overlays, layers = named.pop("messages"), named.pop("overlays"), named["layers"]
+    named["requests"] = tuple(replace(m, name=services[m.type]) for m in messages if m.type in services)
+    declared = {*services, *(m.type for layer in layers for m in layer.messages)}
+    new = [m for m in messages if m.type not in declared]
+    named["layers"] = tuple(
+        replace(
+            layer,
+            messages=(*layer.messages, *(m for m in new if m.type in layer.on)),
+            overlays=_overlays_of(layer, overlays),
+            judge=layer.judge or _known_judge(layer, layers),
+        )
+        for layer in layers
+    )
+    return named
+
+
+def _overlays_of(layer: Layer, overlays: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
+    prefix = f"{layer.key}."
+    return {
+        name: {part: path.removeprefix(prefix) for part, path in paths.items()}
+        for name, paths in overlays.items()
+        if all(path.startswith(prefix) for path in paths.values())
+    }
+
+
+def _known_judge(layer: Layer, stack: Sequence[Layer]) -> Any:
+    has, keys = {f.name for f in fields(layer.state)}, {other.key for other in stack}
+    for below, needs, judge in KNOWN_TABLES:
+        if layer.name == layer.key == "pubsub" and below in keys and needs <= has:
+            return resolve_name(judge)
+    return None
+
+
+def _on_the_ring(name: str, layer: Layer, *messages: Message, source: str) -> Arguments:
+    return {"name": name, "layer": replace(layer, messages=messages), "source": source}
+
+
+def constants(module: Mapping[str, Any]) -> dict[str, Any]:
+    """MESSAGES and OVERLAYS of `on_tree`, `on_ring` or `application`, from its present names."""
+    layers = module.get("LAYERS", ())
+    stack = ProtocolSpec("", "", "", "", layers, stabilises=True)
+    messages = (*(m for layer in layers for m in layer.messages), *module.get("REQUESTS", ()))
+    return {"MESSAGES": messages, "OVERLAYS": stack.overlays}
+
+
+CALLS: dict[str, tuple[Callable[[Sequence[Any], Arguments], bool], Callable[..., Arguments]]] = {
+    "Param": (_is_old_param, _param),
+    "Layer": (_is_old_layer, _layer),
+    "ProtocolSpec": (_is_old_spec, _spec),
+    "on_the_ring": (lambda args, given: any(isinstance(x, Message) for x in args), _on_the_ring),
+}
+"""By what is called: whether the arguments are those of 1.0.0, and their converter."""

@@ -1,0 +1,113 @@
+"""Programs written for released versions run unchanged. Each `.out` file is what its program printed under 1.0.0.
+
+The examples are those of that version's documentation, two of its protocols, and `members`, which uses the rest of `Run`.
+"""
+
+import subprocess
+import sys
+from contextlib import nullcontext
+from importlib import import_module
+
+import pytest
+
+import backend
+from backend import cli
+from backend.research import bench
+from backend.settings import ROOT
+from engine import compat
+from engine.core.declare import Layer, Param
+from engine.registry import PROTOCOLS
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from engine.sweeps import load_sweep
+from spark_batch.__main__ import parser as spark_parser
+from tests.released.support import HERE, frozen
+
+EXAMPLES = HERE / "1.0.0" / "examples"
+
+
+@pytest.mark.parametrize("name", ["engine", "members"])
+def test_a_script_prints_the_same_and_is_told_what_to_use(name):
+    script = EXAMPLES / f"{name}.py.txt"
+    done = subprocess.run(
+        [sys.executable, "-c", script.read_text()], cwd=ROOT, capture_output=True, text=True, check=False
+    )
+    assert done.stdout == (EXAMPLES / f"{name}.out").read_text(), done.stderr
+    assert "<string>:3: DeprecationWarning: engine.api is deprecated; use engine.run.run" in done.stderr
+
+
+def played(name, engine="interpreted"):
+    run = Run(load_scenario(frozen("1.0.0", f"scenarios/{name}.json")), engine=engine)
+    run.advance(run.scenario.duration_s)
+    return run
+
+
+@pytest.mark.parametrize(
+    ("file", "name", "engine"),
+    [
+        ("2.0.1/guide_protocol", "token-ring", "interpreted"),
+        ("1.0.0/guide_protocol", "token-ring", "interpreted"),
+        ("1.0.0/guide_protocol", "token-ring", "compiled"),
+        ("1.0.0/examples/psvr", "psvr", "interpreted"),
+        ("1.0.0/examples/single_tree", "single-tree", "interpreted"),
+    ],
+)
+def test_a_protocol_plays_the_same_and_is_judged(tmp_path, monkeypatch, file, name, engine):
+    built_in = played(name)
+    (tmp_path / "released_protocol.py").write_bytes((HERE / f"{file}.py.txt").read_bytes())
+    monkeypatch.syspath_prepend(tmp_path)
+    sys.modules.pop("released_protocol", None)
+    with pytest.deprecated_call() if file.startswith("1.") else nullcontext():
+        module = import_module("released_protocol")
+    monkeypatch.setitem(PROTOCOLS, name, getattr(module, name.upper().replace("-", "_")))
+    run = played(name, engine)
+    assert run.digest == frozen("1.0.0", "runs.json")[name]["digest"]
+    assert run.samples == built_in.samples
+    assert run.protocol.overlays == built_in.protocol.overlays
+
+
+def test_old_and_new_arguments_of_declarations_are_told_apart():
+    new = Param("p", 2.0, "Title", "Help")
+    with pytest.deprecated_call():
+        old = [
+            Param("p", "float", 2, "Title", "Help"),
+            Param("p", "float", 2, title="Title", help="Help"),
+            Param("p", kind="float", default=2, title="Title", help="Help"),
+            *Layer("a", "a", "A", "", tuple, {}, {}, (new,)).params,
+        ]
+    assert [(p, p.kind) for p in old] == [(new, "float")] * 4
+    assert Param("by", "node", "Title", "Help", 0, 0, "", (("node", ""),)).default == "node"
+    assert Param("by", "node", "Title", "Help", choices=(("node", ""),)).default == "node"
+
+
+def test_the_view_of_a_run():
+    run = played("flooding")
+    with pytest.deprecated_call(match="use run.simulation"):
+        assert run.view is run.simulation
+
+
+@pytest.mark.parametrize("name", [*compat.MODULES, *backend.MODULES])
+def test_an_old_module_warns_and_is_documented(name):
+    sys.modules.pop(name, None)
+    with pytest.deprecated_call(match=f"{name} is deprecated"):
+        import_module(name)
+    assert f"`{name}`" in (ROOT / "docs" / "compatibility.md").read_text("utf-8")
+
+
+def test_a_module_that_never_existed_is_not_found():
+    with pytest.raises(ModuleNotFoundError):
+        import_module("engine.world.scenarios")
+
+
+@pytest.mark.parametrize("line", (EXAMPLES / "commands.txt").read_text().splitlines())
+def test_a_command_of_the_documentation_is_understood(line):
+    _, command, *rest = line.split()
+    if command == "bench":
+        assert bench.parser(rest[0] if rest else None).parse_known_args(rest[1:])[1] == []
+    else:
+        parser = spark_parser() if command in cli.SPARK_COMMANDS else cli.parser()
+        assert parser.parse_args([command, *rest]).command == command
+
+
+def test_the_sweep_of_the_documentation_loads():
+    assert load_sweep((EXAMPLES / "sweep-guide.json").read_bytes()).runs == 3 * 7 * 2 * 200
