@@ -8,6 +8,7 @@ import { ui } from '../openPanels.svelte'
 import { run } from './run.svelte'
 import { fits } from './commands'
 import { readKeptRun } from './keptRun'
+import { withoutDefaults } from './scenario'
 import type { Scenario, ScenarioEvent, Topology } from './scenario'
 import {
   addressKey,
@@ -295,7 +296,10 @@ export function withTopology(topology: Topology, name: string): Scenario {
     seed: before?.seed ?? 1,
     topology,
     ...(before?.radio === undefined ? {} : { radio: before.radio }),
-    protocol: { name: before?.protocol.name ?? 'psvr', params: Object.fromEntries(params) },
+    protocol: withoutDefaults(
+      { name: before?.protocol.name ?? 'psvr', params: Object.fromEntries(params) },
+      run.protocol?.params,
+    ),
     duration_s: before?.duration_s ?? 120,
   }
 }

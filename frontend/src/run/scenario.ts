@@ -66,3 +66,14 @@ export const TRAFFIC_S = 3600
 export const asScenario = (document: Record<string, unknown>): Scenario => document as unknown as Scenario
 
 export const asEvent = (event: Record<string, unknown>): ScenarioEvent => event as unknown as ScenarioEvent
+
+/** Leaves out parameters at their defaults. A live run writes down the sizes of its tables, but another network needs its own. */
+export function withoutDefaults(
+  choice: Scenario['protocol'],
+  declared: readonly { name: string; default: unknown }[] = [],
+): Scenario['protocol'] {
+  if (!choice.params) return choice
+  const defaults = new Map(declared.map((p) => [p.name, p.default]))
+  const changed = Object.entries(choice.params).filter(([name, value]) => value !== defaults.get(name))
+  return { ...choice, params: Object.fromEntries(changed) }
+}

@@ -2,6 +2,7 @@
 import { api } from '../wire/api'
 import { generatorsOf } from '../run/generators'
 import { run } from '../run/run.svelte'
+import { withoutDefaults } from '../run/scenario'
 import type { Scenario, Topology } from '../run/scenario'
 import type { Schema } from '../wire/schema'
 import { usualDuration, usualTraffic } from './traffic'
@@ -41,7 +42,8 @@ export class BaseScenario {
     const { compare: _, ...source } = this.source
     const events = this.eventless ? [] : (source.events ?? [])
     const topology = (this.keepsNetwork && this.ownNetwork) || source.topology
-    const document = { ...source, topology, events, duration_s: this.duration ?? 0 }
+    const protocol = this.ofThisRun ? withoutDefaults(source.protocol, run.protocol?.params) : source.protocol
+    const document = { ...source, protocol, topology, events, duration_s: this.duration ?? 0 }
     return this.traffic ? { ...document, workload: usualTraffic(document.duration_s, run.world.n) } : document
   })
   /** Events that come too late to happen. */
