@@ -27,8 +27,12 @@ const WRONG = [
     /events\[0\]\.node/,
   ],
   ['empty.graphml', '', /empty/i],
-  ['binary.gml', '\u0000\u0001\u0002\u0003PNG', /./],
-  ['bomb.graphml', '<!DOCTYPE x [<!ENTITY a "aaaa"><!ENTITY b "&a;&a;&a;">]><graphml>&b;</graphml>', /./],
+  ['binary.gml', '\u0000\u0001\u0002\u0003PNG', /binary data/i],
+  [
+    'bomb.graphml',
+    '<!DOCTYPE x [<!ENTITY a "aaaa"><!ENTITY b "&a;&a;&a;">]><graphml>&b;</graphml>',
+    /entities are not read/i,
+  ],
 ] as const
 
 test('a wrong file is answered with what is wrong, and the run is untouched', async ({ page }) => {
