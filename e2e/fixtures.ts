@@ -13,6 +13,8 @@ import type { StaticHost } from './staticHost.ts'
 /** Between two pictures: without a graphics card, painting sixty a second would take most of the machine. */
 const PAINT_MS = 50
 
+const WITHOUT_SPARK = { RINGCAST_MASTER: 'none' }
+
 function paintSeldom(every: number): void {
   window.requestAnimationFrame = (paint) =>
     window.setTimeout(() => paint(performance.now()), every - (performance.now() % every))
@@ -52,7 +54,7 @@ export const test = base.extend<PerTest, PerWorker>({
     async ({}, use) => {
       // What earlier tests left running would slow the later ones down.
       // So would Spark, which a look at the sweep form starts. Tests that play sweeps have their own server.
-      const server = await Server.start({ RINGCAST_PAUSE_S: '1', RINGCAST_MASTER: 'none' })
+      const server = await Server.start({ RINGCAST_PAUSE_S: '1', ...WITHOUT_SPARK })
       await use(server)
       await server.dispose()
     },
@@ -91,7 +93,7 @@ export const test = base.extend<PerTest, PerWorker>({
   },
 
   ownServer: async ({}, use, info) => {
-    const server = await Server.start()
+    const server = await Server.start(WITHOUT_SPARK)
     await use(server)
     await server.dispose()
     await info.attach('own server', { body: server.log, contentType: 'text/plain' })

@@ -88,6 +88,7 @@ class Job:
     def _play(self) -> None:
         sweep = self.folder.sweep()
         self._report(Progress(0, 0, sweep.runs, doing="starting"))
+        self.folder.begin()
         complete = self.folder.done
         if not complete:
             check_disk(sweep, self.folder)

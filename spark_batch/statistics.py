@@ -7,9 +7,13 @@ metrics, and Spark makes them quickly.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import product
 from typing import TYPE_CHECKING
 
-from engine.sweeps.student_t import TABLE, t95
+from engine.run.metrics import METRICS
+from engine.sweeps import Sweep
+from engine.sweeps.metrics import null_is_unhealed
+from engine.sweeps.student_t import TABLE, beyond_table
 
 if TYPE_CHECKING:
     from pyspark.sql import Column, DataFrame
@@ -17,10 +21,21 @@ if TYPE_CHECKING:
 QUANTILES = tuple(k / 100 for k in range(101))
 MIN_FOR_QUANTILES = 5
 """Quantiles of fewer values mean little."""
-HIGH_IS_BETTER = ("delivery_ratio", "delivered")
-NULL_IS_WORST = ("stabilised_s.", "stabilised_rounds.", "legitimate_s.")
-"""If a run without error has no value here, it never became legitimate."""
-POINT_COLUMNS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max", "q", "median_run", "worst_run")
+HIGH_IS_BETTER = tuple(metric.name for metric in METRICS if metric.better == "more")
+NULL_IS_WORST = tuple(metric.name for metric in METRICS if metric.null_is_worst)
+POINT_COLUMNS = (
+    "n",
+    "mean",
+    "sd",
+    "ci95_low",
+    "ci95_high",
+    "min",
+    "max",
+    "q",
+    "median_run",
+    "worst_run",
+    "unhealed",
+)
 PAIR_COLUMNS = ("n", "mean", "ci95_low", "ci95_high")
 
 
@@ -40,24 +55,31 @@ def to_long(rows: DataFrame, metrics: Sequence[str], *keys: str) -> DataFrame:
 
 
 def by_point(
-    rows: DataFrame, metrics: Sequence[str], axes: Sequence[str] = (), *, single_partition: bool = False
+    rows: DataFrame,
+    metrics: Sequence[str],
+    axes: Sequence[str] = (),
+    *,
+    single_partition: bool = False,
+    sweep: Sweep | None = None,
 ) -> DataFrame:
     """A row for each point and metric: `point`, the axes, `metric` (its name) and POINT_COLUMNS.
 
     single_partition: `rows` are few and lie in one partition, so no further exchange is necessary.
+    sweep: tells which layers the protocol of each point has. Without it, each has all.
     """
     from pyspark.sql import functions as f
 
     values = to_long(rows, metrics, "run", "point", "error", *axes)
     metric, value = f.col("metric"), f.col("value")
-    high_is_better = [k for k, name in enumerate(metrics) if name in HIGH_IS_BETTER]
-    null_is_worst = [k for k, name in enumerate(metrics) if name.startswith(NULL_IS_WORST)]
-    infinite = f.when(f.col("error").isNull() & metric.isin(null_is_worst), f.lit(float("inf")))
+    high_is_better = [k for k, name in enumerate(metrics) if name.partition(".")[0] in HIGH_IS_BETTER]
+    unhealed = value.isNull() & f.col("error").isNull() & _null_is_unhealed(metrics, sweep)
+    infinite = f.when(unhealed, f.lit(float("inf")))
     badness = f.coalesce(f.when(metric.isin(high_is_better), -value).otherwise(value), infinite)
     quantiles = f.percentile(value, f.array(*map(f.lit, QUANTILES)))
     points = values.groupBy("point", "metric").agg(
         *(f.first(column(axis)).alias(axis) for axis in axes),
         f.count(value).alias("n"),
+        f.count_if(unhealed).alias("unhealed"),
         f.avg(value).alias("mean"),
         f.stddev_samp(value).alias("sd"),
         f.min(value).alias("min"),
@@ -77,6 +99,20 @@ def by_point(
     table = table.withColumn("q", f.when(f.col("n") >= MIN_FOR_QUANTILES, f.col("quantiles")))
     name = f.element_at(f.array(*map(f.lit, metrics)), metric + 1).alias("metric")
     return table.orderBy("point", "metric").select("point", *map(column, axes), name, *POINT_COLUMNS)
+
+
+def _null_is_unhealed(metrics: Sequence[str], sweep: Sweep | None) -> Column:
+    """Whether a null for this `point` and `metric` means that the run did not heal."""
+    from pyspark.sql import functions as f
+
+    if sweep is None:
+        return f.col("metric").isin(
+            [k for k, name in enumerate(metrics) if name.partition(".")[0] in NULL_IS_WORST]
+        )
+    stride, specs = sweep.protocol_axis
+    pairs = [k for k, (spec, name) in enumerate(product(specs, metrics)) if null_is_unhealed(name, spec)]
+    protocol = f.floor(f.col("point") / stride) % len(specs)
+    return (protocol * len(metrics) + f.col("metric")).isin(pairs)
 
 
 def differences(
@@ -121,7 +157,6 @@ def _with_interval(table: DataFrame) -> DataFrame:
 
     df = (f.col("n") - 1).cast("int")
     tabled = f.element_at(f.array(*map(f.lit, TABLE)), f.greatest(f.lit(1), f.least(df, f.lit(len(TABLE)))))
-    limit = t95(10**9)
-    beyond = limit + (t95(len(TABLE) + 1) - limit) * (len(TABLE) + 1) / df
+    beyond = beyond_table(df)
     half = f.when(df >= 1, f.when(df <= len(TABLE), tabled).otherwise(beyond) * f.col("sd") / f.sqrt("n"))
     return table.withColumns({"ci95_low": f.col("mean") - half, "ci95_high": f.col("mean") + half})

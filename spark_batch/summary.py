@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 import pyarrow.parquet as pq
 
+from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.rows import row_columns
 from spark_batch.session import Session
@@ -60,8 +61,11 @@ class Summaries:
         return rows.coalesce(1) if done < SINGLE_TASK_ROWS else rows
 
     def _by_point(self, rows: DataFrame, done: int) -> DataFrame:
+        from pyspark.sql import functions as f
+
         axes = [c.path for c in self.sweep.columns]
-        return by_point(rows, self.metrics, axes, single_partition=done < SINGLE_TASK_ROWS)
+        table = by_point(rows, self.metrics, axes, single_partition=done < SINGLE_TASK_ROWS, sweep=self.sweep)
+        return table.withColumn("engine", f.lit(ENGINE_VERSION))
 
     def _configure(self, done: int) -> None:
         """Compile queries only for many rows."""
@@ -111,6 +115,7 @@ class Summaries:
             names = ("point_a", "point_b", "metric", *PAIR_COLUMNS)
             pairs = [{name: _json_value(row[name]) for name in names} for row in self._collect(table)]
         summary = {
+            "engine": ENGINE_VERSION,
             "runs_done": done,
             "runs_failed": failed,
             "points": list(points.values()),

@@ -5,9 +5,11 @@ import time
 from argparse import ArgumentParser, Namespace
 from pathlib import Path
 
+from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
 from engine.sweeps import Folder, Sweep, load_sweep
+from engine.sweeps.folder import other_engine
 from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
@@ -38,6 +40,12 @@ def run(args: Namespace) -> int:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
     folder = Folder(args.out)
     folder.claim(sweep)
+    if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder):
+        advice = "To play it with this engine, give --out a new folder."
+        sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
+        _print_outcome(sweep, folder)
+        return 0
+    folder.check_engine()
     if folder.plan() is not None and not args.resume:
         allowed = "another folder, or --resume to continue it"
         raise ScenarioError("--out", args.out, allowed, "this sweep has been started there")
@@ -60,10 +68,24 @@ def run(args: Namespace) -> int:
     finally:
         session.stop()
     progress_line.close()
-    failed = (folder.read_summary() or {}).get("runs_failed", 0)
+    _print_outcome(sweep, folder)
+    return 0
+
+
+def _is_complete(folder: Folder) -> bool:
+    plan = folder.plan()
+    return folder.done and plan is not None and set(plan.order()) <= set(folder.chunks())
+
+
+def _print_outcome(sweep: Sweep, folder: Folder) -> None:
+    summary = folder.read_summary() or {}
+    if any(s.get("unhealed") for point in summary.get("points", []) for s in point["metrics"].values()):
+        sys.stderr.write(
+            "warning: some runs did not heal. Mean times leave them out; column unhealed counts them.\n"
+        )
+    failed = summary.get("runs_failed", 0)
     note = f", {failed:,} of them failed (column error says why)" if failed else ""
     sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder.path}\n")
-    return 0
 
 
 def _read(name: str) -> bytes:

@@ -27,6 +27,7 @@ def answer(status: int, error: Problem, retry_s: int | None = None) -> JSONRespo
 REASONS = {
     403: "It belongs to somebody else.",
     404: "There is no such thing.",
+    409: "Another engine version began it.",
     413: "The body is too big.",
     429: "Too many requests from this address.",
     503: "No room, or not yet: try again after `Retry-After` seconds.",

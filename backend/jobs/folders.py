@@ -1,5 +1,6 @@
 """The folders of the server's sweeps. All functions are for worker threads."""
 
+import json
 import logging
 import os
 import shutil
@@ -7,7 +8,9 @@ from functools import lru_cache
 from pathlib import Path
 
 from backend.errors import Refusal
+from backend.jobs.old_summaries import current_summary
 from backend.jobs.table import Entry
+from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
 
@@ -26,10 +29,33 @@ def make(root: Path, id: str, sweep: Sweep) -> None:
         raise OSError(f"{root / id}: {error.problem}") from None
 
 
-@lru_cache(maxsize=16)
+def id_with_engine(document_id: str) -> str:
+    """The id of a sweep whose document another engine version has played on this server."""
+    return f"{document_id}-{ENGINE_VERSION.replace('.', '-')}"
+
+
+def document_id(id: str) -> str:
+    """The part of a sweep's id that is the hash of its document."""
+    return id.partition("-")[0]
+
+
+def engine_of(root: Path, id: str) -> str:
+    """The engine version of the results in a folder."""
+    try:
+        return Folder(root / id).engine
+    except (OSError, ScenarioError):  # reading its results tells why
+        return "unknown"
+
+
 def sweep_of(root: Path, id: str) -> Sweep:
     """The sweep in a folder. Raises ScenarioError."""
-    return Folder(root / id).sweep()
+    return _cached_sweep(root / id, Folder(root / id).engine)
+
+
+@lru_cache(maxsize=16)
+def _cached_sweep(path: Path, engine: str) -> Sweep:
+    """By engine too: a sweep that is deleted and played again may have other default metrics."""
+    return Folder(path).sweep()
 
 
 def sweep_with_run(root: Path, id: str, run: int) -> Sweep:
@@ -67,7 +93,7 @@ def _entry_of(path: Path) -> Entry | None:
     """An entry for the sweep in a folder. None if there is no sweep."""
     folder = Folder(path)
     try:
-        if folder.sweep_id() != path.name:
+        if folder.sweep_id() != document_id(path.name):
             return None
         sweep, made = folder.sweep(), (path / "sweep.json").stat().st_mtime
         summary = folder.read_summary() or {}
@@ -95,9 +121,12 @@ def megabytes(root: Path) -> tuple[float, float]:
 
 
 def read_summary(root: Path, id: str) -> bytes | None:
-    """The latest summary, as it is on disk. None if there is none yet."""
+    """The latest summary as JSON. None if there is none yet."""
+    folder = Folder(root / id)
+    if folder.versions().format == 1 and (summary := current_summary(folder)) is not None:
+        return json.dumps(summary).encode()
     try:
-        return Folder(root / id).summary.read_bytes()
+        return folder.summary.read_bytes()
     except FileNotFoundError:
         return None
 

@@ -8,6 +8,7 @@ from contextlib import contextmanager
 
 from backend.jobs.table import Entry
 from backend.jobs.worker_process import Progress
+from engine import ENGINE_VERSION
 from engine.sweeps import Sweep
 
 ENDED = ("done", "failed", "cancelled")
@@ -16,8 +17,9 @@ ENDED = ("done", "failed", "cancelled")
 class SweepJob:
     """One sweep of the server."""
 
-    def __init__(self, entry: Entry) -> None:
+    def __init__(self, entry: Entry, engine: str = ENGINE_VERSION) -> None:
         self.entry = entry
+        self.engine = engine
         self.per_s: float | None = None
         self.left_s: float | None = None
         self.doing: str | None = None
@@ -40,6 +42,11 @@ class SweepJob:
     def expected_mb(self) -> float:
         """About what it has yet to write."""
         return self.entry.mb * (1 - self.entry.done / self.entry.runs)
+
+    @property
+    def outdated(self) -> bool:
+        """Whether its results are those of another engine version, so that no runs may be added."""
+        return self.engine != ENGINE_VERSION
 
     @property
     def ended(self) -> bool:

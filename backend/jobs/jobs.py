@@ -1,7 +1,8 @@
 """The sweeps of one server: all requests about them, and how they are stored.
 
 Sweeps live in memory, on the event loop. Threads read and write files and the database. A new server queues the jobs that
-were running when the last one stopped. `backend.jobs.scheduler` explains how jobs run.
+were running when the last one stopped, unless another engine version began them.
+`backend.jobs.scheduler` explains how jobs run.
 """
 
 import asyncio
@@ -25,6 +26,7 @@ from backend.jobs.table import Entry, Table
 from backend.settings import Settings
 from backend.store import Store
 from engine.sweeps import Sweep, sweep_id
+from engine.sweeps.folder import other_engine
 
 log = logging.getLogger("ringcast")
 
@@ -54,8 +56,11 @@ class Jobs:
     async def start(self) -> None:
         """Load the sweeps of the last server."""
         for entry in await self._in_thread(self._database, self._load_entries):
-            job = self.all[entry.id] = SweepJob(entry)
-            if entry.state == "running":
+            engine = await self._in_thread(self._readers, folders.engine_of, self.root, entry.id)
+            job = self.all[entry.id] = SweepJob(entry, engine)
+            if job.outdated and not job.ended:
+                self.scheduler.set_state(job, "cancelled", other_engine(engine))
+            elif entry.state == "running":
                 entry.state = "queued"
                 job.unsaved = True
         self._task = asyncio.create_task(self._run_scheduler(), name="sweeps")
@@ -161,6 +166,8 @@ class Jobs:
             reason=entry.reason or (self.scheduler.waiting_reason(job) if queued else None),
             summary_version=entry.summary_version,
             yours=is_owner(entry.owner, visitor),
+            engine=job.engine,
+            outdated=job.outdated,
         )
 
     def describe_all(self, visitor: str | None) -> list[Job]:
@@ -171,11 +178,11 @@ class Jobs:
     # --- requests
 
     async def submit(self, sweep: Sweep, mb: float, owner: str) -> tuple[SweepJob, bool]:
-        """Queue a sweep, unless the same one is here. Returns the job and whether it is new.
+        """Queue a sweep, unless this engine has the same one here. Returns the job and whether it is new.
 
         Raises Refusal if it would exceed a limit.
         """
-        id = sweep_id(sweep)
+        id = self._id_of(sweep)
         if id in self.all:
             return self.all[id], False
         self._check_counts()
@@ -199,10 +206,21 @@ class Jobs:
             self.scheduler.set_state(job, "queued")
         return job, True
 
+    def _id_of(self, sweep: Sweep) -> str:
+        """The id of this engine's job for a sweep, or a free one. Results of other engines keep their ids."""
+        plain = sweep_id(sweep)
+        for id, job in self.all.items():
+            if folders.document_id(id) == plain and not job.outdated:
+                return id
+        return folders.id_with_engine(plain) if plain in self.all else plain
+
     async def resume(self, id: str) -> SweepJob:
         """Queue a cancelled or failed sweep again. Finished runs are kept. Raises Refusal."""
         job = self.find(id)
         if job.entry.state in ("cancelled", "failed"):
+            if job.outdated:
+                allowed = "starting its document again, as a new sweep; the old results stay readable"
+                raise Refusal(409, "sweep", id, allowed, other_engine(job.engine))
             check_spark()
             check_queue(self.settings, len(self.scheduler.queue()))
             await self._check_disk(job.expected_mb)

@@ -15,15 +15,25 @@ import pyarrow.parquet as pq
 
 from backend.jobs.csv_cells import FORMULA
 from engine.sweeps.axes import RowType
+from engine.sweeps.folder import UNRECORDED_ENGINE
 
 TYPES = {"int64": pa.int64(), "double": pa.float64(), "bool": pa.bool_(), "string": pa.string()}
 GROUP_ROWS = 100_000
 """The size of a row group in an export."""
 
 
+def _table(path: Path, columns: Sequence[str]) -> pa.Table:
+    """Some columns of a chunk. An old chunk lacks `engine`, and metrics that have become default ones since."""
+    table = pq.ParquetFile(path).read(columns=list(columns))
+    for name in set(columns) - set(table.column_names):
+        value = UNRECORDED_ENGINE if name == "engine" else None
+        table = table.append_column(name, pa.repeat(value, table.num_rows))
+    return table.select(list(columns))
+
+
 def read(path: Path, columns: Sequence[str], indices: Sequence[int] | None = None) -> dict[str, list[Any]]:
     """Some columns of a chunk as lists. `indices`: only these rows. Raises OSError."""
-    table = pq.ParquetFile(path).read(columns=list(columns))
+    table = _table(path, columns)
     if indices is not None:
         table = table.take(list(indices))
     return {name: table.column(name).to_pylist() for name in columns}
@@ -57,7 +67,7 @@ def _row_groups(paths: Sequence[Path], schema: pa.Schema) -> Iterator[pa.Table]:
     """The rows of all chunks in order, in tables of about GROUP_ROWS."""
     tables: list[pa.Table] = []
     for path in paths:
-        tables.append(pq.ParquetFile(path).read(columns=schema.names).cast(schema))
+        tables.append(_table(path, schema.names).cast(schema))
         if sum(table.num_rows for table in tables) >= GROUP_ROWS:
             yield pa.concat_tables(tables)
             tables = []

@@ -11,6 +11,7 @@ from typing import Any
 from backend.errors import Refusal
 from backend.jobs import folders
 from backend.jobs.csv_cells import csv_line
+from backend.jobs.old_summaries import corrections, current_summary
 from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
@@ -79,7 +80,7 @@ def _spread_out(sizes: dict[int, int], limit: int) -> dict[int, set[int]]:
 
 def _notable_runs(folder: Folder, metric: str, limit: int) -> list[int]:
     """The median and the worst run of each point, or of some points at equal distances if there are too many."""
-    points = (folder.read_summary() or {}).get("points", [])
+    points = (current_summary(folder) or {}).get("points", [])
     if 2 * len(points) > limit:
         points = [points[2 * k * len(points) // limit] for k in range(limit // 2)]
     runs = []
@@ -126,6 +127,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         values={path: row[path] for path in sweep.types},
         metrics={name: row[name] for name in sweep.metrics},
         method=row["method"] or sweep.method,
+        engine=row["engine"],
         digest=row["digest"],
         error=row["error"],
         worst_s=row["worst_s"],
@@ -173,10 +175,22 @@ def export_summary(root: Path, id: str) -> Iterator[bytes]:
     """The statistics as CSV, a line for each point and metric, in parts."""
     axes = list(folders.sweep_of(root, id).types)
     names = ("point", *axes, "metric", *STATISTICS)
-    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS])
-    for row in _statistics(Folder(root / id)):
+    folder = Folder(root / id)
+    folder_format, engine = folder.versions()
+    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine"])
+    for row in _statistics(folder):
+        if folder_format == 1:
+            row.update(corrections(folder.path).of(row["point"], row["metric"]))
         percentiles = [None if row["q"] is None else row["q"][k] for k in PERCENTILES]
-        yield csv_line([*(row[name] for name in names), *percentiles, *(row[name] for name in RUNS)])
+        yield csv_line(
+            [
+                *(row[name] for name in names),
+                *percentiles,
+                *(row[name] for name in RUNS),
+                row.get("unhealed"),
+                engine,
+            ]
+        )
 
 
 def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:

@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal, TypeAlias
 from pydantic import BaseModel, Field
 
 from backend.networks import NetworkFacts
+from engine import ENGINE_VERSION
 
 SweepDocument = Annotated[
     dict[str, Any], Field(description="a sweep document; GET /api/schemas/sweep describes it")
@@ -16,7 +17,9 @@ Value: TypeAlias = str | int | float | bool | None
 class Job(BaseModel):
     """A sweep on this server and its progress."""
 
-    id: str = Field(description="a hash of the document: the same sweep, the same id")
+    id: str = Field(
+        description="a hash of the document, followed by the engine version if another has played it too"
+    )
     name: str
     state: SweepState
     made: str = Field(description="when it was first asked for: ISO 8601, UTC")
@@ -33,6 +36,10 @@ class Job(BaseModel):
     )
     summary_version: int = Field(0, description="increases whenever GET …/summary has changed")
     yours: bool = Field(description="whether this browser may cancel, resume and delete it")
+    engine: str = Field(ENGINE_VERSION, description="the engine version of its results")
+    outdated: bool = Field(
+        False, description="the server has another engine: start the sweep again to get its results"
+    )
 
 
 class SweepEstimate(BaseModel):
@@ -70,6 +77,9 @@ class SweepSpread(BaseModel):
     q: list[float] | None = Field(description="percentiles 0 to 100; null where values are few")
     median_run: int | None = Field(description="number of the run nearest to the median")
     worst_run: int | None = Field(description="number of the worst run by this metric")
+    unhealed: int | None = Field(
+        0, description="runs without a value because they did not heal; null: unknown"
+    )
 
 
 class SweepPoint(BaseModel):
@@ -95,6 +105,7 @@ class SweepDifference(BaseModel):
 class SweepSummary(BaseModel):
     """Statistics of the runs finished so far."""
 
+    engine: str = Field(ENGINE_VERSION, description="the engine version that played them")
     runs_done: int = 0
     runs_failed: int = 0
     points: list[SweepPoint] = []
@@ -121,6 +132,7 @@ class SweepRun(BaseModel):
     values: dict[str, Value] = Field(description="by the path of the axis; objects by their label")
     metrics: dict[str, float | None]
     method: str
+    engine: str = Field(ENGINE_VERSION, description="the engine version that played it")
     digest: str | None = Field(description="at the end of the run; null: the method has none")
     error: str | None
     worst_s: float | None = Field(description="virtual time of the worst moment; null: none")

@@ -30,6 +30,8 @@ from engine.scenario.scenario import canonical_tree, dump, load_scenario
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, Axis, Column, Path, RowType, Steps, Zip, build_axes
 
+PROTOCOL_PATHS = ("protocol", "protocol.name")
+
 
 class SweepDocument(Part):
     """A sweep document, version 1."""
@@ -120,6 +122,17 @@ class Sweep:
         """All its protocols."""
         names = dict.fromkeys(_protocol_names(self.base, self.columns))
         return [protocol(name) for name in names]
+
+    @cached_property
+    def protocol_axis(self) -> tuple[int, list[ProtocolSpec]]:
+        """(stride, protocols): a point plays `protocols[point // stride % len(protocols)]`."""
+        stride = 1
+        for axis in reversed(self.axes):
+            for c in reversed(axis.columns):
+                if c.path in PROTOCOL_PATHS:
+                    return stride, [protocol(name) for name in _protocol_names(self.base, (c,))]
+            stride *= axis.size
+        return 1, self.protocols
 
     # --- arithmetic
 
@@ -258,7 +271,7 @@ def _check_size(sweep: Sweep) -> None:
 
 def _protocol_names(base: Mapping[str, Any], columns: tuple[Column, ...]) -> Iterator[str]:
     """The protocols on the axes, or that of the base."""
-    varying = [c for c in columns if c.path in ("protocol", "protocol.name")]
+    varying = [c for c in columns if c.path in PROTOCOL_PATHS]
     for c in varying:
         for j in range(c.size):
             value = c.at(j)

@@ -1,28 +1,43 @@
 """The folder with the results of a sweep.
 
     sweep.json                              the sweep document, canonical
+    versions.json                           the format of the folder, and the engine that plays its runs
     plan.json                               how its runs are divided into chunks
     rows/chunk=000042/part.parquet          the rows of a chunk, always complete
     summary.json, summary.parquet/          statistics by point
     _done                                   exists when all chunks and their summary are complete
 
 Files are written under a temporary name and then renamed. Temporary names begin with a dot.
+
+A folder holds the results of one engine version. Other versions read it and never add to it. Format 1 has no
+versions.json, no column `engine` and no count of unhealed runs.
 """
 
 import json
 import os
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
+from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps.document import Sweep, load_sweep, sweep_id
 from engine.sweeps.plan import Plan
 
 PART = "part.parquet"
+FORMAT = 2
+VERSIONS = "versions.json"
+UNRECORDED_ENGINE = "2.0.1 or older"
+
+
+class Versions(NamedTuple):
+    """The format of a folder, and the engine version of its results."""
+
+    format: int
+    engine: str
 
 
 class Folder:
@@ -65,9 +80,46 @@ class Folder:
                 )
             if current_id is None:
                 self.write("sweep.json", dump(sweep.plain) + b"\n")
+                self.begin()
         except OSError as error:
             allowed = "a folder that can be written"
             raise ScenarioError("out", str(self.path), allowed, error.strerror or str(error)) from None
+
+    def versions(self) -> Versions:
+        """What wrote the folder. Raises: ScenarioError if that is unreadable, or the format is a newer one."""
+        path = self.path / VERSIONS
+        try:
+            recorded = json.loads(path.read_bytes())
+        except FileNotFoundError:
+            return Versions(1, UNRECORDED_ENGINE)
+        except (OSError, ValueError):
+            recorded = None
+        match recorded:
+            case {"format": int(number)} if number > FORMAT:
+                allowed = f"up to {FORMAT}; this folder needs a newer Ringcast"
+                raise ScenarioError(VERSIONS, number, allowed, "a newer folder format")
+            case {"format": int(number), "engine": str(engine)}:
+                return Versions(number, engine)
+        raise ScenarioError("out", str(path), "a new folder, to play the sweep again", "this file is damaged")
+
+    @property
+    def engine(self) -> str:
+        """The engine version of the results; this one while there are none. Raises: ScenarioError"""
+        recorded = self.versions().engine
+        has_results = self.summary.exists() or next(self.chunks(), None) is not None
+        return recorded if has_results else ENGINE_VERSION
+
+    def check_engine(self) -> None:
+        """Raises: ScenarioError if the results are those of another engine version."""
+        if (engine := self.engine) != ENGINE_VERSION:
+            allowed = "a new folder, to play all runs with this engine; the old results stay readable"
+            raise ScenarioError("out", str(self.path), allowed, other_engine(engine))
+
+    def begin(self) -> None:
+        """Record that this engine plays the runs. Raises: ScenarioError if another has played some."""
+        self.check_engine()
+        if self.versions() != (current := Versions(FORMAT, ENGINE_VERSION)):
+            self.write(VERSIONS, json.dumps(current._asdict()).encode())
 
     def sweep_id(self) -> str | None:
         """The id of the sweep in this folder. None if there is none. Raises: ScenarioError if it is unreadable."""
@@ -76,10 +128,13 @@ class Folder:
     def sweep(self) -> Sweep:
         """The sweep in this folder. Raises: ScenarioError"""
         try:
-            return load_sweep((self.path / "sweep.json").read_bytes(), "sweep.json", checked=True)
+            sweep = load_sweep((self.path / "sweep.json").read_bytes(), "sweep.json", checked=True)
         except OSError as error:
             allowed = "a folder with a sweep.json"
             raise ScenarioError("out", str(self.path), allowed, error.strerror or str(error)) from None
+        if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
+            return replace(sweep, metrics=tuple(points[0]["metrics"]))  # the default metrics may have changed
+        return sweep
 
     def plan(self) -> Plan | None:
         """The division into chunks. None if it has not been decided."""
@@ -122,3 +177,8 @@ class Folder:
     def done(self) -> bool:
         """Whether the sweep is complete."""
         return (self.path / "_done").exists()
+
+
+def other_engine(engine: str) -> str:
+    """Why a sweep cannot be continued."""
+    return f"its runs were played by engine {engine}, and engine {ENGINE_VERSION} may give other results"

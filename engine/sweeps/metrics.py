@@ -6,7 +6,7 @@ from typing import Any
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
-from engine.run.metrics import METRICS
+from engine.run.metrics import METRICS, Metric
 
 RATIOS = {metric.name: metric.ratio for metric in METRICS if metric.ratio is not None}
 """By name: numerator and denominator. Without value if the denominator is 0."""
@@ -17,6 +17,17 @@ ROUTE_METRICS = (
     "messages",
 )
 """The metrics of the static kernels. Their `messages` are those of publications only."""
+
+
+def declaration(name: str) -> Metric:
+    """The entry of METRICS for a column, such as `wrong.tree`. Raises: KeyError"""
+    return {metric.name: metric for metric in METRICS}[name.partition(".")[0]]
+
+
+def null_is_unhealed(name: str, spec: ProtocolSpec) -> bool:
+    """Whether a run without this metric has not healed. Not so if its protocol lacks the layer, or all judges."""
+    metric = declaration(name)
+    return metric.null_is_worst and bool(spec.judged) and name in metric.names(spec)
 
 
 def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:

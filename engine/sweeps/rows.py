@@ -3,13 +3,14 @@
 from collections.abc import Mapping
 from typing import Any
 
+from engine import ENGINE_VERSION
 from engine.sweeps.axes import RowType
 from engine.sweeps.document import Sweep
 from engine.sweeps.metrics import with_ratios
 
 
 def row_columns(sweep: Sweep) -> dict[str, RowType]:
-    """The type of every column by name. All but `run`, `point`, `seed` and the axes may be null."""
+    """The type of every column by name. All but `run`, `point`, `seed`, `engine` and the axes may be null."""
     return {
         "run": "int64",
         "point": "int64",
@@ -23,6 +24,7 @@ def row_columns(sweep: Sweep) -> dict[str, RowType]:
         "worst_s": "double",
         "worst_why": "string",
         "error": "string",
+        "engine": "string",
     }
 
 
@@ -35,7 +37,7 @@ class Rows:
 
     def of(self, run: int, played: Mapping[str, Any]) -> dict[str, Any]:
         """The row of a run, from the result of `engine.run.batch.play_one`. Missing values are null."""
-        values = with_ratios(played)
+        values = with_ratios(played) | {"engine": ENGINE_VERSION}
         point = run // self.sweep.repetitions
         if point != self._point:
             self._point, self._shown = point, self.sweep.shown(point)

@@ -19,6 +19,7 @@ from typing import Any
 import pyarrow as pa
 import pyarrow.parquet as pq
 
+from engine import ENGINE_VERSION
 from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.rows import Rows, row_columns
@@ -71,7 +72,7 @@ def spread(rows: list[dict[str, Any]], metric: str) -> dict[str, Any]:
     found = sorted((row[metric], row["run"]) for row in rows if row[metric] is not None)
     values = [value for value, _ in found]
     statistics: dict[str, Any] = dict.fromkeys(("mean", "sd", "ci95_low", "ci95_high", "min", "max"))
-    statistics |= {"n": len(values), "q": None, "median_run": None, "worst_run": None}
+    statistics |= {"n": len(values), "q": None, "median_run": None, "worst_run": None, "unhealed": 0}
     if found:
         statistics |= {"mean": fmean(values), "min": values[0], "max": values[-1]}
         statistics |= {"median_run": median_low(found)[1], "worst_run": found[-1][1]}
@@ -87,7 +88,7 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
         metrics = {metric: spread(here, metric) for metric in sweep.metrics}
         points.append({"point": point, "values": sweep.shown(point), "metrics": metrics})
     failed = sum(row["error"] is not None for row in rows)
-    tree = {"runs_done": len(rows), "runs_failed": failed, "points": points}
+    tree = {"engine": ENGINE_VERSION, "runs_done": len(rows), "runs_failed": failed, "points": points}
     folder.write("summary.json", json.dumps({**tree, "differences": [], "truncated": False}).encode())
 
 
@@ -102,6 +103,7 @@ def may_go_on(job: str, folder: Folder, deaf: bool) -> bool:
 
 
 def work(job: str, folder: Folder) -> None:
+    folder.begin()
     sweep = folder.sweep()
     words = set(sweep.name.split())
     plan = folder.plan() or Plan.of(sweep.runs, per_chunk=2, per_small=1, regions=1)

@@ -80,7 +80,7 @@ async def values(
 async def create(
     server: Server, request: Request, response: Response, document: SweepDocument, visitor: Visitor = None
 ) -> Job:
-    """Queue a sweep. The same document gives the same sweep, which is not run twice."""
+    """Queue a sweep. The same document gives the same sweep, which one engine version does not run twice."""
     server.rates.take(request)
     sweep = await load_within_limits(document, server.settings)
     owner = ensure_id(visitor, request, response)
@@ -108,7 +108,7 @@ async def cancel(server: Server, id: Id, visitor: Visitor = None) -> Job:
     return server.jobs.describe(await server.jobs.cancel(id), visitor)
 
 
-@router.post("/{id}/resume", responses=refusals(403, 404, 503))
+@router.post("/{id}/resume", responses=refusals(403, 404, 409, 503))
 async def resume(server: Server, id: Id, visitor: Visitor = None) -> Job:
     """Continue a sweep that was cancelled or failed. Finished runs are not repeated."""
     server.jobs.check_owner(id, visitor)

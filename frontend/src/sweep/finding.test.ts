@@ -25,6 +25,7 @@ function around(mean: number | null, half = 0.1, n = 60): SweepSpread {
     q: [],
     median_run: 1,
     worst_run: 2,
+    unhealed: 0,
   }
 }
 const cell = (xi: number, si: number, mean: number | null, half = 0.1, n = 60): Cell => ({
@@ -66,6 +67,15 @@ describe('a comparison', () => {
 
   it('tells where the series are furthest apart, in per cent', () =>
     expect(find(apart)).toBe('At mean degree 30, PSVR has 50 % fewer hops per delivery than Shen'))
+
+  it('names no winner while the means leave out runs that did not heal', () => {
+    const lucky = { ...cell(0, 0, 1), spread: { ...around(1, 0.1, 5), unhealed: 55 } }
+    const never = { ...cell(1, 0, null), spread: { ...around(null, 0, 0), unhealed: 60 } }
+    expect(find([lucky, cell(0, 1, 9)], measureOf('healed_s'))).toBe(
+      'Time to heal: 55 of 120 runs did not heal',
+    )
+    expect(find([never], measureOf('healed_s'))).toBe('Time to heal: 60 of 60 runs did not heal')
+  })
 
   it('leaves out what reaches too few subscribers', () => {
     const few = apart.map((c) => ({ ...c, biased: c.xi === 2 }))
@@ -200,6 +210,7 @@ describe('from the summary to a chart', () => {
   const dims = dimensionsOf(document.axes, (path) => ({ title: path.split('.').at(-1) ?? '', unit: '' }))
   const view = defaultView(document, dims, ['hops_per_delivery'])
   const summary: SweepSummary = {
+    engine: '2.1.0',
     runs_done: 24,
     runs_failed: 0,
     differences: [],

@@ -1,5 +1,5 @@
 /** Writes the sentence over a chart. It claims a difference only when the confidence intervals allow it. */
-import { capitalise } from '../format'
+import { capitalise, count, plural as counted } from '../format'
 import type { SweepDifference } from '../wire/messages.gen'
 import type { Measure } from './measures'
 import { DELIVERY_RATIO, formatMeasure, formatMean } from './measures'
@@ -17,8 +17,17 @@ export interface Shown {
   differences: readonly SweepDifference[]
 }
 
+/** The runs that the means leave out because they did not heal. */
+export const unhealedRuns = (cells: readonly Cell[]): number =>
+  cells.reduce((sum, { spread }) => sum + (spread.unhealed ?? 0), 0)
+
 /** The finding of the chart; with facets: of the first one, which it names. */
 export function findingOf(shown: Shown): string {
+  const unhealed = unhealedRuns(shown.cells)
+  if (unhealed) {
+    const runs = shown.cells.reduce((sum, { spread }) => sum + spread.n, unhealed)
+    return `${capitalise(shown.measure.title)}: ${count(unhealed)} of ${counted(runs, 'run')} did not heal`
+  }
   const first = shown.cells[0]?.fi ?? 0
   const here = shown.cells.filter((c) => c.fi === first && c.spread.mean !== null)
   const known = here.filter(({ biased }) => !biased)
@@ -179,6 +188,7 @@ export function caption(parts: {
   chart: string
   dots: boolean
   biased?: boolean
+  unhealed?: boolean
 }): string {
   const how: Record<string, string> = {
     lines: 'Band: 95 % CI of the mean.',
@@ -189,8 +199,9 @@ export function caption(parts: {
   }
   const first = [parts.base, ...parts.held].filter(Boolean).join(', ')
   const end = parts.dots ? 'Each dot is a run you can open.' : ''
-  const bias = parts.biased
-    ? 'Hollow marks and *: fewer than 90 % of the subscribers are reached, mostly near ones, so the value looks better than it is.'
-    : ''
+  const why = parts.unhealed
+    ? 'runs that did not heal are left out'
+    : 'fewer than 90 % of the subscribers are reached, mostly near ones'
+  const bias = parts.biased ? `Hollow marks and *: ${why}, so the value looks better than it is.` : ''
   return [first && `${capitalise(first)}.`, how[parts.chart], end, bias].filter(Boolean).join(' ')
 }

@@ -15,13 +15,16 @@ const BEFORE_S = 2
 export async function openRun(result: Result, run: SweepRun): Promise<void> {
   result.actionError = null
   const back = location.href
+  const outdated = result.job?.outdated ?? false
+  const moment =
+    run.worst_s === null
+      ? ''
+      : `${capitalise(run.worst_why ?? 'its worst moment')} at ${clock(run.worst_s, 2)}.`
+  const warning = `Engine ${run.engine} measured this dot. This engine may play the run differently. Run the sweep again for dots that match.`
   try {
     await opening.beginAt(asScenario(run.document), Math.max(0, (run.worst_s ?? 0) - BEFORE_S), run.digest, {
       title: `Seed ${run.seed}${run.values ? ` of ${pointName(run.values, result.dims)}` : ''}`,
-      text:
-        run.worst_s === null
-          ? ''
-          : `${capitalise(run.worst_why ?? 'its worst moment')} at ${clock(run.worst_s, 2)}.`,
+      text: outdated ? warning : moment,
       label: 'Back to the sweep',
       run: () => {
         const { pathname, hash } = new URL(back)

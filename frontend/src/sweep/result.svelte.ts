@@ -156,7 +156,9 @@ export class Result {
       if (socket !== this.socket || typeof e.data !== 'string') return
       this.tries = 0
       this.offline = false
-      this.receive(JSON.parse(e.data) as Job)
+      const job = JSON.parse(e.data) as Job
+      // Without cookies a socket cannot tell who asks.
+      this.receive({ ...job, yours: this.job?.yours ?? job.yours })
     })
     socket.addEventListener('close', (e) => {
       if (socket !== this.socket || this.closed) return
@@ -288,12 +290,12 @@ export class Result {
     }
   }
 
-  /** Starts the same sweep with twice the seeds. Returns its id; null: refused. */
-  async moreSeeds(): Promise<string | null> {
+  /** Starts the same sweep with so many times the seeds. Returns its id; null: refused. */
+  async startAgain(times: number): Promise<string | null> {
     if (!this.document) return null
     this.actionError = null
     try {
-      return (await sweepsApi.start({ ...this.document, repetitions: 2 * this.document.repetitions })).id
+      return (await sweepsApi.start({ ...this.document, repetitions: times * this.document.repetitions })).id
     } catch (error) {
       this.actionError = asProblem(error)
       return null

@@ -39,7 +39,7 @@ export interface Cell {
   si: number
   fi: number
   spread: SweepSpread
-  /** So few subscribers were reached that the value looks better than it is. */
+  /** The value looks better than it is: few subscribers were reached, or some runs did not heal. */
   biased: boolean
 }
 
@@ -76,10 +76,11 @@ export function summaryOfDots(dots: SweepDots, dims: readonly Dimension[], metri
       q: [],
       median_run: sorted[sorted.length >> 1]?.run ?? null,
       worst_run: null,
+      unhealed: null,
     }
     return { point, values: valuesAt(point, dims), metrics: { [metric]: spread } }
   })
-  return { runs_done: dots.of, runs_failed: 0, points, differences: [], truncated: false }
+  return { engine: '', runs_done: dots.of, runs_failed: 0, points, differences: [], truncated: false }
 }
 
 /** The values of the k-th point: the last axis changes fastest. */
@@ -157,7 +158,8 @@ export function cellsOf(summary: SweepSummary, dims: readonly Dimension[], view:
       if (!spread || !held.every(({ dim, at }) => place(point, dim.key) === at)) return []
       const [xi, si, fi] = [roles.x, roles.series, roles.facet].map((key) => (key ? place(point, key) : 0))
       if (xi === undefined || si === undefined || fi === undefined || xi < 0 || si < 0 || fi < 0) return []
-      const biased = of_delivered && (point.metrics[DELIVERY_RATIO]?.mean ?? 1) < ENOUGH
+      const fewReached = of_delivered && (point.metrics[DELIVERY_RATIO]?.mean ?? 1) < ENOUGH
+      const biased = fewReached || !!spread.unhealed
       return [{ point: point.point, xi, si, fi, spread, biased }]
     })
     .toSorted((a, b) => a.fi - b.fi || a.si - b.si || a.xi - b.xi)

@@ -427,7 +427,7 @@ export interface Inspect {
 
 /** A sweep on this server and its progress. */
 export interface Job {
-  /** a hash of the document: the same sweep, the same id */
+  /** a hash of the document, followed by the engine version if another has played it too */
   id: string;
   name: string;
   state: 'queued' | 'running' | 'done' | 'failed' | 'cancelled';
@@ -455,6 +455,10 @@ export interface Job {
   summary_version: number;
   /** whether this browser may cancel, resume and delete it */
   yours: boolean;
+  /** the engine version of its results */
+  engine: string;
+  /** the server has another engine: start the sweep again to get its results */
+  outdated: boolean;
 }
 
 /** What a node's layer holds. */
@@ -1148,6 +1152,8 @@ export interface SweepRun {
   values: Record<string, string | number | boolean | null>;
   metrics: Record<string, number | null>;
   method: string;
+  /** the engine version that played it */
+  engine: string;
   /** at the end of the run; null: the method has none */
   digest: string | null;
   error: string | null;
@@ -1175,10 +1181,14 @@ export interface SweepSpread {
   median_run: number | null;
   /** number of the worst run by this metric */
   worst_run: number | null;
+  /** runs without a value because they did not heal; null: unknown */
+  unhealed: number | null;
 }
 
 /** Statistics of the runs finished so far. */
 export interface SweepSummary {
+  /** the engine version that played them */
+  engine: string;
   runs_done: number;
   runs_failed: number;
   points: SweepPoint[];

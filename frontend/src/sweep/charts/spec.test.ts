@@ -18,6 +18,7 @@ const spread = (mean: number): SweepSpread => ({
   max: mean + 1,
   q: Array.from({ length: 101 }, (_, i) => mean - 0.5 + i / 100),
   median_run: 1,
+  unhealed: 0,
   worst_run: 2,
 })
 const cells: Cell[] = [0, 1].flatMap((si) =>

@@ -57,7 +57,8 @@
     const point = result.shownSummary?.points.find((p) => p.point === result.dots?.point[i])
     const spread = point?.metrics[result.view?.metric ?? '']
     const value = formatMeasure(result.dots.value[i], result.measure)
-    if (hovered !== run && spread?.worst_run === run) return `${value}, worst of ${spread.n}`
+    const extreme = result.measure.better ? 'worst' : 'highest'
+    if (hovered !== run && spread?.worst_run === run) return `${value}, ${extreme} of ${spread.n}`
     if (hovered !== run && spread?.median_run === run) return `${value}, in the middle of ${spread.n}`
     return `${value}, seed ${result.dots.seed[i]}`
   }

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { plural, capitalise } from '../../format'
   import { specOf } from '../charts/spec'
-  import { caption, findingOf } from '../finding'
+  import { caption, findingOf, unhealedRuns } from '../finding'
   import { valueName } from '../dimensions'
   import { withoutBreaks } from '../measures'
   import { fixedAxes } from '../results'
@@ -58,6 +58,7 @@
           chart: view.chart,
           dots: shown && view.chart !== 'heat',
           biased: result.cells.some(({ biased }) => biased),
+          unhealed: unhealedRuns(result.cells) > 0,
         })
       : '',
   )
@@ -96,7 +97,7 @@
       <p>{capitalise(result.job.reason ?? 'The sweep failed before its first run was finished.')}</p>
     {:else if result.job.state === 'cancelled'}
       <h1>Cancelled before the first run was finished</h1>
-      <p>You can resume it at any time.</p>
+      {#if !result.job.outdated}<p>You can resume it at any time.</p>{/if}
     {:else if result.job.state === 'queued'}
       <h1>Waiting for its turn</h1>
       <p>{result.job.reason ?? 'The chart appears with the first runs.'}</p>
@@ -111,7 +112,7 @@
     {under}{thinned}{#if result.summary?.truncated}{' '}Only the first points are drawn; the export has all.{/if}
   </p>
   <ChartControls {result} {view} />
-  <Chart {result} {spec} title={finding} caption={under} />
+  <Chart {result} {spec} title={finding} caption="{under} Engine {result.job?.engine}." />
   <ResultTable {result} />
 {/if}
 

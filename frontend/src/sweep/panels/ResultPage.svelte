@@ -6,6 +6,7 @@
   import type { Result } from '../result.svelte'
   import Disconnected from './Disconnected.svelte'
   import ChartPane from './ChartPane.svelte'
+  import OtherEngine from './OtherEngine.svelte'
   import RunPane from './RunPane.svelte'
   import SweepStatus from './SweepStatus.svelte'
 
@@ -28,6 +29,7 @@
   <div class="zone side scroll"><SweepStatus {result} /></div>
   <div class="zone middle scroll">
     <Disconnected {result} />
+    <OtherEngine {result} />
     <ChartPane {result} />
   </div>
   <div class="zone side run scroll"><RunPane {result} /></div>

@@ -67,10 +67,20 @@
             </th>
             {#each columns as xi (xi)}
               {const found = $derived(figures(row, xi))}
+              {const spread = $derived(row.cells.get(xi)?.spread)}
               <td class="r">
                 {#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1]}<span class="mute">
                       {' '}± {found[1]}
                     </span>{/if}{:else}–{/if}
+                {#if spread?.unhealed}
+                  <button
+                    class="unhealed"
+                    title="Select the first of them"
+                    onclick={() => void result.select(spread.worst_run)}
+                  >
+                    {spread.unhealed} did not heal
+                  </button>
+                {/if}
               </td>
             {/each}
           </tr>
@@ -124,6 +134,12 @@
   }
   td {
     padding: 5px 8px;
+  }
+  .unhealed {
+    display: block;
+    margin-left: auto;
+    min-height: 24px;
+    text-decoration: underline;
   }
   .r {
     text-align: right;

@@ -60,6 +60,7 @@
         <button class="entry" onclick={() => sweepPage.open(job.id)}>
           <b>{job.name || 'Untitled sweep'}</b>
           <span class="mute"><StateSign state={job.state} />{how(job)} · {when(job.made)}</span>
+          {#if job.outdated}<span class="mute">Engine {job.engine}</span>{/if}
         </button>
         {#if job.yours}
           <button

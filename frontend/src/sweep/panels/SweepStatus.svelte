@@ -64,7 +64,7 @@
   }
 
   async function seeds(): Promise<void> {
-    const id = await result.moreSeeds()
+    const id = await result.startAgain(2)
     if (id !== null) sweepPage.open(id)
   }
 </script>
@@ -130,7 +130,7 @@
       <i style:width="{share}%" class={{ stopped: job.state === 'failed' || job.state === 'cancelled' }}></i>
     </div>
     <p class="mute" aria-live="polite" data-testid="sweep-state" data-state={job.state}>{how}</p>
-    {#if !job.yours && job.state !== 'done'}
+    {#if !job.yours && !job.outdated && job.state !== 'done'}
       <p class="mute">
         Only the browser that started this sweep can {active ? 'cancel' : 'resume'} it. “Change” makes your own
         copy.
@@ -156,7 +156,7 @@
   </section>
   {#if result.actionError}<ErrorMessage problem={result.actionError} />{/if}
   <div class="ways">
-    {#if job.yours && job.state !== 'done'}
+    {#if job.yours && !job.outdated && job.state !== 'done'}
       {#if active}
         <button class="outline" onclick={() => void result.cancel()}>Cancel</button>
       {:else}

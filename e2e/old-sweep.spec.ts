@@ -1,0 +1,34 @@
+/** A sweep that version 2.0.1 played, on a server of this version. */
+import { cp } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import { test } from './fixtures.ts'
+import { expect, live } from './page.ts'
+
+const SWEEPS = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
+const ID = '5220bb464c5ff1a1'
+
+test('an old sweep names its engine, shows runs that did not heal, and is run again', async ({
+  page,
+  ownServer,
+}) => {
+  await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
+  await ownServer.restart()
+  await page.goto(`${ownServer.url}/sweep/${ID}`)
+  const note = page.getByTestId('other-engine')
+  await expect(note).toContainText('from engine 2.0.1 or older')
+  await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
+
+  await page.getByRole('combobox', { name: 'Measure' }).selectOption('stabilised_s.pubsub')
+  await expect(page.getByTestId('finding')).toContainText('3 of 6 runs did not heal')
+  await page.getByRole('button', { name: '3 did not heal' }).click()
+  await expect(page.getByTestId('sweep-run')).toHaveAttribute('data-run', '0')
+  await page.getByRole('button', { name: 'Open this run' }).click()
+  await live(page)
+  await expect(page.getByText('Engine 2.0.1 or older measured this dot')).toBeVisible()
+
+  await page.getByRole('button', { name: 'Back to the sweep' }).click()
+  await note.getByRole('button', { name: 'Run again' }).click()
+  await expect(page).toHaveURL(new RegExp(`/sweep/${ID}-`))
+  await expect(page.getByTestId('sweep-done')).toHaveText('0 of 6 runs')
+  await expect(note).toBeHidden()
+})

@@ -1,0 +1,37 @@
+"""Rows with every metric, whose worst and unhealed runs are known without the code that finds them."""
+
+from engine.run.metrics import METRICS
+from engine.sweeps import load_sweep
+from engine.sweeps.rows import row_columns
+
+MORE_IS_BETTER = {"delivery_ratio", "delivery_of_published", "delivery_of_routed", "delivered", "received"}
+RING_TIMES = {"stabilised_s.ring", "stabilised_rounds.ring", "legitimate_s.ring"}
+NAMES = [f"{m.name}.ring" if m.family else m.name for m in METRICS]
+FAILED, MIDDLE, LOWEST, HIGHEST, NULL = range(5)
+VALUES = {MIDDLE: 2, LOWEST: 1, HIGHEST: 6}
+DOCUMENT = {
+    "version": 1,
+    "base": {
+        "version": 1,
+        "topology": {"kind": "line", "n": 3},
+        "protocol": {"name": "psvr"},
+        "duration_s": 1,
+    },
+    "axes": [{"path": "protocol.name", "values": ["psvr", "shen"]}, {"path": "topology.n", "values": [3, 4]}],
+    "repetitions": 5,
+    "metrics": NAMES,
+}
+SWEEP = load_sweep(DOCUMENT, checked=True)
+ROWS = [
+    dict.fromkeys(row_columns(SWEEP))
+    | dict.fromkeys(NAMES, VALUES.get(run % 5))
+    | {"run": run, "point": run // 5, "seed": run % 5, "error": "oh" if run % 5 == FAILED else None}
+    for run in range(SWEEP.runs)
+]
+
+
+def expected(point, metric):
+    """(worst run, unhealed runs). Points 2 and 3 play Shen, which has no ring to heal."""
+    if metric == "healed_s" or (metric in RING_TIMES and point < 2):
+        return 5 * point + NULL, 1
+    return 5 * point + (LOWEST if metric in MORE_IS_BETTER else HIGHEST), 0
