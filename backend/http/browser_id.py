@@ -1,28 +1,39 @@
 """The id of a browser: a random cookie, set when the first sweep is started from it.
 
-Other browsers may look at a sweep, but only the one that started it may cancel or delete it.
+Other browsers may look at a sweep, but only the one that started it may cancel or delete it. A page whose cookies
+are denied sends an id of its own in a header, which lasts until the page is closed.
 """
 
 import secrets
 from typing import Annotated
 
-from fastapi import Cookie, Request, Response
+from fastapi import Cookie, Depends, Header, Request, Response
 
 COOKIE = "ringcast-visitor"
 MAX_AGE_S = 365 * 24 * 3600
 
-Visitor = Annotated[
-    str | None, Cookie(alias=COOKIE, max_length=64, description="set when the first sweep is started")
-]
+
+async def _visitor(
+    cookie: Annotated[
+        str | None, Cookie(alias=COOKIE, max_length=64, description="set when the first sweep is started")
+    ] = None,
+    header: Annotated[
+        str | None,
+        Header(alias=COOKIE, pattern=r"^[0-9a-f]{32}$", description="a random id, used without the cookie"),
+    ] = None,
+) -> str | None:
+    return cookie or header
+
+
+Visitor = Annotated[str | None, Depends(_visitor)]
 
 
 def ensure_id(visitor: str | None, request: Request, response: Response) -> str:
-    """The browser's id; the response sets a new one if it has none."""
-    if visitor:
-        return visitor
-    made = secrets.token_urlsafe(24)
-    secure = request.url.scheme == "https"
-    response.set_cookie(
-        COOKIE, made, max_age=MAX_AGE_S, path="/api/sweeps", secure=secure, httponly=True, samesite="strict"
-    )
-    return made
+    """The browser's id; the response sets the cookie if there is none."""
+    id = visitor or secrets.token_urlsafe(24)
+    if not request.cookies.get(COOKIE):
+        secure = request.url.scheme == "https"
+        response.set_cookie(
+            COOKIE, id, max_age=MAX_AGE_S, path="/api/sweeps", secure=secure, httponly=True, samesite="strict"
+        )
+    return id

@@ -104,7 +104,13 @@ export function saveSession(saved: SavedSession | null, store: Storage | null = 
 const WATCHED = 'ringcast.watched'
 
 /** Where this tab watched a run before it made a copy; null: nowhere. */
-export const readWatched = (): string | null => tabStorage()?.getItem(WATCHED) ?? null
+export function readWatched(): string | null {
+  try {
+    return sessionStorage.getItem(WATCHED)
+  } catch {
+    return null // forbidden
+  }
+}
 
 export function saveWatched(path: string): void {
   try {

@@ -15,17 +15,28 @@ import type { SweepDocument } from './document'
 
 const at = (id: string, rest = ''): string => `/api/sweeps/${part(id)}${rest}`
 
+/** Stands in for the cookie that tells who started a sweep, where cookies are denied. */
+const VISITOR = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) =>
+  byte.toString(16).padStart(2, '0'),
+).join('')
+
+function asVisitor<T>(path: string, options: RequestInit = {}): Promise<T> {
+  const headers = new Headers(options.headers)
+  headers.set('ringcast-visitor', VISITOR)
+  return json<T>(path, { ...options, headers })
+}
+
 export const sweepsApi = {
   estimate: (document: SweepDocument, signal: AbortSignal) =>
     json<SweepEstimate>('/api/sweeps/estimate', { ...post(document), signal }),
   values: (document: SweepDocument, path: string) =>
     json<SweepValues>(`/api/sweeps/values?path=${part(path)}`, post(document)),
-  start: (document: SweepDocument) => json<Job>('/api/sweeps', post(document)),
-  all: () => json<Job[]>('/api/sweeps'),
-  job: (id: string) => json<Job>(at(id)),
-  cancel: (id: string) => json<Job>(at(id, '/cancel'), { method: 'POST' }),
-  resume: (id: string) => json<Job>(at(id, '/resume'), { method: 'POST' }),
-  remove: (id: string) => json<SweepGone>(at(id), { method: 'DELETE' }),
+  start: (document: SweepDocument) => asVisitor<Job>('/api/sweeps', post(document)),
+  all: () => asVisitor<Job[]>('/api/sweeps'),
+  job: (id: string) => asVisitor<Job>(at(id)),
+  cancel: (id: string) => asVisitor<Job>(at(id, '/cancel'), { method: 'POST' }),
+  resume: (id: string) => asVisitor<Job>(at(id, '/resume'), { method: 'POST' }),
+  remove: (id: string) => asVisitor<SweepGone>(at(id), { method: 'DELETE' }),
   document: (id: string) => json<unknown>(at(id, '/document')),
   summary: (id: string) => json<SweepSummary>(at(id, '/summary')),
   dots: (id: string, metric: string, limit: number) =>

@@ -1,0 +1,76 @@
+/** A browser that denies every kind of storage, as in a frame of another site or with cookies blocked. */
+import { test } from './fixtures.ts'
+import { clickNode, expect, live, menuItem, openMesh, speed, until, watcherOf } from './page.ts'
+
+function denyStorage(): void {
+  const denied = {
+    get(): never {
+      throw new DOMException('Access is denied for this document.', 'SecurityError')
+    },
+  }
+  for (const name of ['localStorage', 'sessionStorage', 'indexedDB', 'caches', 'cookieStore'])
+    Object.defineProperty(window, name, denied)
+  for (const name of ['storage', 'locks', 'serviceWorker']) Object.defineProperty(navigator, name, denied)
+  Object.defineProperty(document, 'cookie', denied)
+}
+
+test.beforeEach(({ context }) => context.addInitScript(denyStorage))
+
+test('a run is played, broken and shared, and a challenge is solved @static', async ({ page }) => {
+  await openMesh(page)
+  await expect(page.evaluate(() => localStorage.length)).rejects.toThrow('denied')
+  await clickNode(page, 'K')
+  await menuItem(page, 'Switch off')
+  await until(page, () => window.ringcast.node('K')?.alive === false)
+  await page.getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByTestId('share-url')).toHaveValue(/^http/)
+  await page.goto('/') // a first visit
+  await live(page)
+
+  await page.getByRole('button', { name: 'Lessons', exact: true }).click()
+  await page.getByRole('button', { name: 'Publish and subscribe' }).click()
+  await page.getByRole('button', { name: /^Step 4/ }).click()
+  const challenge = page.getByTestId('challenge')
+  await challenge.getByRole('button', { name: 'Run it' }).click()
+  await speed(page, 1)
+  await clickNode(page, 'K')
+  await menuItem(page, 'Publish')
+  await expect(challenge).toContainText('Solved with 7 messages', { timeout: 30_000 })
+})
+
+test('a student votes, makes a copy and goes back to watching', async ({ page }) => {
+  await openMesh(page)
+  const student = await watcherOf(page)
+  const errors: Error[] = []
+  student.on('pageerror', (error) => errors.push(error))
+  const name = 'Question to the hall'
+  await page.keyboard.press('a')
+  await page.getByRole('complementary', { name }).getByRole('textbox').fill('Which link?')
+  await page.keyboard.press('Enter')
+  const poll = student.getByRole('complementary', { name })
+  await expect(poll).toContainText('Which link?')
+  await clickNode(student, 'G')
+  await poll.getByRole('button').first().click()
+  await expect(poll).toContainText('Your answer')
+  await student.getByRole('button', { name: 'Make my own copy' }).click()
+  await student.getByRole('button', { name: 'Back to watching' }).click()
+  await expect(student.getByText('You are watching')).toBeVisible()
+  expect(errors).toEqual([])
+})
+
+test('a sweep belongs to the page that started it, without a cookie', async ({ page, context }) => {
+  await page.route('/api/sweeps', async (route) => {
+    const response = await route.fetch()
+    await context.clearCookies()
+    await route.fulfill({ status: response.status(), json: await response.json() })
+  })
+  await openMesh(page)
+  await page.getByRole('button', { name: 'Sweep' }).click()
+  await page.getByRole('button', { name: /^Lease/ }).click()
+  await page.getByRole('button', { name: 'Start the sweep' }).click()
+  // This server has no Spark, so the sweep fails. Only its owner may resume it.
+  const answer = page.waitForResponse(/\/resume$/)
+  await page.getByRole('button', { name: 'Resume' }).click()
+  expect((await answer).status()).toBe(200)
+  expect(await context.cookies()).toEqual([])
+})
