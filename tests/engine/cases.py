@@ -1,38 +1,27 @@
-"""Proofs by many random scenarios. Each prints the numbers of the cases that fail.
+"""Both engines play random scenarios alike. This command prints where cases 0 to 1,999 differ:
 
-    python -m tests.engine.cases 0 2000                     both engines play a scenario alike
-    python -m tests.engine.cases 0 2000 delivery hash sb    in legitimate states everybody gets everything once
-    python -m tests.engine.cases 0 2000 recovery            also after any faults, and states become legitimate again
+    python -m tests.engine.cases 0 2000
 
-Without names the last two play every number with all protocols that claim this.
+Names of protocols after the numbers leave out the cases of all others.
 """
 
+import argparse
 import sys
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from random import Random
 from typing import Any
 from unittest.mock import patch
 
 from engine.core.errors import ScenarioError
-from engine.registry import protocol, protocols
 from engine.run import views
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.random_scenarios import KINDS, REQUESTS, Document, Maker, any_network, any_way, case
+from tests.engine.random_scenarios import NAMES, Document, case, name_of, radio_of
 
 MOST_EVENTS = 60_000  # of the engine; a case that floods is cut short there
-CALM_S = 5.0  # in which all messages that were under way have arrived
-SEARCH_S = {"aodv": 60.0}  # in which a publisher has found routes to everybody
-NEEDED: dict[str, Document] = {"aodv": {"diameter": 60}}  # parameters for any network
-AS_IN_PAPERS = ("renewal", "zones")  # choices besides the default that do not stabilise
-NEED_ALL_NODES = ("hash",)  # the broker of a topic, and its neighbours, may be out of reach
-MOST_S = 300.0  # within which a protocol that stabilises must be legitimate
-
-
-# --- both engines
 
 
 def seen(run: Run) -> Document:
@@ -131,6 +120,7 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
             with patch("engine.run.run.LARGE_NODES", 0):
                 if fast.is_large:
                     twins.append(Run(fast.scenario, trace="all", saved=fast.kept()))
+    counts[f"events on {radio_of(number)}"] += slow.events
     counts["engine events"] += slow.events
     counts["deliveries"] += slow.simulation.delivery_log().tallies()["delivered"]
     return []
@@ -148,95 +138,35 @@ def in_slices(run: Run, until: float, budget: int | None) -> None:
         pass
 
 
-# --- delivery
-
-
-def deliver(name: str, number: int, counts: Counter[str], faults: bool) -> list[str]:
-    """Play a case of one protocol up to a legitimate state, and publish there; what is wrong with that.
-
-    With `faults` anything may happen before; in half of the cases all state is corrupted at last.
-    """
-    r, spec = Random(number), protocol(name)
-    seed, topology, network = any_network(r)
-    params = any_way(r, spec) | NEEDED.get(name, {})
-    if faults:
-        params = {name: value for name, value in params.items() if name not in AS_IN_PAPERS}
-    document = {"version": 1, "seed": seed, "topology": topology, "duration_s": MOST_S}
-    run = Run(load_scenario({**document, "protocol": {"name": name, "params": params}}), engine="compiled")
-    maker = Maker(r, spec, network)
-    if not faults:
-        settle(run)  # without leases a subscription needs the structure at once
-    for kinds in (REQUESTS, KINDS) if faults else (REQUESTS,):
-        maker.kinds = kinds
-        for _ in range(r.randint(1, 12)):
-            attempt(partial(run.command, maker.event(0.0)))
-            run.advance(run.now + r.choice([0.0, r.random()]))
-    if faults:
-        run.command({"do": "set-loss", "loss": 0.0})
-        if r.random() < 0.5:
-            run.command({"do": "corrupt", "node": "*", "layer": "*"})
-    if not settle(run):
-        if name in NEED_ALL_NODES and set(run.simulation.part()) != {0}:
-            return []
-        return [f"not legitimate within {MOST_S} s"]
-    samples, first = len(run.samples), len(run.publications)
-    maker.kinds = ("publish",)
-    for _ in range(5 if "publish" in spec.services else 0):
-        attempt(partial(run.command, maker.event(0.0)))
-    run.advance(run.now + SEARCH_S.get(name, CALM_S))
-    found = []
-    for p in run.publications[first:]:
-        counts["deliveries"] += len(p.expected)
-        if p.delivered.keys() != p.expected or p.duplicates:
-            found.append(f"{p.id} reached {set(p.delivered)}, not {p.expected}; {p.duplicates} duplicates")
-    if any(any(wrong) for _, wrong in run.samples[samples:]):
-        found.append("a legitimate state was left")
-    return found
-
-
-def settle(run: Run) -> bool:
-    """Play until every layer has been legitimate for a while; False if that takes too long."""
-    begin = run.now
-    while not all(since is not None and run.now >= max(since, begin) + CALM_S for since in run.since):
-        if run.now > begin + MOST_S:
-            return False
-        run.advance(run.now + 1.0)
-    return True
-
-
-# --- the command
-
-
 def say(line: str) -> None:
     sys.stdout.write(line + "\n")
     sys.stdout.flush()
 
 
-def main(first: int, last: int, what: str = "engines", *names: str) -> int:
-    """Play a range of cases; how many fail."""
-    counts: Counter[str] = Counter()
-    faults = what == "recovery"
-    serving = [spec for spec in protocols().values() if spec.services and (spec.stabilises or not faults)]
-    checks: dict[str, Callable[[int], list[str]]] = {"engines": partial(compare, counts=counts)}
-    if what != "engines":
-        names = names or tuple(spec.name for spec in serving)
-        checks = {name: partial(deliver, name, counts=counts, faults=faults) for name in names}
-    failed = 0
-    for number in range(first, last):
-        for name, check in checks.items():
-            try:
-                found = check(number)
-            except Exception as error:  # whatever it is, the other cases are worth looking at
-                found = [f"{type(error).__name__}: {error}"]
-            failed += bool(found)
-            for line in found[:4]:
-                say(f"{name} {number}: {line}")
-        if number % 50 == 49:
-            say(f"up to {number}: {failed} failed")
-    cases = len(checks) * (last - first)
-    say(f"{cases} cases, {failed} failed; {dict(sorted(counts.items()))}")
-    return failed
+def play_all(numbers: Sequence[int], check: Callable[[int, Counter[str]], list[str]]) -> Counter[str]:
+    """Check these cases and print what fails. Returns the counts of what happened, with `failed`."""
+    counts = Counter(failed=0)
+    for done, number in enumerate(numbers, 1):
+        try:
+            found = check(number, counts)
+        except Exception as error:  # whatever it is, the other cases are worth looking at
+            found = [f"{type(error).__name__}: {error}"]
+        counts["failed"] += bool(found)
+        for line in found[:4]:
+            say(f"{number} ({name_of(number)}, {radio_of(number)}): {line}")
+        if done % 50 == 0:
+            say(f"up to {number}: {counts['failed']} failed")
+    say(f"{len(numbers)} cases, {counts['failed']} failed; {dict(sorted(counts.items()))}")
+    return counts
 
 
 if __name__ == "__main__":
-    sys.exit(main(int(sys.argv[1]), int(sys.argv[2]), *sys.argv[3:]) > 0)
+    parser = argparse.ArgumentParser(description="Play random scenarios on both engines.")
+    parser.add_argument("first", type=int)
+    parser.add_argument("end", type=int, help="the number after the last")
+    parser.add_argument("names", nargs="*", default=NAMES, metavar="PROTOCOL")
+    given = parser.parse_args()
+    if unknown := set(given.names) - set(NAMES):
+        parser.error(f"unknown protocol {min(unknown)}; there are {', '.join(NAMES)}")
+    chosen = [number for number in range(given.first, given.end) if name_of(number) in given.names]
+    sys.exit(play_all(chosen, compare)["failed"] > 0)

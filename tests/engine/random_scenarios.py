@@ -1,4 +1,7 @@
-"""Random scenarios by number. The same number is the same scenario on every machine."""
+"""Random scenarios by number. The same number is the same scenario on every machine.
+
+Protocols and kinds of radio take turns, so any `ROUND` numbers in a row have every pair of them.
+"""
 
 from collections.abc import Sequence
 from math import log10
@@ -11,6 +14,7 @@ from engine.commands.node_registry import NodeRegistry
 from engine.core.declare import Input, Kind, ProtocolSpec, Seconds, fields
 from engine.core.errors import ScenarioError
 from engine.mobility.registry import AnyMobility
+from engine.networks.clients import Clients
 from engine.networks.network import Network
 from engine.networks.topology import load_topology
 from engine.radios.ideal import ORDERS
@@ -18,17 +22,14 @@ from engine.radios.registry import AnyRadio
 from engine.registry import protocol, protocols
 from engine.scenario.scenario import load_event
 
-FEW = 100  # numbers below it need few stacks compiled: of all protocols, but on a shared medium PSVR's alone
-# Only PSVR's, on an ideal radio: played with every index checked, which is other code.
-CHECKED = range(100, 130)
+NAMES = [spec.name for spec in protocols().values() if spec.compiled]
+RADIOS = ("ideal", "measured", "ideal", "unfair", "unit-disk", "log-distance")
+ROUND = len(NAMES) * len(RADIOS)
 KINDS = (
     "subscribe", "unsubscribe", "publish", "publish", "fail-node", "restore-node", "fail-link", "restore-link",
     "partition", "restore-all", "set-loss", "move-node", "add-node", "attach", "corrupt", "corrupt", "corrupt-messages",
     "inject", "add-link", "remove-link", "remove-node", *["attach"] * 4,  # few networks have clients
 )  # fmt: skip
-
-REQUESTS = ("subscribe", "subscribe", "subscribe", "unsubscribe")
-MISTAKES = ("rule", "update")  # parameters of PSVR
 
 Document = dict[str, Any]
 EVENTS: list[Document] = [{"p": 3}, {"p": [3, 9], "q": "z/y"}, {"q": ["z", "x"]}, {"channel": "a"}]
@@ -110,32 +111,25 @@ def parameters(r: Random, spec: ProtocolSpec, ids: list[str]) -> Document:
         given.pop("root", None)
     if given.get("rule") == "as-printed":
         given["hop_limit"] = r.randint(1, 5)
-    return given
+    return {p.name: given[p.name] for p in spec.all_params() if p.name in given}
 
 
-def any_way(r: Random, spec: ProtocolSpec) -> Document:
-    """The protocol's choices, but for those that repeat mistakes of a paper. Periods stay as they are."""
-    given = {
-        p.name: r.choice(p.choices)[0] for p in spec.all_params() if p.choices and p.name not in MISTAKES
-    }
-    return given | {p.name: r.randint(0, 1) for p in spec.all_params() if p.kind == "int" and p.hi == 1}
-
-
-def any_radio(r: Random, network: Network, calm: bool, at_once: bool) -> Document:
-    """Mostly ideal and fair (always, if `at_once`); else unfair, or one medium for all."""
+def any_radio(r: Random, kind: str, network: Network, calm: bool) -> Document:
+    """A radio of this kind, one of `RADIOS`."""
     delay = r.choice([0.01, 0.01, 0.0001] if calm else [0.01, 0.0001, 0.3, 2.5])
     loss = r.choice([0, 0, 0.05] if calm else [0, 0.05, 0.5])
     ideal = {"kind": "ideal", "delay_s": delay, "loss": loss}
-    kind = r.choice(["ideal", "ideal", "unfair", "unit-disk", "log-distance"])
-    if kind == "ideal" or at_once:
+    if kind == "ideal":
         return ideal
+    if kind == "measured":
+        return ideal | {"kind": "measured", "retries": r.choice([0, 1, 3])}
     if kind == "unfair":
         return ideal | {"order": r.choice(ORDERS[1:]), "worst_delay_s": delay * r.choice([1.0, 4.0])}
     shared: Document = {"kind": "unit-disk", "loss": loss, "bitrate_bps": r.choice([5e3, 5e4, 2.5e5, 1e7])}
     shared |= {"carrier_sense": r.random() < 0.7, "acks": r.random() < 0.7, "retries": r.choice([0, 1, 3])}
     shared |= {"jitter_s": r.choice([0.0, 0.01, 0.2]), "queue": r.choice([1, 3, 64])}
     shared |= {"backoffs": r.choice([0, 2, 7])}
-    if kind == "unit-disk" or not network.metric:
+    if kind == "unit-disk":
         return shared
     reach = network.range_m or 300.0
     tx_dbm = 24.0 * log10(reach) - 40.0 + r.uniform(-6, 3)
@@ -193,7 +187,6 @@ class Maker:
     def __init__(self, r: Random, spec: ProtocolSpec, network: Network, moving: Sequence[str] = ()) -> None:
         self.r, self.spec, self.registry = r, spec, NodeRegistry(network, moving=moving)
         self.network = network
-        self.kinds: Sequence[str] = KINDS
         self.joined: list[str] = []
 
     def node(self) -> str:
@@ -209,7 +202,7 @@ class Maker:
     def event(self, t: float) -> Document:
         """A possible event, as a rule."""
         for _ in range(30):
-            event = {"t": t, **self._draft(self.r.choice(self.kinds))}
+            event = {"t": t, **self._draft(self.r.choice(KINDS))}
             try:
                 checked = load_event(event)
                 checked.check_network(self.registry, "event")
@@ -291,37 +284,64 @@ class Maker:
         return {"to": to, "from": sender, "message": message.name, "fields": given}
 
 
-def any_network(r: Random) -> tuple[int, Document, Network]:
-    """A seed, a topology, and the network that these make."""
+def with_qualities(r: Random, network: Network) -> Document:
+    """The same nodes and links, with a transmit quality each way; 0: not measured."""
+    ids = network.ids
+    return {
+        "kind": "explicit",
+        "nodes": [{"id": node} for node in ids],
+        "links": [[ids[a], ids[b]] for a, b in network.links],
+        "quality": [[r.choice([0.0, 0.9, 1.0, r.random()]) for _ in link] for link in network.links],
+    }
+
+
+def any_network(r: Random, radio: str) -> tuple[int, Document, Network]:
+    """A seed, a topology that suits this kind of radio, and the network that these make."""
     while True:
         seed, drawn = r.randrange(2**31), topology(r)
         try:
-            return seed, drawn, load_topology(drawn).build(seed, drawn=False)
+            network = load_topology(drawn).build(seed, drawn=False)
         except ScenarioError:  # a random network that does not get connected
             continue
+        if radio == "measured":
+            drawn = with_qualities(r, network)
+            network = load_topology(drawn).build(seed, drawn=False)
+        if network.metric or radio != "log-distance":
+            return seed, drawn, network
+
+
+def name_of(number: int) -> str:
+    """The protocol of a case."""
+    return NAMES[number % len(NAMES)]
+
+
+def radio_of(number: int) -> str:
+    """Its kind of radio."""
+    return RADIOS[number // len(NAMES) % len(RADIOS)]
+
+
+def has_medium(number: int) -> bool:
+    """Whether its frames go through the medium. For that, a protocol is compiled a second time."""
+    return radio_of(number) not in ("ideal", "measured")
 
 
 def case(number: int) -> tuple[Document, float, Document]:
     """Case `number`: the document, a time in the middle, and a command given then."""
-    r = Random(number)
-    names = [*(spec.name for spec in protocols().values() if spec.compiled), "psvr"]
-    spec = protocol("psvr" if number in CHECKED else r.choice(names))
-    seed, drawn, network = any_network(r)
+    r, spec = Random(number), protocol(name_of(number))
+    seed, drawn, network = any_network(r, radio_of(number))
     calm = r.random() < 0.4  # few faults and much time, so that publications find their way
     duration = r.choice([25.0, 40.0] if calm else [2.0, 5.0, 12.0, 30.0]) * (0.5 if network.n > 25 else 1.0)
-    few = (number < FEW and spec.name != "psvr") or number in CHECKED
-    radio = any_radio(r, network, calm, at_once=few)
+    radio = any_radio(r, radio_of(number), network, calm)
     network = TypeAdapter(AnyRadio).validate_python(radio).linked(network, seed)
+    clients = {"count": r.randint(1, 6)} if network.home is None and r.random() < 0.15 else None
+    if clients:
+        network = Clients(**clients).attached(network, seed)
     mobility = any_mobility(
         Random(f"mobility {number}"), network, spec
     )  # draws of its own: other cases stay as they are
     ways = TypeAdapter(AnyMobility).validate_python(mobility).ways(network, seed)
     maker = Maker(r, spec, network, [network.ids[v] for v in ways.legs])
-    params = parameters(r, spec, list(network.ids))
-    if number < CHECKED.stop:  # weighing links or not makes other code
-        at_once = radio["kind"] == "ideal" and "order" not in radio
-        given = {} if at_once else {"quality_in": 0.6, "quality_out": 0.3}
-        params = {name: x for name, x in params.items() if not name.startswith("quality_")} | given
+    params = parameters(Random(f"parameters {number}"), spec, list(network.ids))
     grid = r.random() < 0.3  # events on the judge's grid, several at once
     times = sorted(
         r.choice([0.0, round(r.uniform(0, duration), 1) if grid else r.uniform(0, duration)])
@@ -335,13 +355,12 @@ def case(number: int) -> tuple[Document, float, Document]:
             del command["t"]
         else:
             events.append(maker.event(t))
-    if calm and spec.services:
-        subscribers = [maker.node() for _ in range(r.randint(1, 6))]
-        events += [
-            {"t": 0.0, "do": "subscribe", "node": v, "channel": "a"} for v in subscribers if "new" not in v
-        ]
+    staying = [node for node in network.ids if node not in maker.registry.removed_nodes]
+    if calm and spec.services and staying:
+        subscribers = [r.choice(staying) for _ in range(r.randint(1, 6))]
+        events += [{"t": 0.0, "do": "subscribe", "node": v, "channel": "a"} for v in subscribers]
         late = (r.uniform(0.5 * duration, duration) for _ in range(r.randint(1, 8)))
-        events += [{"t": t, "do": "publish", "node": r.choice(network.ids), "channel": "a"} for t in late]
+        events += [{"t": t, "do": "publish", "node": r.choice(staying), "channel": "a"} for t in late]
     if ways.legs:
         events += halts(Random(f"halt {number}"), duration)
     if r.random() < 0.3:
@@ -350,6 +369,7 @@ def case(number: int) -> tuple[Document, float, Document]:
         "version": 1,
         "seed": seed,
         "topology": drawn,
+        "clients": clients,
         "radio": radio,
         "mobility": mobility,
         "protocol": {"name": spec.name, "params": params},

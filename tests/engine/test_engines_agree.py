@@ -1,9 +1,5 @@
 """Both engines play every scenario alike: report, samples, state and future, to the bit."""
 
-import os
-import subprocess
-import sys
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -11,24 +7,42 @@ import pytest
 from engine.registry import protocols
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine import cases, random_scenarios
+from tests.engine import bounds, cases, random_scenarios
+from tests.engine.random_scenarios import NAMES, ROUND, has_medium, name_of
 from tests.engine.support import publish, scenario, subscribe
+from tests.pinned.runs import RADIOS
 
-USUAL = 80
+# With a medium only PSVR, since each protocol costs a compilation. tests/long has all.
+USUAL = [k for k in range(ROUND + len(NAMES)) if not has_medium(k)]
+USUAL += [k for k in range(3 * ROUND) if has_medium(k) and name_of(k) == "psvr"]
 
 
-@pytest.mark.parametrize("number", range(USUAL))
+def kind_of(radio):
+    return "unfair" if "order" in radio else radio["kind"]
+
+
+@pytest.mark.parametrize("number", USUAL)
 def test_random_cases_are_played_alike(number: int) -> None:
     assert not cases.compare(number)
 
 
 def test_the_usual_cases_have_every_kind_of_event_and_all_outcomes() -> None:
-    documents = [random_scenarios.case(number)[0] for number in range(USUAL)]
+    documents = [random_scenarios.case(number)[0] for number in USUAL]
     kinds = {event["do"] for document in documents for event in document["events"]}
     assert kinds == {*random_scenarios.KINDS, "halt", "go"}
     assert len({document["topology"]["kind"] for document in documents}) == 9
     played = {document["protocol"]["name"] for document in documents}
     assert played == {spec.name for spec in protocols().values() if spec.compiled}
+    assert {kind_of(document["radio"]) for document in documents} == RADIOS.keys()
+    assert {document["mobility"]["kind"] for document in documents} == {"static", "waypoint", "trace"}
+    assert any(document["clients"] for document in documents)
+
+
+def test_a_round_of_cases_has_every_protocol_on_every_kind_of_radio() -> None:
+    documents = [random_scenarios.case(number)[0] for number in range(ROUND)]
+    pairs = {(document["protocol"]["name"], kind_of(document["radio"])) for document in documents}
+    assert pairs == {(spec.name, radio) for spec in protocols().values() if spec.compiled for radio in RADIOS}
+    assert all("quality" in d["topology"] for d in documents if d["radio"]["kind"] == "measured")
 
 
 def test_a_difference_is_found() -> None:
@@ -43,15 +57,4 @@ def test_a_difference_is_found() -> None:
 
 
 def test_no_index_is_ever_out_of_range() -> None:
-    """Compiled code that checks every index, in a process of its own: it is other code."""
-    root, numbers = Path(__file__).parents[2], random_scenarios.CHECKED
-    done = subprocess.run(
-        [sys.executable, "-m", "tests.engine.cases", str(numbers.start), str(numbers.stop)],
-        cwd=root,
-        env={**os.environ, "RINGCAST_BOUNDS": "1", "PYTHONPATH": str(root)},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert "30 cases, 0 failed" in done.stdout
+    bounds.check([k for k in range(10 * ROUND) if name_of(k) == "psvr" and not has_medium(k)])

@@ -150,7 +150,7 @@ class Facts:
         return (
             number not in self.positions(run, v)
             and any(number in self.positions(self.after(t, None), v) for t in before)
-            and self.next(run, hop.node, hop.message.from_pos) == number
+            and self.next(run, hop.node, hop.message.from_pos, reason) == number
             and (not b or (self.names[hop.to] == b and number in there))
         )
 
@@ -169,7 +169,7 @@ class Facts:
         sent = [r for r in self.sent.values() if r[4] == node and r[3] == cause]
         return (
             self.names[node] == a
-            and self.next(run, node, int(p)) == int(x)
+            and self.next(run, node, int(p), reason) == int(x)
             and all(getattr(r[7], "from_pos", NONE) != int(p) for r in sent)
         )
 
@@ -177,7 +177,7 @@ class Facts:
         node, _, run = self.at_entry(reason)
         return (
             self.names[node] == a
-            and self.next(run, node, int(p)) == int(x)
+            and self.next(run, node, int(p), reason) == int(x)
             and int(q) in self.positions(run, v)
         )
 
@@ -229,6 +229,9 @@ class Facts:
         ring = run.simulation.sim.st.ring
         return list(ring.pos[v][: ring.size[v]])
 
-    def next(self, run: Run, v: int, p: int) -> Any:
-        """The next subscriber after this position of v, as v has it."""
-        return run.simulation.sim.st.pubsub.ns[v][self.p.channel][self.positions(run, v).index(p)]
+    def next(self, run: Run, v: int, p: int, reason: Reason) -> Any:
+        """The next subscriber after this position of v, in the reason's row: a broken ring repeats positions."""
+        assert reason.entry is not None
+        row = reason.entry[1]
+        assert self.positions(run, v)[row] == p
+        return run.simulation.sim.st.pubsub.ns[v][self.p.channel][row]

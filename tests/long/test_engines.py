@@ -1,0 +1,44 @@
+"""The compiled engine with every protocol on every kind of radio."""
+
+import pytest
+
+from engine.registry import protocol
+from engine.scenario.scenario import load_scenario
+from tests.engine import bounds, cases
+from tests.engine.random_scenarios import NAMES, has_medium, name_of
+from tests.engine.test_full_tables import CASES, WAYS, at_once, start, stop
+from tests.pinned.runs import RADIOS, document, outcome, pins
+
+# Rules are the same on every radio. These protocols reach the medium's code for lists, far nodes and returned messages.
+BOUNDS_WITH_MEDIUM = ("psvr", "spine", "aodv")
+
+
+def numbers(name):
+    return [number for number in range(2000) if name_of(number) == name]
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_the_engines_agree(name):
+    counts = cases.play_all(numbers(name), cases.compare)
+    assert not counts["failed"]
+    assert counts["played"] > 3 * counts["refused"]
+    assert all(counts[f"events on {radio}"] > 1000 for radio in RADIOS)
+    assert counts["deliveries"] or not protocol(name).services
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_the_compiled_engine_has_the_pinned_digests(name):
+    assert {radio: outcome(load_scenario(document(name, radio)), "compiled") for radio in RADIOS} == pins(
+        name
+    )
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_a_full_table_stops_spine_alike_on_both_engines(case):
+    found = {stop(start(case, engine="compiled", judged=True), way) for way in WAYS}
+    assert found == {stop(start(case), at_once)}
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_no_index_is_ever_out_of_range(name):
+    bounds.check([k for k in numbers(name) if name in BOUNDS_WITH_MEDIUM or not has_medium(k)])
