@@ -30,6 +30,13 @@ def first_limit(network: Network, root: int, most: int, ways: Ways) -> int:
     return _limit_for(max(across, *dist))
 
 
+def links_vary(simulation: Simulation) -> bool:
+    """Whether nodes may come to use other links than those of the first network, without any command."""
+    radio = simulation.radio
+    is_reliable = radio.constant_delay_s is not None and not radio.loss and not simulation.measured
+    return not is_reliable or simulation.by_use or simulation.movement is not None
+
+
 def next_limit(simulation: Simulation, limit: int) -> int:
     """A higher limit if the nodes' tree has grown to this one and the network goes on beyond it; else the same."""
     sim, path = simulation.sim, simulation.spec.overlays.get("tree", {}).get("depth")

@@ -23,6 +23,7 @@ from engine import ENGINE_VERSION
 from engine.commands.command import Command
 from engine.commands.publish import Publish
 from engine.commands.registry import AnyCommand
+from engine.commands.request import Request
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.declare import NONE, ProtocolSpec, Role
 from engine.core.deprecation import renamed_argument
@@ -37,7 +38,7 @@ from engine.registry import as_tuple, parameters, protocol, warnings
 from engine.run import snapshot, views
 from engine.run.deliveries import Publication
 from engine.run.deprecated import DeprecatedMembers
-from engine.run.depth_limit import first_limit, next_limit
+from engine.run.depth_limit import first_limit, links_vary, next_limit
 from engine.run.inputs import knows_places
 from engine.run.live_network import LiveNetwork
 from engine.run.memory import check_memory, parts_of
@@ -145,8 +146,9 @@ class Run(DeprecatedMembers):
         self._setup = None
         if any(layer.waits_for_tree for layer in spec.layers):
             self._setup = TreeSetup(self.simulation, network, self.round_s + scenario.radio.slow_hop_s)
-        self._check_s = CHECK_S if self._automatic_depth or self._setup or self.simulation.has_tables else inf
-        self._checks = 0  # passed so far
+        # Checks interrupt the engine, so those of the depth begin when the links in use can change.
+        needed = self.simulation.has_tables or (self._automatic_depth and links_vary(self.simulation))
+        self._next_check = CHECK_S if needed else inf
         self._ticks = 0  # samples due so far on the regular grid
         self.samples: list[tuple[float, tuple[int, ...]]] = []
         self.since: list[float | None] = [None] * len(self.layers)
@@ -279,7 +281,7 @@ class Run(DeprecatedMembers):
             due = self.schedule.due
             grid = self.simulation.next_sample((self._ticks + 1) * self.sample_s)
             step = (self._steps + 1) * self._step_s
-            check = (self._checks + 1) * self._check_s
+            check = self._next_check
             stop = min(until, grid, step, check, last_check, until if due is None else due)
             before = sim.events
             done = self.simulation.run(stop, budget)
@@ -299,7 +301,7 @@ class Run(DeprecatedMembers):
                 self._check_tables()
                 self._follow_depth()
                 self._follow_setup()
-                self._checks += 1
+                self._next_check += CHECK_S
             elif due is not None and due <= stop:
                 self._check_tables()
                 index, event = self.schedule.peek()
@@ -345,7 +347,7 @@ class Run(DeprecatedMembers):
             self.advance(due)
         while (grid := min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)) < t:
             self.advance(grid)
-        while (check := (self._checks + 1) * self._check_s) < t:
+        while (check := self._next_check) < t:
             self.advance(check)
         if (check := self._last_check()) < t:
             self.advance(check)
@@ -370,6 +372,8 @@ class Run(DeprecatedMembers):
         event.apply(self.simulation, index)
         self.simulation.sim.record((COMMAND, self.now, index))
         self.applied.append(index)
+        if self._automatic_depth and not isinstance(event, Request):
+            self._next_check = (self.now // CHECK_S + 1) * CHECK_S
         if event.disturbs:
             self.recoveries.fault(self.now, event.do, self.simulation.sim.counts)
         self.simulation.run(self.now)  # what the command started at this very moment
@@ -542,7 +546,7 @@ class Run(DeprecatedMembers):
             "simulation": snapshot.save(simulation),
             "ticks": self._ticks,
             "steps": self._steps,
-            "checks": self._checks,
+            "next_check": None if self._next_check == inf else self._next_check,
             "depth_limit": self.params.get(self._automatic_depth),
             "walked": None if movement is None else [movement.steps, movement.stands],
             "samples": [[t, list(wrong)] for t, wrong in self.samples],
@@ -580,7 +584,7 @@ class Run(DeprecatedMembers):
         if self.sample_s < inf:
             self.simulation.judged()
         self._ticks = saved["ticks"]
-        self._checks = saved.get("checks", int(self.now / self._check_s))  # not in snapshots before 2.1.0
+        self._next_check = saved.get("next_check", (self.now // CHECK_S + 1) * CHECK_S) or inf
         self.samples = [(t, tuple(wrong)) for t, wrong in saved["samples"]]
         self.since = list(saved["since"])
         self.recoveries.fill(saved["recoveries"])

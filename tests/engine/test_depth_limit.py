@@ -70,6 +70,18 @@ DEEPER = {
         HEAP,
         params={"root": "n0"},
     ),
+    "storm": document(
+        [
+            {
+                "do": "storm",
+                "duration_s": 5,
+                "nodes": ["hub"],
+                "crashes_per_s": 2,
+                "repair_s": 1000,
+                "repair_all": False,
+            }
+        ]
+    ),
     "corruption too": document([HUB_FAILS, {"t": 15, "do": "corrupt", "node": "*", "layer": "*"}]),
     "shared medium": document([HUB_FAILS], radio={"kind": "unit-disk"}),
 }
@@ -93,6 +105,20 @@ def test_publications_arrive_whatever_made_the_tree_deeper(cause):
     run.advance(70)
     assert max(run.simulation.overlay("tree", "depth")) > first
     assert deliveries(run) == [1, 1]
+
+
+def test_nodes_that_walk_into_a_winding_line_get_one_tree():
+    """Six rows of eleven nodes, joined at their ends in turns: far more hops than straight across the area."""
+    places = [(x, y) for y in range(11) for x in range(11) if y % 2 == 0 or x == (10 if y % 4 == 1 else 0)]
+    nodes = [{"id": f"{x}-{y}", "x": 9 * x, "y": 9 * y} for x, y in places]
+    bridges = [{"id": f"bridge{y}", "x": 45, "y": 9 * y} for y in range(1, 11, 2)]
+    paths = {node["id"]: [[0, 45, node["y"]], [4, 45, node["y"] - 9]] for node in bridges}
+    topology = {"kind": "explicit", "nodes": nodes + bridges, "range_m": 10}
+    mobility = {"kind": "trace", "paths": paths, "step_s": 1.0}
+    run = play(scenario(topology, [], mobility=mobility, params={"root": "0-0"}), 0.0, judged=False)
+    assert run.params["max_depth"] < len(places) - 1
+    run.advance(100)
+    assert max(run.simulation.overlay("tree", "depth")) == len(places) - 1
 
 
 def test_a_limit_that_the_user_sets_stays():
