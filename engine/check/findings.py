@@ -1,7 +1,9 @@
 """Compare what a run did with what the model expects.
 
 A delivery is owed if the last fault and the subscription are both `settle_s` old, and no fault comes while the publication
-travels. The judges never excuse anything. They can only make a delivery owed sooner, by calling every layer correct.
+travels. Without the promise `churn`, the subscriptions of others count as faults.
+
+The judges never excuse anything. They can only make a delivery owed sooner, by calling every layer correct.
 """
 
 from collections.abc import Iterator, Mapping, Set
@@ -31,13 +33,14 @@ class Findings:
 
     def _exactly_once(self, number: int, p: Expectation) -> Iterator[Failure]:
         deadline = p.t + self._deliver_s
-        fault = max(t for t in self._model.faults if t <= deadline)
+        disturbances = self._model.faults if Promise.CHURN in self._promises else self._model.changes
+        last = max(t for t in disturbances if t <= deadline)
         next_fault = min((t for t in self._model.faults if t > deadline), default=inf)
         is_correct = self._is_judged_correct(p.t - CALM_S, deadline)
         arrivals = [d for d in self._seen.deliveries if d.publication == number and d.t < next_fault]
         since = {s.node: s.begin for s in reversed(p.subscriptions) if s.end > deadline}
         for node, begin in sorted(since.items()):
-            is_settled = max(fault, begin) + self._settle_s <= p.t
+            is_settled = max(last, begin) + self._settle_s <= p.t
             if not (is_settled or is_correct):
                 continue
             self.owed += 1

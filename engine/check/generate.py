@@ -73,7 +73,8 @@ class _Story:
         for _ in range(dice.between(0, min(len(self._users()) + 2, 12))):
             self._request("subscribe", self._users(), dice.one(self.filters))
         for k, promise in enumerate(steps):
-            self._wait(promised.settle_s if dice.chance(0.25) else dice.between(0 if k else 8, 25))
+            settles = promise is Promise.CHURN or dice.chance(0.25)
+            self._wait(promised.settle_s if settles else dice.between(0 if k else 8, 25))
             if dice.chance(0.5):
                 self._publish(4)
                 self.t += promised.deliver_s
@@ -133,6 +134,9 @@ class _Story:
         match promise:
             case Promise.QUIET | Promise.BURST:
                 self._change_subscriptions()
+            case Promise.CHURN:
+                self._change_subscriptions()
+                self._publish(60, gap_s=0.75)
             case Promise.PARTITION | Promise.MERGE:
                 self._divide(merge=promise is Promise.MERGE)
             case Promise.JOIN:

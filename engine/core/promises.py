@@ -10,6 +10,7 @@ class Promise(StrEnum):
 
     QUIET = "quiet"
     BURST = "burst"
+    CHURN = "churn"
     LINK_FAILS = "link-fails"
     ONE_WAY = "one-way"
     NODE_FAILS = "node-fails"
@@ -24,6 +25,7 @@ class Promise(StrEnum):
 MEANINGS = {
     Promise.QUIET: "Nothing fails. Nodes subscribe to several channels, also at 0 s, and unsubscribe.",
     Promise.BURST: "Many publications are under way at once.",
+    Promise.CHURN: "Others subscribe and unsubscribe. Nobody is skipped meanwhile.",
     Promise.LINK_FAILS: "Links fail, and may come back. The network stays connected.",
     Promise.ONE_WAY: "Links fail in one direction. The other links connect the network.",
     Promise.NODE_FAILS: "Nodes fail, also the root, the leader or a hub. The rest stays connected.",
@@ -59,5 +61,5 @@ class Promises:
 def undeclared(stabilises: bool) -> Promises:
     """The promises of a protocol that declares none: one that stabilises recovers from every fault."""
     if stabilises:
-        return Promises({Promise.BURST: "It is not declared."})
+        return Promises(dict.fromkeys((Promise.BURST, Promise.CHURN), "It is not declared."))
     return Promises({p: "The protocol does not stabilise." for p in Promise if p is not Promise.QUIET})

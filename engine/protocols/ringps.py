@@ -31,7 +31,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Seconds,
 )
-from engine.core.promises import Promises
+from engine.core.promises import Promise, Promises
 from engine.layers import application, next_subscribers, on_ring, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe, renewed
 from engine.layers.on_ring import closest, towards
@@ -226,5 +226,10 @@ RINGPS = ProtocolSpec(
     params=(on_tree.ROOT, on_ring.SHORTCUTS, application.CHANNELS),
     requests=application.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=120.0),
+    promises=Promises(
+        {
+            Promise.CHURN: "An entry that expires has no candidate, so the next SUB can skip a subscriber (PSVR §4.3)."
+        },
+        settle_s=120.0,
+    ),
 )

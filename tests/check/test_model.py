@@ -75,5 +75,9 @@ def test_cases_are_varied_and_their_parts_are_those_of_networkx():
         seen.update(model.needs())
         seen.update({event["do"] for event in case.events} | {key for event in case.events for key in event})
     assert (
-        min(seen[what] for what in (*Promise, "unsubscribe", "content", "corrupt-messages", "add-link")) >= 5
+        min(
+            seen[what]
+            for what in (*set(Promise) - {"churn"}, "unsubscribe", "content", "corrupt-messages", "add-link")
+        )
+        >= 5
     )

@@ -10,7 +10,7 @@ from tests.check.promises import check_choices, check_defaults
 
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_with_its_defaults(name):
-    check_defaults(name, [*range(22), *Random(name).sample(range(22, 1000), 23)])
+    check_defaults(name, [*range(24), *Random(name).sample(range(24, 1000), 21)])
 
 
 @pytest.mark.parametrize("name", PROTOCOLS)
