@@ -21,6 +21,10 @@ class Demand(Protocol):
         """The most at once, with those that have ended but are not forgotten yet."""
 
     @property
+    def unsubscriptions(self) -> int:
+        """How many there are in workload and document."""
+
+    @property
     def nodes(self) -> int:
         """How many nodes there are at the start."""
 

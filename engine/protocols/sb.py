@@ -10,6 +10,9 @@ Li, Zhang and Xia compare it with Hash (§IV). Deviation, as there: no geographi
 A flood takes n messages if each node broadcasts once. If nodes send over every link but the one it came from, it takes
 more: (3Z − 1)(Z − 1) on a lattice of Z × Z.
 
+A node remembers a subscription that ends right after its SUB. Else it would take a late copy of the SUB for a new one, and
+SUB and UNSUB would chase each other for ever.
+
 Weakness, kept on purpose: every node keeps every subscription, and hears of it, however few events there are.
 """
 
@@ -34,6 +37,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.demand import Size
 from engine.core.promises import Promises
 from engine.layers import application, by_content, filters
 from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, matches
@@ -55,6 +59,7 @@ from engine.layers.records import (
 from engine.layers.truth import Truth
 
 BROADCAST = 0  # of the choice `flood`
+ECHO_S = 3.0  # so long after a SUB, neighbours may still bring copies of it
 
 
 class Paths(NamedTuple):
@@ -69,6 +74,10 @@ class Paths(NamedTuple):
     towards: Annotated[Table[int], "records", Slot("link towards it")]
     heard: Annotated[Table[float], "records", Seconds("renewed")]
     due: Annotated[Table[int], "records", NodeId("subscribers for the next message")]
+    ended_who: Annotated[Table[int], "endings", NodeId("subscriber that has unsubscribed")]
+    ended_filter: Annotated[Table[int], "endings", Int("its filter", 0, MOST)]
+    ended_towards: Annotated[Table[int], "endings", Slot("link towards it")]
+    ended_heard: Annotated[Table[float], "endings", Seconds("its last SUB")]
 
 
 class Sub(NamedTuple):
@@ -133,7 +142,7 @@ def on_sub(st: SbState, net: Net, v: int, j: int, m: Sub) -> None:
     is_new = k == NONE or (
         st.par.renewal == LEASES and abs(now - st.filters.heard[v][k]) > st.par.lease_s / 2
     )
-    if m.who != v and is_new and keep(st, v, j, m.who, m.filter, now):
+    if m.who != v and is_new and not is_echo(st, v, j, m, now) and keep(st, v, j, m.who, m.filter, now):
         flood(st, net, v, j, m)
 
 
@@ -141,8 +150,29 @@ def on_unsub(st: SbState, net: Net, v: int, j: int, m: Unsub) -> None:
     """Only the way back ends a subscription: from elsewhere comes the end of an earlier one."""
     k = find_record(st.filters, v, m.who, m.filter)
     if k != NONE and st.filters.towards[v][k] == j:
+        note_ending(st, v, k, net.now())
         remove_record(st.filters, v, k)
         flood(st, net, v, j, m)
+
+
+def note_ending(st: SbState, v: int, k: int, now: float) -> None:
+    """Remember the k-th record in the first free place, if copies of its SUB may still come."""
+    table = st.filters
+    for i in range(len(table.ended_who[v]) if now - table.heard[v][k] <= ECHO_S else 0):
+        is_same = table.ended_who[v][i] == table.who[v][k] and table.ended_filter[v][i] == table.filter[v][k]
+        if is_same or table.ended_who[v][i] == NONE or not 0.0 <= now - table.ended_heard[v][i] <= ECHO_S:
+            table.ended_who[v][i], table.ended_filter[v][i] = table.who[v][k], table.filter[v][k]
+            table.ended_towards[v][i], table.ended_heard[v][i] = table.towards[v][k], table.heard[v][k]
+            return
+
+
+def is_echo(st: SbState, v: int, j: int, m: Sub, now: float) -> bool:
+    """Whether a SUB is a late copy of one that has ended. A new one comes the same way as the UNSUB, behind it."""
+    table = st.filters
+    for i in range(len(table.ended_who[v])):
+        if table.ended_who[v][i] == m.who and table.ended_filter[v][i] == m.filter:
+            return table.ended_towards[v][i] != j and 0.0 <= now - table.ended_heard[v][i] <= ECHO_S
+    return False
 
 
 def flood(st: SbState, net: Net, v: int, back: int, m: Sub | Unsub) -> None:
@@ -269,6 +299,18 @@ PATHS = Layer(
         RENEWAL,
         *application.LEASES,
         RECORDS,
+        Param(
+            "endings",
+            16,
+            "Remembered unsubscriptions",
+            "How many subscriptions a node remembers that have just ended. Unless it is set, it grows with the scenario.",
+            1,
+            MOST,
+            size=Size(
+                lambda demand: min(demand.unsubscriptions, demand.subscriptions),
+                "a subscription that ends at once may be flooded without end",
+            ),
+        ),
     ),
 )
 

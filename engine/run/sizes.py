@@ -17,6 +17,7 @@ from engine.commands.move_node import MoveNode
 from engine.commands.note import Note
 from engine.commands.publish import Publish
 from engine.commands.request import Request
+from engine.commands.subscribe import Unsubscribe
 from engine.core.declare import Param, ProtocolSpec, Role
 from engine.core.demand import Size
 from engine.networks.network import Network, depths
@@ -42,6 +43,7 @@ class ScenarioDemand:
         self._scenario, self._network = scenario, network
         self.params, self.subscriptions, self.nodes = dict(params), subscriptions, network.n
         self.joins = ceil(sum(event.new_nodes for event in scenario.events))
+        self.unsubscriptions = sum(isinstance(c, Unsubscribe) for c in (*workload, *scenario.events))
         self._published = sorted(c.t for c in (*workload, *scenario.events) if isinstance(c, Publish))
 
     @cached_property

@@ -185,3 +185,12 @@ def test_the_end_of_a_subscription_does_not_chase_its_renewal_around_a_ring() ->
     run = play(document("sb", {"kind": "ring", "n": 3}, [*events, subscribe("0", t=11.0)], 12.0))
     assert legitimate(run)
     assert messages(run)["SUB"] == 2 * messages(run)["UNSUB"] == 2 * 3
+
+
+@pytest.mark.parametrize("again", [False, True])
+def test_subscriptions_that_end_at_once_are_flooded_once(again):
+    steps = ["subscribe", "unsubscribe"] + ["subscribe"] * again
+    events = [{"t": 10, "do": do, "node": "0", "channel": f"c{k}"} for do in steps for k in range(20)]
+    run = play(document("sb", {"kind": "ring", "n": 5}, events, 10.2))
+    assert (run.counts["SUB"], run.counts["UNSUB"]) == (5 * 20 * (1 + again), 5 * 20)
+    assert legitimate(run)
