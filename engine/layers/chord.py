@@ -39,6 +39,7 @@ from engine.core.declare import (
     Seconds,
     Table,
 )
+from engine.layers.lone_peers import ALONE, asks_all, can_ask
 from engine.layers.truth import Truth
 
 BITS = 32
@@ -52,6 +53,7 @@ class Chord(NamedTuple):
     """The neighbours of a peer on the circle, and its fingers."""
 
     home: Annotated[Column[int], Input("router", 0, "node")]
+    alone: Annotated[Column[int], ALONE]
     predecessor: Annotated[Column[int], NodeId("predecessor", start="self")]
     heard_before: Annotated[Column[float], Seconds("predecessor last heard")]
     finger: Annotated[Table[int], "32", NodeId("finger", start="self")]
@@ -197,6 +199,10 @@ def search(st: ChordState, net: RoutedNet, v: int) -> None:
     w = int(net.uniform(v) * st.env.n)
     if w != v:
         net.send(v, Join(w, v, 0))
+    if asks_all(st.chord.alone, v, st.chord.finger[v][0] == v):
+        for w in range(st.env.n):
+            if can_ask(net, v, w):
+                net.send(v, Join(w, v, 0))
 
 
 def on_join(st: ChordState, net: RoutedNet, v: int, j: int, m: Join) -> None:

@@ -15,6 +15,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.layers.lone_peers import ALONE
 from engine.layers.rectangles import SIDE, UP, Area, is_behind
 
 PLACES, JOINED = range(2)  # of the choice `zones`
@@ -35,6 +36,8 @@ class Zones(NamedTuple):
     is_peer: Annotated[Column[int], Input("takes part; the others only forward", 0, 1)]
     x: Annotated[Column[int], Input("x", 0, SIDE)]
     y: Annotated[Column[int], Input("y", 0, SIDE)]
+    routers: Annotated[Column[int], Input("routers; clients come after them", 0, "n")]
+    alone: Annotated[Column[int], ALONE]
     identity_x: Annotated[Column[int], Input("x of its identity", NONE, SIDE, NONE)]
     identity_y: Annotated[Column[int], Input("y of its identity", NONE, SIDE, NONE)]
     overlay: Annotated[Column[int], NodeId("first peer of its overlay", "self")]
@@ -121,6 +124,14 @@ def write_contact(st: ZonesState, net: RoutedNet, v: int, w: int, x: int, y: int
         z.contact_left[v][k], z.contact_right[v][k] = area.left, area.right
         z.contact_top[v][k], z.contact_bottom[v][k] = area.top, area.bottom
     return k
+
+
+def is_alone(st: ZonesState, v: int) -> bool:
+    """Whether v has no contact."""
+    for k in range(len(st.zones.contact[v])):
+        if st.zones.contact[v][k] != NONE:
+            return False
+    return True
 
 
 def listed(st: ZonesState, v: int) -> int:

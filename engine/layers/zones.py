@@ -35,6 +35,7 @@ from engine.core.declare import (
     RoutedNet,
 )
 from engine.layers import zone_sizes
+from engine.layers.lone_peers import asks_all, can_ask
 from engine.layers.rectangles import (
     SIDE,
     UP,
@@ -56,6 +57,7 @@ from engine.layers.zone_state import (
     ZonesState,
     find_contact,
     gap,
+    is_alone,
     is_mate,
     listed,
     place_of,
@@ -144,9 +146,15 @@ def tell_contacts(st: ZonesState, net: RoutedNet, v: int) -> None:
 
 def search(st: ZonesState, net: RoutedNet, v: int) -> None:
     """Ask any node who is at the own place: so peers that do not know of each other find out."""
-    w = int(net.uniform(v) * st.env.n)
-    if w != v and st.zones.is_peer[v] == 1:
+    z, w = st.zones, int(net.uniform(v) * st.env.n)
+    if z.is_peer[v] == 0:
+        return
+    if w != v:
         ask(st, net, v, w)
+    if asks_all(z.alone, v, is_alone(st, v)):
+        for w in range(0 if z.home[v] == v else z.routers[v], st.env.n):
+            if can_ask(net, v, w):
+                ask(st, net, v, w)
 
 
 def ask(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:

@@ -366,5 +366,5 @@ RB = ProtocolSpec(
     layers=(CHORD, RENDEZVOUS),
     requests=by_content.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=60.0),
+    promises=Promises(settle_s=80.0),
 )

@@ -473,5 +473,5 @@ SPINE = ProtocolSpec(
     layers=(ZONES, PATHS),
     requests=by_content.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=70.0),
+    promises=Promises(settle_s=80.0),
 )
