@@ -17,7 +17,7 @@ IN_PSVR = {
     "never unsubscribes": ("st.pubsub.wants[v] &= ~(1 << m.channel)", "pass"),
     "unsubscribes from all": ("wants[v] &= ~(1 << m.channel)", "wants[v] = 0"),
     "one channel a node": ("wants[v] |= 1 << m.channel", "wants[v] = 1 << m.channel"),
-    "never renews": ('{renew: "lease_s", clean: "clean_s"}', '{clean: "clean_s"}'),
+    "never renews": ('{renew_when_due: "lease_s", clean: "clean_s"}', '{clean: "clean_s"}'),
     "never forgets": ("if now - heard[k] > forget:", "if False:"),
     "forwards no SUB": ("if rest != 0 and has_child(st, v):", "if False:"),
     "only own channels": ("if st.par.update == OWN_CHANNELS:", "if True:"),
