@@ -12,7 +12,6 @@ import pytest
 
 from tools import install, static_page, wheel
 from tools.console import ROOT
-from tools.steps import UNREACHABLE
 
 pytestmark = pytest.mark.skipif(
     not (static_page.FILE.exists() and install.DIST.exists()), reason="the pages are missing: make page"
@@ -30,8 +29,6 @@ def ringcast(tmp_path_factory: pytest.TempPathFactory) -> Path:
     locked.write_text("\n".join(VERSIONS.findall((ROOT / "requirements.lock").read_text())))
     pip = [sys.executable, "-m", "pip", f"--python={folder / 'bin' / 'python'}", "install", "--no-compile"]
     done = subprocess.run([*pip, "-c", locked, wheel.pack()], capture_output=True, text=True, check=False)
-    if UNREACHABLE.search(done.stderr):
-        pytest.skip("the package registry does not answer")
     assert done.returncode == 0, done.stderr
     return folder / "bin" / "ringcast"
 
@@ -74,3 +71,12 @@ def test_a_missing_extra_is_named_with_the_command(
     )
     assert done.returncode == 2
     assert f".whl[{extra}]'" in done.stderr
+
+
+def test_it_has_the_forwards_of_earlier_versions(ringcast: Path, tmp_path: Path) -> None:
+    code = (
+        "import engine.batch, engine.world.scenario; from engine.api import Run; print(Run.report.__name__)"
+    )
+    python = ringcast.with_name("python")
+    out = subprocess.check_output([python, "-c", code], cwd=tmp_path, env=clean_environment(tmp_path))
+    assert out == b"report\n"
