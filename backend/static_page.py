@@ -18,11 +18,14 @@ from typing import Any
 
 from backend.settings import ROOT, built
 from engine import ENGINE_VERSION
+from engine.core.errors import ScenarioError
 
 DOCUMENT = re.compile(
     r'(?<=<script type="application/json" id="ringcast-server">).*?(?=</script>)', re.DOTALL
 )
 WASM = "pyodide.asm.wasm"
+MARK = ".ringcast-page"
+"""Lists the files of a folder that `publish` has written. It replaces no others."""
 DOCS = built("docs", ROOT / "build" / "docs")
 
 
@@ -39,13 +42,26 @@ def with_values(page: str, **values: str) -> str:
 
 
 def publish(file: Path, out: Path, address: str = "", site: Path | None = None) -> None:
-    """Write a folder for a static host, with the one file in it. `site`: the documentation, which is copied."""
+    """Write a folder for a static host, with the one file in it. `site`: the documentation, which is copied.
+
+    Raises: ScenarioError, before anything is written, if somebody else's file would be replaced.
+    """
     page = with_values(file.read_text("utf-8"), address=address)
     if site is not None and address:  # the one file is passed on without its folder
         page = with_values(page, docs=address.removesuffix("index.html").rstrip("/") + "/docs/index.html")
     found = DOCUMENT.search(page)
     assert found is not None
     document: dict[str, Any] = json.loads(found[0])
+    names = {
+        "index.html",
+        "ringcast.html",
+        f"{ENGINE_VERSION}.html",
+        "python/LICENSES.txt",
+        f"python/{ENGINE_VERSION}",
+    }
+    if site is not None and (out / "docs").resolve() != site.resolve():
+        names |= {f"docs/{path.relative_to(site)}" for path in site.rglob("*") if path.is_file()}
+    _claim(out, names)
     (out / "python" / ENGINE_VERSION).mkdir(parents=True, exist_ok=True)
     (out / "ringcast.html").write_text(page, "utf-8")
     (out / "python" / "LICENSES.txt").write_text(document["licences"], "utf-8")
@@ -64,6 +80,33 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
     page = page[: found.start()] + _in_script(document) + page[found.end() :]
     for name in ("index", ENGINE_VERSION):
         (out / f"{name}.html").write_text(page, "utf-8")
+
+
+def _claim(out: Path, names: set[str]) -> None:
+    """Mark these files as ours. Raises ScenarioError if one of them exists and is not."""
+    mark = out / MARK
+    own = set(mark.read_text("utf-8").splitlines()) if mark.exists() else _written_by_2_0(out)
+    for name in sorted(names - own):
+        if (out / name).exists():
+            allowed = "another folder, or the same after moving this file away"
+            raise ScenarioError(
+                "--out", str(out / name), allowed, "a file that Ringcast has not written is in the way"
+            )
+    out.mkdir(parents=True, exist_ok=True)
+    part = mark.with_name(f"{MARK}.part")
+    part.write_text("".join(f"{name}\n" for name in sorted(own | names)), "utf-8")
+    part.replace(mark)
+
+
+def _written_by_2_0(out: Path) -> set[str]:
+    """Version 2.0 left no mark. Its pages have our document, which refers to the parts and the documentation."""
+    own: list[Path] = []
+    for page in filter(Path.is_file, out.glob("*.html")):
+        if found := DOCUMENT.search(page.read_text("utf-8", "replace")):
+            own.append(page)
+            own += out.glob("python/*") if '"worker":"python/' in found[0] else ()
+            own += out.glob("docs/**/*") if '"docs":"docs/index.html"' in found[0] else ()
+    return {str(path.relative_to(out)) for path in own}
 
 
 def _content(url: str) -> bytes:

@@ -69,14 +69,22 @@ class Cluster:
         self._children: list[subprocess.Popen[bytes]] = []
 
     def _read_state(self) -> dict[str, Any]:
+        """Raises: ScenarioError for a file of another program, which must be neither replaced nor deleted."""
+        file = self.folder / "cluster.json"
         try:
-            state: dict[str, Any] = json.loads((self.folder / "cluster.json").read_bytes())
-        except (OSError, ValueError):
+            state = json.loads(file.read_bytes())
+        except FileNotFoundError:
             return {}
+        except (OSError, ValueError):
+            state = None
+        if not isinstance(state, dict) or state.keys() != {"master", "processes"}:
+            raise ScenarioError(
+                "--dir", str(file), "another folder", "this is not the state of a Ringcast cluster"
+            )
         return state
 
     def _write_state(self, master: str, processes: dict[str, int]) -> None:
-        part = self.folder / ".cluster.json"
+        part = self.folder / f".cluster.json.{os.getpid()}"
         part.write_text(json.dumps({"master": master, "processes": processes}))
         part.replace(self.folder / "cluster.json")
 
@@ -127,7 +135,7 @@ class Cluster:
             "SPARK_LOCAL_IP": HOST,
             "SPARK_MASTER_HOST": HOST,
         }
-        with (self.folder / f"{name}.log").open("wb") as log:
+        with (self.folder / f"{name}.log").open("ab") as log:
             child = subprocess.Popen(
                 [spark_home() / "bin" / "spark-class", java_class, *arguments],
                 env=env,

@@ -84,7 +84,7 @@ def _version(java: Path) -> int:
 
 def _wrap(java: Path) -> Path:
     """A JAVA_HOME whose `java` is the script for this Java. It lies with the compiled code."""
-    folder = home() / "java"
+    folder = home() / "ringcast-java"
     script, text = folder / "bin" / "java", SCRIPT.format(java=java)
     if not script.exists() or script.read_text() != text:
         script.parent.mkdir(parents=True, exist_ok=True)

@@ -18,13 +18,15 @@ import importlib.util
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import sysconfig
+import time
 import tomllib
 from pathlib import Path
 
-from tools.console import CACHE, ROOT, Stop, run_logged
+from tools.console import CACHE, ROOT, Stop, run_logged, say
 from tools.steps import (
     BIN,
     MODULES,
@@ -85,9 +87,22 @@ def build() -> None:
         step("Building the page (a few seconds)", key, CACHE / "dist.stamp", DIST / "index.html", vite)
 
 
+def _empty_venv(stamped: bool) -> None:
+    """Make an empty folder for the environment. One that somebody else has made is moved aside, not deleted."""
+    mark = VENV / "begun.stamp"
+    if stamped or mark.exists():
+        shutil.rmtree(VENV, ignore_errors=True)  # the folder itself may be a mount point
+    elif any(VENV.glob("*")):
+        aside = VENV.rename(VENV.with_name(f"{VENV.name}.before-{int(time.time())}"))
+        say(f"{VENV.name} was not made by Ringcast; it is kept as {aside.name}")
+    VENV.mkdir(exist_ok=True)
+    mark.touch()
+
+
 def _make_venv(tools: bool) -> None:
     # A virtual environment holds absolute paths, so a moved clone needs a new one.
     key = f"{ROOT} {sys.version_info.major}.{sys.version_info.minor}"
+    stamped = (VENV / "made.stamp").exists()
 
     def make() -> None:
         _need_space(tools)
@@ -96,7 +111,8 @@ def _make_venv(tools: bool) -> None:
                 f"{sys.executable} cannot create virtual environments; on Debian and Ubuntu: "
                 f"apt install python{sys.version_info.major}.{sys.version_info.minor}-venv"
             )
-        carry_out("create a virtual environment", [base_python(), "-m", "venv", "--clear", VENV], ours=True)
+        _empty_venv(stamped)
+        carry_out("create a virtual environment", [base_python(), "-m", "venv", VENV], ours=True)
 
     step("Creating a virtual environment", key, VENV / "made.stamp", PYTHON, make)
 

@@ -9,6 +9,7 @@ from tools.steps import PYTHON, carry_out
 
 SOURCES = ("pyproject.toml", "README.md", "LICENSE", "engine", "backend", "spark_batch")
 OUT = ROOT / "build" / "wheel"
+WHEELS = "ringcast-*.whl"
 
 
 def make() -> Path:
@@ -24,7 +25,8 @@ def pack() -> Path:
     """The wheel from pages that are built. See `backend.settings.BUILT`."""
     copy = CACHE / "wheel"
     shutil.rmtree(copy, ignore_errors=True)
-    shutil.rmtree(OUT, ignore_errors=True)
+    for old in OUT.glob(WHEELS):
+        old.unlink()
     built = copy / "backend" / "built"
     for name in SOURCES:
         _copy(ROOT / name, copy / name)
@@ -35,7 +37,7 @@ def pack() -> Path:
         _copy(docs.SITE, built / "docs")
     options = ["--no-deps", "--no-build-isolation", "--no-index"]
     carry_out("build the wheel", [PYTHON, "-m", "pip", "wheel", *options, "-w", OUT, copy], ours=True)
-    (wheel,) = OUT.glob("*.whl")
+    (wheel,) = OUT.glob(WHEELS)
     say(f"{wheel.relative_to(ROOT)} is ready: pip install {wheel.relative_to(ROOT)}")
     return wheel
 

@@ -12,19 +12,25 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from backend.http.addresses import is_address
 
+SUBJECT = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "Ringcast")])
 VALID = timedelta(days=365)
 MARGIN = timedelta(days=7)
 """It is valid so long before it was made, for clocks that are wrong, and is replaced so long before it expires."""
 
 
 def ensure(file: Path, hosts: Collection[str]) -> None:
-    """Write a key and a certificate for these names and addresses, unless the file has a valid one."""
+    """Write a key and a certificate for these names and addresses, unless the file has a valid one.
+
+    A file that this module has not written is kept beside the new one: it may hold somebody's only copy of a key.
+    """
     names: list[x509.GeneralName] = [
         x509.IPAddress(ipaddress.ip_address(host)) if is_address(host) else x509.DNSName(host)
         for host in sorted(hosts)
         if host.isascii()
     ]
     if not _covers(file, names):
+        if file.exists() and not _is_own(file):
+            file.rename(file.with_name(f"{file.name}.replaced-{datetime.now(UTC):%Y%m%d-%H%M%S-%f}"))
         with os.fdopen(os.open(file, os.O_CREAT | os.O_WRONLY | os.O_TRUNC, 0o600), "wb") as out:
             out.write(_make(names))
 
@@ -32,6 +38,13 @@ def ensure(file: Path, hosts: Collection[str]) -> None:
 def fingerprint(file: Path) -> str:
     """The SHA-256 of the certificate, as browsers show it."""
     return x509.load_pem_x509_certificate(file.read_bytes()).fingerprint(hashes.SHA256()).hex()
+
+
+def _is_own(file: Path) -> bool:
+    try:
+        return x509.load_pem_x509_certificate(file.read_bytes()).issuer == SUBJECT
+    except ValueError:
+        return False
 
 
 def _covers(file: Path, names: list[x509.GeneralName]) -> bool:
@@ -45,11 +58,10 @@ def _covers(file: Path, names: list[x509.GeneralName]) -> bool:
 
 def _make(names: list[x509.GeneralName]) -> bytes:
     key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
-    subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "Ringcast")])
     certificate = (
         x509.CertificateBuilder()
-        .subject_name(subject)
-        .issuer_name(subject)
+        .subject_name(SUBJECT)
+        .issuer_name(SUBJECT)
         .public_key(key.public_key())
         .serial_number(x509.random_serial_number())
         .not_valid_before(now - MARGIN)

@@ -2,6 +2,7 @@
 
 import os
 import sys
+import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -48,7 +49,7 @@ def open_output(name: str) -> Iterator[TextIO]:
             with target.open("w", encoding="utf-8") as file:
                 yield file
             return
-        part = Path(f"{target}.part")
+        part = target.with_name(f".ringcast-{uuid.uuid4().hex}.part")
         try:
             with part.open("w", encoding="utf-8") as file:
                 yield file

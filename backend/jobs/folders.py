@@ -3,6 +3,7 @@
 import json
 import logging
 import os
+import re
 import shutil
 from functools import lru_cache
 from pathlib import Path
@@ -19,6 +20,7 @@ log = logging.getLogger("ringcast")
 MB = 1e6
 DELETED = ".gone-"
 """The prefix of folders that are being deleted."""
+BEING_DELETED = re.compile(re.escape(DELETED) + r"[0-9a-f]{16}(-\d+)*")
 
 
 def make(root: Path, id: str, sweep: Sweep) -> None:
@@ -67,7 +69,9 @@ def sweep_with_run(root: Path, id: str, run: int) -> Sweep:
 
 
 def remove(root: Path, id: str) -> None:
-    """Delete a folder. It is renamed first, so that it disappears at once."""
+    """Delete a folder, if it holds a sweep. It is renamed first, so that it disappears at once."""
+    if not (root / id / "sweep.json").exists():
+        return
     deleted = root / f"{DELETED}{id}"
     shutil.rmtree(deleted, ignore_errors=True)
     try:
@@ -81,7 +85,7 @@ def recover(root: Path, known: set[str]) -> list[Entry]:
     """New entries for sweeps that have a folder but are not `known`. Also completes interrupted deletions."""
     entries = []
     for path in sorted(root.iterdir()) if root.is_dir() else []:
-        if path.name.startswith(DELETED):
+        if BEING_DELETED.fullmatch(path.name):
             shutil.rmtree(path, ignore_errors=True)
         elif path.is_dir() and path.name not in known and (entry := _entry_of(path)) is not None:
             log.warning("sweep %s was not in the database: its entry was made again", path.name)

@@ -14,7 +14,7 @@ from __future__ import annotations
 import hashlib
 import marshal
 import os
-import shutil
+import re
 import time
 import zlib
 from collections.abc import Callable
@@ -35,6 +35,8 @@ LOOK_S = 0.1
 """Who waits for an example looks so often whether it is there."""
 EVENTS_AT_ONCE = 50_000
 """Of the engine, until the lease of an example is renewed."""
+OWN_FILE = re.compile(r"(example|shared|lease)-[0-9a-f]{64}\.(run|\d+)")
+"""Only files with such names are ever deleted."""
 
 
 @dataclass(frozen=True)
@@ -63,7 +65,12 @@ class Prepared:
 
     def clear(self) -> None:
         """Forget what an earlier server has left: its engine may have been another one."""
-        shutil.rmtree(self.folder, ignore_errors=True)
+        for path in self._own_files("*"):
+            with suppress(OSError):
+                path.unlink()
+
+    def _own_files(self, pattern: str) -> list[Path]:
+        return [path for path in self.folder.glob(pattern) if OWN_FILE.fullmatch(path.name)]
 
     def example(self, name: str, t: float, build: Callable[[], Run]) -> tuple[Run, Curves]:
         """A run of its own at time t, and its curves; `build` makes the first one. For worker threads."""
@@ -134,7 +141,7 @@ class Prepared:
 
     def _thin_out(self) -> None:
         """Delete the shared runs that nobody has opened for longest, if all together are too large."""
-        files = {path: path.stat() for path in self.folder.glob("shared-*.run")}
+        files = {path: path.stat() for path in self._own_files("shared-*.run")}
         size = sum(stat.st_size for stat in files.values())
         for path in sorted(files, key=lambda path: files[path].st_mtime_ns):
             if size <= self.most_bytes:

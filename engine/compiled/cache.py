@@ -29,6 +29,8 @@ from engine.compiled import inlining
 
 ENGINE = Path(__file__).parents[1]
 MAX_FOLDERS = 40  # of a few MB; the least recently used are removed
+MARK = ".ringcast-cache"
+"""A file in each folder that the cache has made, with the name of the folder. No other folder is ever removed."""
 BOUNDS = os.environ.get("RINGCAST_BOUNDS", "") not in ("", "0")
 """Whether compiled code checks every index: slower, for tests."""
 
@@ -102,20 +104,29 @@ def key(sources: Iterable[Path], loaded_code: str = "") -> str:
 def folder(sources: Iterable[Path], loaded_code: str = "") -> Path:
     """The folder for these sources and `loaded_code`, a text of all else that the code depends on."""
     place = home() / key(sources, loaded_code)
-    if not place.exists():
-        place.mkdir(parents=True, exist_ok=True)
-        _clear(place)
-    else:
+    try:
+        place.mkdir(parents=True)
+    except FileExistsError:
         with suppress(OSError):
             os.utime(place)
+    else:
+        (place / MARK).write_text(place.name)
+        _clear(place)
     return place
 
 
 def _clear(keep: Path) -> None:
-    others = [p for p in keep.parent.iterdir() if p.is_dir() and p != keep]
+    others = [p for p in keep.parent.iterdir() if p != keep and _is_marked(p)]
     others.sort(key=_last_used, reverse=True)
     for old in others[MAX_FOLDERS - 1 :]:
         shutil.rmtree(old, ignore_errors=True)
+
+
+def _is_marked(place: Path) -> bool:
+    try:
+        return not place.is_symlink() and (place / MARK).read_bytes() == os.fsencode(place.name)
+    except OSError:
+        return False
 
 
 def _last_used(place: Path) -> float:

@@ -78,12 +78,24 @@ class Folder:
                 raise ScenarioError(
                     "out", str(self.path), "another folder, or this sweep", "it holds another sweep"
                 )
+            self._check_nothing_is_in_the_way()
             if current_id is None:
                 self.write("sweep.json", dump(sweep.plain) + b"\n")
                 self.begin()
         except OSError as error:
             allowed = "a folder that can be written"
             raise ScenarioError("out", str(self.path), allowed, error.strerror or str(error)) from None
+
+    def _check_nothing_is_in_the_way(self) -> None:
+        """A sweep.json may be the user's own. Results are ours only beside a plan, which is written before them."""
+        with suppress(TypeError, ValueError):
+            if self.plan() is not None:
+                return
+        for name in ("plan.json", "rows", "summary.json", "summary.parquet", ".summary.parquet", "_done"):
+            if (self.path / name).exists():
+                raise ScenarioError(
+                    "out", str(self.path), "an empty or a new folder", f"its {name} is in the way"
+                )
 
     def versions(self) -> Versions:
         """What wrote the folder. Raises: ScenarioError if that is unreadable, or the format is a newer one."""

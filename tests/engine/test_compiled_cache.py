@@ -124,12 +124,11 @@ def test_a_temporary_folder_that_others_can_write_to_is_not_used(
 
 def test_pruning_keeps_what_was_used_last(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
-    for age in range(cache.MAX_FOLDERS + 3):
-        (tmp_path / f"old{age}").mkdir()
-        os.utime(tmp_path / f"old{age}", (1e9 - age, 1e9 - age))
+    old = [cache.folder([], f"old {age}") for age in range(cache.MAX_FOLDERS)]
+    for age, path in enumerate(old):
+        os.utime(path, (1e9 - age, 1e9 - age))
     place = cache.folder([], "a test")
-    left = {path.name for path in tmp_path.iterdir()}
-    assert left == {place.name, *(f"old{age}" for age in range(cache.MAX_FOLDERS - 1))}
+    assert set(tmp_path.iterdir()) == {place, *old[:-1]}
 
 
 def test_two_threads_may_compile_at_once(tmp_path: Path) -> None:

@@ -78,7 +78,7 @@ def test_java_comes_along_where_there_is_none(tmp_path: Path, monkeypatch: pytes
     monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
     monkeypatch.setattr("shutil.which", lambda name: None)
     home = java.java_home()
-    assert home == tmp_path / "java"
+    assert home == tmp_path / "ringcast-java"
     asked = [str(home / "bin" / "java"), "--add-modules=jdk.incubator.vector", "-version"]
     result = subprocess.run(asked, capture_output=True, text=True, check=True, env={"PATH": "/usr/bin:/bin"})
     assert "version" in result.stderr

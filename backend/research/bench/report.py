@@ -58,6 +58,8 @@ def publish(text: str, mark: str, folder: str | None) -> None:
 def replace_section(page: Path, mark: str, text: str) -> None:
     """Replace what the page has between the marks that name this command. Without marks, append it."""
     begin, end = f"<!-- measured: {mark} -->\n", "<!-- /measured -->\n"
-    before, found, rest = (page.read_text("utf-8") if page.exists() else "").partition(begin)
-    after = rest.partition(end)[2] if found else ""
+    before, _, rest = (page.read_text("utf-8") if page.exists() else "").partition(begin)
+    section, closed, after = rest.partition(end)
+    if not closed or "<!-- measured: " in section:  # its end mark is lost, so nothing is known to be ours
+        after = rest
     page.write_text(f"{before}{begin}\n{text}\n{end}{after}", "utf-8")

@@ -1,0 +1,166 @@
+"""Every place that deletes or replaces leaves alone what Ringcast has not made."""
+
+import json
+import os
+import shutil
+
+import pytest
+
+from backend import static_page
+from backend.cli import certificate
+from backend.cli.files import open_output
+from backend.jobs import folders
+from backend.live.history import Curves
+from backend.live.prepared import Prepared, PreparedRun
+from backend.research.bench.report import replace_section
+from engine.compiled import cache
+from engine.core.errors import ScenarioError
+from engine.sweeps import Folder, load_sweep
+from spark_batch import java
+from spark_batch.cluster import Cluster
+from tests.backend import test_static_page
+from tests.backend.support import LINE
+from tools import install, wheel
+
+page = test_static_page.page
+SWEEP = load_sweep({"version": 1, "base": LINE})
+MINE = '{"mine": true}'
+
+
+def write(path):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(MINE)
+    return path
+
+
+@pytest.fixture
+def foreign(tmp_path):
+    """Write a user's file. It must be the same at the end of the test."""
+    files = []
+    yield lambda *names: files.extend(write(tmp_path / name) for name in names)
+    assert [file.read_text() for file in files] == [MINE] * len(files)
+
+
+def test_the_cache(tmp_path, foreign, monkeypatch):
+    monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
+    foreign(*(f"{k:016x}/thesis.tex" for k in range(45)), "cluster/cluster.json", "a file")
+    first = cache.folder([], "first")
+    copy = shutil.copytree(first, tmp_path / "a copy")
+    for path in tmp_path.iterdir():
+        os.utime(path, (0, 0))
+    for k in range(cache.MAX_FOLDERS):
+        cache.folder([], str(k))
+    assert (first.exists(), copy.exists()) == (False, True)
+
+
+def test_the_script_for_java(tmp_path, foreign, monkeypatch):
+    monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path))
+    foreign("java/bin/java")
+    assert "/another/java" in (java._wrap(tmp_path / "another/java") / "bin/java").read_text()
+
+
+def test_prepared_runs(tmp_path, foreign):
+    foreign("notes.txt", "slides/one.pdf", "shared-with-class.run")
+    prepared = Prepared(tmp_path, 3_000)
+    for key in "abcdefgh":
+        prepared.keep(key, PreparedRun(bytes(600), Curves()))
+    prepared.may_replay("i", "session")
+    prepared.clear()
+    assert len(os.listdir(tmp_path)) == 3
+
+
+def test_the_sweeps_of_a_server(tmp_path, foreign):
+    deleted, interrupted, other = (digit * 16 for digit in "abc")
+    foreign(".gone-fishing/photo.jpg", f"{other}/notes.txt")
+    for id in (deleted, interrupted):
+        folders.make(tmp_path, id, SWEEP)
+    (tmp_path / interrupted).rename(tmp_path / f"{folders.DELETED}{interrupted}-2-1-0")
+    folders.remove(tmp_path, deleted)
+    folders.remove(tmp_path, other)
+    folders.recover(tmp_path, set())
+    assert sorted(os.listdir(tmp_path)) == [".gone-fishing", other]
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "plan.json",
+        "summary.json",
+        "summary.parquet/a",
+        ".summary.parquet/a",
+        "rows/chunk=000000/part.parquet",
+    ],
+)
+def test_a_folder_with_the_users_sweep_document(tmp_path, foreign, name):
+    """As in `ringcast sweep sweep.json --out .`"""
+    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    foreign(name)
+    with pytest.raises(ScenarioError, match="in the way"):
+        Folder(tmp_path).claim(SWEEP)
+
+
+@pytest.mark.parametrize("action", [Cluster.stop, lambda cluster: cluster.start(1)])
+def test_a_cluster(tmp_path, foreign, action):
+    foreign("cluster.json")
+    with pytest.raises(ScenarioError, match="not the state of a Ringcast cluster"):
+        action(Cluster(tmp_path))
+
+
+def test_an_output_file(tmp_path, foreign):
+    foreign("report.json.part")
+    with open_output(str(tmp_path / "report.json")) as file:
+        file.write("{}")
+    assert sorted(os.listdir(tmp_path)) == ["report.json", "report.json.part"]
+
+
+def test_a_certificate(tmp_path):
+    file = write(tmp_path / "https.pem")
+    for host in ("localhost", "127.0.0.1"):
+        certificate.ensure(file, [host])
+    assert [path.read_text() for path in tmp_path.iterdir() if path != file] == [MINE]
+
+
+@pytest.mark.parametrize("rest", ["My text.\n", "My text.\n<!-- measured: b -->\n2\n<!-- /measured -->\n"])
+def test_a_table_without_its_end_mark(tmp_path, rest):
+    file = tmp_path / "performance.md"
+    file.write_text(f"<!-- measured: a -->\n{rest}")
+    replace_section(file, "a", "1")
+    assert file.read_text().endswith(f"1\n<!-- /measured -->\n{rest}")
+
+
+@pytest.mark.parametrize("name", ["index.html", "docs/index.html", "python/LICENSES.txt"])
+def test_a_page_is_not_published_over_another_site(tmp_path, foreign, page, name):
+    foreign(f"out/{name}", "site/index.html")
+    with pytest.raises(ScenarioError, match="in the way"):
+        static_page.publish(page, tmp_path / "out", site=tmp_path / "site")
+    assert len(os.listdir(tmp_path / "out")) == 1
+
+
+@pytest.mark.parametrize("marked", [True, False])
+def test_a_page_is_published_over_itself(tmp_path, foreign, page, marked):
+    foreign("out/CNAME", "out/docs/mine.html", "site/index.html")
+    out = tmp_path / "out"
+    static_page.publish(page, out, site=tmp_path / "site")
+    if not marked:
+        (out / static_page.MARK).unlink()
+    static_page.publish(page, out, "https://new.example/", tmp_path / "site")
+    assert "new.example" in (out / "index.html").read_text()
+
+
+def test_a_virtual_environment(tmp_path, monkeypatch):
+    monkeypatch.setattr(install, "VENV", tmp_path / ".venv")
+    for name in ("the user's", "half installed"):
+        write(install.VENV / name)
+        install._empty_venv(stamped=False)
+    assert sorted(path.name for path in tmp_path.glob("*/*")) == ["begun.stamp", "the user's"]
+
+
+def test_wheels(tmp_path, foreign, monkeypatch):
+    foreign("numpy-2.whl")
+    write(tmp_path / "ringcast-1.whl")
+    for name in ("ROOT", "CACHE", "OUT"):
+        monkeypatch.setattr(wheel, name, tmp_path)
+    monkeypatch.setattr(wheel, "_copy", lambda source, target: None)
+    monkeypatch.setattr(wheel, "carry_out", lambda *args, **given: write(tmp_path / "ringcast-2.whl"))
+    assert wheel.pack().name == "ringcast-2.whl"
+    assert not (tmp_path / "ringcast-1.whl").exists()
