@@ -48,10 +48,5 @@ class Attach(Command):
         network = simulation.network
         v, router = network.index(self.node), network.index(self.to)
         network.attach(v, router)
-        if simulation.spec.has_far_messages:
-            simulation.sim.attach(v, router)
-        else:
-            simulation.connect(v, [router] if network.link(v, router) is None else [])
-            simulation.refresh_links([(v, w) for w in simulation.sim.peers[v]])
-        simulation.sync_inputs([v])
+        simulation.hand_over(v, router)
         simulation.update_signals()

@@ -1,12 +1,13 @@
 """Routes to subscribers over the brokers' tree: what Simple Routing, Phoenix and MFT-PubSub have in common.
 
-A broker knows the channels of every subscriber, and the next hop to it. An event goes to each of these next hops once.
+A broker knows the filters of every subscriber, and the next hop to it. An event goes to each of these next hops once.
 
-A layer that uses this has the key `routes`, declares these fields, and adds MEMORY to its parameters:
+A layer that uses this has the key `routes`, declares the fields of `broker_filters` and these, and adds MEMORY to its
+parameters:
 
-    wants: Annotated[Column[int], WANTS]              what the node wants itself
+    owned: Annotated[Column[int], OWNED]              what the node wants itself, see `records`
+    own: Annotated[Table[int], "records", OWN]
     seen: Annotated[Table[int], "memory", SEEN]       events by their numbers, modulo the size of this table
-    filters: Annotated[Table[int], "node", FILTERS]   at brokers, by subscriber
     next: Annotated[Table[int], "node", NEXT]
     told: Annotated[Table[int], "slot", TOLD]         so that several subscribers behind a slot share an event
 
@@ -17,22 +18,46 @@ from collections.abc import Callable
 from typing import Annotated, Any, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Input, Int, Judge, Message, Net, Param, Slot
-from engine.layers.application import Publish
+from engine.core.demand import Demand, Size
+from engine.layers import application
+from engine.layers.broker_filters import has_filter, places_of
 from engine.layers.broker_tree import OverlayState, broker_of, in_tree, is_broker
+from engine.layers.by_content import MOST, Publish, matches
 from engine.layers.event_store import LARGEST
+from engine.layers.records import end_of_records, in_use, is_wanted
 
-WANTS = Input("subscribed channels", 0, "channels")
+OWNED = Input("own subscriptions", 0, MOST)
+OWN = Input("own filter", 0, MOST)
+FILTER = Int("filter", 0, MOST)
+EVENT = Int("event", 0, MOST)
 SEEN = Int("Event seen", NONE, LARGEST, NONE)
-FILTERS = Int("Channels of a subscriber", 0, "channels")
 NEXT = Slot("Next hop to it")
 TOLD = Int("Latest event sent there", NONE, LARGEST, NONE)
-MEMORY = Param("memory", 1024, "Memory", "How many events a node recognises when they come again.", 1, 65536)
+CHANNELS = application.CHANNELS._replace(
+    help="How many channels there can be, if the scenario sets this. Filters by content do not count."
+)
+
+
+def events_under_way(demand: Demand) -> int:
+    """The most publications while nodes notice that a link is lost, and find another."""
+    return demand.publications_within(2.0 * demand.params["silence_s"])
+
+
+MEMORY = Param(
+    "memory",
+    1024,
+    "Memory",
+    "How many events a node recognises when they come again. Unless it is set, it grows with the scenario.",
+    1,
+    65536,
+    size=Size(events_under_way),
+)
 
 
 class Pub(NamedTuple):
-    """An event for all who want its channel."""
+    """An event for all whose filters match. `channel` is the number of its channel or content."""
 
-    channel: Annotated[int, Int("channel", 0, "channel")]
+    channel: Annotated[int, EVENT]
     publication: Annotated[int, Int("publication", 0, 0)]
 
 
@@ -72,7 +97,7 @@ def publish(st: RoutesState, net: Net, v: int, m: Publish) -> bool:
     """A client leaves its event to its broker, and without one it is lost. True: v is a broker and has to route it."""
     is_new(st, v, m.publication)
     if not is_broker(st, v) and st.overlay.parent[v] != NONE:
-        net.unicast(v, st.overlay.parent[v], Pub(m.channel, m.publication))
+        net.unicast(v, st.overlay.parent[v], Pub(m.event, m.publication))
     return is_broker(st, v)
 
 
@@ -80,17 +105,24 @@ def receive(st: RoutesState, net: Net, v: int, m: Pub) -> bool:
     """Deliver an event that is new to v, if v wants it. True: v is a broker and has to route it."""
     if not is_new(st, v, m.publication):
         return False
-    if st.routes.wants[v] >> m.channel & 1:
+    if is_wanted(st, st.routes, v, m.channel):
         net.count_routed(v, m.publication)  # brokers may be subscribers
         net.deliver(v, m.channel, m.publication)
     return is_broker(st, v)
 
 
+def matched_subscriber(st: RoutesState, v: int, k: int, event: int) -> int:
+    """The subscriber of v's k-th record, if that is another node and its filter matches the event; else NONE."""
+    s = int(st.routes.who[v][k])
+    return s if s != v and matches(st, st.routes.filters[v][k], event) else NONE
+
+
 def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     """One copy to each next hop, but not back to slot j, where the event came from."""
     routes = st.routes
-    for s in range(st.env.n):
-        if s != v and routes.filters[v][s] >> m.channel & 1:
+    for k in range(end_of_records(routes, v)):
+        s = matched_subscriber(st, v, k, m.channel)
+        if s != NONE:
             net.count_routed(s, m.publication)
             y = routes.next[v][s]
             if is_open(st, v, s) and y != j and routes.told[v][y] != m.publication:
@@ -102,21 +134,40 @@ def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 
 def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
-    """For every broker, the subscribers in its part whose channels it does not know, or to whom no way leads."""
-    filters = st.routes.filters
+    """For every node, the subscribers in its part that its events would miss, and those that it only believes in."""
+    routes = st.routes
     for s in range(st.env.n):
-        home, subscribes = broker_of(st, truth, s), st.routes.wants[s] != 0
-        for x in range(st.env.n):
-            if subscribes or filters[x][s] != 0:  # saves the call for most of the n² pairs
-                wrong[x] += is_wrong(st, truth, x, s, home)
+        if routes.owned[s] > 0:
+            home = broker_of(st, truth, s)
+            for x in range(st.env.n):
+                wrong[x] += is_cut_off(st, truth, x, s, home) or is_wrong(st, truth, x, s, home)
+    for x in range(st.env.n):
+        for k in range(end_of_records(routes, x)):
+            s = routes.who[x][k]
+            if s != NONE and routes.owned[s] == 0 and (k == 0 or routes.who[x][k - 1] != s):
+                wrong[x] += is_wrong(st, truth, x, s, broker_of(st, truth, s))
+
+
+def is_cut_off(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
+    """Whether links connect node x with subscriber s, but brokers do not. Clients pass nothing on."""
+    if x == s or truth.alive[s] == 0 or truth.part[x] != truth.part[s]:
+        return False
+    first, leader = broker_of(st, truth, x), truth.overlay.leader
+    return bool(home == NONE or first == NONE or leader[first] != leader[home])
 
 
 def is_wrong(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
     """Whether broker x does not know what subscriber s wants, or has no way to it; s is attached to broker `home`."""
-    leader, wants = truth.overlay.leader, st.routes.wants[s]
+    leader, routes = truth.overlay.leader, st.routes
     if home == NONE or st.overlay.brokers[x] == 0 or leader[x] != leader[home] or truth.alive[s] == 0:
         return False
-    return bool(st.routes.filters[x][s] != wants or (wants != 0 and not leads_to(st, truth, x, s)))
+    if x == s:  # it delivers by its own subscriptions
+        return False
+    for k in range(routes.owned[s]):
+        if not has_filter(routes, x, s, routes.own[s][k]):
+            return True
+    known = len(places_of(routes, x, s))
+    return bool(known != routes.owned[s] or (known > 0 and not leads_to(st, truth, x, s)))
 
 
 def leads_to(st: RoutesState, truth: Any, x: int, s: int) -> bool:
@@ -138,9 +189,17 @@ def entry(st: RoutesState, truth: Any, x: int, channel: int, s: int) -> bool:
 JUDGE = Judge(everywhere=judge, entry=entry, cached=True)
 
 
+def known_filters(st: RoutesState, v: int) -> dict[int, list[int]]:
+    """The filters that v knows as a broker, by subscriber."""
+    found: dict[int, list[int]] = {}
+    for k in in_use(st.routes, v) if is_broker(st, v) else ():
+        found.setdefault(st.routes.who[v][k], []).append(st.routes.filters[v][k])
+    return dict(sorted(found.items()))
+
+
 def facts(st: RoutesState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """(label, value, help) for a reader."""
-    known = [s for s, channels in enumerate(st.routes.filters[v]) if channels]
+    known = known_filters(st, v)
     if not is_broker(st, v):
         return [("Subscribers", "none", "a client leaves them to its broker")]
     return [("Subscribers", str(len(known)), ", ".join(map(name, known)))]
@@ -149,12 +208,11 @@ def facts(st: RoutesState, v: int, name: Callable[[int], str]) -> list[tuple[str
 def subscriber_table(st: RoutesState, v: int, *more: tuple[str, str, Callable[[int], Any]]) -> dict[str, Any]:
     """What broker v knows of each subscriber; `more` are further columns: name, kind, and the cell of a subscriber."""
     rows = []
-    for s, channels in enumerate(st.routes.filters[v]):
-        if channels:
-            j = st.routes.next[v][s]
-            w = NONE if j == NONE else st.overlay.peer[v][j]
-            rows.append((s, w, (s, channels, w, *(cell(s) for _, _, cell in more))))
-    columns = (("subscriber", "node"), ("channels", "channels"), ("next hop", "node"))
+    for s, filters in known_filters(st, v).items():
+        j = st.routes.next[v][s]
+        w = NONE if j == NONE else st.overlay.peer[v][j]
+        rows.append((s, w, (s, tuple(filters), w, *(cell(s) for _, _, cell in more))))
+    columns = (("subscriber", "node"), ("channels", "filters"), ("next hop", "node"))
     return {
         "title": "Subscribers",
         "columns": (*columns, *((title, kind) for title, kind, _ in more)),

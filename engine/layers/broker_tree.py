@@ -240,7 +240,11 @@ BROKER_TREE = Layer(
     check=check,
     params=(
         Param(
-            "brokers", ALL_NODES, "Brokers", 'Which nodes are brokers, such as "b*". All others are clients.'
+            "brokers",
+            ALL_NODES,
+            "Brokers",
+            'Which nodes are brokers, such as "b*". All others are clients.'
+            ' "*" means all routers, also those that join.',
         ),
         Period("heartbeat_s", 1.0, "Heartbeat period", "How often the leader begins a round."),
         Param(

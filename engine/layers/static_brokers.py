@@ -1,44 +1,65 @@
 """Subscriptions over a tree of brokers that does not change: Simple Routing and Phoenix use this.
 
 A SUB floods the tree, from the subscriber's broker to all others. Brokers with a new parent wait for `silence_s`, and so
-does everybody at the beginning: by then the tree stands. What nobody acknowledged is sent again. Otherwise nothing is said
-twice, and if the tree changes after all, the routes stay wrong.
+does everybody at the beginning: by then the tree stands. What nobody acknowledged is sent again. A broker that joins the
+tree gets all subscriptions from its parent. Otherwise nothing is said twice, and if links of the tree change, the routes
+stay wrong.
+
+A node's records of itself hold what it has told the others.
 
 A layer over the tables of `broker_routes` also declares these fields, and takes the rules below:
 
     reported: Annotated[Column[int], REPORTED]
     since: Annotated[Column[float], SINCE]
+    shared: Annotated[Table[int], "slot", SHARED]
 """
 
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Flag, Int, Message, Net, NodeId, Seconds
-from engine.layers.application import Subscribe, Unsubscribe
-from engine.layers.broker_routes import RoutesState, tell_brokers
+from engine.core.promises import Promise
+from engine.layers.broker_filters import has_filter, places_of, set_filter
+from engine.layers.broker_routes import FILTER, RoutesState, tell_brokers
 from engine.layers.broker_tree import NewParent, is_broker, is_recent
+from engine.layers.by_content import MOST, Subscribe, Unsubscribe
+from engine.layers.records import add_own, end_of_records, find_own, remove_own
 
-REPORTED = Int("Channels that it has told its broker", 0, "channels")
+AT_ONCE = 8  # subscriptions that one rule sends
+REPORTED = Int("Its broker has been told everything", 0, MOST)
+SHARED = Int("Records sent to this child", 0, MOST)
 SINCE = Seconds("When it got its parent", start=0.0)
+WEAKNESSES = {
+    Promise.LINK_FAILS: "The brokers' tree is static: routes keep to the failed link (MFT §3.1, §5).",
+    Promise.ONE_WAY: "The brokers' tree is static, and its links work both ways (MFT §3.1, §5).",
+    Promise.NODE_FAILS: "The brokers' tree is static: routes keep to the failed broker (MFT §3.1, §5).",
+    Promise.REBOOT: "A subscription is sent once, so a broker that starts again lacks it (MFT §3.1).",
+    Promise.JOIN: "The brokers' tree is static: routes do not follow a new link that changes it (MFT §3.1, §5).",
+    Promise.PARTITION: "The brokers' tree is static: routes do not follow the new tree of a part (MFT §3.1, §5).",
+    Promise.MERGE: "A subscription is sent once, so the other part never hears of it (MFT §3.1, §5).",
+    Promise.CORRUPTION: "A subscription is sent once, so a wrong entry stays (MFT §3.1).",
+}
 
 
 class Sub(NamedTuple):
-    """Subscriber s wants a channel, or no longer."""
+    """Subscriber s wants a filter, or no longer. `channel` is the number of the filter."""
 
-    channel: Annotated[int, Int("channel", 0, "channel")]
+    channel: Annotated[int, FILTER]
     on: Annotated[int, Flag("wanted")]
     s: Annotated[int, NodeId("subscriber")]
 
 
-SUB = Message(Sub, "SUB", "subscription", "Who wants a channel, or no longer.", shown=("s", "on"))
+SUB = Message(Sub, "SUB", "subscription", "Who wants a filter, or no longer.", shown=("s", "on"))
 
 
 def on_subscribe(st: RoutesState, net: Net, v: int, j: int, m: Subscribe) -> None:
-    st.routes.wants[v] |= 1 << m.channel
+    add_own(st.routes, v, m.filter)
+    st.routes.reported[v] = 0
     report(st, net, v)
 
 
 def on_unsubscribe(st: RoutesState, net: Net, v: int, j: int, m: Unsubscribe) -> None:
-    st.routes.wants[v] &= ~(1 << m.channel)
+    remove_own(st.routes, v, m.filter)
+    st.routes.reported[v] = 0
     report(st, net, v)
 
 
@@ -48,31 +69,73 @@ def on_new_parent(st: RoutesState, net: Net, v: int, j: int, m: NewParent) -> No
 
 
 def report(st: RoutesState, net: Net, v: int) -> None:
-    """Tell the broker, or as a broker the others, which channels are new and which are no longer wanted."""
+    """Send the subscriptions that others lack. If there are many, the node's own SUB from slot NONE makes it go on."""
+    for _ in range(AT_ONCE):
+        if not (share_one(st, net, v) or report_one(st, net, v)):
+            return
+    net.after(v, 0.0, Sub(0, 0, v))
+
+
+def report_one(st: RoutesState, net: Net, v: int) -> bool:
+    """Tell the broker, or as a broker the others, of a filter that is new or no longer wanted. False: nothing is sent."""
     routes, parent = st.routes, st.overlay.parent[v]
-    if is_recent(st, net, routes.since[v]) or (parent == NONE and not is_broker(st, v)):
-        return
-    for c in range(st.env.channels):
-        if (routes.wants[v] ^ routes.reported[v]) >> c & 1:
-            m = Sub(c, routes.wants[v] >> c & 1, v)
-            if is_broker(st, v):
-                tell_brokers(st, net, v, NONE, m)
-            else:
-                net.unicast(v, parent, m)
-    routes.reported[v] = routes.wants[v]
+    if (
+        routes.reported[v] != 0
+        or is_recent(st, net, routes.since[v])
+        or (parent == NONE and not is_broker(st, v))
+    ):
+        return False
+    f = first_unreported(routes, v)
+    m = Sub(f, 0 if find_own(routes, v, f) == NONE else 1, v)
+    if f == MOST or not set_filter(routes, v, v, f, m.on):
+        routes.reported[v] = 1
+        return False
     if is_broker(st, v):
-        routes.filters[v][v] = routes.wants[v]
+        tell_brokers(st, net, v, NONE, m)
+    else:
+        net.unicast(v, parent, m)
+    return True
+
+
+def first_unreported(routes: Any, v: int) -> int:
+    """The smallest filter that v wants and has not reported, or the other way round; MOST: there is none."""
+    first = MOST
+    for k in range(routes.owned[v]):
+        if not has_filter(routes, v, v, routes.own[v][k]):
+            first = min(first, routes.own[v][k])
+    for k in places_of(routes, v, v):
+        if find_own(routes, v, routes.filters[v][k]) == NONE:
+            first = min(first, routes.filters[v][k])
+    return first
+
+
+def share_one(st: RoutesState, net: Net, v: int) -> bool:
+    """Send a new child the next subscription that v knows. False: all children have all."""
+    routes, shared = st.routes, st.routes.shared[v]
+    for j in range(len(shared) if is_broker(st, v) else 0):
+        if st.overlay.child[v][j] == 1 and shared[j] != MOST:
+            for k in range(shared[j], end_of_records(routes, v)):
+                s = routes.who[v][k]
+                if s != NONE and routes.next[v][s] != j:
+                    shared[j] = k + 1
+                    net.unicast(v, j, Sub(routes.filters[v][k], 1, s))
+                    return True
+            shared[j] = MOST
+        elif st.overlay.its_leader[v][j] == st.overlay.leader[v] != NONE:
+            shared[j] = MOST  # it has joined the tree elsewhere
+    return False
 
 
 def on_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
     """Pass on what is new."""
-    s, filters = m.s, st.routes.filters[v]
+    s = m.s
+    if s == v and j == NONE:
+        report(st, net, v)
     if s in (v, NONE) or not is_broker(st, v):
         return
     if j == NONE:
-        repeat(st, net, v, Sub(m.channel, filters[s] >> m.channel & 1, s))
-    elif filters[s] >> m.channel & 1 != m.on:
-        filters[s] ^= 1 << m.channel
+        repeat(st, net, v, Sub(m.channel, 1 if has_filter(st.routes, v, s, m.channel) else 0, s))
+    elif set_filter(st.routes, v, s, m.channel, m.on):
         st.routes.next[v][s] = j
         tell_brokers(st, net, v, j, m)
 
@@ -82,7 +145,8 @@ def on_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
 
 def sub_back(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
     if m.s == v:
-        st.routes.reported[v] = st.routes.reported[v] & ~(1 << m.channel) | (1 - m.on) << m.channel
+        set_filter(st.routes, v, v, m.channel, 1 - m.on)
+        st.routes.reported[v] = 0
     else:
         came_back(st, net, v, j, m)
 

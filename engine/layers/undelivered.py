@@ -14,17 +14,39 @@ In a crowded network that costs many messages.
 from typing import Annotated, NamedTuple
 
 from engine.core.declare import NONE, Flag, Int, Message, Net, NodeId, Param, Period, Seconds
-from engine.layers.application import Publish
-from engine.layers.broker_routes import Pub, RoutesState, forward, is_new, is_open, publish, receive
+from engine.core.demand import Demand, Size
+from engine.layers.broker_routes import (
+    EVENT,
+    Pub,
+    RoutesState,
+    events_under_way,
+    forward,
+    is_new,
+    is_open,
+    matched_subscriber,
+    publish,
+    receive,
+)
 from engine.layers.broker_tree import NEVER, is_broker
+from engine.layers.by_content import Publish
 from engine.layers.event_store import STORE, keep, oldest_for
+from engine.layers.records import end_of_records, is_wanted
 
 AT_ONCE = 8  # kept events that are sent without a pause
 WAITS = Flag("Gets what is kept for it next")
 FAILED = Seconds("A kept event came back from there", start=NEVER)
 ONCE = 1  # of the choice `replay`
+MOST_KEPT = 1 << 21  # in all nodes together, unless the scenario sets `store`
+
+
+def events_to_keep(demand: Demand) -> int:
+    """Room for a change of broker: each event under way, for each subscriber."""
+    nodes = demand.nodes + demand.joins
+    return min(events_under_way(demand) * min(demand.subscriptions, nodes), MOST_KEPT // nodes)
+
+
 PARAMS = (
-    STORE,
+    STORE._replace(size=Size(events_to_keep)),
     Param(
         "replay",
         "again",
@@ -48,7 +70,7 @@ PARAMS = (
 class Rep(NamedTuple):
     """An event that was kept for subscriber s."""
 
-    channel: Annotated[int, Int("channel", 0, "channel")]
+    channel: Annotated[int, EVENT]
     publication: Annotated[int, Int("publication", 0, 0)]
     s: Annotated[int, NodeId("subscriber")]
 
@@ -75,7 +97,7 @@ TO_ONESELF = (
 
 def on_publish(st: RoutesState, net: Net, v: int, j: int, m: Publish) -> None:
     if publish(st, net, v, m):
-        route(st, net, v, NONE, Pub(m.channel, m.publication))
+        route(st, net, v, NONE, Pub(m.event, m.publication))
 
 
 def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
@@ -86,8 +108,9 @@ def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     """Forward an event, and keep it for those that cannot be reached."""
     forward(st, net, v, j, m)
-    for s in range(st.env.n):
-        if st.routes.filters[v][s] >> m.channel & 1 and not is_open(st, v, s):
+    for k in range(end_of_records(st.routes, v)):
+        s = matched_subscriber(st, v, k, m.channel)
+        if s != NONE and not is_open(st, v, s):
             keep(st.routes, v, m.channel, m.publication, s)
 
 
@@ -96,15 +119,16 @@ def pub_back(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
     The one at that slot may have told another broker by now.
     """
-    for s in range(st.env.n):
-        is_behind = st.routes.next[v][s] == j or st.overlay.peer[v][j] == s
-        if is_broker(st, v) and is_behind and st.routes.filters[v][s] >> m.channel & 1:
+    for k in range(end_of_records(st.routes, v) if is_broker(st, v) else 0):
+        s = matched_subscriber(st, v, k, m.channel)
+        if s != NONE and (st.routes.next[v][s] == j or st.overlay.peer[v][j] == s):
             keep(st.routes, v, m.channel, m.publication, s)
 
 
 def on_rep(st: RoutesState, net: Net, v: int, j: int, m: Rep) -> None:
     if m.s == v:
-        if is_new(st, v, m.publication):
+        # The broker that kept the event may have missed an unsubscription.
+        if is_wanted(st, st.routes, v, m.channel) and is_new(st, v, m.publication):
             net.deliver(v, m.channel, m.publication)
     elif m.s != NONE and is_broker(st, v):
         if is_open(st, v, m.s) and st.routes.next[v][m.s] != j:

@@ -24,6 +24,10 @@ class ShareOfNodes(Part):
 
     share: Annotated[float, SHARE]
 
+    def count(self, nodes: int) -> int:
+        """How many of so many nodes are meant."""
+        return max(1, int(self.share * nodes + 0.5))
+
 
 class _NodeChoice(FieldType):
     """Refuses what is neither a number, nor a share, nor a list of nodes, nor the beginning of ids."""
@@ -85,7 +89,7 @@ def draw(
             return nodes
         allowed = f"the beginning of some of these: {listed(among)}"
         raise ScenarioError(path, choice, allowed, "no node has such an id")
-    count = max(1, int(choice.share * len(order) + 0.5)) if isinstance(choice, ShareOfNodes) else choice
+    count = choice.count(len(order)) if isinstance(choice, ShareOfNodes) else choice
     if count > len(order):
         raise ScenarioError(path, count, f"at most {len(order):,}, the {what} there are", f"too many {what}")
     for k in range(count):  # the first steps of a shuffle

@@ -1,19 +1,19 @@
 """MFT-PubSub: brokers, subscribers and publishers all move. Events wait at brokers for whom they cannot reach.
 
 Source: MFT (Amozarrain, Larrea: Using publish/subscribe for message routing in mobile environments, 2023), Alg. 1 to 5.
-In the paper's words: R_i is `filters` and `next`, T_i(s) is `t` and `h`, N_i is `in_tree`, I_i is `is_open`, and Q_i is the
-event store.
+In the paper's words: R_i is `who`, `filters` and `next`, T_i(s) is `t` and `h`, N_i is `in_tree`, I_i is `is_open`,
+and Q_i is the event store.
 
 A subscriber counts its messages (t), which travel so many hops (h). Of two ways to a subscriber brokers take the newer
 one, and of equally new ones the shorter one.
 
-  SUB     a subscriber wants a channel, or no longer; it floods the tree of brokers
+  SUB     a subscriber wants a filter, or no longer; it floods the tree of brokers
   MIG     a subscriber has another broker; it goes to the old one only
-  FILTERS the answer to the subscriber: what the broker knows of its channels
+  FILTERS the answer to the subscriber: what the broker knows of its filters
   PUB     an event, one copy for each next hop
   REP     an event that was kept, for one subscriber
   BMIG    a broker has another parent: whom it leads to, and whom not
-  BQUERY, BSUB   ask a broker for a subscriber's channels, and tell them
+  BQUERY, BSUB   ask a broker for a subscriber's filters, and tell them
 
 Stabilises: no. A broker with a number t that nobody sent refuses the news of that subscriber.
 
@@ -23,8 +23,11 @@ Deviations:
   infinitely long.
 - A broker may have applications too, and is then their broker.
 - t survives a restart of the subscriber, as its subscriptions do.
+- A subscriber with many filters gets a checksum in FILTERS, and answers a wrong one with a BSUB of all its filters.
+- Whatever is more than a single migration raises a doubt, and subscribers then subscribe again: see `route_repair`.
+  With `repair` = none they do not, as in the paper.
 
-Weakness, kept on purpose: after many moves brokers have old routes, and events wait for newer ones.
+Weakness, kept on purpose: while brokers keep moving they have old routes, and events wait for newer ones.
 """
 
 from collections import Counter
@@ -47,17 +50,22 @@ from engine.core.declare import (
     Seconds,
     Table,
 )
-from engine.layers import application, undelivered
-from engine.layers.application import Publish, Subscribe, Unsubscribe
+from engine.core.demand import Size
+from engine.core.promises import Promise, Promises
+from engine.layers import by_content, undelivered
+from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO, set_filter
 from engine.layers.broker_routes import (
-    FILTERS,
+    CHANNELS,
+    EVENT,
+    FILTER,
     JUDGE,
     MEMORY,
     NEXT,
+    OWN,
+    OWNED,
     PUB,
     SEEN,
     TOLD,
-    WANTS,
     Pub,
     facts,
     is_open,
@@ -68,12 +76,27 @@ from engine.layers.broker_tree import (
     BROKER_TREE,
     NEVER,
     NewParent,
-    OverlayState,
     in_tree,
     is_broker,
+    is_recent,
 )
-from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED, TOPIC
-from engine.layers.undelivered import AT_ONCE, FAILED, REP, WAITS, More, Rep, Resend, replay, replay_next
+from engine.layers.by_content import Publish, Subscribe, Unsubscribe
+from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED
+from engine.layers.filter_sets import BITS, CHECKSUM, checksum, copy_own, list_filters, replace_filters
+from engine.layers.records import RECORDS, add_own, find_own, remove_own
+from engine.layers.route_repair import ROUTE_REPAIR, RepairState, Resubscribe, doubt, doubt_lost, has_doubt
+from engine.layers.undelivered import (
+    AT_ONCE,
+    FAILED,
+    REP,
+    WAITS,
+    More,
+    Rep,
+    Resend,
+    replay,
+    replay_next,
+    retry,
+)
 
 MOST_T = (1 << 28) - 1
 ACCESS = 1  # of the choice `mode`
@@ -83,10 +106,14 @@ T = Int("number of the subscriber's message", 0, MOST_T)
 class Routes(NamedTuple):
     """What a node wants; what a broker knows of each subscriber, and the events it keeps."""
 
-    wants: Annotated[Column[int], WANTS]
+    owned: Annotated[Column[int], OWNED]
+    own: Annotated[Table[int], "records", OWN]
     clock: Annotated[Column[int], Input("messages as a subscriber", 0, MOST_T)]
     seen: Annotated[Table[int], "memory", SEEN]
-    filters: Annotated[Table[int], "node", FILTERS]
+    held: Annotated[Column[int], HELD]
+    who: Annotated[Table[int], "records", WHO]
+    filters: Annotated[Table[int], "records", FILTERS]
+    full: Annotated[Column[int], FULL]
     next: Annotated[Table[int], "node", NEXT]
     t: Annotated[Table[int], "node", T]
     h: Annotated[Table[int], "node", Hops("Hops to it")]
@@ -97,15 +124,19 @@ class Routes(NamedTuple):
     failed: Annotated[Table[float], "slot", FAILED]
     latest: Annotated[Column[int], LATEST]
     kept: Annotated[Table[int], "store", KEPT]
-    topic: Annotated[Table[int], "store", TOPIC]
+    topic: Annotated[Table[int], "store", EVENT]
     owed: Annotated[Table[int], "store", OWED]
     listed: Annotated[Table[int], "list_room", Int("Entry of the next BMIG", 0, LARGEST)]
+    sending: Annotated[Table[int], "records", FILTER]
+    renewed: Annotated[Table[float], "node", Seconds("Latest BSUB", start=NEVER)]
+    has_routed: Annotated[Column[int], Input("has ever known a subscriber")]
+    remembers: Annotated[Column[int], Flag("Has not started again since")]
 
 
 class Sub(NamedTuple):
-    """Subscriber s wants a channel, or no longer."""
+    """Subscriber s wants a filter, or no longer. `channel` is the number of the filter."""
 
-    channel: Annotated[int, Int("channel", 0, "channel")]
+    channel: Annotated[int, FILTER]
     on: Annotated[int, Flag("wanted")]
     s: Annotated[int, NodeId("subscriber")]
     t: Annotated[int, T]
@@ -124,7 +155,7 @@ class Mig(NamedTuple):
 class Filters(NamedTuple):
     """To a subscriber: what its broker knows of it."""
 
-    channels: Annotated[int, Int("channels", 0, "channels")]
+    channels: Annotated[int, CHECKSUM]
 
 
 class Bmig(NamedTuple):
@@ -145,16 +176,18 @@ class Bquery(NamedTuple):
 
 
 class Bsub(NamedTuple):
-    """Subscriber s wants these channels, says a broker `far` hops from it, `h` hops ago."""
+    """Subscriber s wants these filters, says a broker `far` hops from it, `h` hops ago."""
 
     s: Annotated[int, NodeId("subscriber")]
-    channels: Annotated[int, Int("channels", 0, "channels")]
+    channels: Annotated[int, Int("the first filters, as bits", 0, (1 << BITS) - 1)]
     t: Annotated[int, T]
     far: Annotated[int, Hops("hops to it")]
     h: Annotated[int, Hops("hops")]
+    size: Annotated[int, Int("further filters", 0, LARGEST)]
+    filters: Annotated[Ints, FILTER]
 
 
-class MftState(OverlayState, Protocol):
+class MftState(RepairState, Protocol):
     """The complete state, as rules see it."""
 
     @property
@@ -172,13 +205,19 @@ def is_news(st: MftState, v: int, s: int, t: int, h: int) -> bool:
     return not known and is_newer(t, h, st.routes.t[v][s], st.routes.h[v][s])
 
 
+def has_way(st: MftState, v: int, s: int) -> bool:
+    """Whether s is v, its client, or behind a link of the tree. A broker that was next to v in the tree is no client."""
+    j = st.routes.next[v][s]
+    return s == v or in_tree(st, v, j) or (is_open(st, v, s) and st.overlay.heard[v][j] == NEVER)
+
+
 def knows_better(st: MftState, v: int, s: int, t: int, h: int) -> bool:
     """Whether v has a newer way to s than (t, h), or at least no reason to take a way from a broker that moved."""
     own_t, own_h = st.routes.t[v][s], st.routes.h[v][s]
     if s == v or own_t != t:
         return s == v or own_t > t
     # Nobody else can be as close as the broker that s is attached to: this is its own news, which came back.
-    return is_open(st, v, s) and (own_h == 1 or (st.par.mode != ACCESS and own_h < h))
+    return has_way(st, v, s) and (own_h == 1 or (st.par.mode != ACCESS and own_h < h))
 
 
 def learn(st: MftState, v: int, j: int, s: int, t: int, h: int) -> None:
@@ -186,57 +225,104 @@ def learn(st: MftState, v: int, j: int, s: int, t: int, h: int) -> None:
     st.routes.next[v][s], st.routes.t[v][s], st.routes.h[v][s] = j, t, min(h, st.env.n)
 
 
+def flood(st: MftState, net: Net, v: int, but: int, m: Any) -> None:
+    """Pass on news of a subscriber. A child that has just fallen silent misses them, and may return without a BMIG."""
+    tell_brokers(st, net, v, but, m)
+    notice_restart(st, net, v)
+    st.routes.has_routed[v] = 1
+    for j in range(len(st.overlay.peer[v])):
+        if st.par.silence_s < net.now() - st.overlay.heard[v][j] < 2.0 * st.par.silence_s:
+            doubt(st, net, v)
+            return
+
+
+def notice_restart(st: MftState, net: Net, v: int) -> None:
+    """Nobody else notices that a broker has lost its routes, if it is back within `silence_s`."""
+    if st.routes.has_routed[v] == 1 and st.routes.remembers[v] == 0:
+        doubt(st, net, v)
+    st.routes.remembers[v] = 1
+
+
+def maintain(st: MftState, net: Net, v: int) -> None:
+    """Every `retry_s`."""
+    notice_restart(st, net, v)
+    retry(st, net, v)
+
+
 # --- subscribers
 
 
 def on_subscribe(st: MftState, net: Net, v: int, j: int, m: Subscribe) -> None:
-    st.routes.wants[v] |= 1 << m.channel
-    announce(st, net, v, m.channel)
+    add_own(st.routes, v, m.filter)
+    announce(st, net, v, m.filter)
 
 
 def on_unsubscribe(st: MftState, net: Net, v: int, j: int, m: Unsubscribe) -> None:
-    st.routes.wants[v] &= ~(1 << m.channel)
-    announce(st, net, v, m.channel)
+    remove_own(st.routes, v, m.filter)
+    announce(st, net, v, m.filter)
 
 
 def announce(st: MftState, net: Net, v: int, channel: int) -> None:
-    """Tell the broker, or as a broker the others, whether the node wants a channel."""
+    """Tell the broker, or as a broker the others, whether the node wants a filter."""
     st.routes.clock[v] += 1
-    m = Sub(channel, st.routes.wants[v] >> channel & 1, v, st.routes.clock[v], 0)
-    if is_broker(st, v):
+    know_oneself(st, v)
+    on = 0 if find_own(st.routes, v, channel) == NONE else 1
+    send_own(st, net, v, Sub(channel, on, v, st.routes.clock[v], 0))
+
+
+def on_resubscribe(st: MftState, net: Net, v: int, j: int, m: Resubscribe) -> None:
+    """Announce all filters at once. The new t replaces every older route."""
+    if st.routes.clock[v] > 0:
+        st.routes.clock[v] += 1
         know_oneself(st, v)
-        tell_brokers(st, net, v, NONE, m)
+        send_own(st, net, v, bsub_of(st, v, v))
+
+
+def send_own(st: MftState, net: Net, v: int, m: Any) -> None:
+    """Send to the broker, or as a broker to the others."""
+    if is_broker(st, v):
+        flood(st, net, v, NONE, m)
     elif st.overlay.parent[v] != NONE:
         net.unicast(v, st.overlay.parent[v], m)
 
 
 def know_oneself(st: MftState, v: int) -> None:
-    """What broker v tells others of its own applications."""
+    """What v tells others of its own applications."""
     learn(st, v, NONE, v, st.routes.clock[v], 0)
-    st.routes.filters[v][v] = st.routes.wants[v]
+    copy_own(st.routes, v)
 
 
 def on_filters(st: MftState, net: Net, v: int, j: int, m: Filters) -> None:
     """The brokers of another part may know of no subscription, or of old ones."""
-    for c in range(st.env.channels):
-        if (st.routes.wants[v] ^ m.channels) >> c & 1:
-            announce(st, net, v, c)
+    if is_broker(st, v):
+        return
+    know_oneself(st, v)
+    difference = checksum(st.routes, v, v) ^ m.channels
+    if difference >> BITS != 0:
+        on_resubscribe(st, net, v, NONE, Resubscribe(v))
+        return
+    for f in range(BITS):
+        if difference >> f & 1:
+            announce(st, net, v, f)
 
 
 # --- what brokers hear of them
 
 
 def on_sub(st: MftState, net: Net, v: int, j: int, m: Sub) -> None:
-    s, filters = m.s, st.routes.filters[v]
+    s = m.s
     if not is_news(st, v, s, m.t, m.h + 1):
         return
     learn(st, v, j, s, m.t, m.h + 1)
-    filters[s] = filters[s] & ~(1 << m.channel) | m.on << m.channel
-    tell_brokers(st, net, v, j, Sub(m.channel, m.on, s, m.t, st.routes.h[v][s]))
+    set_filter(st.routes, v, s, m.channel, m.on)
+    flood(st, net, v, j, Sub(m.channel, m.on, s, m.t, st.routes.h[v][s]))
 
 
 def on_new_parent(st: MftState, net: Net, v: int, j: int, m: NewParent) -> None:
     routes, parent = st.routes, st.overlay.parent[v]
+    leads_or_led = is_broker(st, v) and (parent == NONE or m.before == NONE)
+    if has_doubt(st, v) or (leads_or_led and routes.has_routed[v] == 1):
+        doubt(st, net, v)
     if parent == NONE:
         return
     if is_broker(st, v):
@@ -252,9 +338,12 @@ def on_mig(st: MftState, net: Net, v: int, j: int, m: Mig) -> None:
     if not is_news(st, v, s, m.t, m.h + 1):
         return
     y = st.routes.next[v][s]
+    missed_renewal = st.routes.renewed[v][s] < st.repair.renewed[v]
+    if missed_renewal or (y != NONE and not has_way(st, v, s)):
+        doubt(st, net, v)
     learn(st, v, j, s, m.t, m.h + 1)
     if st.overlay.peer[v][j] == s:
-        net.unicast(v, j, Filters(st.routes.filters[v][s]))
+        net.unicast(v, j, Filters(checksum(st.routes, v, s)))
     if m.old != v and y != j and in_tree(st, v, y):
         net.unicast(v, y, Mig(s, m.old, m.t, st.routes.h[v][s]))
     replay(st, net, v, s, AT_ONCE)
@@ -269,13 +358,14 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
     know_oneself(st, v)
     size = 0
     for s in range(st.env.n):
-        if routes.t[v][s] > 0 and routes.next[v][s] != parent and is_open(st, v, s):
+        if routes.t[v][s] > 0 and routes.next[v][s] != parent and has_way(st, v, s):
             size = note(st, v, size, s, routes.t[v][s], routes.h[v][s])
     own = size
     for s in range(st.env.n):
-        if routes.t[v][s] > 0 and (routes.next[v][s] == parent or not is_open(st, v, s)):
+        if routes.t[v][s] > 0 and (routes.next[v][s] == parent or not has_way(st, v, s)):
             size = note(st, v, size, s, routes.t[v][s], routes.h[v][s])
-            routes.next[v][s] = parent
+            if routes.next[v][s] != parent:  # the hops were those of the old way
+                routes.next[v][s], routes.h[v][s] = parent, st.env.n
             routes.waits[v][s] = 1
     net.unicast(v, parent, Bmig(0, own, size, routes.listed[v]))
     net.after(v, 0.0, Resend(0, 0))
@@ -297,10 +387,32 @@ def is_noted(m: Bmig, s: int) -> bool:
     return False
 
 
+def bsub_of(st: MftState, v: int, s: int) -> Bsub:
+    """All that v knows of subscriber s."""
+    routes = st.routes
+    bits, size = checksum(routes, v, s) % (1 << BITS), list_filters(routes, v, s, routes.sending[v])
+    return Bsub(s, bits, routes.t[v][s], routes.h[v][s], 0, size, routes.sending[v])
+
+
 def tell(st: MftState, net: Net, v: int, j: int, s: int) -> None:
     """Tell the broker at slot j of subscriber s, unless the way to s is by that broker."""
     if st.routes.t[v][s] > 0 and st.routes.next[v][s] != j:
-        net.unicast(v, j, Bsub(s, st.routes.filters[v][s], st.routes.t[v][s], st.routes.h[v][s], 0))
+        net.unicast(v, j, bsub_of(st, v, s))
+
+
+def is_plain(st: MftState, v: int, j: int, m: Bmig) -> bool:
+    """Whether a BMIG fits a single migration: both brokers know the same, and all routes to turn had one next hop."""
+    routes = st.routes
+    for s in range(st.env.n if m.h == 0 else 0):
+        if routes.t[v][s] > 0 and not is_noted(m, s):
+            return False
+    for i in range(0, m.size - 2, 3):
+        s, t, h = m.entries[i], m.entries[i + 1], m.entries[i + 2]
+        if s >= st.env.n or routes.t[v][s] != t or routes.next[v][s] == j:
+            return False
+        if i < m.own and (knows_better(st, v, s, t, h) or routes.next[v][s] != routes.next[v][m.entries[0]]):
+            return False
+    return True
 
 
 def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
@@ -308,6 +420,8 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
     routes, size = st.routes, 0
     if not is_broker(st, v):
         return
+    if has_doubt(st, v) or not is_plain(st, v, j, m):
+        doubt(st, net, v)
     for s in range(st.env.n):
         if m.h == 0 and not is_noted(m, s):
             tell(st, net, v, j, s)
@@ -322,7 +436,7 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
         elif y != j and knows_better(st, v, s, t, h):
             tell(st, net, v, j, s)
         else:
-            if routes.t[v][s] < t:  # its BSUB brings t and the channels
+            if routes.t[v][s] < t:  # its BSUB brings t and the filters
                 net.unicast(v, j, Bquery(s, routes.t[v][s], routes.h[v][s]))
             else:
                 routes.h[v][s] = min(h + m.h + 1, st.env.n)
@@ -338,15 +452,22 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
             net.unicast(v, y, Bmig(min(m.h + 1, st.env.n), size, size, routes.listed[v]))
 
 
+def bmig_back(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
+    """A BMIG ends at the link that was lost, which is silent by then. Anywhere else it leaves routes unturned."""
+    if is_recent(st, net, st.overlay.heard[v][j]):
+        doubt(st, net, v)
+
+
 def on_bquery(st: MftState, net: Net, v: int, j: int, m: Bquery) -> None:
     """Answer with what is newer, or ask the others. If the asker has no way, neither has who sends by way of it."""
     s, routes = m.s, st.routes
     if s == NONE or not is_broker(st, v):
         return
-    if not is_open(st, v, s) or (routes.next[v][s] == j and m.h == st.env.n):
+    if not has_way(st, v, s) or (routes.next[v][s] == j and m.h == st.env.n):
         routes.h[v][s] = st.env.n
-    if routes.next[v][s] != j and is_open(st, v, s) and is_newer(routes.t[v][s], routes.h[v][s], m.t, m.h):
+    if routes.next[v][s] != j and has_way(st, v, s) and is_newer(routes.t[v][s], routes.h[v][s], m.t, m.h):
         tell(st, net, v, j, s)
+        doubt(st, net, v)
     else:
         ask(st, net, v, j, m)
 
@@ -356,7 +477,7 @@ def on_resend(st: MftState, net: Net, v: int, j: int, m: Resend) -> None:
     s = replay_next(st, net, v, m)
     if s != NONE:
         if m.retry == 1:
-            if not is_open(st, v, s):
+            if not has_way(st, v, s):
                 st.routes.h[v][s] = st.env.n
             ask(st, net, v, NONE, Bquery(s, st.routes.t[v][s], st.routes.h[v][s]))
         net.after(v, 0.0, Resend(s, m.retry))
@@ -374,8 +495,9 @@ def on_bsub(st: MftState, net: Net, v: int, j: int, m: Bsub) -> None:
     if not is_news(st, v, s, m.t, h):
         return
     learn(st, v, j, s, m.t, h)
-    st.routes.filters[v][s] = m.channels
-    tell_brokers(st, net, v, j, Bsub(s, m.channels, m.t, m.far, min(m.h + 1, st.env.n)))
+    st.routes.renewed[v][s] = net.now()
+    replace_filters(st.routes, v, s, m.channels, m.size, m.filters)
+    flood(st, net, v, j, Bsub(s, m.channels, m.t, m.far, min(m.h + 1, st.env.n), m.size, m.filters))
     replay(st, net, v, s, AT_ONCE)
 
 
@@ -397,12 +519,13 @@ ROUTES = Layer(
     title="Routes",
     summary="Brokers know the next hop to every subscriber, and keep events for those that they cannot reach.",
     state=Routes,
-    every={undelivered.retry: "retry_s"},
+    every={maintain: "retry_s"},
     on={
         Subscribe: on_subscribe,
         Unsubscribe: on_unsubscribe,
         Publish: undelivered.on_publish,
         NewParent: on_new_parent,
+        Resubscribe: on_resubscribe,
         More: undelivered.on_more,
         Resend: on_resend,
         Sub: on_sub,
@@ -414,11 +537,19 @@ ROUTES = Layer(
         Bquery: on_bquery,
         Bsub: on_bsub,
     },
-    back={Pub: undelivered.pub_back, Rep: undelivered.rep_back},
+    back={
+        Pub: undelivered.pub_back,
+        Rep: undelivered.rep_back,
+        Sub: doubt_lost,
+        Mig: doubt_lost,
+        Filters: doubt_lost,
+        Bsub: doubt_lost,
+        Bmig: bmig_back,
+    },
     messages=(
         PUB,
         REP,
-        Message(Sub, "SUB", "subscription", "Who wants a channel, or no longer.", shown=("s", "t", "h")),
+        Message(Sub, "SUB", "subscription", "Who wants a filter, or no longer.", shown=("s", "t", "h")),
         Message(Mig, "MIG", "subscription", "A subscriber has another broker.", shown=("s", "t", "h")),
         Message(Filters, "FILTERS", "subscription", "What the broker knows of a subscriber."),
         Message(Bmig, "BMIG", "structure", "A broker has another parent.", shown=("h",)),
@@ -426,11 +557,11 @@ ROUTES = Layer(
             Bquery, "BQUERY", "structure", "Asks what a broker knows of a subscriber.", shown=("s", "t", "h")
         ),
         Message(
-            Bsub, "BSUB", "subscription", "A subscriber's channels, told by a broker.", shown=("s", "t", "h")
+            Bsub, "BSUB", "subscription", "A subscriber's filters, told by a broker.", shown=("s", "t", "h")
         ),
         *undelivered.TO_ONESELF,
     ),
-    overlays={"subscriptions": {"wants": "wants"}, "store": {"kept_for": "owed"}},
+    overlays={"store": {"kept_for": "owed"}},
     judge=JUDGE,
     counts_routed=True,
     facts=facts,
@@ -448,7 +579,18 @@ ROUTES = Layer(
         ),
         MEMORY,
         *undelivered.PARAMS,
-        Param("list_room", 384, "Room in a BMIG", "Three numbers for each subscriber.", 3, 30000),
+        Param(
+            "list_room",
+            384,
+            "Room in a BMIG",
+            "Three numbers for each subscriber. Unless it is set, it grows with the scenario.",
+            3,
+            30000,
+            size=Size(
+                lambda demand: 3 * min(demand.subscriptions, demand.nodes + demand.joins),
+                "a migration leaves the routes to some subscribers as they were",
+            ),
+        ),
     ),
 )
 
@@ -458,8 +600,15 @@ MFT = ProtocolSpec(
     title="MFT-PubSub",
     summary="Brokers and clients move. Events wait at brokers for subscribers that cannot be reached.",
     source="Amozarrain, Larrea: Using publish/subscribe for message routing in mobile environments (2023)",
-    layers=(BROKER_TREE, ROUTES),
-    params=(application.CHANNELS,),
-    requests=application.REQUESTS,
+    layers=(BROKER_TREE, ROUTE_REPAIR, ROUTES),
+    params=(CHANNELS, RECORDS),
+    requests=by_content.REQUESTS,
     stabilises=False,
+    promises=Promises(
+        {
+            Promise.ONE_WAY: "A broker's parent is one that it hears, even if that one cannot hear it (MFT §4).",
+            Promise.CORRUPTION: "A broker with too high a sequence number refuses the subscriber's news (MFT §5).",
+        },
+        settle_s=25.0,
+    ),
 )

@@ -3,7 +3,7 @@
 Source: MFT §3.2, after Salvador, Larrea, Lafuente: Phoenix: A protocol for seamless client mobility in publish/subscribe
 (2012). It is Simple Routing with two more messages:
 
-  SUB    a subscriber wants a channel, or no longer; it floods the tree of brokers
+  SUB    a subscriber wants a filter, or no longer; it floods the tree of brokers
   PUB    an event, one copy for each next hop
   MIG    a subscriber has another broker; it goes to the old one, and turns the routes on its way
   REP    an event that was kept, for one subscriber
@@ -20,25 +20,30 @@ from collections import Counter
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Column, Int, Layer, Message, Net, NodeId, ProtocolSpec, Table
-from engine.layers import application, static_brokers, undelivered
-from engine.layers.application import Publish, Subscribe, Unsubscribe
+from engine.core.promises import Promises
+from engine.layers import by_content, static_brokers, undelivered
+from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO
 from engine.layers.broker_routes import (
-    FILTERS,
+    CHANNELS,
+    EVENT,
     JUDGE,
     MEMORY,
     NEXT,
+    OWN,
+    OWNED,
     PUB,
     SEEN,
     TOLD,
-    WANTS,
     Pub,
     RoutesState,
     facts,
     subscriber_table,
 )
 from engine.layers.broker_tree import BROKER_TREE, NewParent, in_tree, is_broker
-from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED, TOPIC
-from engine.layers.static_brokers import REPORTED, SINCE, SUB, Sub, repeat
+from engine.layers.by_content import Publish, Subscribe, Unsubscribe
+from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED
+from engine.layers.records import RECORDS
+from engine.layers.static_brokers import REPORTED, SHARED, SINCE, SUB, Sub, repeat
 from engine.layers.undelivered import AT_ONCE, FAILED, REP, WAITS, More, Rep, Resend, replay
 
 MOVED = Int("Time of its latest MIG (ms)", 0, LARGEST)
@@ -47,11 +52,16 @@ MOVED = Int("Time of its latest MIG (ms)", 0, LARGEST)
 class Routes(NamedTuple):
     """What a node wants; what a broker knows of each subscriber, and the events it keeps."""
 
-    wants: Annotated[Column[int], WANTS]
+    owned: Annotated[Column[int], OWNED]
+    own: Annotated[Table[int], "records", OWN]
     reported: Annotated[Column[int], REPORTED]
     since: Annotated[Column[float], SINCE]
+    shared: Annotated[Table[int], "slot", SHARED]
     seen: Annotated[Table[int], "memory", SEEN]
-    filters: Annotated[Table[int], "node", FILTERS]
+    held: Annotated[Column[int], HELD]
+    who: Annotated[Table[int], "records", WHO]
+    filters: Annotated[Table[int], "records", FILTERS]
+    full: Annotated[Column[int], FULL]
     next: Annotated[Table[int], "node", NEXT]
     moved: Annotated[Table[int], "node", MOVED]
     waits: Annotated[Table[int], "node", WAITS]
@@ -59,7 +69,7 @@ class Routes(NamedTuple):
     failed: Annotated[Table[float], "slot", FAILED]
     latest: Annotated[Column[int], LATEST]
     kept: Annotated[Table[int], "store", KEPT]
-    topic: Annotated[Table[int], "store", TOPIC]
+    topic: Annotated[Table[int], "store", EVENT]
     owed: Annotated[Table[int], "store", OWED]
 
 
@@ -75,7 +85,7 @@ def on_new_parent(st: RoutesState, net: Net, v: int, j: int, m: NewParent) -> No
     parent, routes = st.overlay.parent[v], st.routes
     if is_broker(st, v):
         routes.since[v] = net.now()
-    elif parent != NONE and routes.wants[v] | routes.reported[v] != 0:
+    elif parent != NONE and routes.owned[v] + routes.held[v] > 0:
         net.unicast(v, parent, Mig(v, min(int(net.now() * 1000), LARGEST)))
 
 
@@ -142,7 +152,7 @@ ROUTES = Layer(
         Message(Mig, "MIG", "subscription", "A subscriber has another broker.", shown=("s", "moved")),
         *undelivered.TO_ONESELF,
     ),
-    overlays={"subscriptions": {"wants": "wants"}, "store": {"kept_for": "owed"}},
+    overlays={"store": {"kept_for": "owed"}},
     judge=JUDGE,
     counts_routed=True,
     facts=facts,
@@ -157,7 +167,8 @@ PHOENIX = ProtocolSpec(
     summary="Brokers stand and clients walk. The broker that a subscriber has left keeps its events.",
     source="Salvador, Larrea, Lafuente: Phoenix: A protocol for seamless client mobility in publish/subscribe (2012)",
     layers=(BROKER_TREE, ROUTES),
-    params=(application.CHANNELS,),
-    requests=application.REQUESTS,
+    params=(CHANNELS, RECORDS),
+    requests=by_content.REQUESTS,
     stabilises=False,
+    promises=Promises(static_brokers.WEAKNESSES, settle_s=10.0),
 )

@@ -2,10 +2,11 @@
 
 Source: MFT §3.1, after Banavar et al.: An efficient multicast protocol for content-based publish-subscribe systems (1999).
 
-  SUB    a subscriber wants a channel, or no longer; it floods the tree of brokers
+  SUB    a subscriber wants a filter, or no longer; it floods the tree of brokers
   PUB    an event, one copy for each next hop
 
 Stabilises: no. Deviations: the paper's tree is given, and here the brokers elect its root. Entries name the subscriber.
+A broker may join as a leaf of the tree.
 
 Weakness, kept on purpose: brokers must stand, and clients stay with their first broker. Nobody hears of a client that has
 walked to another one, and events for it are lost. `phoenix` mends that for clients, `mft` for brokers, too.
@@ -14,17 +15,19 @@ walked to another one, and events for it are lost. `phoenix` mends that for clie
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Column, Layer, Net, ProtocolSpec, Table
-from engine.layers import application, static_brokers
-from engine.layers.application import Publish, Subscribe, Unsubscribe
+from engine.core.promises import Promise, Promises
+from engine.layers import by_content, static_brokers
+from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO
 from engine.layers.broker_routes import (
-    FILTERS,
+    CHANNELS,
     JUDGE,
     MEMORY,
     NEXT,
+    OWN,
+    OWNED,
     PUB,
     SEEN,
     TOLD,
-    WANTS,
     Pub,
     RoutesState,
     facts,
@@ -34,24 +37,31 @@ from engine.layers.broker_routes import (
     subscriber_table,
 )
 from engine.layers.broker_tree import BROKER_TREE, NewParent
-from engine.layers.static_brokers import REPORTED, SINCE, SUB, Sub
+from engine.layers.by_content import Publish, Subscribe, Unsubscribe
+from engine.layers.records import RECORDS
+from engine.layers.static_brokers import REPORTED, SHARED, SINCE, SUB, Sub
 
 
 class Routes(NamedTuple):
     """What a node wants, and what a broker knows of each subscriber."""
 
-    wants: Annotated[Column[int], WANTS]
+    owned: Annotated[Column[int], OWNED]
+    own: Annotated[Table[int], "records", OWN]
     reported: Annotated[Column[int], REPORTED]
     since: Annotated[Column[float], SINCE]
+    shared: Annotated[Table[int], "slot", SHARED]
     seen: Annotated[Table[int], "memory", SEEN]
-    filters: Annotated[Table[int], "node", FILTERS]
+    held: Annotated[Column[int], HELD]
+    who: Annotated[Table[int], "records", WHO]
+    filters: Annotated[Table[int], "records", FILTERS]
+    full: Annotated[Column[int], FULL]
     next: Annotated[Table[int], "node", NEXT]
     told: Annotated[Table[int], "slot", TOLD]
 
 
 def on_publish(st: RoutesState, net: Net, v: int, j: int, m: Publish) -> None:
     if publish(st, net, v, m):
-        forward(st, net, v, NONE, Pub(m.channel, m.publication))
+        forward(st, net, v, NONE, Pub(m.event, m.publication))
 
 
 def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
@@ -81,7 +91,6 @@ ROUTES = Layer(
     },
     back={Sub: static_brokers.sub_back},
     messages=(SUB, PUB),
-    overlays={"subscriptions": {"wants": "wants"}},
     judge=JUDGE,
     counts_routed=True,
     facts=facts,
@@ -96,7 +105,14 @@ SIMPLE_ROUTING = ProtocolSpec(
     summary="Brokers that stand know every subscription, and send events over the links of a tree.",
     source="Banavar et al.: An efficient multicast protocol for content-based publish-subscribe systems (1999)",
     layers=(BROKER_TREE, ROUTES),
-    params=(application.CHANNELS,),
-    requests=application.REQUESTS,
+    params=(CHANNELS, RECORDS),
+    requests=by_content.REQUESTS,
     stabilises=False,
+    promises=Promises(
+        {
+            **static_brokers.WEAKNESSES,
+            Promise.CLIENT_MOVES: "A client is bound to one broker for good (MFT §3.1).",
+        },
+        settle_s=10.0,
+    ),
 )

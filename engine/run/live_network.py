@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -52,7 +52,7 @@ class LiveNetwork:
         self.cables: set[tuple[int, int]] = set()  # links that hold at any distance
         self.removed: set[tuple[int, int]] = set()  # links that are no more
         self.removed_nodes: set[int] = set()
-        self.chosen: dict[str, frozenset[int]] = {}
+        self.chosen: dict[str, Container[int]] = {}
         """By parameter that chooses nodes: those that are meant."""
         self._index = {name: v for v, name in enumerate(ids)}
 

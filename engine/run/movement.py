@@ -32,12 +32,17 @@ SLOTS_FOR_ALL = 200
 
 
 class Movement:
-    """The moving nodes of one run. Raises ScenarioError for a network in which nobody can move."""
+    """The moving nodes of one run. Raises ScenarioError for a network in which nobody can move.
 
-    def __init__(self, ways: Ways, network: Network, radio: Radio, seed: int) -> None:
+    `has_brokers`: whether the protocol's clients look for a broker by radio.
+    """
+
+    def __init__(
+        self, ways: Ways, network: Network, radio: Radio, seed: int, *, has_brokers: bool = False
+    ) -> None:
         self.of_clients = network.home is not None
         if self.of_clients:
-            _check_clients(ways, network)
+            _check_clients(ways, network, has_brokers)
         else:
             if network.range_m is None:
                 allowed = "static here, or a network with positions in metres (geometric, IoT-LAB, range_m)"
@@ -111,10 +116,10 @@ class Movement:
         return list(zip(walking[found].tolist(), nearest[found].tolist(), strict=True))
 
 
-def _check_clients(ways: Ways, network: Network) -> None:
+def _check_clients(ways: Ways, network: Network, has_brokers: bool) -> None:
     """Refuse clients that keep their router, and routers that move. Raises ScenarioError."""
-    if network.access_links:
-        allowed = "static, or a protocol whose clients can change their router, such as spine, hash or rb"
+    if network.access_links and not has_brokers:
+        allowed = "static, or a protocol whose clients can change their router, such as spine, hash or mft"
         raise ScenarioError("mobility.kind", "clients that move", allowed, "here a client keeps its router")
     clients = network.clients()
     for v in ways.legs:

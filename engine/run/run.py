@@ -28,14 +28,13 @@ from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.declare import NONE, ProtocolSpec, Role
 from engine.core.deprecation import renamed_argument
 from engine.core.errors import OutsideSubset, ScenarioError
-from engine.core.rng import Stream
 from engine.core.simulator import JITTER
 from engine.core.trace import COMMAND, Record
 from engine.documents.limits import MAX_NODES
 from engine.networks.network import Network, central_node
-from engine.networks.node_choice import choose
 from engine.registry import as_tuple, parameters, protocol, warnings
 from engine.run import snapshot, views
+from engine.run.chosen_nodes import ChosenNodes
 from engine.run.deliveries import Publication
 from engine.run.deprecated import DeprecatedMembers
 from engine.run.depth_limit import first_limit, links_vary, next_limit
@@ -46,7 +45,7 @@ from engine.run.recoveries import Recoveries
 from engine.run.simulation import Simulation
 from engine.run.sizes import MORE_RECORDS as MORE_RECORDS
 from engine.run.sizes import ScenarioDemand, Sizes
-from engine.run.topics import Channels, Contents
+from engine.run.topics import Channels, ChannelsAndContents, Contents
 from engine.run.tree_setup import TreeSetup
 from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario, as_document, load_event, load_scenario
@@ -114,7 +113,9 @@ class Run(DeprecatedMembers):
         if scenario.mobility.moves:
             from engine.run.movement import Movement  # and numpy, only for those who move
 
-            movement = Movement(ways, network, scenario.radio, scenario.seed)
+            movement = Movement(
+                ways, network, scenario.radio, scenario.seed, has_brokers="brokers" in spec.overlays
+            )
             if not movement.of_clients:
                 start = replace(network, links=tuple(combinations(range(network.n), 2)), quality=None)
         if state is None:
@@ -122,7 +123,9 @@ class Run(DeprecatedMembers):
         else:
             self.network = snapshot.network(state["simulation"], quality)
         self.network.chosen = {
-            p.name: frozenset(self._chosen(p.name, network)) for p in spec.all_params() if p.chooses_nodes
+            p.name: ChosenNodes(p.name, values[p.name], scenario, network, self.network.ids)
+            for p in spec.all_params()
+            if p.chooses_nodes
         }
         self._step_s = inf if movement is None else movement.step_s
         self._steps = 0 if state is None else state["steps"]  # of the grid on which nodes move, so far
@@ -181,7 +184,7 @@ class Run(DeprecatedMembers):
             channels=self._room,
             seed=self.scenario.seed,
             radio=self.scenario.radio,
-            topics=_topics(self.scenario, planned) if spec.by_content else Channels(),
+            topics=_topics(spec, self.scenario, planned),
             movement=movement,
             measured={} if movement is not None and not movement.of_clients else self._measured,
         )
@@ -201,11 +204,6 @@ class Run(DeprecatedMembers):
                     raise
         check(compiled=False)
         return simulate()
-
-    def _chosen(self, name: str, network: Network) -> list[int]:
-        """The nodes that a parameter means; of those that join later, it means none."""
-        stream = Stream(self.scenario.seed, name)
-        return choose(self.params[name], network, stream, f"protocol.params.{name}", network.ids)
 
     # --- what it is
 
@@ -601,7 +599,9 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[st
     if spec.has_far_messages:
         network = network.without_access_links()
     values = parameters(spec, scenario.protocol.params, network.ids)
-    subscriptions = check_events(scenario, network, values.get(spec.name_of(Role.FORGET), 0.0))
+    # A broker that misses an unsubscription keeps the record.
+    kept_s = values.get(spec.name_of(Role.FORGET), inf if "brokers" in spec.overlays else 0.0)
+    subscriptions = check_events(scenario, network, kept_s)
     for k, event in enumerate(scenario.events):
         event.check_protocol(spec, f"events[{k}]")
     _check_workload(scenario, spec)
@@ -614,8 +614,15 @@ def _unpacked(saved: dict[str, Any] | bytes) -> dict[str, Any]:
     return copied
 
 
-def _topics(scenario: Scenario, workload: Sequence[Command]) -> Contents:
-    """All that workload and document subscribe to and publish, numbered in this order; a live command comes after that."""
+def _topics(spec: ProtocolSpec, scenario: Scenario, workload: Sequence[Command]) -> Channels:
+    """All that workload and document subscribe to and publish, numbered in this order; a live command comes after that.
+
+    A protocol with channels numbers them at first use instead.
+    """
+    if not spec.by_content:
+        return Channels()
+    if spec.name_of(Role.CHANNELS) and (scenario.workload is None or scenario.workload.content is None):
+        return ChannelsAndContents()
     topics = Contents()
     for name in scenario.workload.names if scenario.workload is not None else ():
         topics.filter({"channel": name})
@@ -638,9 +645,9 @@ def _check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
 
 
 def _check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
-    if spec.by_content:
-        return
     setting = spec.name_of(Role.CHANNELS)
+    if spec.by_content and setting not in scenario.protocol.params:
+        return
     more = f", or a larger protocol.params.{setting}" if setting else ""
     names = [] if scenario.workload is None else scenario.workload.names
     if len(names) > room:

@@ -156,11 +156,22 @@ class Simulation:
         if not self.nodes_meet:
             for v, router in self.movement.new_routers(self.network, self.sim.alive):
                 self.network.set_home(v, router)
-                self.sim.attach(v, router)
-                self.sync_inputs([v])
+                self.hand_over(v, router)
+            if not self.spec.has_far_messages:  # these clients have a radio
+                self.update_signals()
             return
         self._hear()
         self.inputs.fill_places(self.sim.st, self.network, self.sim.peers)
+
+    def hand_over(self, v: int, router: int) -> None:
+        """The network has client v at another router: tell the engine. A client with a radio has a link to it alone."""
+        if self.spec.has_far_messages:
+            self.sim.attach(v, router)
+        else:
+            self.network.moved.add(v)
+            self.connect(v, [router] if self.network.link(v, router) is None else [])
+            self.refresh_links([(v, w) for w in self.sim.peers[v]])
+        self.sync_inputs([v])
 
     def update_reach(self) -> None:
         """Nodes are new, or links have failed or been restored where nodes move: determine who hears whom."""

@@ -4,7 +4,16 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from engine.core.declare import NONE, Content
-from engine.documents.content import MAX_ATTRIBUTES, MAX_VALUES, covers, in_words, key, matches, values
+from engine.documents.content import (
+    MAX_ATTRIBUTES,
+    MAX_VALUES,
+    covers,
+    in_words,
+    is_channel,
+    key,
+    matches,
+    values,
+)
 
 
 class Channels:
@@ -143,3 +152,33 @@ class Contents(Channels):
 
     def filter_name(self, number: int) -> str:
         return in_words(self._filters[number]) if 0 <= number < len(self._filters) else "?"
+
+
+class ChannelsAndContents(Contents):
+    """For protocols that take both. Numbers are given at first use, so channels alone get those of `Channels`."""
+
+    def filter(self, content: Mapping[str, Any]) -> int:
+        if is_channel(content):
+            super().event(content)
+        return super().filter(content)
+
+    def event(self, content: Mapping[str, Any]) -> int:
+        if is_channel(content):
+            super().filter(content)
+        return super().event(content)
+
+    def as_plain(self) -> dict[str, Any]:
+        used = {"filters": list(map(dict, self._filters)), "events": list(map(dict, self._events))}
+        return super().as_plain() | used
+
+    def restore(self, saved: dict[str, Any]) -> None:
+        super().restore(saved)
+        for content in saved["filters"]:
+            super().filter(_with_tuples(content))
+        for content in saved["events"]:
+            super().event(_with_tuples(content))
+
+
+def _with_tuples(content: Mapping[str, Any]) -> dict[str, Any]:
+    """A content as commands have it, after JSON has turned its tuples into lists."""
+    return {name: tuple(x) if isinstance(x, list) else x for name, x in content.items()}

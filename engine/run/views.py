@@ -231,6 +231,8 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
         return _name(simulation, value)
     if kind == "channels":
         return ", ".join(name for c, name in enumerate(simulation.topics.names) if value >> c & 1) or "–"
+    if kind == "filters":
+        return ", ".join(map(simulation.topics.filter_name, value))
     if kind == "filter":
         return simulation.topics.filter_name(value)
     if kind == "position" and value in owner:

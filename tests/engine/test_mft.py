@@ -187,7 +187,7 @@ def test_brokers_are_the_nodes_that_the_parameter_means(brokers: Any, chosen: li
     assert run.simulation.sim.st.overlay.brokers == chosen
     run.command({"do": "add-node", "id": "b3", "x": 5, "y": 5})
     resumed = Run.resume(run.snapshot())
-    assert resumed.simulation.sim.st.overlay.brokers == [*chosen, 0]
+    assert resumed.simulation.sim.st.overlay.brokers == [*chosen, brokers in ("*", "b*")]
 
 
 @pytest.mark.parametrize(

@@ -44,7 +44,7 @@ def test_a_client_is_with_the_nearest_router_in_reach() -> None:
     assert run.simulation.sim.underlay.home == run.network.home
 
 
-@pytest.mark.parametrize("protocol", ["hash", "rb", "spine"])
+@pytest.mark.parametrize("protocol", ["hash", "rb", "spine", "phoenix", "mft"])
 def test_publications_follow_a_client(protocol: str) -> None:
     """In both engines alike, also from a snapshot on the way."""
     events = [subscribe("c1"), *(publish("c0", t) for t in (9, 18, 28, 35))]
@@ -56,6 +56,11 @@ def test_publications_follow_a_client(protocol: str) -> None:
     resumed = Run.resume(json.loads(json.dumps(half.snapshot())))
     resumed.advance(40.0)
     assert resumed.digest == runs[0].digest
+
+
+def test_simple_routing_loses_a_client_that_walks() -> None:
+    run = play(document("simple-routing", events=[subscribe("c1"), publish("c0", 9), publish("c0", 28)]))
+    assert [len(p.delivered) for p in run.publications] == [1, 0]
 
 
 def test_all_clients_walk_by_default_and_no_router() -> None:

@@ -9,12 +9,17 @@
   let { ondone }: { ondone: () => void } = $props()
   let problem = $state.raw<Problem | null>(null)
 
+  /** Protocols with a tree of brokers are compared with those for channels, too, unless the workload is by content. */
+  const needsContent = $derived(
+    run.protocol?.by_content && (!run.builds('brokers') || Boolean(run.scenario?.workload?.content)),
+  )
+
   /** Those that can do what this run does. A channel is a simple kind of content. */
   const suitable = (protocols: readonly Protocol[]): Protocol[] =>
     protocols.filter(
       ({ name, services, by_content }) =>
         name !== run.protocol?.name &&
-        (by_content || !run.protocol?.by_content) &&
+        (by_content || !needsContent) &&
         run.protocol?.services.every((service) => services.includes(service)),
     )
 

@@ -21,7 +21,7 @@ export function glyphOf(v: number, shown = run): Glyph {
 export function roleOf(v: number, shown = run): string {
   if (!has(shown, v, FLAG.alive)) return 'failed'
   const { state } = shown.model
-  if (shown.protocol?.by_content) {
+  if (shown.protocol?.by_content && !shown.builds('brokers')) {
     const home = state.home[v] ?? v
     const place = home === v ? 'router' : `client of ${shown.world.names[home] ?? ''}`
     return `${place}${has(shown, v, FLAG.subscriber) ? ', subscribes' : ''}`
@@ -34,6 +34,8 @@ export function roleOf(v: number, shown = run): string {
       : 'not connected yet'
   const place = shown.builds('tree') ? inTree : 'works'
   if (!shown.offers('subscribe')) return place
+  if (shown.protocol?.by_content)
+    return `${place}, ${has(shown, v, FLAG.subscriber) ? 'subscribes' : 'forwards only'}`
   const channels = shown.world.channels.filter((_, c) => (((state.wants[v] ?? 0) >> c) & 1) === 1)
   return `${place}, ${channels.length ? `subscribes to ${channels.join(', ')}` : 'forwards only'}`
 }

@@ -1,0 +1,78 @@
+"""The filters that a broker knows of each subscriber: the pairs (s, f) of the routing table R_i (MFT §3.2).
+
+They are sorted, so those of a subscriber lie together. A layer that uses this declares these fields, and adds
+`records.RECORDS` to its parameters:
+
+    held: Annotated[Column[int], HELD]
+    who: Annotated[Table[int], "records", WHO]
+    filters: Annotated[Table[int], "records", FILTERS]
+    full: Annotated[Column[int], FULL]
+
+All functions take the layer's state, such as `st.routes`, as `table`.
+"""
+
+from typing import Any
+
+from engine.core.declare import NONE, Int, NodeId, TooSmall
+from engine.layers.by_content import MOST
+from engine.layers.records import end_of_records
+
+HELD = Int("Subscriptions known", 0, MOST)
+WHO = NodeId("Subscriber")
+FILTERS = Int("Its filter", 0, MOST)
+FULL = TooSmall(parameter="records")
+
+
+def place_of(table: Any, v: int, s: int, f: int) -> int:
+    """Where the pair (s, f) is, or belongs."""
+    who, low, high = table.who[v], 0, end_of_records(table, v)
+    while low < high:
+        k = (low + high) // 2
+        if who[k] < s or (who[k] == s and table.filters[v][k] < f):
+            low = k + 1
+        else:
+            high = k
+    return low
+
+
+def places_of(table: Any, v: int, s: int) -> range:
+    """Where the filters of subscriber s are."""
+    return range(place_of(table, v, s, 0), place_of(table, v, s + 1, 0))
+
+
+def has_filter(table: Any, v: int, s: int, f: int) -> bool:
+    """Whether v knows that s wants filter f."""
+    k = place_of(table, v, s, f)
+    return bool(k < end_of_records(table, v) and table.who[v][k] == s and table.filters[v][k] == f)
+
+
+def set_filter(table: Any, v: int, s: int, f: int, on: int) -> bool:
+    """Subscriber s wants filter f, or no longer. Returns whether the table has changed."""
+    if has_filter(table, v, s, f) == (on == 1):
+        return False
+    who, filters, k, end = table.who[v], table.filters[v], place_of(table, v, s, f), end_of_records(table, v)
+    if on == 0:
+        remove_places(table, v, k, 1)
+        return True
+    if end == len(who):
+        table.full[v] = 1
+        return False
+    for i in range(end, k, -1):
+        who[i], filters[i] = who[i - 1], filters[i - 1]
+    who[k], filters[k], table.held[v] = s, f, end + 1
+    return True
+
+
+def clear_filters(table: Any, v: int, s: int) -> None:
+    """Subscriber s wants nothing."""
+    remove_places(table, v, place_of(table, v, s, 0), len(places_of(table, v, s)))
+
+
+def remove_places(table: Any, v: int, first: int, count: int) -> None:
+    """Remove so many pairs, and close the gap."""
+    who, filters, end = table.who[v], table.filters[v], end_of_records(table, v) - count
+    for k in range(first, end):
+        who[k], filters[k] = who[k + count], filters[k + count]
+    for k in range(end, end + count):
+        who[k] = NONE
+    table.held[v] = end

@@ -1,0 +1,152 @@
+"""Repair of routes: when the brokers' tree is calm again, subscribers renew their subscriptions.
+
+The rules of MFT §5 turn the routes rightly for one migration at a time. After several at once, a merge, a restart or a
+lost message they can leave wrong routes for good: hop counts only make a route likely to be right. The paper has no rule
+for that, so this layer is ours.
+
+The layer above sends a `Doubt` when it sees such a case. A broker whose latest doubt is 2·`silence_s` old floods a RENEW,
+and every node that hears it tells the layer above to `Resubscribe`. A broker with a recent doubt stops the flood, for it
+will start its own. So a network that keeps changing pays little, and one that never changes pays nothing.
+
+Stabilises: no. Nothing here is periodic.
+"""
+
+from collections.abc import Callable
+from typing import Annotated, Any, NamedTuple, Protocol
+
+from engine.core.declare import NONE, Column, Hops, Layer, Message, Net, NodeId, Param, Seconds
+from engine.layers.broker_routes import RoutesState, tell_brokers
+from engine.layers.broker_tree import NEVER, is_broker, is_recent
+
+RENEW = 0  # of the choice `repair`
+
+
+class Repair(NamedTuple):
+    """Whether a node doubts the routes, and when they were renewed."""
+
+    doubted: Annotated[Column[float], Seconds("Latest doubt", start=NEVER)]
+    renewed: Annotated[Column[float], Seconds("Latest RENEW", start=NEVER)]
+
+
+class Doubt(NamedTuple):
+    """From the layer above: routes may be wrong."""
+
+    node: Annotated[int, NodeId("node")]
+
+
+class Calm(NamedTuple):
+    """To oneself: the latest doubt may be old enough now."""
+
+    node: Annotated[int, NodeId("node")]
+
+
+class Renew(NamedTuple):
+    """Asks all subscribers to subscribe again."""
+
+    h: Annotated[int, Hops("hops")]
+
+
+class Poll(NamedTuple):
+    """The same from a broker to its clients. It is a broadcast, for the broker may have forgotten them."""
+
+    broker: Annotated[int, NodeId("broker")]
+
+
+class Resubscribe(NamedTuple):
+    """To the layer above: tell all brokers what this node wants."""
+
+    node: Annotated[int, NodeId("node")]
+
+
+class RepairState(RoutesState, Protocol):
+    """A protocol's state with this layer."""
+
+    @property
+    def repair(self) -> Repair: ...
+
+
+def doubt(st: RepairState, net: Net, v: int) -> None:
+    """For the layer above: routes may be wrong."""
+    if st.par.repair == RENEW:
+        net.after(v, 0.0, Doubt(v))
+
+
+def has_doubt(st: RepairState, v: int) -> bool:
+    """Whether v waits for the tree to be calm."""
+    return st.repair.doubted[v] != NEVER
+
+
+def on_doubt(st: RepairState, net: Net, v: int, j: int, m: Doubt) -> None:
+    if not 0.0 <= net.now() - st.repair.doubted[v] <= 2.0 * st.par.silence_s:
+        net.after(v, 2.0 * st.par.silence_s, Calm(v))
+    st.repair.doubted[v] = net.now()
+
+
+def on_calm(st: RepairState, net: Net, v: int, j: int, m: Calm) -> None:
+    left_s = st.repair.doubted[v] + 2.0 * st.par.silence_s - net.now()
+    if left_s > 0.0:
+        net.after(v, left_s, m)
+    elif has_doubt(st, v):
+        st.repair.doubted[v] = NEVER
+        on_renew(st, net, v, NONE, Renew(0))
+
+
+def on_renew(st: RepairState, net: Net, v: int, j: int, m: Renew) -> None:
+    """Pass it on once. Subscribers answer at random times, or their floods would collide."""
+    if is_recent(st, net, st.repair.renewed[v]) or is_recent(st, net, st.repair.doubted[v]):
+        return
+    st.repair.renewed[v] = net.now()
+    net.after(v, net.uniform(v) * st.par.silence_s, Resubscribe(v))
+    if is_broker(st, v) and m.h < st.env.n:
+        tell_brokers(st, net, v, j, Renew(m.h + 1))
+        net.broadcast(v, Poll(v))
+
+
+def on_poll(st: RepairState, net: Net, v: int, j: int, m: Poll) -> None:
+    if not is_broker(st, v) and j == st.overlay.parent[v]:
+        on_renew(st, net, v, j, Renew(0))
+
+
+def doubt_lost(st: RepairState, net: Net, v: int, j: int, m: Any) -> None:
+    """The rule for a message about routes that nobody acknowledged."""
+    doubt(st, net, v)
+
+
+def facts(st: RepairState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
+    """(label, value, help) for a reader."""
+    if has_doubt(st, v):
+        return [("Routes", "in doubt", "they are renewed when the tree is calm")]
+    renewed = st.repair.renewed[v]
+    return [("Routes", "not in doubt", "" if renewed == NEVER else f"renewed at {renewed:.1f} s")]
+
+
+ROUTE_REPAIR = Layer(
+    name="repair",
+    key="repair",
+    title="Repair",
+    summary="After changes that may have left wrong routes, subscribers subscribe again.",
+    state=Repair,
+    every={},
+    on={Doubt: on_doubt, Calm: on_calm, Renew: on_renew, Poll: on_poll},
+    back={Renew: doubt_lost},
+    messages=(
+        Message(Renew, "RENEW", "structure", "Asks all subscribers to subscribe again.", shown=("h",)),
+        Message(Poll, "POLL", "structure", "Asks a broker's clients to subscribe again."),
+        Message(Doubt, "doubt", "local", "Routes may be wrong."),
+        Message(Calm, "calm", "local", "The tree may be calm again."),
+        Message(Resubscribe, "resubscribe", "local", "The node subscribes again."),
+    ),
+    facts=facts,
+    params=(
+        Param(
+            "repair",
+            "renew",
+            "Repair",
+            "What happens after several migrations at once, a merge, a restart or a lost message.",
+            choices=(
+                ("renew", "subscribers subscribe again when the tree is calm"),
+                ("none", "nothing, as in the paper: routes may stay wrong"),
+            ),
+        ),
+    ),
+)

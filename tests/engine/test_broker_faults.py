@@ -1,0 +1,167 @@
+"""MFT-PubSub, Phoenix and Simple Routing after faults, joins and moves. Who gets what is worked out from the paper."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.run.run import Run
+from tests.engine.support import legitimate, play, publish, subscribe
+
+ALL = ["mft", "phoenix", "simple-routing"]
+MOBILE = ["mft", "phoenix"]
+CASES = [
+    ("mft-one-link-fails", ["mft"], [["a"], ["a"]]),
+    ("joined-node-is-no-broker", ALL, [["z"], ["a"]]),
+    ("phoenix-client-moves", MOBILE, [["c1"], ["c1"]]),
+    ("delivery-after-unsubscribe", ALL, [["s"], []]),
+    ("content-refused", ALL, [["c"], []]),
+    ("stays-simple-routing-client-moves", ["simple-routing"], [["c1"], []]),
+]
+
+
+def reached(run):
+    assert not any(p.duplicates for p in run.publications)
+    return [sorted(run.network.ids[v] for v in p.delivered) for p in run.publications]
+
+
+def scenario(protocol, links, events, **params):
+    """`links` such as "ab bc"."""
+    nodes = [{"id": node} for node in sorted(set(links) - {" "})]
+    return {
+        "version": 1,
+        "topology": {"kind": "explicit", "nodes": nodes, "links": list(map(list, links.split()))},
+        "protocol": {"name": protocol, "params": params},
+        "events": events,
+        "duration_s": max(event["t"] for event in events) + 2,
+    }
+
+
+def join(node, to, t):
+    return {"t": t, "do": "add-node", "id": node, "x": 0, "y": 0, "links": [to]}
+
+
+def outage(what, begin, end, **which):
+    return [{"t": begin, "do": f"fail-{what}", **which}, {"t": end, "do": f"restore-{what}", **which}]
+
+
+@pytest.mark.parametrize(
+    ("name", "protocol", "expected"), [(name, p, who) for name, protocols, who in CASES for p in protocols]
+)
+def test_small_cases(name, protocol, expected):
+    document = json.loads((Path(__file__).with_name("broker_cases") / f"{name}.json").read_text("utf-8"))
+    document["protocol"]["name"] = protocol
+    run = play(document)
+    assert reached(run) == expected
+    assert legitimate(run) != name.startswith("stays")
+
+
+@pytest.mark.parametrize("mode", ["paper", "access"])
+def test_the_rules_of_the_paper_suffice_for_one_migration_among_subscribing_brokers(mode):
+    events = [*(subscribe(v, t=5) for v in "abc"), {"t": 10, "do": "fail-link", "link": ["a", "c"]}]
+    events += [publish(v, 16) for v in "abc"]
+    run = play(scenario("mft", "ab bc ac", events, repair="none", mode=mode))
+    assert reached(run) == [["b", "c"], ["a", "c"], ["a", "b"]]
+
+
+@pytest.mark.parametrize(
+    "faults",
+    [
+        outage("link", 9.9, 10.1, link=["a", "b"]),
+        outage("link", 9.9, 10.1, link=["b", "s"]),
+        outage("node", 12, 12.1, node="b"),
+    ],
+    ids=["between brokers", "from the client", "by a restart"],
+)
+@pytest.mark.parametrize(("repair", "expected"), [("renew", ["s"]), ("none", [])])
+def test_mft_renews_a_subscription_that_was_lost_unnoticed(faults, repair, expected):
+    events = [*faults, subscribe("s", t=10), publish("a", 40)]
+    run = play(scenario("mft", "ab bs", events, brokers=["a", "b"], repair=repair))
+    assert reached(run) == [expected]
+    assert legitimate(run) == bool(expected)
+    before = run.counts
+    run.advance(70)
+    assert [name for name in before if run.counts[name] != before[name]] == ["HB"]
+
+
+def test_mft_heals_when_the_hub_fails_and_the_tree_gets_deep():
+    rim = "bcdefghijklmnopqrstuvwxyz"
+    links = " ".join([*(f"a{v}" for v in rim), *(rim[k : k + 2] for k in range(len(rim) - 1))])
+    events = [subscribe("b", t=5), subscribe("z", t=5), {"t": 10, "do": "fail-node", "node": "a"}]
+    run = play(scenario("mft", links, [*events, publish("b", 35), publish("z", 35)]))
+    assert reached(run) == [["z"], ["b"]]
+
+
+@pytest.mark.parametrize("protocol", ALL)
+def test_brokers_that_join_in_a_row_learn_earlier_subscriptions(protocol):
+    row = "bcdefghijklmnop"
+    events = [subscribe("a", f"c{k}", t=5) for k in range(40)]
+    events += [join(row[k], row[k - 1], 10) for k in range(1, len(row))]
+    run = play(scenario(protocol, "ab", [*events, publish("p", 25, "c0"), publish("p", 25, "c39")]))
+    assert reached(run) == [["a"], ["a"]]
+    assert legitimate(run)
+
+
+@pytest.mark.parametrize("protocol", ALL)
+@pytest.mark.parametrize("brokers", [["a"], ["a", "c"]])
+@pytest.mark.parametrize(("subscriber", "publisher"), ["ac", "ca"])
+def test_judges_object_where_only_a_client_connects_two_nodes(protocol, brokers, subscriber, publisher):
+    run = play(
+        scenario(protocol, "ab bc", [subscribe(subscriber, t=5), publish(publisher, 10)], brokers=brokers)
+    )
+    assert reached(run) == [[]]
+    assert not legitimate(run)
+
+
+@pytest.mark.parametrize(
+    ("choice", "brokers"),
+    [
+        ("*", "b c b2 x"),
+        ("b*", "b b2"),
+        ("c*", "c"),
+        ("x*", "x"),
+        (["b", "c0", "x"], "b c0 x"),
+        (2, "b c"),
+        (4, "b c c0 c1"),
+        ({"share": 1}, "b c b2 x"),
+    ],
+)
+def test_brokers_among_routers_clients_and_those_that_join(choice, brokers):
+    document = scenario("mft", "bc", [join("b2", "b", 1), join("x", "b2", 3)], brokers=choice)
+    run = Run.resume(play(document | {"clients": {"at": "*"}}, 2.0).snapshot())
+    run.advance(4.0)
+    is_broker = run.simulation.sim.st.overlay.brokers
+    assert [node for v, node in enumerate(run.network.ids) if is_broker[v]] == brokers.split()
+
+
+@pytest.mark.parametrize("protocol", MOBILE)
+def test_a_client_with_many_filters_changes_some_while_it_is_away(protocol):
+    def request(t, do, node, temp):
+        return {"t": t, "do": do, "node": node, "content": {"temp": temp}}
+
+    events = [request(5, "subscribe", "s", [10 * k, 10 * k + 5]) for k in range(70)]
+    events += outage("link", 10, 20, link=["b", "s"])
+    events += [request(15, "unsubscribe", "s", [600, 605]), request(15, "subscribe", "s", [900, 905])]
+    events += [request(t, "publish", "a", temp) for t in (17, 35) for temp in (3, 7, 603, 693, 903)]
+    document = scenario(protocol, "ab bs", events, brokers=["a", "b"])
+    run = play(document)
+    assert reached(run) == [["s"], [], [], ["s"], [], ["s"], [], [], ["s"], ["s"]]
+    assert legitimate(run)
+    resumed = Run.resume(json.loads(json.dumps(play(document, 12.0).snapshot())))
+    resumed.advance(run.now)
+    assert resumed.digest == run.digest
+
+
+@pytest.mark.parametrize("protocol", ALL)
+def test_a_limit_on_channels_that_the_scenario_sets_stays(protocol):
+    with pytest.raises(ScenarioError, match="too many channels"):
+        play(scenario(protocol, "ab", [subscribe("a", name) for name in "xyz"], channels=2))
+
+
+def test_a_broker_has_room_for_a_burst_while_its_clients_are_away():
+    clients = "stuvwxyz"
+    events = [subscribe(v, t=5) for v in clients] + [publish("a", 12)] * 140
+    events += [event for v in clients for event in outage("link", 10, 16, link=["a", v])]
+    run = play(scenario("phoenix", " ".join(f"a{v}" for v in clients), events, brokers=["a"]), 25.0)
+    assert reached(run) == [list(clients)] * 140
