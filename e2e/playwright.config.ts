@@ -15,8 +15,8 @@ export default defineConfig<object, PerWorker>({
   workers: MEASURING ? 1 : 2,
   retries: 0, // one that passes only at times is broken
   forbidOnly: !!process.env.CI,
-  timeout: 110_000, // a busy machine is slow, not broken
-  expect: { timeout: 20_000 },
+  timeout: 120_000, // a busy machine is slow, not broken
+  expect: { timeout: 10_000 },
   reporter: 'list',
   projects: [
     { name: 'server', testIgnore: 'static-page.spec.ts' },
