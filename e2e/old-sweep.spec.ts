@@ -23,12 +23,13 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await page.getByRole('button', { name: '3 did not heal' }).click()
   await expect(page.getByTestId('sweep-run')).toHaveAttribute('data-run', '0')
   await page.getByRole('button', { name: 'Open this run' }).click()
+  await page.getByText('Engine 2.0.1 or older measured this dot').waitFor()
   await live(page)
-  await expect(page.getByText('Engine 2.0.1 or older measured this dot')).toBeVisible()
 
-  await page.getByRole('button', { name: 'Back to the sweep' }).click()
+  await page.goBack()
   await note.getByRole('button', { name: 'Run again' }).click()
   await expect(page).toHaveURL(new RegExp(`/sweep/${ID}-`))
   await expect(page.getByTestId('sweep-done')).toHaveText('0 of 6 runs')
   await expect(note).toBeHidden()
+  await page.close() // before its server goes
 })

@@ -45,7 +45,7 @@ test('a real radio brings its parameters along, loses messages for a reason, and
   await panel.getByRole('button', { name: /^CC2420 as in Castalia/ }).click()
   await expect(panel).toContainText('heard some 46 m away')
   await expect(panel.getByRole('checkbox', { name: /^Hello period/ })).toBeChecked()
-  await panel.getByRole('checkbox', { name: /^Lease/ }).uncheck()
+  await panel.getByRole('checkbox', { name: /^Lease(?! per)/ }).uncheck()
   const ideal = await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('log-distance')
   await expect(conditions(page)).toContainText('CC2420 as in Castalia')
@@ -59,7 +59,7 @@ test('a real radio brings its parameters along, loses messages for a reason, and
   const protocol = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
   await expect(protocol.getByLabel(/^Hello period/)).toHaveValue('4')
   await expect(protocol.getByLabel(/^Quality to begin/)).toHaveValue('0.7')
-  await expect(protocol.getByLabel(/^Lease/)).toHaveValue('10')
+  await expect(protocol.getByLabel(/^Lease(?! per)/)).toHaveValue('10')
   await page.keyboard.press('Escape')
 
   await page.getByRole('button', { name: 'Undo', exact: true }).click()

@@ -10,7 +10,7 @@ test('a protocol is set up from what it declares, and numbers out of range are n
   await page.getByRole('button', { name: /^PSVR/ }).click()
   const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
   const start = panel.getByRole('button', { name: 'Start a new run' })
-  const lease = panel.getByLabel(/^Lease/)
+  const lease = panel.getByLabel(/^Lease(?! per)/)
   await lease.fill('100000')
   await expect(panel).toContainText(/allowed: 0.2 to/)
   await expect(start).toBeDisabled()
@@ -20,7 +20,7 @@ test('a protocol is set up from what it declares, and numbers out of range are n
   await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
   await expect(page.getByRole('button', { name: /^PSVR/ })).toContainText('as-printed')
   await page.getByRole('button', { name: /^PSVR/ }).click()
-  await expect(panel.getByLabel(/^Lease/)).toHaveValue('3')
+  await expect(panel.getByLabel(/^Lease(?! per)/)).toHaveValue('3')
 })
 
 test('what only the server can know is refused where it was asked for', async ({ page }) => {

@@ -142,7 +142,7 @@ test.describe('a sweep', () => {
     await expect(page.getByRole('button', { name: 'Start without traffic' })).toBeVisible()
     await expect(page.getByText('Nobody subscribes in this run')).toBeVisible()
     await page.getByRole('button', { name: 'Add traffic' }).click()
-    await page.getByRole('button', { name: /^Lease/ }).click()
+    await page.getByRole('button', { name: /^Lease s\b/ }).click()
     const lease = page.getByRole('textbox', { name: 'Values of Lease' })
     await expect(lease).toHaveValue('5, 10, 20, 40')
     await lease.fill('2, 4')
