@@ -2,6 +2,7 @@
 
 import csv
 import json
+import re
 from collections.abc import Callable
 from pathlib import Path
 
@@ -12,6 +13,9 @@ from backend.research.figures import FIGURES, psvr_7, psvr_9, psvr_10, ringps_fl
 from backend.research.figures.result import Cell, Verdict, cell, quantile
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "hash-", "spine-", "mft-")  # other files test these
+PUBLISHED = Path(__file__).parents[2] / "docs" / "figures"
+TOO_FEW_NETWORKS = {"psvr-7": 0, "psvr-9": 1, "psvr-10": 0, "ringps-flooding": 0}
+"""By figure: the one claim that the small samples here cannot decide. All others have their published verdicts."""
 
 
 @pytest.fixture
@@ -51,13 +55,20 @@ def test_a_figure_is_three_files_and_the_same_again(
     figure: str, made: Callable[[str], Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     first = made(figure)
+    capsys.readouterr()
     assert main(["figure", figure, "--out", str(tmp_path)]) == 0
-    assert "agrees" in capsys.readouterr().out
+    printed = re.findall(r"^(agrees|differs|not-tested) +(.+)$", capsys.readouterr().out, re.MULTILINE)
     names = sorted(path.name for path in first.iterdir())
     assert names == [f"{figure}.csv", f"{figure}.svg", f"{figure}.verdict.json"]
     verdicts = json.loads((first / names[2]).read_text(encoding="utf-8"))
     assert {tuple(v) for v in verdicts} == {("claim", "source", "measured", "verdict", "why")}
-    assert {v["verdict"] for v in verdicts} <= {"agrees", "differs", "not-tested"}
+    assert printed == [(v["verdict"], v["claim"]) for v in verdicts]
+    published = json.loads((PUBLISHED / names[2]).read_text(encoding="utf-8"))
+    assert len(verdicts) == (1 if figure == "systems" else len(published))  # it has one for each setting
+    wanted = {v["claim"]: v["verdict"] for v in published}
+    for k, (verdict, claim) in enumerate(printed):
+        if k != TOO_FEW_NETWORKS.get(figure):
+            assert verdict == wanted[claim], claim
     for name in names:
         assert (first / name).read_bytes() == (tmp_path / name).read_bytes()
 
