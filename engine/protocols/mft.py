@@ -131,6 +131,7 @@ class Routes(NamedTuple):
     renewed: Annotated[Table[float], "node", Seconds("Latest BSUB", start=NEVER)]
     has_routed: Annotated[Column[int], Input("has ever known a subscriber")]
     remembers: Annotated[Column[int], Flag("Has not started again since")]
+    skipped: Annotated[Table[int], "slot", Flag("A BMIG ended at this link")]
 
 
 class Sub(NamedTuple):
@@ -244,7 +245,13 @@ def notice_restart(st: MftState, net: Net, v: int) -> None:
 
 
 def maintain(st: MftState, net: Net, v: int) -> None:
-    """Every `retry_s`."""
+    """Every `retry_s`. If a link at which a BMIG ended is back in the tree, the routes behind it were not turned."""
+    skipped, is_back = st.routes.skipped[v], False
+    for j in range(len(skipped)):
+        if skipped[j] == 1 and in_tree(st, v, j) and is_recent(st, net, st.overlay.heard[v][j]):
+            skipped[j], is_back = 0, True
+    if is_back:
+        doubt(st, net, v)
     notice_restart(st, net, v)
     retry(st, net, v)
 
@@ -442,6 +449,8 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
                 routes.h[v][s] = min(h + m.h + 1, st.env.n)
             if y != j and in_tree(st, v, y):
                 routes.affected[v][y] = 1
+            elif y not in (j, NONE):
+                routes.skipped[v][y] = 1
             routes.next[v][s] = j
             routes.waits[v][s] = 1
             size = note(st, v, size, s, t, h)
@@ -453,7 +462,8 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
 
 
 def bmig_back(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
-    """A BMIG ends at the link that was lost, which is silent by then. Anywhere else it leaves routes unturned."""
+    """A BMIG ends at the link that was lost, or at one that only fails for a while: see `maintain`."""
+    st.routes.skipped[v][j] = 1
     if is_recent(st, net, st.overlay.heard[v][j]):
         doubt(st, net, v)
 

@@ -85,6 +85,15 @@ def test_mft_renews_a_subscription_that_was_lost_unnoticed(faults, repair, expec
     assert [name for name in before if run.counts[name] != before[name]] == ["HB"]
 
 
+def test_mft_heals_when_a_migration_ends_at_a_link_that_comes_back():
+    events = [subscribe("g", t=4), {"t": 6.57, "do": "fail-link", "link": ["c", "h"]}]
+    events += [*outage("link", 6.79, 10.13, link=["a", "e"]), publish("a", 36), publish("h", 36)]
+    run = play(scenario("mft", "ae ah be bf cd cg ch de ef eh", events) | {"seed": 5897}, 35.5)
+    assert legitimate(run)
+    run.advance(37.0)
+    assert reached(run) == [["g"], ["g"]]
+
+
 def test_mft_heals_when_the_hub_fails_and_the_tree_gets_deep():
     rim = "bcdefghijklmnopqrstuvwxyz"
     links = " ".join([*(f"a{v}" for v in rim), *(rim[k : k + 2] for k in range(len(rim) - 1))])
