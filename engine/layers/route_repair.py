@@ -14,7 +14,7 @@ Stabilises: no. Nothing here is periodic.
 from collections.abc import Callable
 from typing import Annotated, Any, NamedTuple, Protocol
 
-from engine.core.declare import NONE, Column, Hops, Layer, Message, Net, NodeId, Param, Seconds
+from engine.core.declare import NONE, Column, Handler, Hops, Layer, Message, Net, NodeId, Param, Seconds
 from engine.layers.broker_routes import RoutesState, tell_brokers
 from engine.layers.broker_tree import NEVER, is_broker, is_recent
 
@@ -120,6 +120,7 @@ def facts(st: RepairState, v: int, name: Callable[[int], str]) -> list[tuple[str
     return [("Routes", "not in doubt", "" if renewed == NEVER else f"renewed at {renewed:.1f} s")]
 
 
+HANDLERS: dict[type, Handler] = {Doubt: on_doubt, Calm: on_calm, Renew: on_renew, Poll: on_poll}
 ROUTE_REPAIR = Layer(
     name="repair",
     key="repair",
@@ -127,7 +128,7 @@ ROUTE_REPAIR = Layer(
     summary="After changes that may have left wrong routes, subscribers subscribe again.",
     state=Repair,
     every={},
-    on={Doubt: on_doubt, Calm: on_calm, Renew: on_renew, Poll: on_poll},
+    on=HANDLERS,
     back={Renew: doubt_lost},
     messages=(
         Message(Renew, "RENEW", "structure", "Asks all subscribers to subscribe again.", shown=("h",)),

@@ -2,7 +2,7 @@
 
 A SUB floods the tree, from the subscriber's broker to all others. Brokers with a new parent wait for `silence_s`, and so
 does everybody at the beginning: by then the tree stands. What nobody acknowledged is sent again. A broker that joins the
-tree gets all subscriptions from its parent. Otherwise nothing is said twice, and if links of the tree change, the routes
+tree exchanges subscriptions with its parent. Otherwise nothing is said twice, and if links of the tree change, the routes
 stay wrong.
 
 A node's records of itself hold what it has told the others.
@@ -20,13 +20,13 @@ from engine.core.declare import NONE, Flag, Int, Message, Net, NodeId, Seconds
 from engine.core.promises import Promise
 from engine.layers.broker_filters import has_filter, places_of, set_filter
 from engine.layers.broker_routes import FILTER, RoutesState, tell_brokers
-from engine.layers.broker_tree import NewParent, is_broker, is_recent
+from engine.layers.broker_tree import NewParent, in_tree, is_broker, is_recent
 from engine.layers.by_content import MOST, Subscribe, Unsubscribe
 from engine.layers.records import add_own, end_of_records, find_own, remove_own
 
 AT_ONCE = 8  # subscriptions that one rule sends
 REPORTED = Int("Its broker has been told everything", 0, MOST)
-SHARED = Int("Records sent to this child", 0, MOST)
+SHARED = Int("Records sent to this broker", 0, MOST)
 SINCE = Seconds("When it got its parent", start=0.0)
 WEAKNESSES = {
     Promise.LINK_FAILS: "The brokers' tree is static: routes keep to the failed link (MFT §3.1, §5).",
@@ -110,10 +110,10 @@ def first_unreported(routes: Any, v: int) -> int:
 
 
 def share_one(st: RoutesState, net: Net, v: int) -> bool:
-    """Send a new child the next subscription that v knows. False: all children have all."""
+    """Send a new neighbour in the tree the next subscription that v knows. False: nothing is left to send."""
     routes, shared = st.routes, st.routes.shared[v]
     for j in range(len(shared) if is_broker(st, v) else 0):
-        if st.overlay.child[v][j] == 1 and shared[j] != MOST:
+        if in_tree(st, v, j) and shared[j] != MOST:
             for k in range(shared[j], end_of_records(routes, v)):
                 s = routes.who[v][k]
                 if s != NONE and routes.next[v][s] != j:

@@ -103,6 +103,13 @@ def test_mft_heals_when_the_hub_fails_and_the_tree_gets_deep():
 
 
 @pytest.mark.parametrize("protocol", ALL)
+@pytest.mark.parametrize("after_s", [0, 0.5, 1])
+def test_a_broker_subscribes_before_it_has_joined_the_tree(protocol, after_s):
+    events = [join("c", "b", 10), join("d", "c", 10), subscribe("d", t=10 + after_s), publish("a", 20)]
+    assert reached(play(scenario(protocol, "ab", events))) == [["d"]]
+
+
+@pytest.mark.parametrize("protocol", ALL)
 def test_brokers_that_join_in_a_row_learn_earlier_subscriptions(protocol):
     row = "bcdefghijklmnop"
     events = [subscribe("a", f"c{k}", t=5) for k in range(40)]
