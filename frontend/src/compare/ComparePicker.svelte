@@ -11,7 +11,9 @@
 
   /** Protocols with a tree of brokers are compared with those for channels, too, unless the workload is by content. */
   const needsContent = $derived(
-    run.protocol?.by_content && (!run.builds('brokers') || Boolean(run.scenario?.workload?.content)),
+    run.protocol?.by_content &&
+      (!run.builds('brokers') ||
+        Boolean((run.scenario?.workload as { content?: unknown } | undefined)?.content)),
   )
 
   /** Those that can do what this run does. A channel is a simple kind of content. */

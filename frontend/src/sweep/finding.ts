@@ -1,5 +1,5 @@
 /** Writes the sentence over a chart. It claims a difference only when the confidence intervals allow it. */
-import { capitalise, count, plural as counted } from '../format'
+import { capitalise, count, plural as withCount } from '../format'
 import type { SweepDifference } from '../wire/messages.gen'
 import type { Measure } from './measures'
 import { DELIVERY_RATIO, formatMeasure, formatMean } from './measures'
@@ -26,7 +26,7 @@ export function findingOf(shown: Shown): string {
   const unhealed = unhealedRuns(shown.cells)
   if (unhealed) {
     const runs = shown.cells.reduce((sum, { spread }) => sum + spread.n, unhealed)
-    return `${capitalise(shown.measure.title)}: ${count(unhealed)} of ${counted(runs, 'run')} did not heal`
+    return `${capitalise(shown.measure.title)}: ${count(unhealed)} of ${withCount(runs, 'run')} did not heal`
   }
   const first = shown.cells[0]?.fi ?? 0
   const here = shown.cells.filter((c) => c.fi === first && c.spread.mean !== null)
