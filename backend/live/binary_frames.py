@@ -55,7 +55,7 @@ def section(tag: int, id: int, count: int, *columns: bytes) -> bytes:
 
 
 def frame(
-    kind: int, number: int, t: float, n: int, m: int, epoch: int, sections: Sequence[bytes], left_out: int
+    kind: int, number: int, t: float, n: int, m: int, epoch: int, sections: Sequence[bytes], left_out: int = 0
 ) -> bytes:
     """A complete frame; `left_out` messages in flight found no room."""
     head = HEADER.pack(

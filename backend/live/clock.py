@@ -6,6 +6,8 @@ from collections import deque
 from collections.abc import Callable
 from typing import TypeVar
 
+from engine.core.deprecation import keep_constants
+
 MAX_LAG_S = 0.25
 """Wall time that a run may be behind. What is lost beyond that is not made up for."""
 
@@ -104,3 +106,6 @@ class Slices:
             self._rate = 2.0 / (1.0 / rate + 1.0 / self._rate)
         else:
             self._rate = min(0.8 * self._rate + 0.2 * rate, 2.0 * self._rate)
+
+
+keep_constants(__name__, "Settings.slice_s", SLICE_S=0.008)

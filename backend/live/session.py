@@ -34,6 +34,7 @@ from backend.live.state_machine import Playback, State, Trigger
 from backend.live.viewer import Viewer
 from backend.settings import Settings
 from backend.store import Progress
+from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import as_document
@@ -586,3 +587,6 @@ class Session(Actor):
         """Write everything, before it is confirmed."""
         if self.saving is not None:
             await self.saving.everything(self)
+
+
+keep_constants(__name__, "Settings.frame_s", FRAME_S=0.05)

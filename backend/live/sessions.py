@@ -30,6 +30,7 @@ from backend.live.why import Answers
 from backend.settings import Settings
 from backend.store import Parked, Store, unpack
 from engine import ENGINE_VERSION
+from engine.core.deprecation import keep_constants
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -313,3 +314,6 @@ class Sessions:
 def unknown(id: str) -> Refusal:
     """There is no such session."""
     return Refusal(404, "session", id, "the id of a session of this server", "there is no such session")
+
+
+keep_constants(__name__, "Settings.stop_s", STOP_S=4.0)

@@ -60,7 +60,7 @@ class Counterexample:
         events = [event for event in case.events if event["t"] <= failure.end_s]
         if not failure.ends_run and [e["t"] for e in events if e["do"] == "publish"] == [failure.t]:
             events = [event for event in events if event["do"] != "publish"]  # the failure names it
-        clauses = []
+        clauses: list[str] = []
         for do, group in groupby(events, lambda event: event["do"]):
             alike = list(group)
             many = f"{len(alike)} {CLAUSES[do][1]} from {alike[0]['t']:g} s on"

@@ -121,6 +121,18 @@ def takes_old_arguments(declare: T) -> T:
     return declare if own else cast(T, either)
 
 
+def keep_constants(module: str, instead: str, **values: Any) -> None:
+    """Give a module these constants, with a warning."""
+
+    def constant(name: str) -> Any:
+        if name not in values:
+            raise AttributeError(f"module {module!r} has no attribute {name!r}")
+        deprecated(f"{module}.{name}", instead)
+        return values[name]
+
+    vars(sys.modules[module])["__getattr__"] = constant
+
+
 def keep_old_constants(module: str) -> None:
     """Give a module of layers the constants that it had in 1.0.0."""
     scope = vars(sys.modules[module])

@@ -61,6 +61,10 @@ class Channels:
         """What a subscription wants, for readers."""
         return self.names[number]
 
+    def channel_bits(self, n: int) -> list[int] | None:
+        """Per node: its channels as bits, where the protocol has channels but keeps no such bits itself."""
+        return None
+
     def as_plain(self) -> dict[str, Any]:
         """Plain data, for snapshots."""
         return {
@@ -166,6 +170,13 @@ class ChannelsAndContents(Contents):
         if is_channel(content):
             super().filter(content)
         return super().event(content)
+
+    def channel_bits(self, n: int) -> list[int]:
+        bits = [0] * n
+        for c, content in enumerate(self._events[:32]):
+            for v in self.subscribers.get(self._filters.index(content), ()) if is_channel(content) else ():
+                bits[v] |= 1 << c
+        return bits
 
     def as_plain(self) -> dict[str, Any]:
         used = {"filters": list(map(dict, self._filters)), "events": list(map(dict, self._events))}

@@ -49,6 +49,7 @@ def node_columns(simulation: Simulation) -> dict[str, list[int]]:
     place = next((layer.place for layer in simulation.spec.layers if layer.place is not None), None)
     if wants is None:
         subscribers = set[int]().union(*simulation.topics.subscribers.values())
+        wants = simulation.topics.channel_bits(sim.n)
     else:
         subscribers = {v for v, channels in enumerate(wants) if channels}
     flags = [ALIVE * alive | bits << WRONG for alive, bits in zip(sim.alive, wrong, strict=False)]
