@@ -10,19 +10,101 @@ forgotten. Deviation: the paper takes the broker overlay as given; here it is th
 A SUB heard again within half a lease goes no farther. While the tree is being repaired it may have cycles, in which SUBs
 would multiply.
 
+With `advertisements`, as on the slides, a SUB travels only towards publishers that may have events for it:
+
+  ADV    from the publisher over every link of the tree; again every lease (engine.layers.advertisements).
+  FLOOD  an event over every link of the tree.
+
+Applications have no command to advertise. A node advertises what it has published since it was switched on. For one lease
+after its advertisement has grown it floods the new events, because subscriptions may still be on their way.
+
 Weaknesses, kept on purpose: every renewal costs n − 1 messages a subscription, and every node keeps all of them. After the
 last subscriber has gone, events still travel to it until its lease ends.
 """
 
-from typing import Annotated, NamedTuple
+from typing import Annotated, Any, NamedTuple
 
-from engine.core.declare import NONE, Int, Layer, Message, Net, NodeId, ProtocolSpec
+from engine.core.declare import (
+    NONE,
+    Column,
+    Input,
+    Int,
+    Judge,
+    Layer,
+    Message,
+    Net,
+    NodeId,
+    ProtocolSpec,
+    Seconds,
+    Slot,
+    Table,
+    TooSmall,
+)
+from engine.core.promises import Promises
 from engine.layers import application, by_content, filters, on_tree
+from engine.layers.advertisements import (
+    ADVERTISED,
+    ADVERTISEMENTS,
+    BEHIND,
+    ESTABLISHED,
+    RENEWED,
+    Adv,
+    advertise,
+    age_advertisements,
+    count_wrong_advertisements,
+    is_advertised_behind,
+    overlaps,
+    spread_advertisement,
+    take_advertisement,
+)
 from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe
-from engine.layers.filters import Filters, FiltersState, Pub, keep
+from engine.layers.filters import (
+    FiltersState,
+    Pub,
+    count_stale,
+    count_wrong,
+    forward,
+    is_known,
+    keep,
+    slot_towards,
+)
 from engine.layers.neighbourhood import slots
-from engine.layers.records import RECORDS, add_own, find_record, remove_old_records, remove_own
+from engine.layers.records import (
+    RECORDS,
+    add_own,
+    end_of_records,
+    find_record,
+    is_wanted,
+    remove_old_records,
+    remove_own,
+)
 from engine.layers.spanning_tree import is_tree
+from engine.layers.truth import Truth
+
+
+class Leases(NamedTuple):
+    """The fields of `Filters`, and the advertisement of each node."""
+
+    owned: Annotated[Column[int], Input("own subscriptions", 0, MOST)]
+    own: Annotated[Table[int], "records", Input("own filter", 0, MOST)]
+    held: Annotated[Column[int], Int("records", 0, MOST)]
+    full: Annotated[Column[int], TooSmall(parameter="records")]
+    who: Annotated[Table[int], "records", NodeId("subscriber")]
+    filter: Annotated[Table[int], "records", Int("filter", 0, MOST)]
+    towards: Annotated[Table[int], "records", Slot("link towards it")]
+    heard: Annotated[Table[float], "records", Seconds("renewed")]
+    advertised: Annotated[Table[int], "node", ADVERTISED]
+    advertised_behind: Annotated[Table[int], "node", BEHIND]
+    advertised_s: Annotated[Table[float], "node", RENEWED]
+    established: Annotated[Table[int], "1", ESTABLISHED]
+
+
+class Flood(NamedTuple):
+    """An event whose advertisement is new, and the hops it made."""
+
+    event: Annotated[int, Int("event", 0, MOST)]
+    publication: Annotated[int, Int("publication", 0, 0)]
+    hops: Annotated[int, Int("hops", 0, "n")]
 
 
 class Sub(NamedTuple):
@@ -42,7 +124,9 @@ def on_unsubscribe(st: FiltersState, net: Net, v: int, j: int, m: Unsubscribe) -
 
 
 def renew(st: FiltersState, net: Net, v: int) -> None:
-    """Every lease, subscribe again."""
+    """Every lease, advertise and subscribe again."""
+    if st.par.advertisements == 1:
+        spread_advertisement(st, net, v, NONE, v)
     for k in range(st.filters.owned[v]):
         spread(st, net, v, NONE, Sub(v, st.filters.own[v][k]))
 
@@ -57,15 +141,82 @@ def on_sub(st: FiltersState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 def spread(st: FiltersState, net: Net, v: int, back: int, m: Sub) -> None:
-    """Over every link of the tree, but not back."""
+    """Over every link of the tree, or those towards its publishers, but not back."""
+    for j in slots(st, v):
+        if (
+            j != back
+            and is_tree(st, v, j)
+            and (st.par.advertisements == 0 or is_advertised_behind(st, v, j, m.filter))
+        ):
+            net.unicast(v, j, m)
+
+
+def clean(st: FiltersState, net: Net, v: int) -> None:
+    """Forget the subscriptions and advertisements that were not renewed."""
+    remove_old_records(st.filters, v, net.now(), st.par.forget_s)
+    if st.par.advertisements == 1:
+        age_advertisements(st, v, net.now())
+
+
+def on_adv(st: FiltersState, net: Net, v: int, j: int, m: Adv) -> None:
+    """Answer a new advertisement with the subscriptions that overlap it."""
+    if st.par.advertisements == 0 or m.who in (v, NONE) or not is_tree(st, v, j):
+        return
+    table, keys = st.filters, take_advertisement(st, net, v, j, m)
+    for k in range(table.owned[v]):
+        if overlaps(st, keys, table.own[v][k]):
+            net.unicast(v, j, Sub(v, table.own[v][k]))
+    for k in range(end_of_records(table, v)):
+        if table.who[v][k] != NONE and table.towards[v][k] != j and overlaps(st, keys, table.filter[v][k]):
+            net.unicast(v, j, Sub(table.who[v][k], table.filter[v][k]))
+
+
+def on_publish(st: FiltersState, net: Net, v: int, j: int, m: Publish) -> None:
+    if st.par.advertisements == 0 or advertise(st, net, v, m.event):
+        forward(st, net, v, NONE, Pub(m.event, m.publication, 1))
+    else:
+        flood(st, net, v, NONE, Flood(m.event, m.publication, 1))
+
+
+def on_flood(st: FiltersState, net: Net, v: int, j: int, m: Flood) -> None:
+    if is_tree(st, v, j):
+        if is_wanted(st, st.filters, v, m.event):
+            net.deliver(v, m.event, m.publication)
+        if m.hops < st.env.n:
+            flood(st, net, v, j, Flood(m.event, m.publication, m.hops + 1))
+
+
+def flood(st: FiltersState, net: Net, v: int, back: int, m: Flood) -> None:
     for j in slots(st, v):
         if j != back and is_tree(st, v, j):
             net.unicast(v, j, m)
 
 
-def clean(st: FiltersState, net: Net, v: int) -> None:
-    """Forget the subscriptions that were not renewed."""
-    remove_old_records(st.filters, v, net.now(), st.par.forget_s)
+def judge(st: Any, truth: Truth, wrong: Any) -> None:
+    """Every node knows each filter; with advertisements, every node between its subscriber and its publishers."""
+    if st.par.advertisements == 0:
+        count_wrong(st, truth, wrong, 0)
+        return
+    count_wrong_advertisements(st, truth, wrong)
+    count_stale(st, truth, wrong)
+    for who in range(st.env.n):
+        for i in range(st.filters.owned[who] if truth.alive[who] else 0):
+            for node in range(st.env.n):
+                if node != who and truth.part[node] == truth.part[who]:
+                    wrong[node] += is_missing(
+                        st, truth, node, slot_towards(truth, node, who), st.filters.own[who][i]
+                    )
+
+
+def is_missing(st: Any, truth: Truth, node: int, j: int, f: int) -> bool:
+    """Whether a node lacks a filter that is wanted behind slot j, although events for it may come from elsewhere."""
+    for who in range(st.env.n):
+        is_elsewhere = who == node or st.filters.advertised_behind[node][who] != j
+        if is_elsewhere and overlaps(
+            st, st.filters.advertised[node][who] & st.filters.established[who][0], f
+        ):
+            return not is_known(st, truth, node, j, f, 0)
+    return False
 
 
 LEASED_FILTERS = Layer(
@@ -73,21 +224,35 @@ LEASED_FILTERS = Layer(
     key="filters",
     title="Filters",
     summary="Every broker knows behind which link of the tree a filter is wanted, until the lease ends.",
-    state=Filters,
+    state=Leases,
     every={renew: "lease_s", clean: "clean_s"},
     on={
         Subscribe: on_subscribe,
         Unsubscribe: on_unsubscribe,
-        Publish: filters.on_publish,
+        Publish: on_publish,
         Sub: on_sub,
         Pub: filters.on_pub,
+        Adv: on_adv,
+        Flood: on_flood,
     },
-    messages=(filters.MESSAGE, Message(Sub, "SUB", "subscription", "A filter, and who wants it.")),
-    judge=filters.JUDGE,
+    messages=(
+        filters.MESSAGE,
+        Message(Sub, "SUB", "subscription", "A filter, and who wants it."),
+        Message(Adv, "ADV", "subscription", "What a node publishes.", optional=True),
+        Message(
+            Flood,
+            "FLOOD",
+            "publication",
+            "An event whose advertisement is new.",
+            shown=("hops",),
+            optional=True,
+        ),
+    ),
+    judge=Judge(everywhere=judge, cached=True),
     facts=filters.facts,
     table=filters.table,
     check=application.check_leases,
-    params=(*application.LEASES, RECORDS),
+    params=(*application.LEASES, RECORDS, ADVERTISEMENTS),
 )
 
 
@@ -100,4 +265,5 @@ BROKERS = ProtocolSpec(
     params=(on_tree.ROOT,),
     requests=by_content.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=70.0),
 )

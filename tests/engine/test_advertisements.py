@@ -1,0 +1,61 @@
+"""Brokers with advertisements: subscriptions travel only towards their publishers."""
+
+import pytest
+
+from tests.engine.support import legitimate, play, publish, subscribe
+
+
+def on_a_line(events, until):
+    """Of seven nodes, node 4 subscribes to what node 1 publishes, and node 6 to what nobody does."""
+    return play(
+        {
+            "version": 1,
+            "topology": {"kind": "line", "n": 7},
+            "protocol": {"name": "brokers", "params": {"advertisements": 1}},
+            "events": [subscribe("4"), subscribe("6", "other"), publish("1", 20), *events],
+            "duration_s": 150,
+        },
+        until,
+    )
+
+
+def records(run):
+    """(broker, subscriber)."""
+    table = run.simulation.sim.st.filters
+    return {(v, who) for v, row in enumerate(table.who) for who in row[: table.held[v]] if who >= 0}
+
+
+def test_subscriptions_are_kept_only_on_the_way_to_their_publishers():
+    run = on_a_line([], 19)
+    assert (run.counts["SUB"], run.counts["ADV"], legitimate(run)) == (0, 0, True)
+    for t in (20.5, 100):
+        run.advance(t)
+        assert records(run) == {(1, 4), (2, 4), (3, 4)}
+        assert legitimate(run)
+
+
+def test_events_are_flooded_only_while_their_advertisement_is_new():
+    run = on_a_line([publish("1", 32), publish("1", 32, "other"), publish("1", 44, "other")], 45)
+    assert [(p.messages, list(p.delivered)) for p in run.publications] == [
+        (6, [4]),
+        (3, [4]),
+        (6, [6]),
+        (5, [6]),
+    ]
+
+
+def test_an_advertisement_ends_with_its_lease():
+    reboot = [{"t": 30, "do": "fail-node", "node": "1"}, {"t": 31, "do": "restore-node", "node": "1"}]
+    run = on_a_line(reboot, 90)
+    assert (records(run), legitimate(run)) == (set(), True)
+
+
+@pytest.mark.parametrize(("field", "value"), [("advertised", 0), ("advertised_behind", 1), ("who", -1)])
+def test_a_wrong_entry_is_noticed_and_renewed(field, value):
+    run = on_a_line([publish("1", 65)], 40)
+    row = getattr(run.simulation.sim.st.filters, field)[2]
+    row[:] = [value] * len(row)
+    run.advance(40.2)
+    assert not legitimate(run)
+    run.advance(66)
+    assert (list(run.publications[1].delivered), legitimate(run)) == ([4], True)
