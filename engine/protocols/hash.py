@@ -10,12 +10,16 @@ router is its zone, all zones are in one row, and messages take the routes of th
   NOTE   from there to the routers of the subscribers; a link that several of them share is used once.
   EVENT  from a router to its client.
 
+With `lazy_unsubscribe` nobody sends an unsubscription (§III-C). When a notification fails, because its subscriber has lost
+interest or is gone, an ERROR returns to the brokers of the event, which drop the subscription (engine.layers.receipts).
+
 Deviations: a filter with several attributes is filed under the one with the smallest hash, so that unsubscribing meets the
 same broker. When a broker fails, the first of its neighbours takes over; in the paper it is whichever a message meets last,
 so a subscription and a publication could miss each other. Where the next zone does not answer, the underlay finds a way.
+If neither a broker nor its neighbours can be reached, which the paper leaves open, the next zone that can takes over.
 
-Weaknesses, kept on purpose: a broker that comes back is empty until the subscriptions are renewed. There is one broker for
-the whole network: whoever is cut off from it gets nothing, also from nearby.
+Weakness, kept on purpose: a broker that comes back, or takes over without copies, is empty until the subscriptions are
+renewed.
 """
 
 from collections.abc import Callable
@@ -41,9 +45,23 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
-from engine.layers import application, by_content
+from engine.core.promises import Promises
+from engine.layers import application, by_content, receipts
 from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, key_of, matches
-from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots, up
+from engine.layers.lattice import SIDES, beside, broker_of, candidate, next_slot
+from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots
+from engine.layers.receipts import (
+    LAZY,
+    RECEIPT_S,
+    Error,
+    Receipt,
+    Timeout,
+    await_receipt,
+    note_presence,
+    on_receipt,
+    on_timeout,
+    report_failure,
+)
 from engine.layers.records import (
     LARGEST,
     LEASES,
@@ -87,6 +105,7 @@ class Broker(NamedTuple):
     due: Annotated[Table[int], "records", Int("targets of the next message", 0, "pairs")]
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
     newest: Annotated[Column[int], Int("place of the latest", 0, MOST)]
+    receipt_s: Annotated[Table[float], "node", RECEIPT_S]
 
 
 class Sub(NamedTuple):
@@ -145,45 +164,6 @@ class HashState(HoodState, Protocol):
     def broker(self) -> Broker: ...
 
 
-# --- the lattice
-
-
-def beside(st: HashState, v: int, zone: int, k: int) -> int:
-    """The k-th side neighbour of a zone, as node v knows: left, right, above, below; NONE: there is none."""
-    routers, columns = st.broker.routers[v], st.broker.columns[v]
-    if columns == 0:
-        columns = routers
-    if k < 2:
-        near = zone - 1 if k == 0 else zone + 1
-        return near if 0 <= near < routers and near // columns == zone // columns else NONE
-    near = zone - columns if k == 2 else zone + columns
-    return near if 0 <= near < routers else NONE
-
-
-def next_slot(st: HashState, v: int, goal: int) -> int:
-    """The slot of the next zone on the way to router `goal`, x first; NONE: it does not answer, or this is no lattice."""
-    columns, routers = st.broker.columns[v], st.broker.routers[v]
-    if columns == 0 or v >= routers or not 0 <= goal < routers:
-        return NONE
-    ahead, across = goal % columns - v % columns, goal // columns - v // columns
-    near = v + (ahead > 0) - (ahead < 0) if ahead != 0 else v + columns * ((across > 0) - (across < 0))
-    for j in slots(st, v):
-        if st.hood.peer[v][j] == near and up(st, v, j):
-            return j
-    return NONE
-
-
-def broker_of(st: HashState, net: RoutedNet, v: int, key: int) -> int:
-    """The broker of a key: the router of its zone, or else the first side neighbour that can be reached; NONE: none can."""
-    zone = key % st.broker.routers[v]
-    if net.distance(v, zone) != NONE:
-        return zone
-    for k in range(4):
-        if net.distance(v, beside(st, v, zone, k)) != NONE:
-            return beside(st, v, zone, k)
-    return NONE
-
-
 # --- subscribing
 
 
@@ -196,7 +176,8 @@ def on_subscribe(st: HashState, net: RoutedNet, v: int, j: int, m: Subscribe) ->
 
 def on_unsubscribe(st: HashState, net: RoutedNet, v: int, j: int, m: Unsubscribe) -> None:
     remove_own(st.broker, v, m.filter)
-    tell(st, net, v, m.filter, 1)
+    if st.par.lazy_unsubscribe == 0:
+        tell(st, net, v, m.filter, 1)
 
 
 def tell(st: HashState, net: RoutedNet, v: int, f: int, gone: int) -> None:
@@ -231,6 +212,8 @@ def clean(st: HashState, net: RoutedNet, v: int) -> None:
 
 
 def on_sub(st: HashState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
+    if m.at == v:
+        note_presence(st, net, v, m.who)
     key = key_of(st, m.filter)
     broker = NONE if key == NONE else broker_of(st, net, v, key)
     if broker == v:
@@ -248,6 +231,27 @@ def on_sub(st: HashState, net: RoutedNet, v: int, j: int, m: Sub) -> None:
             net.unicast(v, i, Sub(NONE, m.who, m.at, m.filter, m.gone))
         else:
             net.send(v, Sub(broker, m.who, m.at, m.filter, m.gone))
+
+
+def on_error(st: HashState, net: RoutedNet, v: int, j: int, m: Error) -> None:
+    """Tell the brokers of the event. They unsubscribe the filters that match it, unless the subscriber has moved since."""
+    if m.who == NONE or m.event >= len(st.content.keys):
+        return
+    b, keys = st.broker, st.content.keys[m.event]
+    for i in range(len(keys)):
+        broker = NONE if keys[i] == NONE else broker_of(st, net, v, keys[i])
+        if broker == v:
+            for k in range(end_of_records(b, v)):
+                f = b.filter[v][k]
+                if (
+                    b.who[v][k] == m.who
+                    and b.at[v][k] == m.at
+                    and key_of(st, f) == keys[i]
+                    and matches(st, f, m.event)
+                ):
+                    on_sub(st, net, v, NONE, Sub(NONE, m.who, NONE, f, 1))
+        elif broker != NONE and m.to == NONE:
+            net.send(v, Error(broker, m.who, m.at, m.event))
 
 
 def on_copy(st: HashState, net: RoutedNet, v: int, j: int, m: Copy) -> None:
@@ -316,6 +320,9 @@ def on_note(st: HashState, net: RoutedNet, v: int, j: int, m: Note) -> None:
             deliver(st, net, v, m.event, m.publication)
         elif at == v:
             net.send(v, Event(who, m.event, m.publication))
+            await_receipt(st, net, v, who, m.event)
+        elif st.par.lazy_unsubscribe == 1 and net.distance(v, at) == NONE:
+            report_failure(st, net, v, who, at, m.event)
         elif next_slot(st, v, at) == NONE:
             due[0] = m.targets[i]
             net.send(v, Note(at, m.event, m.publication, 1, due))
@@ -331,12 +338,16 @@ def on_note(st: HashState, net: RoutedNet, v: int, j: int, m: Note) -> None:
 
 
 def on_event(st: HashState, net: RoutedNet, v: int, j: int, m: Event) -> None:
+    if st.par.lazy_unsubscribe == 1:
+        net.send(v, Receipt(st.broker.home[v], v))
     deliver(st, net, v, m.event, m.publication)
 
 
 def deliver(st: HashState, net: RoutedNet, v: int, event: int, publication: int) -> None:
     """Two of a client's filters may match, at two brokers: it gets the event once."""
-    if is_wanted(st, st.broker, v, event) and is_first(st.broker, v, publication):
+    if not is_wanted(st, st.broker, v, event):
+        report_failure(st, net, v, v, st.broker.home[v], event)
+    elif is_first(st.broker, v, publication):
         net.deliver(v, event, publication)
 
 
@@ -350,9 +361,6 @@ def judge(st: HashState, truth: Truth, wrong: Any) -> None:
         home = b.home[who]
         for i in range(b.owned[who] if truth.alive[who] and truth.alive[home] else 0):
             broker = right_broker(st, truth, home, b.own[who][i])
-            if broker == NONE:
-                wrong[who] += 1
-                continue
             wrong[broker] += not is_kept(st, truth, broker, who, b.own[who][i])
             for k in range(4 if st.par.copies == 1 else 0):
                 near = beside(st, home, broker, k)
@@ -366,15 +374,12 @@ def judge(st: HashState, truth: Truth, wrong: Any) -> None:
 
 
 def right_broker(st: HashState, truth: Truth, home: int, f: int) -> int:
-    """The broker that routers in the same part as `home` should use for a filter; NONE: none of them works."""
-    zone = key_of(st, f) % st.broker.routers[home]
-    if truth.part[zone] == truth.part[home]:
-        return zone
-    for k in range(4):
-        near = beside(st, home, zone, k)
-        if near != NONE and truth.part[near] == truth.part[home]:
-            return near
-    return NONE
+    """The broker that routers in the same part as `home` should use for a filter."""
+    for k in range(1 + SIDES + st.env.n):
+        w = candidate(st, home, key_of(st, f), k)
+        if w != NONE and truth.part[w] == truth.part[home]:
+            return w
+    return home
 
 
 def is_kept(st: HashState, truth: Truth, node: int, who: int, f: int) -> bool:
@@ -390,7 +395,7 @@ def is_right(st: HashState, truth: Truth, node: int, k: int) -> bool:
     if find_own(b, who, f) == NONE or find_record(b, node, who, f) != k:
         return False
     broker = right_broker(st, truth, b.home[who], f)
-    for i in range(4 if st.par.copies == 1 and broker != NONE else 0):
+    for i in range(4 if st.par.copies == 1 else 0):
         if beside(st, node, broker, i) == node:
             return True
     return node == broker
@@ -436,6 +441,9 @@ BROKER = Layer(
         Pub: on_pub,
         Note: on_note,
         Event: on_event,
+        Error: on_error,
+        Receipt: on_receipt,
+        Timeout: on_timeout,
     },
     messages=(
         Message(Pub, "PUB", "publication", "An event on its way to a broker."),
@@ -443,6 +451,7 @@ BROKER = Layer(
         Message(Event, "EVENT", "publication", "An event for a client."),
         Message(Sub, "SUB", "subscription", "A subscription on its way to its broker."),
         Message(Copy, "COPY", "subscription", "A copy for the broker's neighbours."),
+        *receipts.MESSAGES,
     ),
     judge=Judge(everywhere=judge, cached=True),
     facts=facts,
@@ -455,6 +464,7 @@ BROKER = Layer(
         *application.LEASES,
         RECORDS,
         REMEMBERED,
+        LAZY,
     ),
 )
 
@@ -467,4 +477,5 @@ HASH = ProtocolSpec(
     layers=(NEIGHBOURHOOD, BROKER),
     requests=by_content.REQUESTS,
     stabilises=True,
+    promises=Promises(settle_s=35.0),
 )

@@ -1,5 +1,6 @@
 """Hash on a lattice costs what its closed forms say, message by message."""
 
+from collections import Counter
 from itertools import count
 from typing import Any
 
@@ -11,6 +12,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.metrics import metrics_of
+from tests.engine.support import publish, subscribe
 
 Z = 4
 ZONES = range(Z * Z)
@@ -116,6 +118,39 @@ def test_a_neighbour_takes_over_when_the_broker_fails() -> None:
     events += [{"t": 17, "do": "publish", "node": at(0), "channel": TOPICS[5]}]
     assert len(played(events).publications[0].delivered) == 1
     assert len(played(events, copies=0).publications[0].delivered) == 0
+
+
+@pytest.mark.parametrize("failed", [[0, 1, 4], [1, 5, 9, 13]], ids=["with its neighbours", "cut off"])
+def test_another_router_takes_over_when_no_copy_is_in_reach(failed):
+    events = [subscribe(at(15), TOPICS[0], 5), publish(at(10), 19, TOPICS[0])]
+    events += [{"t": 7, "do": "fail-node", "node": at(v)} for v in failed]
+    assert set(played(events, renewal="leases").publications[0].delivered) == {15}
+
+
+def subscribers_kept(run):
+    return Counter(run.network.ids[w] for row in run.simulation.sim.st.broker.who for w in row if w >= 0)
+
+
+@pytest.mark.parametrize("node", [at(15), "c0"])
+@pytest.mark.parametrize("leaves", [{"do": "unsubscribe", "channel": TOPICS[5]}, {"do": "fail-node"}])
+def test_a_failed_notification_ends_a_subscription_and_its_copies(node, leaves):
+    events = [subscribe(node, TOPICS[5], 5), subscribe("c1", TOPICS[5], 5), {"t": 6, "node": node, **leaves}]
+    assert subscribers_kept(played(events, 2, lazy_unsubscribe=1)) == {node: 1 + 4, "c1": 1 + 4}
+    run = played([*events, *(publish(at(0), t, TOPICS[5]) for t in (10, 15))], 2, lazy_unsubscribe=1)
+    assert subscribers_kept(run) == {"c1": 1 + 4}
+    assert [len(p.delivered) for p in run.publications] == [1, 1]
+    assert run.publications[1].messages == distance(0, 5) + distance(5, run.network.home[-1]) + 1
+
+
+def test_a_failed_notification_leaves_other_filters_at_the_same_broker():
+    steps = [(5, "subscribe", [0, 9]), (5, "subscribe", [20, 29]), (6, "unsubscribe", [0, 9])]
+    events = [{"t": t, "do": do, "node": "c0", "content": {"temp": x}} for t, do, x in steps]
+    events += [
+        {"t": t, "do": "publish", "node": at(0), "content": {"temp": x}} for t, x in ((8, 5), (15, 25))
+    ]
+    run = played(events, 1, lazy_unsubscribe=1, copies=0)
+    assert [len(p.delivered) for p in run.publications] == [0, 1]
+    assert (run.counts["ERROR"], subscribers_kept(run)) == (1, {"c0": 1})
 
 
 def test_a_sweep_measures_the_costs_in_three_parts() -> None:

@@ -1,0 +1,60 @@
+"""Hash's lattice of zones: which lie side by side, the way between them, and whose router is the broker of a key.
+
+The layer has the key `broker`, and the inputs `routers` and `columns`.
+"""
+
+from typing import Any
+
+from engine.core.declare import NONE, RoutedNet
+from engine.layers.neighbourhood import slots, up
+
+SIDES = 4
+
+
+def beside(st: Any, v: int, zone: int, k: int) -> int:
+    """The k-th side neighbour of a zone, as node v knows: left, right, above, below; NONE: there is none."""
+    routers, columns = st.broker.routers[v], st.broker.columns[v]
+    if zone >= routers:
+        return NONE
+    if columns == 0:
+        columns = routers
+    if k < 2:
+        near = zone - 1 if k == 0 else zone + 1
+        return near if 0 <= near < routers and near // columns == zone // columns else NONE
+    near = zone - columns if k == 2 else zone + columns
+    return near if 0 <= near < routers else NONE
+
+
+def next_slot(st: Any, v: int, goal: int) -> int:
+    """The slot of the next zone on the way to router `goal`, x first; NONE: it does not answer, or this is no lattice."""
+    columns, routers = st.broker.columns[v], st.broker.routers[v]
+    if columns == 0 or v >= routers or not 0 <= goal < routers:
+        return NONE
+    ahead, across = goal % columns - v % columns, goal // columns - v // columns
+    near = v + (ahead > 0) - (ahead < 0) if ahead != 0 else v + columns * ((across > 0) - (across < 0))
+    for j in slots(st, v):
+        if st.hood.peer[v][j] == near and up(st, v, j):
+            return j
+    return NONE
+
+
+def candidate(st: Any, v: int, key: int, k: int) -> int:
+    """The k-th choice for the broker of a key, k ≤ SIDES + n, or NONE.
+
+    First comes the router of its zone, then the side neighbours, which have copies, then the following zones. Routers that
+    have joined have no zone. They are the last nodes, so counting down meets them before any client.
+    """
+    routers: int = st.broker.routers[v]
+    zone, rest = key % routers, k - SIDES - 1
+    if rest < 0:
+        return zone if k == 0 else beside(st, v, zone, k - 1)
+    return (zone + rest) % routers if rest < routers else int(st.env.n - 1 - (rest - routers))
+
+
+def broker_of(st: Any, net: RoutedNet, v: int, key: int) -> int:
+    """The broker of a key: the first candidate that can be reached; NONE: the router of v has failed."""
+    for k in range(1 + SIDES + st.env.n):
+        w = candidate(st, v, key, k)
+        if net.distance(v, w) != NONE:
+            return w
+    return NONE
