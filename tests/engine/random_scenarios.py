@@ -138,7 +138,7 @@ def any_radio(r: Random, kind: str, network: Network, calm: bool) -> Document:
 
 
 def any_mobility(r: Random, network: Network, spec: ProtocolSpec) -> Document:
-    """Often some nodes move, where they can: clients, if their routers pass messages on, or all with a radio."""
+    """Often some nodes move, where they can: clients, if they can change their router, or all with a radio."""
     clients_move = spec.has_far_messages or "brokers" in spec.overlays
     can_move = clients_move if network.clients() else network.range_m is not None
     if not can_move or r.random() < 0.4:
