@@ -39,7 +39,7 @@ from engine.core.declare import (
     Seconds,
     Table,
 )
-from engine.layers.lone_peers import ALONE, asks_all, can_ask
+from engine.layers.lone_peers import ALONE, SEARCHES, can_ask, counted
 from engine.layers.truth import Truth
 
 BITS = 32
@@ -199,7 +199,8 @@ def search(st: ChordState, net: RoutedNet, v: int) -> None:
     w = int(net.uniform(v) * st.env.n)
     if w != v:
         net.send(v, Join(w, v, 0))
-    if asks_all(st.chord.alone, v, st.chord.finger[v][0] == v):
+    st.chord.alone[v] = counted(st.chord.alone[v], st.chord.finger[v][0] == v)
+    if st.chord.alone[v] == SEARCHES:
         for w in range(st.env.n):
             if can_ask(net, v, w):
                 net.send(v, Join(w, v, 0))

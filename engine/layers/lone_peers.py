@@ -6,16 +6,15 @@ network, that can take minutes. So a peer that stays alone asks all peers that t
 A layer that uses this declares `alone: Annotated[Column[int], ALONE]`. Any value of it is as good as another.
 """
 
-from engine.core.declare import NONE, Column, Input, RoutedNet
+from engine.core.declare import NONE, Input, RoutedNet
 
 SEARCHES = 15  # in vain, before a peer asks everybody
 ALONE = Input("searches without a contact", 0, SEARCHES)
 
 
-def asks_all(alone: Column[int], v: int, is_alone: bool) -> bool:
-    """Count a search of v; whether it is time to ask everybody."""
-    alone[v] = alone[v] % SEARCHES + 1 if is_alone else 0
-    return alone[v] == SEARCHES
+def counted(alone: int, is_alone: bool) -> int:
+    """The value of `alone` after one more search. At SEARCHES it is time to ask everybody."""
+    return alone % SEARCHES + 1 if is_alone else 0
 
 
 def can_ask(net: RoutedNet, v: int, w: int) -> bool:

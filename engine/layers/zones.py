@@ -35,7 +35,7 @@ from engine.core.declare import (
     RoutedNet,
 )
 from engine.layers import zone_sizes
-from engine.layers.lone_peers import asks_all, can_ask
+from engine.layers.lone_peers import SEARCHES, can_ask, counted
 from engine.layers.rectangles import (
     SIDE,
     UP,
@@ -151,7 +151,8 @@ def search(st: ZonesState, net: RoutedNet, v: int) -> None:
         return
     if w != v:
         ask(st, net, v, w)
-    if asks_all(z.alone, v, is_alone(st, v)):
+    z.alone[v] = counted(z.alone[v], is_alone(st, v))
+    if z.alone[v] == SEARCHES:
         for w in range(0 if z.home[v] == v else z.routers[v], st.env.n):
             if can_ask(net, v, w):
                 ask(st, net, v, w)
