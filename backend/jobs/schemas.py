@@ -105,7 +105,7 @@ class SweepDifference(BaseModel):
 class SweepSummary(BaseModel):
     """Statistics of the runs finished so far."""
 
-    engine: str = Field(ENGINE_VERSION, description="the engine version that played them")
+    engine: str = Field(default=ENGINE_VERSION, description="the engine version that played them")
     runs_done: int = 0
     runs_failed: int = 0
     points: list[SweepPoint] = []

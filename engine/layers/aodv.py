@@ -16,7 +16,7 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
-from engine.core.declare import NONE, Layer, Message, Net, Param, Period
+from engine.core.declare import NONE, Handler, Layer, Message, Net, Param, Period
 from engine.core.demand import Demand, Size
 from engine.layers.aodv_discovery import (
     abandon_search,
@@ -240,6 +240,7 @@ def table(st: AodvState, v: int, channel: int, now: float) -> dict[str, Any]:
     return {"title": "Routes", "columns": columns, "rows": rows, "note": note}
 
 
+RETURNED: dict[type, Handler] = {Data: on_data_back, Rrep: on_rrep_back}
 AODV_LAYER = Layer(
     name="aodv",
     key="aodv",
@@ -258,7 +259,7 @@ AODV_LAYER = Layer(
         Search: on_search,
         Wait: on_wait,
     },
-    back={Data: on_data_back, Rrep: on_rrep_back},
+    back=RETURNED,
     messages=(
         Message(Data, "DATA", "publication", "An event for one node.", shown=("target",)),
         Message(Rreq, "RREQ", "structure", "Who knows a way?", shown=("origin", "target", "ttl")),
