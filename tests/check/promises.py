@@ -9,8 +9,8 @@ from engine.check.search import Checker
 from engine.core.promises import Promise
 from engine.registry import protocol
 from engine.scenario.scenario import load_scenario
-from tests.engine.random_scenarios import any_way
 
+MISTAKES = ("rule", "update")  # parameters of PSVR
 AS_IN_PAPERS = ("renewal", "zones")  # choices besides the default that do not stabilise
 TOPOLOGIES = [
     {"kind": "zones", "Z": 2, "clients": 5},
@@ -43,6 +43,13 @@ def on(topology, seed):
     routers = tuple(ids[v] for v in range(network.n) if home[v] == v)
     links = tuple((ids[a], ids[b]) for a, b in network.links if home[b] == b)
     return OnTopology(seed, routers, links, tuple(ids[v] for v in home[len(routers) :]), topology=topology)
+
+
+def any_way(r, spec):
+    """The protocol's choices, but for those that repeat mistakes of a paper. Periods stay as they are."""
+    params = spec.all_params()
+    given = {p.name: r.choice(p.choices)[0] for p in params if p.choices and p.name not in MISTAKES}
+    return given | {p.name: r.randint(0, 1) for p in params if p.kind == "int" and p.hi == 1}
 
 
 def check_defaults(name, numbers):

@@ -18,11 +18,14 @@ NODE, END_S, KEPT_S = 3, 24.0, 0.5
 
 
 def document(protocol: str) -> dict[str, Any]:
-    """A mesh in which three nodes subscribe, if the protocol serves applications."""
+    """A mesh in which three nodes subscribe and one publishes, if the protocol serves applications."""
     serves = "subscribe" in PROTOCOLS[protocol].services
-    subscribe = [{"t": 2, "do": "subscribe", "node": node, "channel": "w"} for node in "PAL"]
+    requests = [{"t": 2, "do": "subscribe", "node": node, "channel": "w"} for node in "PAL"]
+    requests.append(
+        {"t": END_S - 2, "do": "publish", "node": "B", "channel": "w"}
+    )  # AODV has no routes before
     mesh = {"kind": "builtin", "name": "mesh-17"}
-    return {**scenario(mesh, subscribe if serves else []), "protocol": {"name": protocol}}
+    return {**scenario(mesh, requests if serves else []), "protocol": {"name": protocol}}
 
 
 def replays(document: dict[str, Any], until: float) -> tuple[Run, Start]:
