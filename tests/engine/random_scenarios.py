@@ -150,7 +150,7 @@ def any_mobility(r: Random, network: Network, spec: ProtocolSpec) -> Document:
         walkers = r.sample(ids, r.randint(1, len(ids)))
         paths = {node: [[t, r.uniform(0, width), r.uniform(0, height)] for t in times] for node in walkers}
         return step | {"kind": "trace", "paths": paths}
-    fastest = min(100.0, max(width, height) / r.choice([5.0, 50.0]))
+    fastest = min(100.0, max(0.04, max(width, height) / r.choice([5.0, 50.0])))
     return step | {
         "kind": "waypoint",
         "width_m": width,
@@ -335,6 +335,8 @@ def case(number: int) -> tuple[Document, float, Document]:
     radio = any_radio(r, radio_of(number), network, calm)
     network = TypeAdapter(AnyRadio).validate_python(radio).linked(network, seed)
     clients = {"count": r.randint(1, 6)} if network.home is None and r.random() < 0.15 else None
+    if "c0" in network.ids:  # `with_qualities` has made routers of clients
+        clients = None
     if clients:
         network = Clients(**clients).attached(network, seed)
     mobility = any_mobility(
