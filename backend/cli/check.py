@@ -73,8 +73,11 @@ def _check(args: argparse.Namespace) -> int:
     checker = Checker(args.protocol, list(map(Promise, args.promise or ())), dict(args.param or ()))
     found = checker.search(range(args.cases), args.seed, lambda done: show_share("check", done / args.cases))
     clear_progress()
+    file = args.out / "counterexample.json"
     if found is None:
         _print_promises(checker)
+        if file.exists():
+            print(f"{file} is from an earlier check.")
         return 0
     print(f"{checker.spec.title} fails case {checker.passed.total() + 1:,}: {found.failure.kind}", flush=True)
     show_progress("shrinking it")
@@ -82,7 +85,6 @@ def _check(args: argparse.Namespace) -> int:
     clear_progress()
     print(found.sentence())
     print(f"link      {PAGE}#{found.link()}")
-    file = args.out / "counterexample.json"
     args.out.mkdir(parents=True, exist_ok=True)
     with open_output(str(file)) as out:
         out.write(json.dumps(found.document(), indent=2) + "\n")

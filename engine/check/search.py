@@ -47,7 +47,15 @@ class Checker:
         """Play the cases with these numbers, smallest first, up to the first that fails."""
         for number in sorted(numbers, key=size_of):
             case = generate(self.spec, self.promises, seed, number)
-            failure, owed = self.examine(case)
+            try:
+                failure, owed = self.examine(case)
+            except ScenarioError as error:
+                if not error.path.startswith("events"):
+                    raise
+                problem = f"they refuse a case of the checker: {error.problem}"
+                raise ScenarioError(
+                    "params", self.protocol.get("params", {}), error.allowed, problem
+                ) from error
             if failure is not None:
                 return Counterexample(self.protocol, case, failure)
             promise = self.promises[number % len(self.promises)]

@@ -61,5 +61,5 @@ class Promises:
 def undeclared(stabilises: bool) -> Promises:
     """The promises of a protocol that declares none: one that stabilises recovers from every fault."""
     if stabilises:
-        return Promises(dict.fromkeys((Promise.BURST, Promise.CHURN), "It is not declared."))
+        return Promises(dict.fromkeys((Promise.BURST, Promise.CHURN), "Stabilisation does not imply it."))
     return Promises({p: "The protocol does not stabilise." for p in Promise if p is not Promise.QUIET})

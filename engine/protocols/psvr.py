@@ -56,7 +56,7 @@ LEASE_PER_POSITION = Param(
     0.0,
     "Lease per ring position",
     "Longer rings renew less often: this time for each position, rounded to a multiple of the lease. "
-    "The time to forget grows in proportion. 0: the lease is constant.",
+    "The times to forget and to heal grow in proportion. 0: the lease is constant.",
     0.0,
     10.0,
     "s",

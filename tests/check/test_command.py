@@ -26,6 +26,13 @@ def test_a_protocol_that_passes_leaves_no_file(tmp_path):
     assert "reboot        not tested" in done.stdout
 
 
+def test_the_file_of_an_earlier_check_stays_and_is_named(tmp_path):
+    (tmp_path / "counterexample.json").write_text("{}")
+    done = check("flooding", "--cases", 1, "--out", tmp_path)
+    assert done.stdout.endswith("counterexample.json is from an earlier check.\n")
+    assert (tmp_path / "counterexample.json").read_text() == "{}"
+
+
 def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
     done = check("psvr", "--param", "update=own-channels", "--out", tmp_path / "new")
     assert done.returncode == 1, done.stderr
@@ -49,6 +56,7 @@ def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
         (["psvr", "--cases", 0], "whole numbers from 1"),
         (["psvr", "--param", "rule"], "NAME=VALUE"),
         (["psvr", "--param", "lease_s=soon"], "not a number"),
+        (["psvr", "--param", "channels=1"], "params: they refuse a case of the checker: too many channels"),
         (["psvr", "--out", __file__], "this is a file"),
     ],
 )
