@@ -21,6 +21,7 @@ nav:
   - Systems:
       - All systems: systems/README.md
       - Compared: comparison.md
+      - Promises and the checker: checker.md
   - Measure:
       - sweeps.md
       - Notebook: notebooks/a-sweep.md
@@ -67,6 +68,7 @@ plugins: [search, offline]
 markdown_extensions:
   - attr_list
   - def_list
+  - md_in_html
   - pymdownx.highlight
   - pymdownx.superfences
   - toc: { permalink: true }

@@ -15,7 +15,7 @@ from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
 from backend.settings import ROOT
-from docs_site import command_line, comparison, demo, figures, lessons, links, listings, systems
+from docs_site import command_line, comparison, demo, figures, lessons, links, listings, promises, systems
 from docs_site.markup import SITE
 
 MARKER = re.compile(r"^<!-- generated: (.+) -->$", re.MULTILINE)
@@ -24,8 +24,11 @@ PARTS: dict[str, Callable[..., str]] = {
     "comparison": comparison.tables,
     "example": demo.example,
     "lessons": lessons.overview,
+    "promise-meanings": promises.meanings,
+    "promises": promises.overview,
     "sources": systems.sources,
     "systems": systems.overview,
+    "weaknesses": promises.weaknesses,
 }
 COPIES = {
     "assets/icon.svg": "frontend/public/icon.svg",

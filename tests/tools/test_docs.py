@@ -11,7 +11,9 @@ from backend.research.figures import FIGURES
 from docs_site import docstring, figures, links
 from docs_site.markup import plain
 from engine.core.declare import fields
+from engine.core.promises import Promise
 from engine.registry import PROTOCOLS
+from engine.run.run import Run
 from engine.scenario import share_link
 from tools import docs
 from tools.console import ROOT
@@ -36,6 +38,22 @@ def test_a_system_has_a_page_with_its_declaration_and_its_run(site: Path, name: 
         assert 'id="weaknesses"' in page
         ((reached, subscribers),) = re.findall(r"Reaches (\d+) of (\d+)", page)
         assert (reached == subscribers) == (name != "simple-routing")  # which loses subscribers that walk
+
+
+def test_each_promise_that_is_not_made_links_to_a_run_that_breaks_it(site):
+    table = re.search(r'<div class="promises">.*?</table>', (site / "checker.html").read_text("utf-8"), re.S)
+    rows = re.findall(r'<tr>\s*<td><a href="systems/([\w-]+)\.html">(.*?)</tr>', table[0], re.S)
+    assert [name for name, _ in rows] == [name for name, spec in PROTOCOLS.items() if spec.services]
+    for name, row in rows:
+        spec, cells = PROTOCOLS[name], re.findall(r"<td>(.*?)</td>", row)[1:]
+        for promise, cell in zip(Promise, cells, strict=True):
+            assert (cell == "yes") == (promise in spec.promised.made)
+            if cell != "yes":
+                scenario = share_link.decode(re.search(r'#(s1[^"]+)', cell)[1]).scenario
+                run = Run(scenario)
+                run.advance(scenario.duration_s)
+                assert (scenario.protocol.name, len(run.network.ids) <= 5) == (name, True)
+                assert any(p.missing() for p in run.publications)
 
 
 def test_every_lesson_and_figure_is_listed(site: Path) -> None:
