@@ -1,0 +1,47 @@
+"""The run of a first visit, with each protocol and its defaults."""
+
+import networkx as nx
+import pytest
+
+from backend import examples
+from engine.core.promises import Promise
+from engine.registry import PROTOCOLS
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+PUBLISHER, SETTLE_S, TRAVEL_S = "114", 150.0, 30.0
+
+
+def publish(run):
+    """The nodes that get a publication, and those that send it."""
+    run.command({"do": "publish", "node": PUBLISHER, "channel": "weather"})
+    run.advance(run.now + TRAVEL_S)
+    ids, publication = run.network.ids, run.publications[-1]
+    assert publication.duplicates == 0
+    return {ids[v] for v in publication.delivered}, {ids[v] for _, v, _, _ in publication.sends}
+
+
+@pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.services])
+def test_all_14_subscribers_are_reached_and_again_after_a_router_on_the_route_has_failed(name):
+    example = examples.scenario("first-visit")
+    subscriptions = [event for event in example["events"] if event["do"] == "subscribe"]
+    document = {**example, "protocol": {"name": name}, "events": subscriptions, "duration_s": 400}
+    run = Run(load_scenario(document), trace="none", judged=False)
+    subscribers, ids = {event["node"] for event in subscriptions}, run.network.ids
+    run.advance(SETTLE_S)
+    reached, route = publish(run)
+    assert (len(reached), reached) == (14, subscribers)
+    if Promise.NODE_FAILS not in run.protocol.promised.made:
+        return
+
+    graph = nx.Graph((ids[a], ids[b]) for a, b in run.network.links)
+    load = nx.betweenness_centrality_subset(graph, [PUBLISHER], subscribers)
+
+    def connected_without(router):
+        return subscribers & nx.node_connected_component(nx.restricted_view(graph, [router], []), PUBLISHER)
+
+    candidates = [router for router in sorted(route - {PUBLISHER}) if len(connected_without(router)) >= 7]
+    router = max(candidates, key=load.get)
+    run.command({"do": "fail-node", "node": router})
+    run.advance(run.now + SETTLE_S)
+    assert publish(run)[0] == connected_without(router)
