@@ -10,7 +10,9 @@ nav:
   - Start:
       - Overview: README.md
       - tour.md
-      - Get Ringcast: no-server.md
+      - install.md
+      - platforms.md
+      - One file, no server: no-server.md
       - glossary.md
       - sources.md
   - Teach:
@@ -28,7 +30,9 @@ nav:
       - From PSVR to PSVR 2: psvr2.md
       - performance.md
   - Reference:
+      - python.md
       - command-line.md
+      - Scenario and report: reference.md
       - data.md
       - faults.md
       - HTTP API and settings: api.md

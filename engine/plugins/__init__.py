@@ -1,0 +1,1 @@
+"""Protocols from outside the package."""
