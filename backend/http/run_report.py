@@ -19,8 +19,8 @@ class Part(BaseModel):
 class ReportedDelivery(Part):
     """The first time a subscriber got a publication."""
 
-    t: float
-    hops: int
+    t: float = Field(description="when it arrived, in virtual seconds")
+    hops: int = Field(description="the hops that this copy made from the publisher")
 
 
 class ReportedSend(Part):
@@ -28,9 +28,9 @@ class ReportedSend(Part):
 
     model_config = ConfigDict(extra="forbid", populate_by_name=True)
 
-    t: float
-    from_: str = Field(alias="from")
-    to: str
+    t: float = Field(description="when it was sent, in virtual seconds")
+    from_: str = Field(alias="from", description="the id of the sender")
+    to: str = Field(description="the id of the receiver; without meaning for a broadcast")
     fields: dict[str, int] = Field(
         description="the message's fields that tell its way, as its protocol declares"
     )
@@ -39,35 +39,39 @@ class ReportedSend(Part):
 class ReportedPublication(Part):
     """A publication and what became of it."""
 
-    id: str
-    t: float
-    node: str
-    channel: str
-    data: str | None
-    expected: list[str] = Field(description="subscribers alive and reachable when published, in node order")
-    out_of_reach: list[str] = Field(description="the other subscribers")
+    id: str = Field(description="p1, p2, … in order of publishing")
+    t: float = Field(description="when it was published, in virtual seconds")
+    node: str = Field(description="the id of the publisher")
+    channel: str = Field(description="the channel, or the content in words")
+    data: str | None = Field(description="the `data` of the command; null: it had none")
+    expected: list[str] = Field(
+        description="subscribers alive and reachable when published, in node order; never the publisher"
+    )
+    out_of_reach: list[str] = Field(description="the other subscribers: failed, or in another connected part")
     routed: list[str] | None = Field(
         default=None,
         exclude_if=lambda routed: routed is None,
-        description="subscribers that a broker on the way knew, for protocols that count them",
+        description="subscribers that a broker on the way knew; only for protocols that count them",
     )
     delivered: dict[str, ReportedDelivery] = Field(description="by node id, in order of delivery")
     duplicates: int = Field(description="deliveries beyond the first of a node")
-    messages: int
-    sends: list[ReportedSend] = Field(description="the first 10,000")
+    messages: int = Field(description="how often it was sent, at every hop; a broadcast counts once")
+    sends: list[ReportedSend] = Field(description="the first 10,000 of these sends")
 
 
 class ReportedLayer(Part):
     """How legitimate a layer is at the end."""
 
     wrong: int = Field(description="wrong variables of all nodes")
-    since_s: float | None = Field(description="legitimate since, without a break; null: it is not")
+    since_s: float | None = Field(
+        description="legitimate since this virtual time, without a break; null: it is not"
+    )
 
 
 class ReportedPart(Part):
     """A connected part of the network at the end."""
 
-    nodes: int
+    nodes: int = Field(description="how many working nodes it has")
     root: str = Field(description="the true root of the part's tree")
     wrong_nodes: dict[str, int] = Field(description="by layer: nodes with a wrong variable")
 
@@ -75,41 +79,54 @@ class ReportedPart(Part):
 class ReportedTime(Part):
     """From a fault to legitimacy; null: not before the next fault, or the end."""
 
-    seconds: float | None
+    seconds: float | None = Field(
+        description="until the layer was legitimate and stayed so, as exact as the samples"
+    )
     rounds: int | None = Field(description="asynchronous rounds, the last begun one counted")
 
 
 class ReportedFault(Part):
     """A fault, or several at one moment, and what followed until all layers were legitimate, or until the next fault."""
 
-    t: float
-    caused_by: dict[str, int] = Field(description="commands by what they do; empty: power-on")
-    layers: dict[str, ReportedTime] = Field(description="by layer, bottom up; `all`: every layer at once")
-    messages: dict[str, int] = Field(description="sent meanwhile, by name")
-    publications: int = Field(description="made meanwhile")
-    expected: int = Field(description="receivers of these publications")
+    t: float = Field(description="when it happened, in virtual seconds")
+    caused_by: dict[str, int] = Field(description="how many commands, by their `do`; empty: power-on")
+    layers: dict[str, ReportedTime] = Field(
+        description="by judged layer, bottom up; `all`: every layer at once, with nulls if no layer is judged"
+    )
+    messages: dict[str, int] = Field(description="messages sent meanwhile, by name")
+    publications: int = Field(description="publications made meanwhile")
+    expected: int = Field(description="expected receivers of these publications")
     delivered: int = Field(description="those among them that they have reached by the end of the run")
 
 
 class ReportedStabilisation(Part):
     """What followed the faults."""
 
-    round_s: float = Field(description="the time in which every timer of the stack has fired at least once")
+    round_s: float = Field(
+        description="the seconds of a round, in which every periodic timer fires; timers of layers that serve "
+        "applications, such as leases, count only if there are no others"
+    )
     faults: list[ReportedFault] = Field(description="the latest 1,000, in order")
 
 
 class ReportedCommand(Part):
     """A command that the workload, a storm or a loss burst stands for, and that has taken effect."""
 
-    of: int | None = Field(description="the event of the document that it belongs to; null: the workload")
-    event: dict[str, Any]
+    of: int | None = Field(
+        description="the index in `events` of the command that it belongs to, from 0; null: the workload"
+    )
+    event: dict[str, Any] = Field(description="the command, as a document would write it")
 
 
 class ReportedRing(Part):
     """The virtual ring as the nodes believe it is."""
 
-    length: int = Field(description="as the root of the largest part has it")
-    positions: dict[str, list[int]] = Field(description="by node id")
+    length: int = Field(
+        description="its positions, as the root of the largest part counts them; 0 without a ring"
+    )
+    positions: dict[str, list[int]] = Field(
+        description="the ring positions of each working node that has some, by node id"
+    )
 
 
 class ReportedTravel(Part):
@@ -123,24 +140,30 @@ class ReportedTravel(Part):
 class Report(Part):
     """A run report."""
 
-    engine: str = Field(description="version")
-    scenario: dict[str, Any] = Field(description="the document, every command in it")
-    end_s: float = Field(description="virtual seconds")
+    engine: str = Field(description="the version of the engine")
+    scenario: dict[str, Any] = Field(
+        description="the document with its defaults, and with every command given during the run"
+    )
+    end_s: float = Field(description="the virtual seconds played")
     digest: str = Digest
     events: int = Field(description="engine events played")
-    messages: dict[str, int] = Field(description="sent, by name; a broadcast counts once")
+    messages: dict[str, int] = Field(description="messages sent, by name; a broadcast counts once")
     travel: dict[str, ReportedTravel] | None = Field(
         default=None,
         exclude_if=lambda travel: travel is None,
-        description="the same in three parts, for protocols with subscriptions by content",
+        description="the same messages in three parts; only for protocols with subscriptions by content",
     )
     dropped: dict[str, int] = Field(description="receivers that a message did not reach, by reason")
     publications: list[ReportedPublication] = Field(description="in order of publishing")
-    legitimacy: dict[str, ReportedLayer] = Field(description="by layer, bottom up")
-    stabilisation: ReportedStabilisation
-    written_out: list[ReportedCommand] = Field(description="in the order they took effect")
+    legitimacy: dict[str, ReportedLayer] = Field(
+        description="by judged layer, bottom up; empty if no layer is judged"
+    )
+    stabilisation: ReportedStabilisation = Field(description="how long the layers took after each fault")
+    written_out: list[ReportedCommand] = Field(
+        description="the commands that the workload, storms and loss bursts stood for, as they took effect"
+    )
     parts: list[ReportedPart] = Field(description="connected parts, largest first")
     warnings: list[str] = Field(
         description="what parameters do, by themselves or to this network, that one might not expect"
     )
-    ring: ReportedRing
+    ring: ReportedRing = Field(description="the virtual ring at the end")

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal
 
+from pydantic import Field
+
 from engine.commands.command import Command, Menu, Wording
 from engine.commands.fail_link import directions
 from engine.core.errors import ScenarioError
@@ -25,7 +27,7 @@ class AddLink(Command):
     menu = Menu("node", "k", when="router")
 
     do: Literal["add-link"]
-    link: Link
+    link: Link = Field(description="two nodes without a link; neither is a client")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         _check_ends(registry, self.link, f"{path}.link")
@@ -70,7 +72,7 @@ class RemoveLink(Command):
     menu = Menu("link", "delete")
 
     do: Literal["remove-link"]
-    link: Link
+    link: Link = Field(description="the two ends of a link; neither is a client")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         super().check_network(registry, path)

@@ -26,11 +26,13 @@ class AddNode(Command):
     reshapes = True
 
     do: Literal["add-node"]
-    id: NodeId
-    x: Coordinate
-    y: Coordinate
+    id: NodeId = Field(description="an id that no node has or had")
+    x: Coordinate = Field(description="its position; in metres where the network has them")
+    y: Coordinate = Field(description="grows downwards, as on a screen")
     z: Coordinate | None = Field(default=None, description="height in metres; 0 if not given")
-    links: tuple[NodeId, ...] = Field(default=(), max_length=MAX_NODES)
+    links: tuple[NodeId, ...] = Field(
+        default=(), max_length=MAX_NODES, description="the ids of its neighbours"
+    )
 
     @property
     def new_nodes(self) -> float:

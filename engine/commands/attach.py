@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal
 
+from pydantic import Field
+
 from engine.commands.command import Command, Menu, Wording
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import NodeId
@@ -24,8 +26,8 @@ class Attach(Command):
     menu = Menu("node", "m", when="client")
 
     do: Literal["attach"]
-    node: NodeId
-    to: NodeId
+    node: NodeId = Field(description="the client; not one that walks")
+    to: NodeId = Field(description="its new router")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         super().check_network(registry, path)

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self, TypeAlias, get_args
 
+from pydantic import Field
+
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
@@ -68,7 +70,7 @@ class Command(Part):
     reshapes: ClassVar[bool] = False
     """Whether it may call `Simulation.reshape`, for which a compiled run needs memory for an interpreted copy."""
 
-    t: Time
+    t: Time = Field(description="when it happens, in virtual time")
     do: str
 
     @classmethod

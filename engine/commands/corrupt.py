@@ -34,10 +34,15 @@ class Corrupt(NodeCommand):
     menu = Menu("node", "c", when="works", fields={"layer": ANY})
 
     do: Literal["corrupt"]
-    node: NodeId | None = Field(default=None, description='a node id, or "*" for every node')
+    node: NodeId | None = Field(default=None, description='a node id, or "*" for every node that works')
     layer: Name = Field(description='a layer of the protocol, or "*" for every layer')
-    field: Name | None = None
-    value: Value | None = None
+    field: Name | None = Field(
+        default=None, description="one variable of that layer; default: all its variables"
+    )
+    value: Value | None = Field(
+        default=None,
+        description="one number, for every entry of `field`; a list is refused; default: random values",
+    )
 
     @property
     def corrupts(self) -> bool:

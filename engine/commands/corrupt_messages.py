@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Literal
 
+from pydantic import Field
+
 from engine.commands.command import Command, Wording
 from engine.core.declare import fields
 from engine.core.rng import Stream
@@ -25,7 +27,7 @@ class CorruptMessages(Command):
     reshapes = True
 
     do: Literal["corrupt-messages"]
-    share: Fraction
+    share: Fraction = Field(description="the probability with which each message is hit")
 
     @property
     def corrupts(self) -> bool:

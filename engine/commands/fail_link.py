@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal, TypeVar
 
+from pydantic import Field
+
 from engine.commands.command import Command, Menu, Wording
 from engine.documents.field_types import Boolean, Link
 
@@ -24,8 +26,8 @@ class FailLink(Command):
     menu = Menu("link", "f", when="works")
 
     do: Literal["fail-link"]
-    link: Link
-    oneway: Boolean = False
+    link: Link = Field(description="the two ends of the link")
+    oneway: Boolean = Field(default=False, description="fail only from the first node to the second")
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut |= directions(self.link, self.oneway)
@@ -45,8 +47,8 @@ class RestoreLink(Command):
     menu = Menu("link", "f", when="failed")
 
     do: Literal["restore-link"]
-    link: Link
-    oneway: Boolean = False
+    link: Link = Field(description="the two ends of the link")
+    oneway: Boolean = Field(default=False, description="restore only from the first node to the second")
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut -= directions(self.link, self.oneway)

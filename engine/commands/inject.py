@@ -26,10 +26,16 @@ class Inject(Command):
     symbol, effect = "corrupted", "fault"
 
     do: Literal["inject"]
-    to: NodeId
-    from_: NodeId = Field(alias="from")
-    message: Name
-    fields: dict[Name, WholeValue] = Field(default={}, max_length=32)
+    to: NodeId = Field(description="the receiver")
+    from_: NodeId = Field(
+        alias="from", description="a neighbour of the receiver, which seems to be the sender"
+    )
+    message: Name = Field(description="the name of one of the protocol's messages")
+    fields: dict[Name, WholeValue] = Field(
+        default={},
+        max_length=32,
+        description="values by field name; a field left out has its lowest value that is not negative, or an empty list",
+    )
 
     @property
     def corrupts(self) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Literal, NamedTuple, TypeVar
 
-from pydantic import model_validator
+from pydantic import Field, model_validator
 
 from engine.commands.command import Command, Wording
 from engine.commands.fail_link import directions
@@ -32,9 +32,14 @@ class SetLoss(Command):
     symbol, effect = "loss", "fault"
 
     do: Literal["set-loss"]
-    loss: Fraction
-    link: Link | None = None
-    oneway: Boolean = False
+    loss: Fraction = Field(
+        description="the probability that a receiver misses a frame; it replaces the radio's `loss`"
+    )
+    link: Link | None = Field(
+        default=None,
+        description="only on this link; default: everywhere, and what was set for single links is forgotten",
+    )
+    oneway: Boolean = Field(default=False, description="only from the first node of `link` to the second")
 
     @model_validator(mode="after")
     def _way(self) -> SetLoss:
@@ -66,11 +71,15 @@ class LossBurst(Command):
     symbol, effect = "loss", "fault"
 
     do: Literal["loss-burst"]
-    loss: Fraction
-    duration_s: Duration
-    link: Link | None = None
-    oneway: Boolean = False
-    nodes: NodeChoice | None = None
+    loss: Fraction = Field(
+        description="the probability that a receiver misses a frame; a higher loss that is in effect stays"
+    )
+    duration_s: Duration = Field(description="how long the burst lasts")
+    link: Link | None = Field(default=None, description="only on this link")
+    oneway: Boolean = Field(default=False, description="only from the first node of `link` to the second")
+    nodes: NodeChoice | None = Field(
+        default=None, description="instead of `link`: only on the links of these nodes, both ways"
+    )
 
     @model_validator(mode="after")
     def _one_place(self) -> LossBurst:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal
 
+from pydantic import Field
+
 from engine.commands.command import Command, Menu, Wording
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Coordinate, NodeId
@@ -24,9 +26,9 @@ class MoveNode(Command):
     menu = Menu("node", "m", when="router")
 
     do: Literal["move-node"]
-    node: NodeId
-    x: Coordinate
-    y: Coordinate
+    node: NodeId = Field(description="the node; not one that walks")
+    x: Coordinate = Field(description="its new position; in metres where the network has them")
+    y: Coordinate = Field(description="grows downwards, as on a screen")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         super().check_network(registry, path)

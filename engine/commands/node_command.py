@@ -14,7 +14,7 @@ from engine.networks.node_choice import NodeChoice
 class NodeCommand(Command):
     """It has either `node` or `nodes`."""
 
-    node: NodeId | None = None
+    node: NodeId | None = Field(default=None, description="the node; give either this or `nodes`")
     nodes: NodeChoice | None = Field(default=None, description="instead of `node`: several")
 
     @model_validator(mode="after")

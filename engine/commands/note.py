@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Annotated, Literal
 
+from pydantic import Field
+
 from engine.commands.command import Command, Wording
 from engine.documents.field_types import Text
 
@@ -22,7 +24,7 @@ class Note(Command):
     symbol, effect = "halt", "none"
 
     do: Literal["note"]
-    text: Annotated[str, Text(300, shortest=1)]
+    text: Annotated[str, Text(300, shortest=1)] = Field(description="the remark, which the event log shows")
 
     def apply(self, simulation: Simulation, index: int) -> None:
         pass

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal
 
+from pydantic import Field
+
 from engine.commands.command import Command, Wording
 from engine.networks.node_choice import NodeChoice
 
@@ -20,7 +22,7 @@ class Partition(Command):
     symbol, effect = "cross", "fault"
 
     do: Literal["partition"]
-    nodes: NodeChoice
+    nodes: NodeChoice = Field(description="the nodes on one side of the cut")
 
     def follow(self, registry: NodeRegistry) -> None:
         inside = set(self.node_ids)

@@ -27,7 +27,9 @@ class Plant(Command):
     symbol, effect = "cross", "fault"
 
     do: Literal["plant"]
-    fault: Literal["one-way-link", "silent-node", "wrong-table"]
+    fault: Literal["one-way-link", "silent-node", "wrong-table"] = Field(
+        description="a link fails one way, a node fails, or the layer with a node's routing table is corrupted"
+    )
     where: tuple[NodeId, ...] = Field(description="a node; of a link, the sender and who no longer hears it")
 
     @model_validator(mode="after")

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Annotated, Literal
 
+from pydantic import Field
+
 from engine.commands.command import Menu, Wording
 from engine.commands.request import Request
 from engine.documents.field_types import Text
@@ -26,7 +28,10 @@ class Publish(Request):
     menu = Menu("node", "p", when="works")
 
     do: Literal["publish"]
-    data: Annotated[str, Text(1_000)] = ""
+    data: Annotated[str, Text(1_000)] = Field(
+        default="",
+        description="a text that the report keeps with the publication; it changes no frame's size",
+    )
 
     def number(self, simulation: Simulation) -> int:
         return simulation.topics.event(self.about)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal
 
+from pydantic import Field
+
 from engine.commands.command import Command, Menu, Wording
 from engine.commands.fail_node import FailNode
 from engine.core.errors import ScenarioError
@@ -24,7 +26,7 @@ class RemoveNode(Command):
     menu = Menu("node", "delete")
 
     do: Literal["remove-node"]
-    node: NodeId
+    node: NodeId = Field(description="the node; not the last one of the network")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         super().check_network(registry, path)

@@ -31,9 +31,14 @@ class Request(Command):
 
     service = True
 
-    node: NodeId
-    channel: Name | None = None
-    content: Content | None = Field(default=None, description="attributes, in place of a channel")
+    node: NodeId = Field(description="the node whose application asks")
+    channel: Name | None = Field(
+        default=None, description="the name of the channel; give either this or `content`"
+    )
+    content: Content | None = Field(
+        default=None,
+        description="instead of `channel`: attributes and their values, for protocols with subscriptions by content",
+    )
 
     @model_validator(mode="before")
     @classmethod

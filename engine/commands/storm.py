@@ -49,9 +49,9 @@ class Storm(Command):
     symbol, effect = "storm", "fault"
 
     do: Literal["storm"]
-    duration_s: Duration
+    duration_s: Duration = Field(description="how long the storm lasts")
     seed: Annotated[int, WholeNumber(0, MAX_SEED)] | None = Field(
-        default=None, description="default: the scenario's"
+        default=None, description="the seed of its random choices; default: the scenario's"
     )
     nodes: NodeChoice | None = Field(default=None, description="whom it hits, with their links; default: all")
     link_flaps_per_s: Rate = Field(default=0.0, description="a link fails and works again after a while")

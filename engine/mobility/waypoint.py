@@ -57,9 +57,9 @@ class Waypoint(Mobility):
     speed_m_per_s: Annotated[float | tuple[float, float], _Speed()] = Field(
         description="one speed, or the slowest and the fastest: each leg has its own"
     )
-    pause_s: Time = Field(default=0.0, description="at every place")
-    width_m: Metres = Field(description="of the field, which begins at 0, 0")
-    height_m: Metres
+    pause_s: Time = Field(default=0.0, description="the rest at every place")
+    width_m: Metres = Field(description="the width of the field, which begins at 0, 0")
+    height_m: Metres = Field(description="the height of the field")
     nodes: NodeChoice = Field(
         default=REST, description="who walks: a number of nodes, a share, a list, or the beginning of ids"
     )

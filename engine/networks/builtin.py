@@ -83,10 +83,16 @@ class Builtin(Source):
     title = "Built-in"
 
     kind: Literal["builtin"]
-    name: Annotated[str, Text(MAX_ID, 1, printable=True)]
-    range_m: Metres | None = Field(default=None, description="for the networks that have positions only")
+    name: Annotated[str, Text(MAX_ID, 1, printable=True)] = Field(
+        description="which of the built-in networks"
+    )
+    range_m: Metres | None = Field(
+        default=None,
+        description="the radio range; required for the networks that have positions only, refused for the others",
+    )
     n: Annotated[int, WholeNumber(1, MAX_NODES)] | None = Field(
-        default=None, description="only so many of its nodes, drawn by the seed; for the same networks"
+        default=None,
+        description="only so many of its nodes, drawn by the seed; for the networks that have positions only",
     )
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:

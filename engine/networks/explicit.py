@@ -18,11 +18,13 @@ from engine.networks.source import Source
 class NodeSpec(Part):
     """One node of an explicit network; without x and y it is given a place."""
 
-    id: NodeId
+    id: NodeId = Field(description='how links and commands name the node; unique, and not "*"')
     name: Annotated[str, Text(200, printable=True)] | None = Field(
         default=None, description="what people call it, where that is not the id"
     )
-    x: Coordinate | None = None
+    x: Coordinate | None = Field(
+        default=None, description="its position, in metres with `range_m`; give both x and y, or neither"
+    )
     y: Coordinate | None = Field(default=None, description="grows downwards, as on a screen")
     z: Coordinate | None = Field(
         default=None, description="height in metres; counts only where links follow from a range"
@@ -41,8 +43,12 @@ class Explicit(Source):
     title = "Written down"
 
     kind: Literal["explicit"]
-    nodes: tuple[NodeSpec, ...] = Field(min_length=1, max_length=MAX_NODES)
-    links: tuple[Link, ...] = Field(default=(), max_length=MAX_LINKS)
+    nodes: tuple[NodeSpec, ...] = Field(min_length=1, max_length=MAX_NODES, description="the nodes, in order")
+    links: tuple[Link, ...] = Field(
+        default=(),
+        max_length=MAX_LINKS,
+        description="pairs of node ids, each link once; a link works both ways",
+    )
     range_m: Metres | None = Field(
         default=None, description="links follow from positions in metres; then give no links"
     )

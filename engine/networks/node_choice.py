@@ -22,7 +22,7 @@ SHARE = Number(0, 1, open_low=True)
 class ShareOfNodes(Part):
     """A share of the nodes to choose from, rounded to the nearest whole number, at least one."""
 
-    share: Annotated[float, SHARE]
+    share: Annotated[float, SHARE] = Field(description="1 means all of them")
 
     def count(self, nodes: int) -> int:
         """How many of so many nodes are meant."""

@@ -59,17 +59,22 @@ class Geometric(Source):
     metric, random = True, True
 
     kind: Literal["geometric"]
-    n: NodeCount | None = None
+    n: NodeCount | None = Field(default=None, description="how many nodes")
     groups: dict[GroupName, NodeCount] | None = Field(
         default=None,
         min_length=1,
         max_length=100,
-        description="instead of n: nodes by the beginning of their ids",
+        description="instead of n: how many nodes, by the beginning of their ids",
     )
     mean_degree: Degree | None = Field(default=None, description="links per node, on average")
-    range_m: Metres | None = None
+    range_m: Metres | None = Field(
+        default=None, description="instead of the mean degree: nodes up to this far apart are linked"
+    )
     side_m: Metres = Field(default=1000.0, description="side of the square")
-    allow_disconnected: Boolean = False
+    allow_disconnected: Boolean = Field(
+        default=False,
+        description="take the first network drawn; otherwise draw until one is connected, unless nodes walk",
+    )
 
     @property
     def count(self) -> int:
@@ -136,9 +141,11 @@ class Gnp(Source):
     random = True
 
     kind: Literal["gnp"]
-    n: NodeCount
+    n: NodeCount = Field(description="how many nodes")
     mean_degree: Degree = Field(description="links per node, on average")
-    allow_disconnected: Boolean = False
+    allow_disconnected: Boolean = Field(
+        default=False, description="take the first network drawn; otherwise draw until one is connected"
+    )
 
     @model_validator(mode="after")
     def _possible(self) -> Gnp:

@@ -6,7 +6,7 @@ import math
 from dataclasses import replace
 from typing import Annotated, Literal
 
-from pydantic import model_validator
+from pydantic import Field, model_validator
 
 from engine.core.rng import Stream
 from engine.documents.field_types import NetworkSize, NodeCount, invalid
@@ -25,7 +25,7 @@ class Line(Source):
     presets = (Preset("Line", "Nodes in a row: the deepest tree.", {"n": 20}),)
 
     kind: Literal["line"]
-    n: NodeCount
+    n: NodeCount = Field(description="how many nodes")
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """See Source."""
@@ -39,7 +39,7 @@ class Ring(Source):
     presets = (Preset("Circle", "Nodes in a circle: one link too many for a tree.", {"n": 24}),)
 
     kind: Literal["ring"]
-    n: Annotated[int, NetworkSize(3)]
+    n: Annotated[int, NetworkSize(3)] = Field(description="how many nodes")
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """See Source."""
@@ -54,7 +54,7 @@ class Star(Source):
     presets = (Preset("Star", "One centre and leaves: the flattest tree.", {"n": 24}),)
 
     kind: Literal["star"]
-    n: Annotated[int, NetworkSize(2)]
+    n: Annotated[int, NetworkSize(2)] = Field(description="how many nodes, with the centre")
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """See Source."""
@@ -74,9 +74,11 @@ class Grid(Source):
     )
 
     kind: Literal["grid"]
-    rows: NodeCount | None = None
-    cols: NodeCount | None = None
-    n: NodeCount | None = None
+    rows: NodeCount | None = Field(default=None, description="how many rows")
+    cols: NodeCount | None = Field(default=None, description="how many nodes in a row")
+    n: NodeCount | None = Field(
+        default=None, description="instead of rows and columns: how many nodes; the last row may be shorter"
+    )
 
     @model_validator(mode="after")
     def _size(self) -> Grid:
@@ -113,8 +115,12 @@ class Zones(Source):
     )
 
     kind: Literal["zones"]
-    Z: Annotated[int, NetworkSize(1, "zones a side", lambda: math.isqrt(most_nodes()))]
-    clients: Annotated[int, NetworkSize(0)] = 0
+    Z: Annotated[int, NetworkSize(1, "zones a side", lambda: math.isqrt(most_nodes()))] = Field(
+        description="how many zones along each side"
+    )
+    clients: Annotated[int, NetworkSize(0)] = Field(
+        default=0, description="how many clients, each in a random zone"
+    )
 
     @model_validator(mode="after")
     def _size(self) -> Zones:

@@ -36,7 +36,10 @@ class IdealRadio(Radio):
     )
 
     kind: Literal["ideal"] = "ideal"
-    delay_s: Annotated[float, Number(0.0001, 10, "seconds")] = 0.01
+    delay_s: Annotated[float, Number(0.0001, 10, "seconds")] = Field(
+        default=0.01,
+        description="the time that a frame takes over a link; the shortest, where the order is not fifo",
+    )
     order: Order = Field(
         default="fifo",
         description="Frames arrive in the order they were sent, or as an unfair scheduler likes, within worst_delay_s.",

@@ -33,8 +33,12 @@ class LogDistance(Propagation):
     )
 
     kind: Literal["log-distance"]
-    path_loss_db: Annotated[float, Number(0.0, 150.0, "dB")] = Field(default=55.0, description="at one metre")
-    exponent: Annotated[float, Number(1.0, 8.0)] = 2.4
+    path_loss_db: Annotated[float, Number(0.0, 150.0, "dB")] = Field(
+        default=55.0, description="the power lost over the first metre"
+    )
+    exponent: Annotated[float, Number(1.0, 8.0)] = Field(
+        default=2.4, description="path loss exponent: ten times the distance loses 10 · exponent dB more"
+    )
 
     def loss_db(self, squared_m: Any, number: ModuleType) -> Any:
         """See Propagation: exponent · 10 · log₁₀ of the distance, from its square."""

@@ -27,8 +27,10 @@ class Measured(Radio):
     protocol_hints = ProtocolHints(1.0, 6.0, {"quality_in": 0.7, "quality_out": 0.2})
 
     kind: Literal["measured"]
-    loss: Fraction = Field(default=0.0, description="at least, also where less was measured")
-    delay_s: Annotated[float, Number(0.0001, 10, "seconds")] = 0.01
+    loss: Fraction = Field(default=0.0, description="the least loss of a link, also where less was measured")
+    delay_s: Annotated[float, Number(0.0001, 10, "seconds")] = Field(
+        default=0.01, description="the time that a frame takes over a link"
+    )
     retries: Annotated[int, WholeNumber(0, 100)] = Field(
         default=3, description="send a message to one neighbour again this often when it was lost"
     )

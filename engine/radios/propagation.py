@@ -63,14 +63,25 @@ class Propagation(SharedMedium):
     needs_metres = True
     protocol_hints = ProtocolHints(4.0, 10.0, {"quality_in": 0.7, "quality_out": 0.4})
 
-    tx_dbm: Power = 0.0
-    shadowing_db: Decibels = Field(default=4.0, description="standard deviation, fixed for a pair of places")
-    fading_db: Decibels = Field(default=0.0, description="standard deviation, anew every coherence time")
-    coherence_s: Annotated[float, Number(0.01, 1e6, "seconds")] = 10.0
-    noise_dbm: Power = -100.0
-    sensitivity_dbm: Power = -95.0
-    carrier_sense_dbm: Power = -95.0
-    bandwidth_hz: Annotated[float, Number(1.0, 1e9, "hertz")] = 194_000.0
+    tx_dbm: Power = Field(default=0.0, description="the power with which every node sends")
+    shadowing_db: Decibels = Field(
+        default=4.0, description="standard deviation of the shadowing, which is fixed for a pair of places"
+    )
+    fading_db: Decibels = Field(
+        default=0.0, description="standard deviation of the fading, which is drawn anew every coherence time"
+    )
+    coherence_s: Annotated[float, Number(0.01, 1e6, "seconds")] = Field(
+        default=10.0, description="how long the fading of a link stays the same"
+    )
+    noise_dbm: Power = Field(default=-100.0, description="the noise floor at every receiver")
+    sensitivity_dbm: Power = Field(default=-95.0, description="a weaker frame is not received")
+    carrier_sense_dbm: Power = Field(
+        default=-95.0, description="the medium is busy from this received power on"
+    )
+    bandwidth_hz: Annotated[float, Number(1.0, 1e9, "hertz")] = Field(
+        default=194_000.0,
+        description="the noise bandwidth; the more of it per bit rate, the fewer bit errors",
+    )
 
     def loss_db(self, squared_m: Any, number: ModuleType) -> Any:
         """The power lost over a distance, given by its square (m², at least 1).

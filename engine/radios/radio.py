@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeAlias
 
+from pydantic import Field
+
 from engine.core.medium import Medium
 from engine.documents.field_types import Fraction
 from engine.documents.variant import Variant
@@ -33,7 +35,7 @@ class Radio(Variant):
     """A radio model. The defaults here are those of a radio that uses the links of the network as they are."""
 
     kind: str
-    loss: Fraction = 0.0
+    loss: Fraction = Field(default=0.0, description="the probability that a receiver misses a frame")
 
     shares_medium: ClassVar[bool] = False
     """Whether frames can disturb each other, so that each node has to find out which links are good."""

@@ -20,16 +20,21 @@ class SharedMedium(Radio):
     shares_medium = True
     sample_s = 0.5  # little settles faster, and links come and go
 
-    loss: Fraction = Field(default=0.0, description="besides what the medium loses")
-    bitrate_bps: Annotated[float, Number(1_000.0, 1e9, "bits a second")] = 250_000.0
+    loss: Fraction = Field(
+        default=0.0,
+        description="the probability that a receiver misses a frame, besides what the medium loses",
+    )
+    bitrate_bps: Annotated[float, Number(1_000.0, 1e9, "bits a second")] = Field(
+        default=250_000.0, description="sets how long a frame is on the air"
+    )
     overhead_bytes: Annotated[int, WholeNumber(0, 1_000, "bytes")] = Field(
-        default=17, description="of every frame: preamble, header, check sum"
+        default=17, description="added to every frame: preamble, header, check sum"
     )
     field_bytes: Annotated[int, WholeNumber(0, 64, "bytes")] = Field(
-        default=2, description="of every number in it"
+        default=2, description="the size of every number in a frame"
     )
     payload_bytes: Annotated[int, WholeNumber(0, 10_000, "bytes")] = Field(
-        default=20, description="of a publication's data"
+        default=20, description="the size of a publication's data"
     )
     carrier_sense: Boolean = Field(default=True, description="listen before sending (CSMA)")
     jitter_s: Seconds = Field(default=0.01, description="wait up to this long before every frame")
@@ -43,8 +48,10 @@ class SharedMedium(Radio):
     retries: Annotated[int, WholeNumber(0, 100)] = Field(
         default=3, description="send a frame again this often when no ACK comes"
     )
-    ack_bytes: Annotated[int, WholeNumber(1, 1_000, "bytes")] = 11
-    turnaround_s: Seconds = Field(default=0.000192, description="between a frame and its ACK")
+    ack_bytes: Annotated[int, WholeNumber(1, 1_000, "bytes")] = Field(
+        default=11, description="the size of an ACK without its preamble"
+    )
+    turnaround_s: Seconds = Field(default=0.000192, description="the pause between a frame and its ACK")
     queue: Annotated[int, WholeNumber(1, 10_000)] = Field(
         default=64, description="frames that a node keeps waiting"
     )

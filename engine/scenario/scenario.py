@@ -28,34 +28,57 @@ from engine.radios.registry import AnyRadio
 from engine.scenario.workload import Workload
 
 
+def _without_description(schema: dict[str, JsonValue]) -> None:
+    """For a field whose JSON schema a test pins exactly. The reference in the docs still shows its description."""
+    del schema["description"]
+
+
 class ProtocolChoice(Part):
     """Which protocol runs, and its parameters; the protocol's own declaration checks those."""
 
-    name: Name
-    params: dict[Name, JsonValue] = Field(default={}, max_length=100)
+    name: Name = Field(description="the name of a protocol, as `ringcast protocols` lists it")
+    params: dict[Name, JsonValue] = Field(
+        default={}, max_length=100, description="values by parameter name; the others keep their defaults"
+    )
 
 
 class Variant(Part):
     """What a run that is compared with the document's own has instead: its protocol, its radio, or both."""
 
-    protocol: ProtocolChoice | None = None
-    radio: AnyRadio | None = None
+    protocol: ProtocolChoice | None = Field(
+        default=None, description="its protocol; default: the document's own"
+    )
+    radio: AnyRadio | None = Field(default=None, description="its radio; default: the document's own")
 
 
 class Scenario(Part):
     """A scenario document, version 1."""
 
-    version: Literal[1]
-    name: Annotated[str, Text(200)] = ""
-    seed: Annotated[int, WholeNumber(0, MAX_SEED)] = 1
-    topology: Topology
-    clients: Clients | None = None
-    radio: AnyRadio = IdealRadio()
-    mobility: AnyMobility = Static()
-    protocol: ProtocolChoice
-    workload: Workload | None = None
-    events: tuple[AnyCommand, ...] = Field(default=(), max_length=MAX_EVENTS)
-    duration_s: Annotated[float, Number(0, MAX_TIME_S, "seconds", open_low=True)]
+    version: Literal[1] = Field(description="the version of the document's format")
+    name: Annotated[str, Text(200)] = Field(
+        default="", description="a title for people; it does not change the run"
+    )
+    seed: Annotated[int, WholeNumber(0, MAX_SEED)] = Field(
+        default=1,
+        description="every random choice follows from it: network, timers, losses, traffic and faults",
+        json_schema_extra=_without_description,
+    )
+    topology: Topology = Field(description="the nodes and links at the start")
+    clients: Clients | None = Field(default=None, description="further nodes, each attached to a router")
+    radio: AnyRadio = Field(default=IdealRadio(), description="how frames travel, and which are lost")
+    mobility: AnyMobility = Field(default=Static(), description="how nodes move by themselves")
+    protocol: ProtocolChoice = Field(description="what every node runs")
+    workload: Workload | None = Field(
+        default=None, description="random subscriptions and publications, besides those in `events`"
+    )
+    events: tuple[AnyCommand, ...] = Field(
+        default=(),
+        max_length=MAX_EVENTS,
+        description="the commands; they play in the order of time, equal times as written",
+    )
+    duration_s: Annotated[float, Number(0, MAX_TIME_S, "seconds", open_low=True)] = Field(
+        description="the virtual time at which a run ends on the command line and in a sweep"
+    )
     compare: tuple[Variant, ...] = Field(
         default=(), max_length=3, description="runs that a session plays beside its own"
     )

@@ -35,16 +35,18 @@ class Workload(Part):
     """
 
     publishers: NodeChoice = Field(
-        default=1, description="number of nodes, share of all nodes, a list, or the beginning of ids"
+        default=1, description="who publishes: a number of nodes, a share, a list, or the beginning of ids"
     )
-    subscribers: NodeChoice = Field(default=1, description="the same; a node may be both")
-    channels: Annotated[int, WholeNumber(1, MAX_CHANNELS)] = Field(default=1, description="named c1, c2, …")
+    subscribers: NodeChoice = Field(default=1, description="who subscribes; a node may also publish")
+    channels: Annotated[int, WholeNumber(1, MAX_CHANNELS)] = Field(
+        default=1, description="how many channels; they are named c1, c2, …"
+    )
     content: Attributes | None = Field(
         default=None,
         description="instead of channels: attributes, each with how many values it has, a list of them, or a range",
     )
     attributes: Annotated[int, WholeNumber(1, MAX_ATTRIBUTES)] = Field(
-        default=1, description="how many of them a filter names"
+        default=1, description="how many attributes of the content a filter names"
     )
     zipf: Annotated[float, Number(0, 10)] = Field(
         default=0.0,
@@ -54,16 +56,19 @@ class Workload(Part):
         default=1, description="different channels or filters of each subscriber"
     )
     subscribe_s: Time = Field(default=0.0, description="when the subscribers subscribe")
-    publications: Literal["poisson", "periodic"] = "poisson"
-    rate_per_s: Annotated[float, Number(0, 1_000, "a second", open_low=True)] = Field(
-        default=0.1, description="of each publisher"
+    publications: Literal["poisson", "periodic"] = Field(
+        default="poisson", description="at random times, or periodic from a random moment of the first period"
     )
-    start_s: Time = Field(default=30.0, description="no publication before")
+    rate_per_s: Annotated[float, Number(0, 1_000, "a second", open_low=True)] = Field(
+        default=0.1, description="how often each publisher publishes"
+    )
+    start_s: Time = Field(default=30.0, description="when publications begin")
     end_s: Time | None = Field(
-        default=None, description="no publication or change after; default: duration_s"
+        default=None, description="when publications and churn end; default: duration_s"
     )
     churn_per_s: Annotated[float, Number(0, 1_000, "a second")] = Field(
-        default=0.0, description="in the whole network: a subscription ends, and another node takes it up"
+        default=0.0,
+        description="how often, in the whole network, a subscription ends and another node takes it up",
     )
 
     @model_validator(mode="after")
