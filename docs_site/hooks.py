@@ -15,7 +15,18 @@ from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
 from backend.settings import ROOT
-from docs_site import command_line, comparison, demo, figures, lessons, links, listings, promises, systems
+from docs_site import (
+    command_line,
+    comparison,
+    demo,
+    figures,
+    lessons,
+    links,
+    listings,
+    promises,
+    reference,
+    systems,
+)
 from docs_site.markup import SITE
 
 MARKER = re.compile(r"^<!-- generated: (.+) -->$", re.MULTILINE)
@@ -26,6 +37,8 @@ PARTS: dict[str, Callable[..., str]] = {
     "lessons": lessons.overview,
     "promise-meanings": promises.meanings,
     "promises": promises.overview,
+    "report": reference.report,
+    "scenario": reference.scenario,
     "sources": systems.sources,
     "systems": systems.overview,
     "weaknesses": promises.weaknesses,

@@ -1,0 +1,98 @@
+"""The reference of the scenario document and the run report, from their models."""
+
+from inspect import cleandoc
+from types import NoneType
+from typing import get_args, get_origin
+
+from backend.http.run_report import Report
+from docs_site.field_table import Links, Model, default, fields, meaning, models
+from docs_site.markup import blocks, plain, table
+from engine.scenario.scenario import Scenario
+
+TAGS = ("kind", "do")
+"""The fields that tell the kinds of a part apart."""
+MANY_ROWS = 8
+"""A kind that has so many fields of an earlier kind, and all of them, links there."""
+
+SECTIONS: Links = {
+    model: f"see [`{name}`](#{name})"
+    for name, field in reversed(fields(Scenario).items())  # `compare` repeats earlier parts
+    for model in models(field)
+}
+
+
+def scenario(name: str = "") -> str:
+    """The table of the document's own fields; with a name, the section of that field."""
+    if not name:
+        return _table(_rows(Scenario))
+    kinds = models(fields(Scenario)[name])
+    if len(kinds) == 1:
+        return _table(_rows(kinds[0]))
+    return blocks(_index(kinds), *(_kind(kind, kinds[:k]) for k, kind in enumerate(kinds)))
+
+
+def report() -> str:
+    """A table for the report, and a section for each kind of object in it."""
+    return _report_tables(Report, "")
+
+
+def _tag(kind: Model) -> str:
+    """What `kind` or `do` says in a document."""
+    return next(str(get_args(field.annotation)[0]) for name, field in fields(kind).items() if name in TAGS)
+
+
+def _index(kinds: list[Model]) -> str:
+    return " · ".join(f"[`{tag}`](#{tag})" for tag in map(_tag, kinds))
+
+
+def _kind(kind: Model, earlier: list[Model]) -> str:
+    rows, inherited = _rows(kind), ""
+    for other in earlier:
+        if len(shared := _rows(other)) >= MANY_ROWS and set(shared) <= set(rows):
+            rows = [row for row in rows if row not in shared]
+            inherited = f"It has all fields of [`{_tag(other)}`](#{_tag(other)}), and these:"
+    entries = [
+        blocks(f"An entry of `{name}`:", _table(_rows(model)))
+        for name, field in fields(kind).items()
+        for model in models(field)
+    ]
+    return blocks(f"### `{_tag(kind)}`", _summary(kind), inherited, _table(rows), *entries)
+
+
+def _rows(model: Model) -> list[tuple[str, str, str]]:
+    """Without the tag, which is the heading, and without `t`, which the page explains once for all commands."""
+    return [
+        (f"`{name}`", default(field), meaning(field, SECTIONS))
+        for name, field in fields(model).items()
+        if name not in (*TAGS, "t")
+    ]
+
+
+def _table(rows: list[tuple[str, str, str]]) -> str:
+    return table(("field", "default", "meaning and values"), rows)
+
+
+def _summary(model: Model) -> str:
+    return blocks(*map(plain, cleandoc(model.__doc__ or "").split("\n\n")))
+
+
+def _report_tables(model: Model, path: str) -> str:
+    rows, sections = [], []
+    for name, field in fields(model).items():
+        links = {}
+        for inner in models(field):
+            inner_path = f"{path}.{name}".lstrip(".") + _step(field.annotation)
+            anchor = f"report-{inner.__name__.removeprefix('Reported').lower()}"
+            links[inner] = f"see [`{name}`](#{anchor})"
+            heading = f"### `{inner_path}` {{#{anchor}}}"
+            sections.append(blocks(heading, _summary(inner), _report_tables(inner, inner_path)))
+        rows.append((f"`{name}`", meaning(field, links)))
+    return blocks(table(("field", "meaning and values"), rows), *sections)
+
+
+def _step(annotation: object) -> str:
+    """How a path goes on into a value: `[]` for each entry of a list, `.*` for each value of an object."""
+    if NoneType in get_args(annotation):
+        annotation = get_args(annotation)[0]
+    origin = get_origin(annotation)
+    return "[]" if origin is list else ".*" if origin is dict else ""

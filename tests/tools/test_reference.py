@@ -1,0 +1,163 @@
+"""The reference of scenario and report: it lists all that is declared and reported, and its examples play."""
+
+import json
+import re
+from types import SimpleNamespace
+from typing import get_args
+
+import pytest
+
+from backend.http.run_report import Report
+from docs_site import hooks
+from engine.commands.command import Command
+from engine.core.trace import REASONS
+from engine.documents import content
+from engine.documents.field_types import Time
+from engine.radios.ideal import ORDERS
+from engine.registry import PROTOCOLS
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from engine.scenario.schemas import schema
+from tools.console import ROOT
+
+WRITTEN = (ROOT / "docs" / "reference.md").read_text("utf-8")
+PAGE = hooks.on_page_markdown(WRITTEN, SimpleNamespace(file=SimpleNamespace(src_uri="reference.md")))
+
+
+def sections(markdown):
+    """The text below each heading."""
+    _, *pieces = re.split(r"^#+ (.+?)(?: \{#.+\})?$", markdown, flags=re.MULTILINE)
+    return dict(zip(pieces[::2], pieces[1::2], strict=True))
+
+
+SECTIONS, REPORT = map(sections, re.split(r"(?=## The run report)", PAGE))
+
+SCHEMA = schema("scenario")
+PLACES = {
+    "Clients": "`clients`",
+    "NodeSpec": "`explicit`",
+    "ProtocolChoice": "`protocol`",
+    "Variant": "`compare`",
+    "Workload": "`workload`",
+}
+"""The sections of the objects that have no `kind` or `do`."""
+
+
+def rows(text):
+    """The further cells of a section's rows, by field."""
+    return {m[1]: m[2].split(" | ") for m in re.finditer(r"^\| `(.+?)` \| (.+) \|$", text, re.M)}
+
+
+def check_listed(definition, heading):
+    found = rows(SECTIONS[heading])
+    if inherited := re.search(r"all fields of \[(`.+?`)\]", SECTIONS[heading]):
+        found |= rows(SECTIONS[inherited[1]])
+    for name, field in definition["properties"].items():
+        if name not in ("kind", "do", "t"):
+            default, text = found[name]
+            assert re.fullmatch(r"\w.+<br><small>.+</small>", text), f"{name} needs a description"
+            assert (default == "required") == (name in definition.get("required", ()))
+            if isinstance(field.get("default"), bool | int | float | str):
+                assert json.loads(default.strip("`")) == field["default"]
+
+
+def play(document):
+    run = Run(load_scenario(document))
+    run.advance(run.scenario.duration_s)
+    return run_report(run)
+
+
+def test_every_field_of_the_document_is_listed():
+    check_listed(SCHEMA, "The scenario")
+
+
+@pytest.mark.parametrize("name", sorted(SCHEMA["$defs"].keys() - {"JsonValue", "ShareOfNodes"}))
+def test_every_command_kind_and_part_is_listed_with_its_fields(name):
+    definition = SCHEMA["$defs"][name]
+    tag = definition["properties"].get("kind") or definition["properties"].get("do")
+    heading = f"`{tag['const']}`" if tag else PLACES[name]
+    assert re.match(r"\s*[\w\[]", SECTIONS[heading]), f"{name} needs a docstring"
+    check_listed(definition, heading)
+
+
+@pytest.mark.parametrize(
+    ("heading", "field", "values"),
+    [
+        ("`ideal`", "delay_s", "a number from 0.0001 to 10 (seconds)"),
+        ("`log-distance`", "tx_dbm", "a number from -150 to 50 (dBm)"),
+        ("`grid`", "rows", "a whole number from 1 to 20,000"),
+        ("`plant`", "fault", '`"one-way-link"` or `"silent-node"` or `"wrong-table"`'),
+        ("The scenario", "compare", "a list of up to 3 entries; each: see [`compare`](#compare)"),
+        (
+            "`geometric`",
+            "groups",
+            "an object of 1 to 100 entries; each value: a whole number from 1 to 20,000",
+        ),
+        ("`legitimacy.*`", "since_s", "a number, or `null`"),
+    ],
+)
+def test_a_field_has_its_type_range_and_unit(heading, field, values):
+    assert rows((SECTIONS | REPORT)[heading])[field][-1].endswith(f"<small>{values}</small>")
+
+
+def test_the_written_parts_agree_with_the_code():
+    assert tuple(rows(REPORT["Why messages are dropped"])) == REASONS
+    assert tuple(rows(SECTIONS["`radio`"])) == ORDERS
+    events, seconds = SECTIONS["`events`"], get_args(Time)[1]
+    assert Command.model_fields["t"].metadata == [seconds]
+    assert re.search(r"from 0 to \S+", seconds.allowed())[0] + " seconds" in events
+    assert f"1 to {content.MAX_ATTRIBUTES} attributes, with at most {content.MAX_VALUES} values" in events
+
+
+def reported(value, path=""):
+    """The keys in a report, by the heading of the section that has a table for their object."""
+    if isinstance(value, list):
+        for entry in value:
+            yield from reported(entry, f"{path}[]")
+    elif isinstance(value, dict):
+        heading = f"`{path}`" if path else "The run report"
+        has_table = heading in REPORT
+        for key, inner in value.items():
+            if has_table:
+                yield heading, key
+            yield from reported(inner, f"{path}.{key}".lstrip(".") if has_table else f"{path}.*")
+
+
+def test_the_report_has_exactly_the_listed_fields():
+    found = set()
+    for name in ("psvr", "flooding", "hash", "mft", "aodv"):
+        report = play(
+            {
+                "version": 1,
+                "topology": {"kind": "grid", "n": 6},
+                "protocol": {"name": name},
+                "workload": {"subscribers": 3, "publications": "periodic", "rate_per_s": 0.2},
+                "events": [{"t": 40, "do": "loss-burst", "loss": 0.2, "duration_s": 2}],
+                "duration_s": 50,
+            }
+        )
+        assert Report.model_validate(report).model_dump(by_alias=True) == report
+        assert ("travel" in report) == PROTOCOLS[name].by_content
+        found |= set(reported(report))
+    listed = {
+        (heading, key): cells[-1]
+        for heading, text in REPORT.items()
+        if heading != "Why messages are dropped"
+        for key, cells in rows(text).items()
+    }
+    assert found == listed.keys()
+    assert [field for field, text in listed.items() if text.startswith("<br>")] == []
+
+
+def test_no_two_sections_have_the_same_anchor():
+    anchors = re.findall(r"^#+ (?:.+ \{#(.+)\}|(.+))$", PAGE, re.MULTILINE)
+    assert len(set(anchors)) == len(anchors)
+
+
+@pytest.mark.parametrize(
+    "example", re.findall(r"```json\n(.+?)```", WRITTEN, re.DOTALL), ids=["first", "events"]
+)
+def test_an_example_plays_and_delivers(example):
+    (publication,) = play(example)["publications"]
+    assert publication["expected"] == list(publication["delivered"]) == ["0"]
