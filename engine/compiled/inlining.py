@@ -3,22 +3,56 @@
 numba compiles every function that another one calls on its own as well: it optimises it together with all that it calls,
 and again within each caller. Here only the outermost function ever runs. It is optimised with everything inlined either
 way, so it is as fast. The wrappers that numba makes for callers in C are not needed.
+
+This replaces private methods of numba. With a numba whose internals may differ, everything is compiled plainly.
 """
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from pkgutil import resolve_name
 from typing import Any
 
-from numba.core.codegen import JITCodeLibrary, JITCPUCodegen
-from numba.core.compiler_lock import global_compiler_lock
-from numba.core.lowering import BaseLower
-from numba.core.typing.templates import _OverloadFunctionTemplate
+import numba
 
-_OPTIMISE, _EMIT = JITCodeLibrary._optimize_final_module, JITCodeLibrary._finalize_final_module
-_OPTIMISE_FUNCTIONS = JITCodeLibrary._optimize_functions
-_SET_ENV = JITCPUCodegen.set_env
-_WRAP_FOR_C = BaseLower.create_cfunc_wrapper
-_FIND = _OverloadFunctionTemplate._get_impl
+KNOWN_VERSIONS = ("0.68.",)
+"""Add a version when the tests of the compiled engine pass with it. Under the same names it may do other things."""
+_LIBRARY = "numba.core.codegen:JITCodeLibrary"
+_REPLACED = {
+    "_optimize_functions": _LIBRARY,
+    "_optimize_final_module": _LIBRARY,
+    "_finalize_final_module": _LIBRARY,
+    "set_env": "numba.core.codegen:JITCPUCodegen",
+    "create_cfunc_wrapper": "numba.core.lowering:BaseLower",
+    "_get_impl": "numba.core.typing.templates:_OverloadFunctionTemplate",
+}
+"""Methods, each with its class."""
+_LOCK = "numba.core.compiler_lock:global_compiler_lock"
+
+
+def _find_originals() -> dict[str, Any]:
+    """numba's own methods by name; none if its internals may differ."""
+    if not numba.__version__.startswith(KNOWN_VERSIONS):
+        return {}
+    try:
+        resolve_name(_LOCK)
+        return {method: resolve_name(f"{owner}.{method}") for method, owner in _REPLACED.items()}
+    except (ImportError, AttributeError):
+        return {}
+
+
+_ORIGINALS = _find_originals()
+
+
+def outermost(dispatcher: Any) -> Any:
+    """Let this function of `numba.njit` compile within `only`, and return it. Compiled code cannot call it then."""
+    compile_plainly = dispatcher.compile
+
+    def compile_(signature: Any) -> Any:
+        with only(dispatcher.py_func.__qualname__):
+            return on_large_stack(compile_plainly, signature)
+
+    dispatcher.compile = compile_
+    return dispatcher
 
 
 def on_large_stack(function: Callable[[Any], Any], argument: Any) -> Any:
@@ -37,8 +71,11 @@ on_large_stack.__code__ = on_large_stack.__code__.replace(co_stacksize=1 << 17)
 def only(name: str) -> Iterator[None]:
     """Within this context numba makes machine code only for functions of this name; other threads wait.
 
-    It replaces private functions of numba. Run the tests of the compiled engine after an update of numba.
+    It changes nothing where numba's internals may differ.
     """
+    if not _ORIGINALS:
+        yield
+        return
 
     def optimise_defined(library: Any, module: Any) -> None:
         """numba sets up an optimiser even for a function that is only declared."""
@@ -50,18 +87,18 @@ def only(name: str) -> Iterator[None]:
 
     def optimise_wanted(library: Any) -> None:
         if library.name == name:
-            _OPTIMISE(library)
+            _ORIGINALS["_optimize_final_module"](library)
 
     def emit_wanted(library: Any) -> None:
         if library.name == name:
-            _EMIT(library)
+            _ORIGINALS["_finalize_final_module"](library)
         else:  # only prepare it for linking
             library._finalize_dynamic_globals()
             library._finalized = True
 
     def set_env_if_defined(codegen: Any, place: str, env: Any) -> None:
         if codegen._engine.is_symbol_defined(place):
-            _SET_ENV(codegen, place, env)
+            _ORIGINALS["set_env"](codegen, place, env)
 
     def find_once(template: Any, args: Any, kws: Any) -> Any:
         """numba compiles a function again for callers with other options. Here they differ only in who is inlined."""
@@ -70,19 +107,22 @@ def only(name: str) -> Iterator[None]:
             return template._build_impl(key, args, kws)
         return template._impl_cache[key]
 
-    with global_compiler_lock:
-        JITCodeLibrary._optimize_functions = optimise_defined
-        JITCodeLibrary._optimize_final_module = optimise_wanted
-        JITCodeLibrary._finalize_final_module = emit_wanted
-        JITCPUCodegen.set_env = set_env_if_defined
-        BaseLower.create_cfunc_wrapper = lambda lower: None
-        _OverloadFunctionTemplate._get_impl = find_once
+    replacements = {
+        "_optimize_functions": optimise_defined,
+        "_optimize_final_module": optimise_wanted,
+        "_finalize_final_module": emit_wanted,
+        "set_env": set_env_if_defined,
+        "create_cfunc_wrapper": lambda lower: None,
+        "_get_impl": find_once,
+    }
+    with resolve_name(_LOCK):
+        _set_methods(replacements)
         try:
             yield
         finally:
-            JITCodeLibrary._optimize_functions = _OPTIMISE_FUNCTIONS
-            JITCodeLibrary._optimize_final_module = _OPTIMISE
-            JITCodeLibrary._finalize_final_module = _EMIT
-            JITCPUCodegen.set_env = _SET_ENV
-            BaseLower.create_cfunc_wrapper = _WRAP_FOR_C
-            _OverloadFunctionTemplate._get_impl = _FIND
+            _set_methods(_ORIGINALS)
+
+
+def _set_methods(methods: dict[str, Any]) -> None:
+    for method, function in methods.items():
+        setattr(resolve_name(_REPLACED[method]), method, function)
