@@ -1,6 +1,7 @@
 """Opens the server's SQLite file, also one that is damaged, or on a full disk."""
 
 import logging
+import re
 import sqlite3
 import time
 from collections.abc import Iterator
@@ -15,6 +16,19 @@ log = logging.getLogger("ringcast")
 SCHEMA = 1
 MOST_ROWS_SKIPPED = 2**20
 """A gap in the row numbers that is longer ends the search for readable rows."""
+HAS_STRICT = sqlite3.sqlite_version_info >= (3, 37)
+"""Whether SQLite knows STRICT tables, which check the types of values. An older one reads no file that has any."""
+_STRICT = re.compile(r"\)\s*STRICT(?=\s*(;|$))")
+
+
+class _WithoutStrict(sqlite3.Connection):
+    """A connection that makes ordinary tables where STRICT ones are asked for."""
+
+    def execute(self, sql: str, parameters: Any = (), /) -> sqlite3.Cursor:
+        return super().execute(_STRICT.sub(")", sql), parameters)
+
+    def executescript(self, sql: str, /) -> sqlite3.Cursor:
+        return super().executescript(_STRICT.sub(")", sql))
 
 
 def open_database(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
@@ -46,12 +60,14 @@ def open_database(path: Path, tables: str, check: bool = True) -> sqlite3.Connec
 
 
 def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
-    db = sqlite3.connect(path, timeout=5.0, isolation_level=None, check_same_thread=False)
+    db = _connection(path)
     try:
         version = db.execute("PRAGMA user_version").fetchone()[0]
         if version > SCHEMA:
             allowed = "a database of this version or older; choose another folder, or use the newer Ringcast"
             raise ScenarioError("RINGCAST_DATA", str(path), allowed, "made by a newer Ringcast")
+        if not HAS_STRICT:
+            _drop_strict(db)
         db.execute("PRAGMA journal_mode = WAL")
         db.execute("PRAGMA synchronous = FULL")  # what was confirmed survives a power cut, too
         if check and db.execute("PRAGMA quick_check(1)").fetchone() != ("ok",):
@@ -65,11 +81,31 @@ def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
     return db
 
 
+def _connection(address: Path | str, *, uri: bool = False) -> sqlite3.Connection:
+    kind = sqlite3.Connection if HAS_STRICT else _WithoutStrict
+    return sqlite3.connect(
+        address, timeout=5.0, isolation_level=None, check_same_thread=False, factory=kind, uri=uri
+    )
+
+
+def _drop_strict(db: sqlite3.Connection) -> None:
+    """Make the STRICT tables of a newer SQLite ordinary ones. Their rows are stored in the same way."""
+    db.execute("PRAGMA writable_schema = ON")  # reads also a schema that it cannot parse
+    tables = db.execute("SELECT name, sql FROM sqlite_master WHERE type = 'table'").fetchall()
+    if strict := [(_STRICT.sub(")", sql), name) for name, sql in tables if _STRICT.search(str(sql))]:
+        db.execute("BEGIN IMMEDIATE")
+        version = db.execute("PRAGMA schema_version").fetchone()[0]
+        db.executemany("UPDATE sqlite_master SET sql = ? WHERE type = 'table' AND name = ?", strict)
+        db.execute(f"PRAGMA schema_version = {version + 1}")  # every connection reads the schema again
+        db.execute("COMMIT")
+    db.execute("PRAGMA writable_schema = OFF")
+
+
 def open_on_full_disk(path: Path, tables: str) -> sqlite3.Connection:
     """What the last server left, to be read only; an empty database in memory if there is nothing."""
     uri = f"{path.absolute().as_uri()}?immutable=1"  # needs no further file
     for address in (uri, ":memory:"):
-        db = sqlite3.connect(address, uri=True, isolation_level=None, check_same_thread=False)
+        db = _connection(address, uri=True)
         try:
             db.executescript(tables)  # writes nothing if they are there
             break
