@@ -1,13 +1,20 @@
 """What differs between Linux, macOS and Windows for the user. The page without a server imports this, too."""
 
+import os
 import sys
+
+NO_SPARK = "needs Spark, which Ringcast runs only on Linux and macOS: on Windows, install Ringcast in WSL"
+
+
+def cores() -> int:
+    """The number of cores that this process may use."""
+    if sys.platform == "linux":
+        count = len(os.sched_getaffinity(0))
+    else:
+        count = os.cpu_count() or 1
+    return count
 
 
 def spark_problem() -> str | None:
     """Why Spark cannot run on this system, as the rest of a sentence about a command; None if it can."""
-    if sys.platform == "win32":
-        return (
-            "needs Spark, which needs Hadoop's winutils on Windows and is not supported there: "
-            "run Ringcast in WSL (wsl --install), on Linux or on macOS"
-        )
-    return None
+    return NO_SPARK if sys.platform == "win32" else None

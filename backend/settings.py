@@ -4,6 +4,7 @@ Beyond a limit, clients get an error: HTTP 413, 422, 429 or 503, or an `error` m
 """
 
 import os
+import sys
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Self
@@ -19,9 +20,19 @@ BUILT = ROOT / "backend" / "built"
 
 
 def default_data() -> Path:
-    """Where a server keeps its database: the user's data folder (XDG), outside the source tree."""
+    """Where a server keeps its database: the user's data folder, outside the source tree.
+
+    Up to 2.1 that was the XDG folder on every system, so macOS and Windows keep to it where it exists.
+    """
     base = os.environ.get("XDG_DATA_HOME") or ""
-    return (Path(base) if base.startswith("/") else Path.home() / ".local" / "share") / "ringcast"
+    if base.startswith("/"):
+        return Path(base) / "ringcast"
+    folder = Path.home() / ".local" / "share" / "ringcast"
+    if sys.platform in ("darwin", "win32") and not folder.is_dir():
+        from platformdirs import user_data_path  # the page without a server does not have it
+
+        folder = user_data_path("ringcast", appauthor=False)
+    return folder
 
 
 def built(name: str, in_clone: Path) -> Path:

@@ -16,6 +16,8 @@ from pathlib import Path
 from typing import Any
 from urllib.request import urlopen
 
+import psutil
+
 from engine.compiled.cache import home
 from engine.core.errors import ScenarioError
 from spark_batch.java import java_home, java_options, spark_home
@@ -85,7 +87,7 @@ class Cluster:
 
     def _write_state(self, master: str, processes: dict[str, int]) -> None:
         part = self.folder / f".cluster.json.{os.getpid()}"
-        part.write_text(json.dumps({"master": master, "processes": processes}))
+        part.write_text(json.dumps({"master": master, "processes": processes}), "utf-8")
         part.replace(self.folder / "cluster.json")
 
     @property
@@ -169,21 +171,24 @@ class Cluster:
 
     def stop(self) -> int:
         """End all processes and return their number."""
-        signalled = self._signal_all(signal.SIGTERM)
+        signalled = self._signal_all(kill=False)
         deadline = time.monotonic() + STOP_TIMEOUT_S
         while any(_is_alive(pid) for pid in self.processes().values()) and time.monotonic() < deadline:
             time.sleep(0.05)
-        self._signal_all(signal.SIGKILL)
+        self._signal_all(kill=True)
         for child in self._children:
             child.wait()
         (self.folder / "cluster.json").unlink(missing_ok=True)
         return signalled
 
-    def _signal_all(self, number: signal.Signals) -> int:
+    def _signal_all(self, kill: bool) -> int:
         signalled = 0
         for pid in reversed(self.processes().values()):
-            with suppress(ProcessLookupError, PermissionError):
-                os.killpg(pid, number)
+            with suppress(ProcessLookupError, PermissionError, psutil.Error):
+                if sys.platform == "win32":
+                    psutil.Process(pid).kill()
+                else:
+                    os.killpg(pid, signal.SIGKILL if kill else signal.SIGTERM)
                 signalled += 1
         return signalled
 
@@ -191,10 +196,9 @@ class Cluster:
 def _is_alive(pid: int) -> bool:
     """Whether a process runs. One that has ended and waits for its parent does not."""
     try:
-        state = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
-    except OSError:
+        return psutil.Process(pid).status() != psutil.STATUS_ZOMBIE
+    except psutil.Error:
         return False
-    return state != "Z"
 
 
 def _free_port() -> int:

@@ -5,7 +5,6 @@ faster the compiled engine is; it is about the same on all machines.
 """
 
 import asyncio
-import os
 import re
 import time
 from collections.abc import Mapping
@@ -14,6 +13,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from backend.jobs.schemas import SweepEstimate
+from backend.platforms import cores
 from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -78,10 +78,9 @@ def play_sample(document: Mapping[str, Any], max_s: float) -> Sample | None:
 
 def workers_of(master: str) -> int:
     """The number of runs at a time. A cluster counts like this machine, since its size is not known."""
-    cores = len(os.sched_getaffinity(0))
     local = re.fullmatch(r"local(?:\[(\*|\d+)[^\]]*\])?", master or "local[*]")
     if local is None or local[1] == "*":
-        return cores
+        return cores()
     return int(local[1] or 1)
 
 

@@ -8,6 +8,7 @@ from typing import Any
 from backend.errors import Refusal
 from backend.extras import missing
 from backend.networks import node_count
+from backend.platforms import spark_problem
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep, load_sweep
@@ -45,9 +46,14 @@ def check_nodes(document: Mapping[str, Any], settings: Settings) -> None:
         raise ScenarioError("base.topology", nodes, allowed, "too many nodes")
 
 
+def spark_advice() -> str | None:
+    """What a sweep needs that this server lacks; None if it can run sweeps."""
+    return spark_problem() or missing("spark")
+
+
 def check_spark() -> None:
-    """Raises Refusal if Spark is not installed."""
-    if advice := missing("spark"):
+    """Raises Refusal if Spark is not installed, or does not run on this system."""
+    if advice := spark_advice():
         raise Refusal(503, "spark", None, "a server with Spark", f"a sweep {advice}", retry_s=3_600)
 
 

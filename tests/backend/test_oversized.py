@@ -109,8 +109,8 @@ def test_memory_limits_a_run_but_not_a_link(
 
 @pytest.mark.parametrize(("container", "size"), [("max\n", 2_048_000), ("1000000\n", 1_000_000)])
 def test_available_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, container: str, size: int) -> None:
-    (tmp_path / "meminfo").write_text("MemFree: 10 kB\nMemAvailable:   2000 kB\n")
+    machine = memory.psutil.virtual_memory()._replace(free=10_240, available=2_048_000)
     (tmp_path / "limit").write_text(container)
-    monkeypatch.setattr(memory, "MEMINFO", tmp_path / "meminfo")
+    monkeypatch.setattr(memory.psutil, "virtual_memory", lambda: machine)
     monkeypatch.setattr(memory, "CONTAINER_LIMITS", (tmp_path / "missing", tmp_path / "limit"))
     assert memory.available_bytes() == size

@@ -10,14 +10,13 @@ from pydantic import BaseModel
 from starlette.websockets import WebSocketDisconnect
 
 from backend.errors import Refusal
-from backend.extras import missing
 from backend.http.browser_id import Visitor, ensure_id
 from backend.http.errors import refusals
 from backend.http.services import Server
 from backend.jobs import estimate as estimates
 from backend.jobs import folders, networks, results
 from backend.jobs.job import SweepJob
-from backend.jobs.limits import load_within_limits
+from backend.jobs.limits import load_within_limits, spark_advice
 from backend.jobs.schemas import (
     Job,
     SweepDocument,
@@ -46,7 +45,7 @@ async def estimate(server: Server, request: Request, document: SweepDocument) ->
     """Check a sweep and estimate what it takes. Also starts Spark, if it does not run."""
     server.rates.take(request)
     sweep = await load_within_limits(document, server.settings)
-    scheduler, advice = server.jobs.scheduler, missing("spark")
+    scheduler, advice = server.jobs.scheduler, spark_advice()
     if advice is None:
         scheduler.prepare(sweep)
     answer = await estimates.estimate_in_thread(sweep, server.settings.master, scheduler.worker.ready)

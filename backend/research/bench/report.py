@@ -6,28 +6,36 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
+import psutil
+
+if sys.platform == "darwin":
+    import resource
+
 LEFT_ALIGNED = ("contender", "engine")
 
 
 def peak_mb(pid: int | str = "self") -> float:
     """The peak memory of a process so far, in MB.
 
-    `getrusage` would not do: a new process starts there with the peak of its parent.
+    macOS tells a process only its own peak. For another one this is its present memory there.
     """
-    for line in Path(f"/proc/{pid}/status").read_text().splitlines():
-        if line.startswith("VmHWM:"):
-            return int(line.split()[1]) / 1024
-    raise RuntimeError(f"/proc/{pid}/status has no peak memory")
+    process = psutil.Process(None if pid == "self" else int(pid))
+    if sys.platform == "win32":
+        peak = process.memory_info().peak_wset
+    elif sys.platform == "darwin":
+        own = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+        peak = own if pid == "self" else process.memory_info().rss
+    else:  # psutil has no peak here, and with `getrusage` a new process starts with the peak of its parent
+        status = Path(f"/proc/{process.pid}/status").read_bytes()
+        peak = 1024 * int(status.partition(b"VmHWM:")[2].split()[0])
+    return peak / 2**20
 
 
 def machine() -> str:
     """Processor, number of cores, Python version."""
-    models = [
-        line.split(":", 1)[1].strip()
-        for line in Path("/proc/cpuinfo").read_text().splitlines()
-        if line.startswith("model name")
-    ]
-    model = models[0] if models else platform.machine()
+    lines = Path("/proc/cpuinfo").read_text("utf-8").splitlines() if sys.platform == "linux" else []
+    models = [line.split(":", 1)[1].strip() for line in lines if line.startswith("model name")]
+    model = models[0] if models else platform.processor() or platform.machine()
     return f"{model}, {os.cpu_count()} cores, Python {platform.python_version()}"
 
 
