@@ -19,13 +19,17 @@ MOST_OF_ADDRESS = 1_000
 
 def allow_many_files() -> int:
     """Raise the limit of open files, and with it of connections, as far as the system allows; the new limit."""
-    if sys.platform == "win32":
-        return MOST_FILES
-    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    limit = MOST_FILES if hard == resource.RLIM_INFINITY else min(hard, MOST_FILES)
-    if soft == resource.RLIM_INFINITY or soft >= limit:
-        return MOST_FILES
-    resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard))
+    limit = MOST_FILES
+    if sys.platform != "win32":
+        soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+        if hard != resource.RLIM_INFINITY:
+            limit = min(hard, limit)
+        while soft != resource.RLIM_INFINITY and soft < limit:
+            try:
+                resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard))
+                break
+            except (ValueError, OSError):  # macOS names no hard limit, but has one
+                limit = max(soft, limit // 2)
     return limit
 
 

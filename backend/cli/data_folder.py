@@ -8,11 +8,10 @@ from pathlib import Path
 
 from engine.core.errors import ScenarioError
 
-if sys.platform != "win32":
-    import fcntl
-
 NAME = "server.lock"
 CERTIFICATE = "https.pem"
+NOTE_AT = 1 if sys.platform == "win32" else 0
+"""Where the note begins in the file. On Windows the lock keeps others from reading the first byte."""
 
 
 @contextlib.contextmanager
@@ -21,6 +20,8 @@ def claimed(folder: Path) -> Iterator[Callable[[str, str], None]]:
 
     Yields a function that notes the server's address and its operator's key: see `noted`. Raises ScenarioError.
     """
+    from filelock import lock_descriptor  # slow to import, and only `serve` needs it
+
     try:
         folder.mkdir(parents=True, exist_ok=True)
         lock = os.open(folder / NAME, os.O_CREAT | os.O_RDWR, 0o600)
@@ -28,15 +29,12 @@ def claimed(folder: Path) -> Iterator[Callable[[str, str], None]]:
         allowed = "a folder this user can write to"
         raise ScenarioError("RINGCAST_DATA", str(folder), allowed, os.strerror(error.errno or 0)) from None
     with os.fdopen(lock, "r+b", buffering=0) as file:
-        if sys.platform != "win32":
-            try:
-                fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            except BlockingIOError:
-                raise _taken(folder, noted(folder)[0]) from None
+        if not lock_descriptor(lock, blocking=False):
+            raise _taken(folder, noted(folder)[0])
 
         def note(address: str, key: str) -> None:
             with contextlib.suppress(OSError):  # a full disk
-                file.seek(0)
+                file.seek(NOTE_AT)
                 file.truncate()
                 file.write(f"{address} {key}".encode())
 
@@ -46,7 +44,9 @@ def claimed(folder: Path) -> Iterator[Callable[[str, str], None]]:
 def noted(folder: Path) -> tuple[str, str]:
     """The address of the latest server on this folder, and its operator's key; both empty if there was none."""
     try:
-        address, _, key = (folder / NAME).read_text("utf-8", "replace").partition(" ")
+        with (folder / NAME).open("rb") as file:
+            file.seek(NOTE_AT)
+            address, _, key = file.read().decode("utf-8", "replace").partition(" ")
     except FileNotFoundError:
         return "", ""
     return address, key

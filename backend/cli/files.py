@@ -34,7 +34,7 @@ def open_output(name: str) -> Iterator[TextIO]:
     """Open a text file or standard output for writing. Raises: ScenarioError
 
     The text goes to a temporary file, which is renamed at the end: an interrupted command leaves no partial file.
-    Pipes and devices are written directly.
+    Pipes and devices are written directly. A file has the same bytes on every system.
     """
     if name == "-":
         yield sys.stdout
@@ -46,12 +46,12 @@ def open_output(name: str) -> Iterator[TextIO]:
         raise ScenarioError("file", name, allowed, "not a file name") from None
     try:
         if target.exists() and not target.is_file():
-            with target.open("w", encoding="utf-8") as file:
+            with target.open("w", encoding="utf-8", newline="") as file:
                 yield file
             return
         part = target.with_name(f".ringcast-{uuid.uuid4().hex}.part")
         try:
-            with part.open("w", encoding="utf-8") as file:
+            with part.open("w", encoding="utf-8", newline="") as file:
                 yield file
             part.replace(target)
         finally:

@@ -7,13 +7,13 @@ import errno
 import logging
 import os
 import socket
+import sys
 from contextlib import suppress
 from pathlib import Path
 
 import uvicorn
 from starlette.types import ASGIApp
 
-from backend.cli import certificate
 from backend.cli.connections import AbortingProtocol, PatientProtocol, allow_many_files
 from backend.cli.data_folder import CERTIFICATE, claimed
 from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host, own_names
@@ -24,6 +24,8 @@ from engine.core.errors import ScenarioError
 GRACE_S = 1
 BACKLOG = 1_000
 """Connections that may wait to be accepted, as when a class opens a link."""
+PORT_TAKEN = (errno.EADDRINUSE, errno.EACCES) if sys.platform == "win32" else (errno.EADDRINUSE,)
+"""Windows denies access to a port that it has reserved, or that another program holds exclusively."""
 
 
 def serve(host: str, port: int, https: bool) -> int:
@@ -42,9 +44,10 @@ def serve(host: str, port: int, https: bool) -> int:
 def make_server(settings: Settings, host: str, sock: socket.socket, https: bool = False) -> Server:
     """A server for this socket, not yet running."""
     app = create_app(settings, host=host)
+    greeting = where(host, sock.getsockname()[1], https)
     pem = settings.data / CERTIFICATE if https else None
     if pem is not None:
-        certificate.ensure(pem, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host})
+        greeting += "\n" + _certify(pem, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host})
     config = uvicorn.Config(
         app,
         log_level="warning",
@@ -59,11 +62,17 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
         server_header=False,
         timeout_graceful_shutdown=GRACE_S,
     )
-    greeting = where(host, sock.getsockname()[1], https)
-    return Server(config, app, greeting if pem is None else f"{greeting}\n{_about_warning(pem)}")
+    return Server(config, app, greeting)
 
 
-def _about_warning(pem: Path) -> str:
+def _certify(pem: Path, hosts: set[str]) -> str:
+    """Make a certificate if there is none, and return what to tell the user about it. Raises ScenarioError."""
+    try:
+        from backend.cli import certificate  # `cryptography` has no wheel for some machines
+    except ImportError as error:
+        allowed = "the same after `pip install cryptography`, or a server without --https"
+        raise ScenarioError("--https", error.name, allowed, "this package cannot be loaded") from None
+    certificate.ensure(pem, hosts)
     return (
         "Browsers warn once, because the server made its certificate itself. Go on if its SHA-256 fingerprint is\n"
         + certificate.fingerprint(pem)
@@ -124,7 +133,8 @@ def listening(host: str, port: int) -> socket.socket:
     except (OSError, UnicodeError):
         raise ScenarioError("--host", host, "the name or address of this machine", "not known") from None
     try:
-        sock.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        if sys.platform != "win32":  # there it would let two servers have one port
+            sock.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         if host == "::":  # IPv4, too, whatever the system's default
             sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 0)
         sock.bind(address)
@@ -132,12 +142,11 @@ def listening(host: str, port: int) -> socket.socket:
         sock.set_inheritable(False)
     except OSError as error:
         sock.close()
-        if error.errno == errno.EADDRINUSE:
+        if error.errno in PORT_TAKEN:
             allowed = f"another port, such as --port {port % 65535 + 1}, or 0 for any free one"
             raise ScenarioError("--port", port, allowed, "this port is taken") from None
         if error.errno == errno.EACCES:
             raise ScenarioError("--port", port, "a port above 1023", "this port needs more rights") from None
-        raise ScenarioError(
-            "--host", host, "an address of this machine", os.strerror(error.errno or 0).lower()
-        ) from None
+        problem = (error.strerror or "not usable").lower()
+        raise ScenarioError("--host", host, "an address of this machine", problem) from None
     return sock

@@ -7,7 +7,6 @@ processes from working in one folder, and the next one waits until the last one 
 
 import asyncio
 import contextlib
-import fcntl
 import json
 import logging
 import os
@@ -84,7 +83,7 @@ messages: TypeAdapter[Message] = TypeAdapter(Message)
 
 def command_of(master: str) -> list[str]:
     """The command that starts the batch process."""
-    return [sys.executable, "-m", "spark_batch", "worker", *(["--master", master] if master else [])]
+    return [sys.executable, "-P", "-m", "spark_batch", "worker", *(["--master", master] if master else [])]
 
 
 class WorkerProcess:
@@ -130,14 +129,15 @@ class WorkerProcess:
         return True
 
     def _lock_folder(self) -> int | None:
+        from filelock import lock_descriptor  # the page without a server does not have it
+
         self.folder.mkdir(parents=True, exist_ok=True)
-        lock = os.open(self.folder / "worker.lock", os.O_CREAT | os.O_RDWR | os.O_CLOEXEC, 0o600)
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except OSError:
-            os.close(lock)
-            return None
-        return lock
+        lock = os.open(self.folder / "worker.lock", os.O_CREAT | os.O_RDWR, 0o600)
+        with contextlib.suppress(OSError):
+            if lock_descriptor(lock, blocking=False):
+                return lock
+        os.close(lock)
+        return None
 
     async def _run(self, lock: int) -> None:
         try:
@@ -218,7 +218,10 @@ class WorkerProcess:
         """Kill the process and all that it started."""
         if self._process is not None:
             with contextlib.suppress(ProcessLookupError, PermissionError):
-                os.killpg(self._process.pid, signal.SIGKILL)
+                if sys.platform == "win32":
+                    self._process.kill()
+                else:
+                    os.killpg(self._process.pid, signal.SIGKILL)
 
     def send(self, **order: Any) -> None:
         """Send an order. Does nothing if the process has ended."""
@@ -234,7 +237,7 @@ class WorkerProcess:
         return self.folder / "worker.log"
 
     def _append_to_log(self, text: str) -> None:
-        with contextlib.suppress(OSError), self.log.open("a") as file:
+        with contextlib.suppress(OSError), self.log.open("a", encoding="utf-8") as file:
             file.write(text + "\n")
 
     def last_log_line(self) -> str:

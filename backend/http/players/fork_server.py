@@ -1,25 +1,43 @@
-"""The process that has the program loaded, and makes the processes of sessions as copies of itself."""
+"""The process that has the program loaded, and makes the processes of sessions as copies of itself.
+
+Only Linux has it. Windows cannot copy a process, and the system libraries of macOS may crash in a copy. There each process
+loads the program.
+"""
 
 import multiprocessing
+import signal
 import sys
-from multiprocessing.context import ForkServerContext, SpawnContext
+from importlib import import_module
+from multiprocessing.process import BaseProcess
+from typing import Any
 
-PRELOADED = ["backend.http.players.preload"]
-
-
-def context() -> SpawnContext | ForkServerContext:
-    """How processes of sessions are started. Windows has no copies; there each process loads the program."""
-    if sys.platform == "win32":
-        return multiprocessing.get_context("spawn")
-    forking = multiprocessing.get_context("forkserver")
-    forking.set_forkserver_preload(PRELOADED)
-    return forking
+PRELOADED = "backend.http.players.preload"
 
 
 def start() -> None:
     """Begin to load the program there, while this process loads its own."""
-    if sys.platform != "win32":
+    if sys.platform == "linux":
         from multiprocessing import forkserver
 
-        context()
+        forkserver.set_forkserver_preload([PRELOADED])
         forkserver.ensure_running()
+
+
+def start_player(*arguments: Any) -> BaseProcess:
+    """Start a process that calls `player.main` with these arguments."""
+    start()
+    if sys.platform == "linux":
+        context = multiprocessing.get_context("forkserver")
+    else:
+        context = multiprocessing.get_context("spawn")
+    process = context.Process(target=_play, args=arguments, name="player", daemon=True)
+    process.start()
+    return process
+
+
+def _play(*arguments: Any) -> None:
+    # Ctrl-C is for the server, which then stops this process. It may come while the program loads.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    if sys.platform == "win32":
+        signal.signal(signal.SIGBREAK, signal.SIG_IGN)
+    import_module(PRELOADED).player.main(*arguments)

@@ -47,6 +47,10 @@ class Pipe:
         except (asyncio.IncompleteReadError, ConnectionError):
             return
 
+    def abort(self) -> None:
+        """Close at once, which also ends `messages`."""
+        self._writer.transport.abort()
+
     async def close(self) -> None:
         """Send what is waiting, and close."""
         if self._batch:

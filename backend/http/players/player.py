@@ -23,7 +23,7 @@ from backend.http.players.pipe import Pipe
 from backend.inside import MessageServer
 from backend.settings import Settings
 
-if sys.platform != "win32":
+if sys.platform == "linux":
     import resource
 
 NO_MEMORY = 77
@@ -39,9 +39,8 @@ ON_THE_WAY = 8
 def main(sock: socket.socket, settings: Settings, host: str, server: str) -> None:
     """What the process does, from its start to its end. `server`: the id of the one that it plays for."""
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
-    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the server, which then stops this
     signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the fork server ignores it
-    if sys.platform != "win32":
+    if sys.platform == "linux":  # elsewhere the server measures: see `PlayerProcess._watch`
         limit = int(settings.session_mb * 1e6)
         resource.setrlimit(resource.RLIMIT_DATA, (limit, limit))
     logging.getLogger("concurrent.futures").addFilter(_on_lost_thread)
@@ -57,7 +56,7 @@ def _on_lost_thread(report: object) -> NoReturn:
 def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
     """End shortly before the limit of memory, and check again soon. At the limit itself Python may abort."""
     try:
-        mmap.mmap(-1, RESERVE, mmap.MAP_PRIVATE).close()
+        mmap.mmap(-1, RESERVE, access=mmap.ACCESS_COPY).close()
     except OSError:
         os._exit(NO_MEMORY)
     cpu = time.process_time()
@@ -96,6 +95,7 @@ class Player:
         await self._server.start()
         if sys.platform != "win32":  # as when the system stops, which tells all processes at once
             asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, self._begin_to_stop)
+        if sys.platform == "linux":
             _check_reserve()
         async for name, *arguments in self._pipe.messages():
             self._handle(name, arguments)

@@ -1,4 +1,4 @@
-"""What the processes of sessions share: the program, loaded once. Only the process that makes the others imports this."""
+"""What the processes of sessions share: the program, loaded once. The server itself does not import this."""
 
 import gc
 import os

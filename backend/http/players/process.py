@@ -5,13 +5,14 @@ from __future__ import annotations
 import asyncio
 import logging
 import socket
+import sys
 import time
 from collections.abc import Callable
 from contextlib import suppress
 from itertools import count
-from multiprocessing.process import BaseProcess
 from typing import Any, NamedTuple, TypeAlias
 
+import psutil
 from starlette.types import Receive, Scope, Send
 
 from backend.http.players import fork_server, player
@@ -45,10 +46,12 @@ class Ended(Exception):
     """The process was ended, or has died. The message says why."""
 
 
-def _start_process(*arguments: Any) -> BaseProcess:
-    process = fork_server.context().Process(target=player.main, args=arguments, name="player", daemon=True)
-    process.start()
-    return process
+def _used_mb(pid: int | None) -> float:
+    """The memory that a process holds; 0 if it has ended."""
+    try:
+        return psutil.Process(pid).memory_info().rss / 1e6
+    except psutil.Error:
+        return 0.0
 
 
 class PlayerProcess:
@@ -73,7 +76,7 @@ class PlayerProcess:
         """Start it. Raises OSError."""
         here, there = socket.socketpair()
         with there:
-            self._process = await asyncio.to_thread(_start_process, there, *self._arguments)
+            self._process = await asyncio.to_thread(fork_server.start_player, there, *self._arguments)
         self._pipe = await Pipe.on(here)
         self._heard_at = time.monotonic()
         self.task = asyncio.create_task(self._follow(), name=f"player {self._process.pid}")
@@ -124,13 +127,17 @@ class PlayerProcess:
             self.idle_since = self._heard_at
 
     async def _watch(self) -> None:
-        """End it when it no longer answers: one step of its session takes too long."""
+        """End it when one step of its session takes too long, or it has too much memory and the system allows that."""
         while True:
             self._pipe.send("ping")
             await asyncio.sleep(PING_S)
             limit = self.settings.step_s if self._started else self.settings.answer_s
             if time.monotonic() - self._heard_at > limit + PING_S:
                 self.end(f"one step of this run took more than {limit:g} s, so the server has ended it")
+            if sys.platform != "linux" and _used_mb(self.pid) > self.settings.session_mb:
+                self.end(self._too_large)
+            if sys.platform == "win32" and not self._started and not self._process.is_alive():
+                self._pipe.abort()  # the other end stays open in the server until the process has fetched it
 
     def end(self, fault: str, close_code: int = Close.GOING_AWAY) -> None:
         """Kill it. Its viewers are told why."""
