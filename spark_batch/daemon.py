@@ -7,6 +7,8 @@ import gc
 import os
 import sys
 
+if not sys.flags.safe_path:  # the working folder is first, and may have an `engine.py` of the user's
+    sys.path.append(sys.path.pop(0))
 # Spark puts a zip of pyspark first, which every process would compile again. The installed package is the same.
 sys.path[:] = [path for path in sys.path if not path.endswith(".zip")]
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # nothing here multiplies matrices

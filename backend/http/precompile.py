@@ -15,7 +15,7 @@ log = logging.getLogger("ringcast")
 
 WAIT_S = 5.0
 """After the start of the server, so that the first page need not wait."""
-COMMAND = (sys.executable, "-m", "backend.cli", "compile", "--idle")
+COMMAND = (sys.executable, "-P", "-m", "backend.cli", "compile", "--idle")
 
 
 class Precompiler:

@@ -96,7 +96,7 @@ async def _server(visitors: int) -> AsyncIterator[str]:
     with TemporaryDirectory() as folder:
         limits = {"CREATE_RATE": "1000", "CREATE_BURST": "10000", "MAX_SESSIONS": str(visitors + 2)}
         env = {**os.environ, "RINGCAST_DATA": folder, **{f"RINGCAST_{k}": v for k, v in limits.items()}}
-        command = [sys.executable, "-m", "backend.cli", "serve", "--port", "0"]
+        command = [sys.executable, "-P", "-m", "backend.cli", "serve", "--port", "0"]
         server: Process = await asyncio.create_subprocess_exec(*command, env=env, stdout=PIPE)
         try:
             assert server.stdout is not None

@@ -136,7 +136,7 @@ def starts(workload: str, repeat: int, on_progress: OnProgress) -> list[Start]:
                 on_progress(f"start {turn + 1} of {repeat}: {name}")
                 begin = time.perf_counter()
                 done = subprocess.run(
-                    [sys.executable, "-c", START, f"{workload} {kind}"],
+                    [sys.executable, "-P", "-c", START, f"{workload} {kind}"],
                     env={**os.environ, "RINGCAST_CACHE": cache},
                     stdout=subprocess.PIPE,
                     text=True,

@@ -53,7 +53,10 @@ class Child:
         self.result = Result(name, len(peers))
         code = f"from backend.research.bench.contender import main; main({name!r})"
         self.process = subprocess.Popen(
-            program or [sys.executable, "-c", code], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+            program or [sys.executable, "-P", "-c", code],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
         )
         rows = "".join(" ".join(map(str, row)) + "\n" for row in peers)
         self._send(f"{len(peers)}\n{rows}")

@@ -64,7 +64,7 @@ def measure(args: argparse.Namespace) -> int:
     """Run the benchmark and print the table. Raises: MissingExtra"""
     require("spark", "bench spark")
     size = ["--runs", "400", "--slices", "2"] if args.quick else ["--runs", str(args.runs)]
-    command = [sys.executable, "-m", "spark_batch", "bench", *size]
+    command = [sys.executable, "-P", "-m", "spark_batch", "bench", *size]
     slices: list[dict[str, Any]] = []
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None

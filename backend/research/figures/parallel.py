@@ -14,6 +14,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any, TypeVar
 
+from backend.platforms import spark_problem
 from engine.core.errors import ScenarioError
 from engine.run.batch import columns, run_batch
 
@@ -31,7 +32,9 @@ def _ignore_progress(done: int) -> None:
 @contextmanager
 def on_spark(master: str) -> Iterator[None]:
     """Send calls to this Spark master. Raises: ScenarioError if it does not answer."""
-    command = [sys.executable, "-m", "spark_batch", "calls", "--master", master]
+    if problem := spark_problem():
+        raise ScenarioError("--master", master, "the same without --master", f"this {problem}")
+    command = [sys.executable, "-P", "-m", "spark_batch", "calls", "--master", master]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         answer = _read_answer(process)
         if "error" in answer:
