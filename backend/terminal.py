@@ -1,14 +1,25 @@
-"""What commands share on a terminal: numbers as arguments, and a progress line."""
+"""What commands share on a terminal: numbers as arguments, and tqdm's progress bar."""
+
+from __future__ import annotations
 
 import sys
 from argparse import ArgumentTypeError
 from math import ceil
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from engine.documents.limits import MAX_SEED, MAX_TIME_S
 
+if TYPE_CHECKING:
+    from tqdm import tqdm
+
 MAX_COUNT = 10_000_000
 MAX_GB = 100_000
-BAR_WIDTH = 24
+SILENT_S = 1.0
+SHARE = "{l_bar}{bar}| {elapsed}<{remaining}{postfix}"
+"""tqdm's usual bar, without counts."""
+
+_lines: list[tqdm[NoReturn]] = []
+"""The progress line, while there is one."""
 
 
 def count(text: str) -> int:
@@ -52,19 +63,50 @@ def is_terminal() -> bool:
     return sys.stderr.isatty()
 
 
+def is_notebook() -> bool:
+    """Whether this process runs the cells of a notebook."""
+    return "ipykernel" in sys.modules
+
+
+def progress_bar(title: str, total: float) -> tqdm[NoReturn]:
+    """A bar on a terminal or in a notebook. It appears only if the work takes long, and vanishes when it is closed."""
+    return _tqdm(title, total, SHARE, delay=SILENT_S, disable=not (is_terminal() or is_notebook()))
+
+
+def _tqdm(title: str, total: float | None, form: str, **options: Any) -> tqdm[NoReturn]:
+    from tqdm import tqdm  # the page without a server has none
+
+    return tqdm(
+        desc=title, total=total, bar_format=form, leave=False, dynamic_ncols=True, miniters=0, **options
+    )
+
+
+def _line(title: str, total: float | None, form: str) -> tqdm[NoReturn]:
+    """The progress line of this command. It is made anew for another form or another piece of work."""
+    if _lines and (_lines[0].bar_format != form or (total and _lines[0].desc != title)):
+        clear_progress()
+    if not _lines:
+        _lines.append(_tqdm(title, total, form))
+    return _lines[0]
+
+
 def show_progress(text: str) -> None:
     """Replace the progress line on standard error, if that is a terminal."""
-    if is_terminal():
-        sys.stderr.write(f"\r\033[K{text}")
-        sys.stderr.flush()
+    if not text:
+        clear_progress()
+    elif is_terminal():
+        _line(text, None, "{desc}").set_description_str(text)
 
 
 def show_share(title: str, share: float, note: str = "") -> None:
     """Show which share of the work is done (0 … 1) as a bar."""
-    full = round(BAR_WIDTH * min(1.0, share))
-    show_progress(f"{title} {'█' * full}{'·' * (BAR_WIDTH - full)} {share:4.0%} {note}")
+    if is_terminal():
+        bar = _line(title, 1.0, SHARE)
+        bar.set_postfix_str(note, refresh=False)
+        bar.update(min(1.0, share) - bar.n)
 
 
 def clear_progress() -> None:
     """Remove the progress line, before other output."""
-    show_progress("")
+    while _lines:
+        _lines.pop().close()

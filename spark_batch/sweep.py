@@ -1,7 +1,6 @@
 """`ringcast sweep FILE --out DIR`: runs a sweep on Spark, with a progress bar on the terminal."""
 
 import sys
-import time
 from argparse import ArgumentParser, Namespace
 from pathlib import Path
 
@@ -14,9 +13,7 @@ from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
 from spark_batch.job import Job, check_disk, reason
-from spark_batch.progress import Progress
-
-BAR_WIDTH = 28
+from spark_batch.progress_bar import ProgressBar, duration
 
 
 def add_options(parser: ArgumentParser) -> None:
@@ -51,23 +48,24 @@ def run(args: Namespace) -> int:
         raise ScenarioError("--out", args.out, allowed, "this sweep has been started there")
     check_disk(sweep, folder)
     session = sessions.connect(args.master, sessions.conf(args))
-    progress_line = _ProgressLine(sweep.name)
-    job = Job(session, folder, "sweep", progress_line.show)
+    bar = ProgressBar(sweep.name, logs=True)
+    job = Job(session, folder, "sweep", bar.show)
     try:
         job.play()
     except KeyboardInterrupt:
-        progress_line.close()
+        bar.close()
         sys.stderr.write(f"stopped; finished runs are kept: --resume continues in {folder.path}\n")
         return 130
     except ScenarioError:
+        bar.close()
         raise
     except Exception as error:
-        progress_line.close()
+        bar.close()
         sys.stderr.write(f"error: {reason(error)}\n")
         return 1
     finally:
         session.stop()
-    progress_line.close()
+    bar.close()
     _print_outcome(sweep, folder)
     return 0
 
@@ -111,51 +109,8 @@ def _print_estimate(sweep: Sweep) -> None:
         f"runs         {sweep.runs:,}",
         f"metrics      {', '.join(sweep.metrics)}",
         f"a run takes  about {calibration.mean * 1e3:,.1f} ms ({len(calibration.seconds)} were tried)",
-        f"all take     about {_duration(calibration.mean * sweep.runs)} on one core",
+        f"all take     about {duration(calibration.mean * sweep.runs)} on one core",
         f"on disk      about {disk_bytes(sweep) / 1e6:,.1f} MB",
         "columns      " + ", ".join(f"{name} {kind}" for name, kind in row_columns(sweep).items()),
     ]
     sys.stdout.write("\n".join(lines) + "\n")
-
-
-def _duration(seconds: float) -> str:
-    if seconds < 90:
-        return f"{seconds:,.0f} s"
-    if seconds < 5400:
-        return f"{seconds / 60:,.0f} min"
-    return f"{seconds / 3600:,.0f} h" if seconds < 172_800 else f"{seconds / 86_400:,.0f} days"
-
-
-class _ProgressLine:
-    """Progress on standard error: a bar on a terminal, otherwise a line every ten seconds."""
-
-    def __init__(self, name: str) -> None:
-        self._terminal, self._shown_at, self._doing = sys.stderr.isatty(), -1e9, ""
-        self._name = name[:30]
-
-    def show(self, progress: Progress) -> None:
-        """Show the progress, unless it was shown just now."""
-        now, doing = time.monotonic(), progress.doing or ""
-        interval = 0.2 if self._terminal else 10.0
-        if doing == self._doing and now - self._shown_at < interval and progress.done < progress.of:
-            return
-        self._shown_at, self._doing = now, doing
-        parts = [f"{progress.done:,} of {progress.of:,} runs"]
-        if progress.failed:
-            parts.append(f"{progress.failed:,} failed")
-        if doing:
-            parts.append(doing)
-        elif progress.per_s is not None and progress.left_s is not None:
-            parts += [f"{progress.per_s:,.1f}/s", f"{_duration(progress.left_s)} left"]
-        text = ", ".join(parts)
-        if self._terminal:
-            full = round(BAR_WIDTH * progress.done / progress.of) if progress.of else 0
-            sys.stderr.write(f"\r\x1b[K{self._name} {'█' * full}{'·' * (BAR_WIDTH - full)} {text}")
-        else:
-            sys.stderr.write(f"{text}\n")
-        sys.stderr.flush()
-
-    def close(self) -> None:
-        """Begin a new line after the bar."""
-        if self._terminal:
-            sys.stderr.write("\n")
