@@ -1,78 +1,16 @@
-"""A run as an SVG picture, with the symbols of the program. The style sheet colours it, so it follows the theme."""
+"""Pictures of runs in pages. The style sheet colours them, so they follow the theme."""
 
-from math import sqrt
-
-from engine.core.declare import NONE
-from engine.run import views
+from backend.picture import HEIGHT, WIDTH, fitted, node, shapes
 from engine.run.deliveries import Publication
 from engine.run.run import Run
-
-WIDTH, HEIGHT, MARGIN = 560, 400, 34
-
-Point = tuple[int, int]
 
 
 def draw(run: Run, publication: Publication | None) -> str:
     """The network as it is now, and the way that a publication has taken. Words beside it must say what it shows."""
-    points, columns = _fitted(run), views.node_columns(run.simulation)
-    neighbours = [[w for w, _ in row] for row in run.simulation.sim.receivers]
-    links = {_pair(v, w) for v, row in enumerate(neighbours) for w in row}
-    links |= {_pair(v, router) for v, router in enumerate(run.network.home) if v != router}
-    tree = {_pair(v, parent) for v, parent in enumerate(columns.get("parent", []))} & links
-    sends = publication.sends if publication else []
-    way = {_pair(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to]) if v != w}
-    radius = round(max(3.0, min(10.0, 36 / sqrt(len(points)))), 1)
-    shapes = [
-        _lines("link", links - tree, points),
-        _lines("tree", tree, points),
-        _lines("way", way & links, points),
-        _lines("way gone", way - links, points),
-        *(_node(_role(v, flags, publication), points[v], radius) for v, flags in enumerate(columns["flags"])),
-    ]
-    return f'<svg class="network" viewBox="0 0 {WIDTH} {HEIGHT}" aria-hidden="true">{"".join(shapes)}</svg>'
+    drawn = shapes(run, publication, fitted(run.network.x, run.network.y))
+    return f'<svg class="network" viewBox="0 0 {WIDTH} {HEIGHT}" aria-hidden="true">{drawn}</svg>'
 
 
 def symbol(role: str) -> str:
     """One kind of node, for a legend."""
-    return f'<svg class="network" viewBox="0 0 26 26" aria-hidden="true">{_node(role, (13, 13), 6)}</svg>'
-
-
-def _role(v: int, flags: int, publication: Publication | None) -> str:
-    if not flags & views.ALIVE:
-        return "failed"
-    if publication and v == publication.node:
-        return "publisher"
-    if publication and v in publication.delivered:
-        return "delivered"
-    if flags & views.SUBSCRIBER:
-        return "subscriber"
-    return "root" if flags & views.ROOT else "forwards"
-
-
-def _node(role: str, point: Point, radius: float) -> str:
-    large = '<circle r="1.8"/>'
-    shape = {
-        "failed": f'{large}<path d="M-.7-.7 .7.7M-.7.7 .7-.7"/>',
-        "publisher": f'{large}<path d="M1.2 0-.8-.9-.3 0-.8.9Z"/>',
-        "delivered": f'{large}<circle r="1"/>',
-        "root": '<rect x="-1.2" y="-1.2" width="2.4" height="2.4"/>',
-    }.get(role, '<circle r="1"/>')
-    return f'<g class="{role}" transform="translate({point[0]} {point[1]}) scale({radius})">{shape}</g>'
-
-
-def _pair(v: int, w: int) -> tuple[int, int]:
-    return min(v, w), max(v, w)
-
-
-def _lines(name: str, pairs: set[tuple[int, int]], points: list[Point]) -> str:
-    path = "".join("M{} {}L{} {}".format(*points[v], *points[w]) for v, w in sorted(pairs))
-    return f'<path class="{name}" d="{path}"/>'
-
-
-def _fitted(run: Run) -> list[Point]:
-    """Where the nodes stand in the picture."""
-    xs, ys = run.network.x, run.network.y
-    left, right, top, bottom = min(xs), max(xs), min(ys), max(ys)
-    scale = min((WIDTH - 2 * MARGIN) / (right - left or 1), (HEIGHT - 2 * MARGIN) / (bottom - top or 1))
-    dx, dy = (WIDTH - scale * (left + right)) / 2, (HEIGHT - scale * (top + bottom)) / 2
-    return [(round(dx + scale * x), round(dy + scale * y)) for x, y in zip(xs, ys, strict=True)]
+    return f'<svg class="network" viewBox="0 0 26 26" aria-hidden="true">{node(role, (13, 13), 6)}</svg>'

@@ -1,1 +1,60 @@
-"""Ringcast in Python."""
+"""Ringcast in Python: play a scenario, sweep it on Spark, check a protocol. See docs/python.md.
+
+    run = ringcast.run(topology=graph, protocol="psvr", duration_s=90, workload={"subscribers": 5})
+    run.report, run.deliveries, run.graph("tree")
+
+Names are imported at their first use: plug-ins import `ringcast.declare` where there is no server and no Spark.
+"""
+
+from importlib import import_module
+from typing import TYPE_CHECKING
+
+from ringcast._packages import check_packages
+
+check_packages("engine")
+
+if TYPE_CHECKING:
+    from backend.python.checks import CheckResult, check
+    from engine import ENGINE_VERSION as __version__  # noqa: F401, N811
+    from engine.core.errors import ScenarioError
+    from engine.registry import protocols, register
+    from ringcast._runs import Run, examples, run
+    from ringcast._sweeps import SweepResults, read_sweep, sweep
+
+__all__ = [
+    "CheckResult",
+    "Run",
+    "ScenarioError",
+    "SweepResults",
+    "check",
+    "examples",
+    "protocols",
+    "read_sweep",
+    "register",
+    "run",
+    "sweep",
+]
+_MODULES = {
+    "backend.python.checks": ("CheckResult", "check"),
+    "engine.core.errors": ("ScenarioError",),
+    "engine.registry": ("protocols", "register"),
+    "ringcast._runs": ("Run", "examples", "run"),
+    "ringcast._sweeps": ("SweepResults", "read_sweep", "sweep"),
+}
+
+if not TYPE_CHECKING:  # a type checker would accept any name
+
+    def __getattr__(name: str) -> object:
+        if name == "__version__":
+            return import_module("engine").ENGINE_VERSION
+        module = next((module for module, names in _MODULES.items() if name in names), None)
+        if module is None:
+            raise AttributeError(f"module 'ringcast' has no attribute {name!r}")
+        if not module.startswith("engine."):
+            check_packages("backend")
+        globals()[name] = found = getattr(import_module(module), name)
+        return found
+
+
+def __dir__() -> list[str]:
+    return [*__all__, "__version__"]

@@ -63,12 +63,16 @@ def conf(args: Namespace) -> dict[str, str]:
 
 
 class Session:
-    """`local`: everything runs in this installation. `slots`: the number of tasks at a time."""
+    """`local`: everything runs in this installation. `slots`: the number of tasks at a time.
 
-    def __init__(self, spark: SparkSession, master: str) -> None:
+    `borrowed`: somebody else started it. Its workers may lack our code, and its settings and pools are not `configurable`.
+    """
+
+    def __init__(self, spark: SparkSession, master: str, *, borrowed: bool = False) -> None:
         self.spark, self.master = spark, master
         self.connect = master.startswith("sc://")
-        self.local = master.startswith("local")
+        self.local = master.startswith("local") and not borrowed
+        self.configurable = not borrowed
         self.slots = 2 if self.connect else max(1, int(spark.sparkContext.defaultParallelism))
 
     def run_tagged(self, tag: str, action: Callable[[], T], pool: str = "") -> T:
@@ -83,7 +87,8 @@ class Session:
             finally:
                 self.spark.removeTag(tag)
         context = self.spark.sparkContext
-        context.setLocalProperty("spark.scheduler.pool", f"{tag} {pool}".strip())
+        if self.configurable:
+            context.setLocalProperty("spark.scheduler.pool", f"{tag} {pool}".strip())
         context.setJobGroup(tag, tag, interruptOnCancel=True)
         return action()
 
@@ -115,6 +120,11 @@ class Session:
         thread: threading.Thread = InheritableThread(target=work, name=name, daemon=True)
         return thread
 
+    @property
+    def is_stopped(self) -> bool:
+        """Whether somebody has stopped Spark."""
+        return _is_stopped(self.spark)
+
     def has_died(self) -> bool:
         """Whether the Java process of this session has ended, so that nothing can be played with it any more."""
         if self.connect:
@@ -130,6 +140,23 @@ class Session:
         """Stop Spark."""
         with suppress(Exception):  # it may have ended already
             self.spark.stop()
+
+
+def borrow(spark: SparkSession) -> Session:
+    """Somebody else's session, classic or Connect. Raises: ScenarioError"""
+    if not (hasattr(spark, "createDataFrame") and hasattr(spark, "stop")):
+        raise ScenarioError("spark", type(spark).__name__, "a SparkSession, or None", "not a Spark session")
+    if _is_stopped(spark):
+        raise ScenarioError("spark", "a stopped session", "a running one, or None", "this session has ended")
+    return Session(spark, "sc://" if _is_connect(spark) else str(spark.sparkContext.master), borrowed=True)
+
+
+def _is_connect(spark: SparkSession) -> bool:
+    return type(spark).__module__.startswith("pyspark.sql.connect")
+
+
+def _is_stopped(spark: Any) -> bool:
+    return bool(spark.is_stopped) if _is_connect(spark) else spark.sparkContext._jsc is None
 
 
 def connect(master: str | None = None, conf: Mapping[str, str] | None = None) -> Session:
@@ -223,6 +250,7 @@ def _start_spark(master: str, conf: dict[str, str]) -> SparkSession:
         "spark.ui.enabled": "false",
         "spark.ui.showConsoleProgress": "false",
         "spark.scheduler.mode": "FAIR",
+        "spark.executorEnv.PYTHONSAFEPATH": "1",  # an engine.py in the working folder must not hide our package
         "spark.python.worker.reuse": "true",
         "spark.task.maxFailures": str(MAX_TRIES),
         "spark.sql.adaptive.enabled": "false",

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import json
 import math
+import re
 import shutil
 from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
 import pyarrow.parquet as pq
@@ -17,7 +19,7 @@ from spark_batch.session import Session
 from spark_batch.statistics import PAIR_COLUMNS, POINT_COLUMNS, by_point, differences
 
 if TYPE_CHECKING:
-    from pyspark.sql import DataFrame
+    from pyspark.sql import DataFrame, SparkSession
 
 T = TypeVar("T")
 UNCOMPILED_ROWS = 50_000
@@ -29,14 +31,24 @@ MAX_POINTS = 2_000
 SPARK_TYPES = {"int64": "long", "double": "double", "bool": "boolean", "string": "string"}
 
 
+def spark_path(path: Path) -> str:
+    """A path as Spark takes it. Without the scheme, a cluster would look on its default file system, such as HDFS."""
+    return "file:/" + path.resolve().as_posix().lstrip("/")
+
+
+def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataFrame:
+    """The rows in these chunks, or in all chunks of this folder."""
+    schema = ", ".join(f"`{name}` {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
+    literal = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)  # Spark reads patterns
+    return spark.read.schema(schema).parquet(*literal, recursiveFileLookup=True)
+
+
 class Summaries:
     """Computes the summaries of one sweep. Spark ignores partial chunks because their names begin with a dot."""
 
     def __init__(self, session: Session, sweep: Sweep, folder: Folder, plan: Plan, tag: str) -> None:
         self.session, self.sweep, self.folder, self.plan, self._tag = session, sweep, folder, plan, tag
         self.metrics, self._points = list(sweep.metrics), min(MAX_POINTS, sweep.points)
-        kinds = row_columns(sweep)
-        self._schema = ", ".join(f"`{name}` {SPARK_TYPES[kind]}" for name, kind in kinds.items())
 
     def _run(self, action: Callable[[], T]) -> T:
         """Run in a separate pool, so that statistics do not wait for the tasks that play runs."""
@@ -56,7 +68,7 @@ class Summaries:
             return None
         read_folder = len(numbers) > 50 and all_points
         paths = [self.folder.rows] if read_folder else [self.folder.chunk(number) for number in numbers]
-        rows = self.session.spark.read.schema(self._schema).parquet(*(str(path.resolve()) for path in paths))
+        rows = read_rows(self.session.spark, self.sweep, paths)
         rows = rows if points is None else rows.where(rows.point < points)
         return rows.coalesce(1) if done < SINGLE_TASK_ROWS else rows
 
@@ -69,6 +81,8 @@ class Summaries:
 
     def _configure(self, done: int) -> None:
         """Compile queries only for many rows."""
+        if not self.session.configurable:
+            return
         few, conf = done < UNCOMPILED_ROWS, self.session.spark.conf
         conf.set("spark.sql.codegen.factoryMode", "NO_CODEGEN" if few else "FALLBACK")
         conf.set("spark.sql.codegen.wholeStage", "false" if few else "true")
@@ -90,7 +104,7 @@ class Summaries:
         if rows is not None:
             part = self.folder.path / ".summary.parquet"
             shutil.rmtree(part, ignore_errors=True)
-            self._run(lambda: self._by_point(rows, done).write.parquet(str(part.resolve())))
+            self._run(lambda: self._by_point(rows, done).write.parquet(spark_path(part)))
             shutil.rmtree(self.folder.summary_table, ignore_errors=True)
             part.rename(self.folder.summary_table)
             table = pq.read_table(self.folder.summary_table, filters=[("point", "<", self._points)])

@@ -1,0 +1,114 @@
+"""The arguments of `ringcast.run` and `ringcast.sweep` as checked documents."""
+
+from __future__ import annotations
+
+import os
+import re
+import warnings
+from collections.abc import Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+
+from backend import examples
+from backend.cli.files import read_file
+from backend.python.graphs import is_graph
+from backend.python.labels import Labels, builtin
+from backend.python.plain import Converter, in_order, is_list
+from engine import ENGINE_VERSION
+from engine.core.errors import ScenarioError
+from engine.documents.json_reader import parse_json
+from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.wording import one_of
+from engine.scenario import share_link
+from engine.scenario.scenario import Scenario, as_document, load_scenario
+from engine.sweeps import Sweep, load_sweep
+
+if TYPE_CHECKING:
+    import networkx as nx
+
+Source: TypeAlias = "Mapping[str, Any] | str | os.PathLike[str] | nx.Graph[Any]"
+LINK = re.compile(r"\s*(https?://|#|s\d+\.[\w-]{12})")
+
+
+class Request(NamedTuple):
+    """What to play, up to which time, and what the caller calls its nodes."""
+
+    scenario: Scenario
+    end_s: float
+    labels: Labels
+
+
+def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
+    """The scenario of a source, with these fields replaced. The link of a run ends where that run was shared.
+
+    Raises: ScenarioError
+    """
+    document, end_s = _scenario_fields(source, "scenario")
+    converter = Converter()
+    scenario = load_scenario(converter.scenario({**document, **fields}))
+    if end_s is None or "duration_s" in fields:
+        end_s = scenario.duration_s
+    return Request(scenario, end_s, converter.labels)
+
+
+def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
+    """The sweep of a source, with these fields replaced. Its base is any source of a scenario. Raises: ScenarioError"""
+    given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
+    converter = Converter()
+    document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
+    if "base" in document:
+        document["base"] = converter.scenario(_scenario_fields(document["base"], "base")[0])
+    if is_list(axes := document.get("axes")):
+        document["axes"] = [_axis(axis, converter) for axis in axes]  # type: ignore[union-attr]
+    return load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
+
+
+def _axis(axis: Any, converter: Converter) -> Any:
+    """Each value is converted like the field that it goes into."""
+    if not isinstance(axis, Mapping):
+        return axis
+    if is_list(axis.get("zip")):
+        return {**axis, "zip": [_axis(part, converter) for part in axis["zip"]]}
+    values = builtin(axis.get("values"))
+    if not is_list(values):
+        return axis
+    values = in_order(values)
+    converted = {**axis, "values": [converter.value(value, str(axis.get("path"))) for value in values]}
+    if "labels" not in axis and values and all(map(is_graph, values)):
+        names = [str(graph.name) for graph in values]
+        is_named = all(names) and len(set(names)) == len(names)
+        converted["labels"] = names if is_named else [f"graph {k}" for k in range(len(values))]
+    return converted
+
+
+def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float | None]:
+    """The fields of a scenario, and the time at which it was shared."""
+    if is_graph(source):
+        return {"topology": source}, None
+    if isinstance(source, str) and LINK.match(source) and not os.path.exists(source):
+        shared = share_link.decode(source)
+        if shared.engine != ENGINE_VERSION:
+            text = f"This link was made with engine {shared.engine}. Engine {ENGINE_VERSION} may play it differently."
+            warnings.warn(text, stacklevel=2)
+        return as_document(shared.scenario), shared.end_s if shared.digest else None
+    return _document(source, what, examples.ORDER, examples.scenario), None
+
+
+def _document(
+    source: Any, what: str, names: Sequence[str], example: Callable[[str], dict[str, Any]]
+) -> Mapping[str, Any]:
+    """A document as it is, from a file, or from the examples with these names."""
+    if source is None or isinstance(source, Mapping):
+        return source or {}
+    if not isinstance(source, str | os.PathLike):
+        allowed = "a dict, a file, or the name of an example"
+        raise ScenarioError(what, type(source).__name__, allowed, "not a document")
+    name = os.fspath(source)
+    if source in names and not os.path.isfile(name):
+        return example(name)
+    if not os.path.exists(name):
+        allowed = f"a dict, a file, or an example: {one_of(name, names)}"
+        raise ScenarioError(what, name, allowed, "no such file or example")
+    tree = parse_json(read_file(name, MAX_DOCUMENT), name)
+    if not isinstance(tree, dict):
+        raise ScenarioError(name, tree, "a JSON object", f"not a {what} document")
+    return tree

@@ -1,0 +1,129 @@
+"""NetworkX graphs: one as the topology of a scenario, and those of a run."""
+
+from __future__ import annotations
+
+import math
+import sys
+from collections import defaultdict
+from collections.abc import Hashable, Iterator
+from typing import TYPE_CHECKING, Any
+
+from backend.python.labels import Labels, builtin
+from engine.core.declare import NONE
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_ID
+from engine.run import views
+from engine.run.simulation import Simulation
+
+if TYPE_CHECKING:
+    import networkx as nx
+
+    from backend.python.played import Played
+
+RELABEL = "networkx.convert_node_labels_to_integers(graph)"
+
+
+def is_graph(value: object) -> bool:
+    """Whether it is a NetworkX graph. Whoever has one has imported NetworkX."""
+    return isinstance(value, getattr(sys.modules.get("networkx"), "Graph", ()))
+
+
+def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, Any]:
+    """The graph as an explicit topology, with its nodes in their order. Adds its labels.
+
+    Raises: ScenarioError for a graph that a network cannot express.
+    """
+    if not len(graph):
+        raise ScenarioError(path, str(graph), "a graph with at least one node", "no nodes")
+    by_id: dict[str, Hashable] = {}
+    nodes = []
+    for label, data in graph.nodes(data=True):
+        node_id = labels.add(label)
+        if node_id in by_id:
+            allowed = f"labels that differ as text, as after {RELABEL}"
+            raise ScenarioError(path, f"{by_id[node_id]!r} and {label!r}", allowed, "two nodes have one id")
+        if not (node_id.strip() and node_id.isprintable() and len(node_id) <= MAX_ID and node_id != "*"):
+            allowed = f'labels of 1 to {MAX_ID} printable characters other than "*", as after {RELABEL}'
+            raise ScenarioError(path, node_id, allowed, "this label cannot be the id of a node")
+        by_id[node_id] = label
+        nodes.append({"id": node_id, **_coordinates(data.get("pos"), f"{path}.nodes[{label!r}].pos")})
+    ids = {label: node_id for node_id, label in by_id.items()}
+    return {"kind": "explicit", "nodes": nodes, "links": [[ids[a], ids[b]] for a, b in _links(graph, path)]}
+
+
+def _coordinates(position: Any, path: str) -> dict[str, float]:
+    if position is None:
+        return {}
+    position = builtin(position)
+    numbers = list(map(builtin, position)) if isinstance(position, list | tuple) else []
+    if len(numbers) not in (2, 3) or not all(type(x) in (int, float) and math.isfinite(x) for x in numbers):
+        raise ScenarioError(path, position, "two or three finite numbers", "not a position")
+    return dict(zip("xyz", numbers, strict=False))
+
+
+def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable]]:
+    """Each link once. A link works both ways, and two nodes have at most one."""
+    seen: set[tuple[Hashable, Hashable]] = set()
+    for a, b in graph.edges():
+        edge = f"{a!r} to {b!r}"
+        if a == b:
+            allowed = "none; graph.remove_edges_from(list(networkx.selfloop_edges(graph))) removes them"
+            raise ScenarioError(path, edge, allowed, "a self-loop")
+        if (a, b) in seen:
+            allowed = "one link between two nodes; networkx.Graph(graph) merges them"
+            raise ScenarioError(path, edge, allowed, "parallel edges")
+        if not graph.has_edge(b, a):
+            allowed = (
+                'graph.to_undirected(), and an event "fail-link" with "oneway" for each missing direction'
+            )
+            raise ScenarioError(path, edge, allowed, "an edge in one direction only")
+        if (b, a) not in seen:
+            yield a, b
+        seen.add((a, b))
+
+
+def of_run(played: Played, kind: str) -> nx.Graph[Hashable]:
+    """The links, tree or ring of a run. Every node is in it, with `pos` and `alive`. Raises: ScenarioError"""
+    import networkx as nx
+
+    simulation, spec, nodes = played.run.simulation, played.run.protocol, played.nodes
+    kinds = ["links", *(name for name in ("tree", "ring") if name in spec.overlays)]
+    if kind not in kinds:
+        raise ScenarioError("kind", kind, ", ".join(kinds), f"a run of {spec.title} has no such graph")
+    graph: nx.Graph[Hashable] = nx.Graph() if kind == "links" else nx.DiGraph()
+    alive = simulation.sim.alive
+    for v, position in enumerate(zip(*played.coordinates, strict=True)):
+        graph.add_node(nodes[v], pos=position, alive=bool(alive[v]))
+    if kind == "ring":
+        for node, own in zip(nodes, views.positions(simulation), strict=True):
+            graph.nodes[node]["positions"] = list(own)
+    edges = {"links": _working_links, "tree": _tree_edges, "ring": _ring_edges}[kind](simulation)
+    graph.add_edges_from((nodes[v], nodes[w]) for v, w in edges if alive[v] and alive[w])
+    return graph
+
+
+def _working_links(simulation: Simulation) -> Iterator[tuple[int, int]]:
+    """Those that work both ways, and those between a client and its router."""
+    receivers = [set(simulation.receivers(v)) for v in range(simulation.sim.n)]
+    yield from ((v, w) for v, row in enumerate(receivers) for w in sorted(row) if v < w and v in receivers[w])
+    yield from ((router, v) for v, router in enumerate(simulation.network.home) if router not in (v, NONE))
+
+
+def _tree_edges(simulation: Simulation) -> Iterator[tuple[int, int]]:
+    """From a parent to its child."""
+    parents = simulation.parents(range(simulation.sim.n))
+    return ((parent, v) for v, parent in enumerate(parents) if parent not in (v, NONE))
+
+
+def _ring_edges(simulation: Simulation) -> Iterator[tuple[int, int]]:
+    """From the node at each position to the node at the next one. Each root has a ring of its own."""
+    positions, n = views.positions(simulation), simulation.sim.n
+    roots = simulation.overlay("tree", "root") or [NONE] * n
+    lengths = simulation.overlay("ring", "length") or [0] * n
+    owners = defaultdict[tuple[int, int], list[int]](list)
+    for v, own in enumerate(positions):
+        for position in own:
+            owners[roots[v], position].append(v)
+    for v, own in enumerate(positions):
+        for position in own if lengths[v] > 0 else ():
+            yield from ((v, w) for w in owners[roots[v], (position + 1) % lengths[v]] if w != v)

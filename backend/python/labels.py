@@ -1,0 +1,68 @@
+"""Node labels. A graph's labels are any hashable objects, and the id of a node in a document is its label as text."""
+
+import sys
+from collections.abc import Hashable
+from typing import Any
+
+
+def builtin(value: Any) -> Any:
+    """Python's own number or list for one of NumPy or pandas. Anything else stays."""
+    is_foreign = any(
+        isinstance(value, getattr(sys.modules.get(module), name, ()))
+        for module, name in (
+            ("numpy", "generic"),
+            ("numpy", "ndarray"),
+            ("pandas", "Series"),
+            ("pandas", "Index"),
+        )
+    )
+    return value.tolist() if is_foreign else value
+
+
+def _hashable(label: Any) -> Any:
+    """A label with Python's own numbers, and with tuples for lists."""
+    label = builtin(label)
+    return tuple(map(_hashable, label)) if isinstance(label, list | tuple) else label
+
+
+def _text(label: Any) -> str:
+    """Equal labels give equal text, in every process."""
+    if isinstance(label, frozenset):
+        return "{" + ", ".join(sorted(map(_text, label))) + "}"
+    return str(_hashable(label))
+
+
+class Labels:
+    """The labels of the graphs in a document, and their ids."""
+
+    def __init__(self) -> None:
+        self._ids: dict[Hashable, str] = {}
+        self._labels: dict[str, Hashable] = {}
+
+    def add(self, label: Hashable) -> str:
+        """Remember a label, and return its id."""
+        self._ids[label] = node_id = _text(label)
+        self._labels.setdefault(node_id, label)
+        return node_id
+
+    def __contains__(self, label: object) -> bool:
+        try:
+            return _hashable(label) in self._ids
+        except TypeError:
+            return False
+
+    def id_of(self, label: Any, *, is_new: bool = False) -> Any:
+        """The id of a node. What can be no label stays, for the document's own checks to refuse.
+
+        is_new: the node joins the graph, so its label is remembered.
+        """
+        label = _hashable(label)
+        if label in self and (not isinstance(label, bool) or self._ids[label] == str(label)):
+            return self._ids[label]
+        if isinstance(label, bool) or not isinstance(label, int | tuple):
+            return label
+        return self.add(label) if is_new and self._ids else _text(label)
+
+    def label_of(self, node_id: str) -> Hashable:
+        """The label of a node, or its id if it came from no graph."""
+        return self._labels.get(node_id, node_id)

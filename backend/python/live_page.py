@@ -1,0 +1,91 @@
+"""The live page, served by a thread of this process: so it plays the protocols that were registered here."""
+
+import atexit
+import sys
+import tempfile
+import threading
+import time
+import webbrowser
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cache
+from html import escape
+from pathlib import Path
+
+from backend.cli.serve import listening, make_server
+from backend.settings import Settings
+from backend.terminal import is_notebook
+
+HOST = "127.0.0.1"
+STOP_S = 10.0
+EMBEDDED = "?embed=overlay,timeline,inspector"
+
+
+@dataclass(frozen=True)
+class LivePage:
+    """A run on the page of a server. A notebook shows it in a frame."""
+
+    server: str
+    fragment: str
+
+    @property
+    def url(self) -> str:
+        """The address of the whole page."""
+        return f"{self.server}#{self.fragment}"
+
+    def __repr__(self) -> str:
+        return self.url
+
+    def _repr_html_(self) -> str:
+        frame = escape(f"{self.server}{EMBEDDED}#{self.fragment}")
+        return (
+            f'<iframe title="Ringcast" src="{frame}" width="100%" height="620" style="border:0"></iframe>'
+            f'<p><a href="{escape(self.url)}" target="_blank" rel="noopener">Open the whole page</a></p>'
+        )
+
+
+def show(fragment: str, wait: bool | None) -> LivePage:
+    """The page of a share link. Outside a notebook the browser opens it. See `ringcast.Run.show`."""
+    page = LivePage(_server(), fragment)
+    if not is_notebook():
+        webbrowser.open(page.url)
+    if wait is None:
+        wait = not (is_notebook() or hasattr(sys, "ps1") or sys.flags.interactive)
+    if wait:
+        with suppress(KeyboardInterrupt):
+            sys.stderr.write(f"The run is at {page.url}\nCtrl-C goes on.\n")
+            while True:
+                time.sleep(3600)  # Ctrl-C interrupts this on Windows, too
+    return page
+
+
+@cache
+def _server() -> str:
+    """Start the server, once, and return its address. Its data lasts as long as this process."""
+    data = tempfile.TemporaryDirectory(prefix="ringcast-page-", ignore_cleanup_errors=True)
+    atexit.register(data.cleanup)
+    settings = Settings.from_env(data=Path(data.name), processes=False, compile_ahead=False)
+    sock = listening(HOST, 0)
+    address = f"http://{HOST}:{sock.getsockname()[1]}/"
+    server, ready = make_server(settings, HOST, sock), threading.Event()
+    server.announce = lambda text: ready.set()  # type: ignore[method-assign]
+
+    def serve() -> None:
+        try:
+            with sock:
+                server.run(sockets=[sock])
+        finally:
+            ready.set()
+
+    thread = threading.Thread(target=serve, name="ringcast page", daemon=True)
+
+    def stop() -> None:
+        server.should_exit = True
+        thread.join(STOP_S)
+
+    thread.start()
+    atexit.register(stop)
+    ready.wait()
+    if not server.started:
+        raise RuntimeError("Ringcast's server did not start; the error above says why.")
+    return address

@@ -1,0 +1,84 @@
+"""The picture of a run in a notebook: an SVG file with its own colours, a caption and a legend."""
+
+from html import escape
+
+from backend import picture
+from backend.python.played import Played
+
+MOST_NODES = 3_000
+MOST_LABELS = 60
+MOST_CHARACTERS = 72
+"""In a line of the caption."""
+HEAD, FOOT = 44, 40
+LEGEND = {
+    "publisher": "publishes",
+    "delivered": "got it",
+    "subscriber": "subscribes",
+    "root": "root",
+    "failed": "failed",
+}
+# The colours of the page. The picture has its own background, since a notebook's theme need not be the system's.
+STYLE = """
+.ringcast{--panel:#fff;--line:#c9c3b5;--ink:#15171c;--soft:#474b54;--pub:#ce0f57;--tree:#2a2d34;
+fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-serif;max-width:100%;height:auto}
+@media(prefers-color-scheme:dark){
+.ringcast{--panel:#161a21;--line:#3d4552;--ink:#f0f2f5;--soft:#bac0cb;--pub:#ff6a9f;--tree:#c3c9d3}}
+.ringcast .panel{fill:var(--panel);stroke:var(--line)}
+.ringcast .link{stroke:var(--line)}
+.ringcast .tree{stroke:var(--tree);stroke-width:1.2}
+.ringcast .way{stroke:var(--pub);stroke-width:3}
+.ringcast .gone{stroke-dasharray:0 9}
+.ringcast g[class]{fill:var(--panel);stroke:var(--ink);stroke-width:.28}
+.ringcast g.subscriber{fill:var(--ink)}
+.ringcast g.publisher,.ringcast g.delivered{stroke:var(--pub)}
+.ringcast .publisher :last-child,.ringcast .delivered :last-child{fill:var(--pub);stroke:none}
+.ringcast .failed circle{stroke-dasharray:.6}
+.ringcast text{fill:var(--soft)}
+.ringcast .title{fill:var(--ink);font-size:14px;font-weight:600}
+.ringcast .label{font-size:10px;stroke:var(--panel);stroke-width:3;paint-order:stroke}
+"""
+
+
+def svg(played: Played) -> str | None:
+    """The network at the end, and the way of the last publication. None for a network that is too large."""
+    run = played.run
+    if len(run.network.ids) > MOST_NODES:
+        return None
+    publication = run.publications[-1] if run.publications else None
+    run.simulation.list_sends(run.publications[-1:])
+    points = picture.fitted(*played.coordinates)
+    shapes = picture.shapes(run, publication, points)
+    labels = "".join(
+        _text("label", x + 9, y - 8, name, 10)
+        for name, (x, y) in zip(run.network.names, points, strict=True)
+        if len(points) <= MOST_LABELS
+    )
+    title = f"{run.scenario.name}: {played.title()}" if run.scenario.name else played.title()
+    way = f" Coloured: {publication.id} on {run.channels[publication.channel]}." if publication else ""
+    width, height = picture.WIDTH, HEAD + picture.HEIGHT + FOOT
+    return (
+        f'<svg xmlns="http://www.w3.org/2000/svg" class="ringcast" role="img" width="{width}" height="{height}" '
+        f'viewBox="0 0 {width} {height}"><title>{_safe(title)}</title><style>{STYLE}</style>'
+        f'<rect class="panel" x=".5" y=".5" width="{width - 1}" height="{height - 1}" rx="8"/>'
+        f"{_text('title', 16, 26, title, MOST_CHARACTERS - 8)}{_text('', 16, 44, played.outcome() + way)}"
+        f'<g transform="translate(0 {HEAD})">{shapes}{labels}</g>{_legend(shapes, height - 22)}</svg>'
+    )
+
+
+def _legend(shapes: str, y: int) -> str:
+    """The symbols that occur."""
+    roles = [role for role in LEGEND if f'class="{role}"' in shapes]
+    return "".join(
+        picture.node(role, (26 + 104 * k, y), 5) + _text("", 42 + 104 * k, y + 4, LEGEND[role])
+        for k, role in enumerate(roles)
+    )
+
+
+def _text(kind: str, x: int, y: int, text: str, most: int = MOST_CHARACTERS) -> str:
+    text = text if len(text) <= most else text[: most - 1] + "…"
+    return f'<text class="{kind}" x="{x}" y="{y}">{_safe(text)}</text>'
+
+
+def _safe(text: str) -> str:
+    """XML has no way to write control characters."""
+    return escape("".join(c if c.isprintable() else " " for c in text))

@@ -1,0 +1,122 @@
+"""From what Python programs have to the JSON data of a document. It checks nothing that the document's loader checks.
+
+NumPy's numbers, arrays, ranges and sets become numbers and lists. A graph becomes a topology, and a protocol's name
+becomes its field. A label becomes an id only in a field that names nodes: elsewhere 5 is a number.
+"""
+
+import os
+import re
+import warnings
+from collections.abc import Collection, Mapping
+from typing import Any
+
+from backend.cli.networks import find_network
+from backend.errors import Refusal
+from backend.python.graphs import as_topology, is_graph
+from backend.python.labels import Labels, builtin
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_DEPTH
+from engine.registry import protocols, register
+
+NEW_NODE = re.compile(r"events\.\d+\.id")
+ONE_NODE = re.compile(r"events\.\d+\.(node|to|from)|topology\.nodes\.\d+\.id")
+NODE_LIST = re.compile(r"events\.\d+\.(link|links|where)|topology\.links\.\d+")
+NODE_CHOICE = re.compile(r"events\.\d+\.nodes|workload\.(publishers|subscribers)|clients\.at|mobility\.nodes")
+"""Fields in which a number counts nodes, and a list names them."""
+BY_NODE = "mobility.paths"
+PROTOCOL = re.compile(r"(compare\.\d+\.)?protocol")
+PARAMETER = re.compile(r"(?:compare\.\d+\.)?protocol\.params\.([^.]+)")
+
+
+class Converter:
+    """Converts the fields of one document. Paths have dots, as on the axes of a sweep."""
+
+    def __init__(self) -> None:
+        self.labels = Labels()
+        self._protocol = ""  # the latest one, whose parameters follow
+
+    def scenario(self, fields: Mapping[str, Any]) -> dict[str, Any]:
+        """A scenario document. Raises: ScenarioError"""
+        document = {"version": 1, **{name: value for name, value in fields.items() if value is not None}}
+        if isinstance(name := document.get("topology"), str | os.PathLike):
+            document = _network_fields(name) | {k: v for k, v in document.items() if k != "topology"}
+        topology_first = sorted(document, key=lambda name: name != "topology")
+        return {name: self.value(document[name], str(name)) for name in topology_first}
+
+    def value(self, value: Any, path: str) -> Any:
+        """The value of the field at this path. Raises: ScenarioError"""
+        if path.count(".") > MAX_DEPTH:
+            raise ScenarioError(path[:80], "…", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
+        if is_graph(value) and path == "topology":
+            return as_topology(value, self.labels, path)
+        if isinstance(value, str | os.PathLike) and path == "topology":
+            return _network_fields(value)["topology"]
+        value = self._named_protocol(value) if PROTOCOL.fullmatch(path) else builtin(value)
+        role = self._role(path)
+        if role in (ONE_NODE, NEW_NODE):
+            return self.labels.id_of(value, is_new=role is NEW_NODE)
+        if role is NODE_CHOICE and isinstance(value, tuple) and value in self.labels:
+            value = [value]
+        if role is not None and is_list(value):
+            ids = [self.labels.id_of(label) for label in value]
+            return sorted(ids, key=str) if isinstance(value, set | frozenset) else ids
+        if isinstance(value, Mapping):
+            key_of = self.labels.id_of if path == BY_NODE else builtin
+            return {key_of(key): self.value(inner, f"{path}.{key}") for key, inner in value.items()}
+        if is_list(value):
+            return [self.value(inner, f"{path}.{k}") for k, inner in enumerate(in_order(value))]
+        return value
+
+    def _named_protocol(self, value: Any) -> Any:
+        if isinstance(value, ProtocolSpec):
+            register(value)
+            value = value.name
+        if isinstance(value, str):
+            value = {"name": value}
+        if isinstance(value, Mapping):
+            self._protocol = str(value.get("name"))
+        return value
+
+    def _role(self, path: str) -> re.Pattern[str] | None:
+        """How the field names nodes; None if it does not."""
+        if found := PARAMETER.fullmatch(path):
+            known = protocols()
+            specs = sorted(known.values(), key=lambda spec: spec.name != self._protocol)
+            param = next((p for spec in specs for p in spec.all_params() if p.name == found[1]), None)
+            if param is None or param.kind != "node":
+                return None
+            return NODE_CHOICE if param.chooses_nodes else ONE_NODE
+        return next(
+            (role for role in (ONE_NODE, NEW_NODE, NODE_LIST, NODE_CHOICE) if role.fullmatch(path)), None
+        )
+
+
+def is_list(value: object) -> bool:
+    """Whether it is a list of any kind: also a tuple, a range, a set, or the nodes or edges of a graph."""
+    if type(value).__name__.endswith(("NodeView", "EdgeView")):  # they are mappings, too
+        return True
+    return isinstance(value, Collection) and not (isinstance(value, str | bytes | Mapping) or is_graph(value))
+
+
+def in_order(values: Collection[Any]) -> list[Any]:
+    """The values as a list. The order of a set differs between processes, so it is sorted."""
+    if not isinstance(values, set | frozenset):
+        return list(values)
+    try:
+        return sorted(values)
+    except TypeError:
+        return sorted(values, key=repr)
+
+
+def _network_fields(name: str | os.PathLike[str]) -> dict[str, Any]:
+    """The topology of a built-in network or a file, and the mobility of a movement file."""
+    try:
+        topology, mobility, notes = find_network(os.fspath(name))
+    except Refusal as refusal:
+        allowed = f"a NetworkX graph, a dict, a file, or a built-in network: {refusal.error.allowed}"
+        raise ScenarioError("topology", os.fspath(name), allowed, "no such file or network") from None
+    for note in notes:
+        warnings.warn(f"{name}: {note}", stacklevel=2)
+    parts = {"topology": topology, "mobility": mobility}
+    return {k: x.model_dump(mode="json", by_alias=True, exclude_none=True) for k, x in parts.items() if x}

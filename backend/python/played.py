@@ -1,0 +1,116 @@
+"""A scenario that was played as `ringcast run` plays it, and what can be read from it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from backend.cli.check import PAGE
+from backend.cli.play import EVENTS_PER_SLICE, CompilationNotice
+from backend.memory import available_bytes
+from backend.terminal import progress_bar
+from engine.core.errors import OutsideSubset, ScenarioError
+from engine.documents.limits import by_memory
+from engine.run.report import run_report
+from engine.run.run import Run
+
+if TYPE_CHECKING:
+    from backend.python.documents import Request
+
+ENGINES = ("auto", "compiled", "interpreted")
+DELIVERY_COLUMNS = {
+    "publication": "object",
+    "channel": "object",
+    "publisher": "object",
+    "subscriber": "object",
+    "published_s": "float64",
+    "delivered_s": "float64",
+    "delay_s": "float64",
+    "hops": "int64",
+    "expected": "bool",
+}
+"""With their types in pandas."""
+
+
+class Played:
+    """Plays what `read` returns. It reads, too, since the memory limits what a document may ask for.
+
+    Raises: ScenarioError
+    """
+
+    def __init__(self, read: Callable[[], Request], engine: str) -> None:
+        if engine not in ENGINES:
+            raise ScenarioError("engine", engine, ", ".join(ENGINES), "unknown engine")
+        self._memory = available_bytes()
+        with by_memory(self._memory):
+            scenario, end_s, self._labels = read()
+            # A layout takes long. It waits for the first picture, unless the run changes the network.
+            self._drawn = scenario.mobility.moves or any(
+                event.new_nodes or event.edits_network for event in scenario.events
+            )
+            with CompilationNotice() as notice:
+                try:
+                    run = Run(
+                        scenario, trace="none", engine=engine, compiling=notice.begin, drawn=self._drawn
+                    )
+                except OutsideSubset as outside:
+                    allowed = "auto or interpreted for this protocol"
+                    raise ScenarioError("engine", engine, allowed, "; ".join(outside.breaches)) from None
+            with progress_bar(run.protocol.title, end_s) as bar:
+                while not run.advance(end_s, EVENTS_PER_SLICE[run.engine]):
+                    bar.update(run.now - bar.n)
+        self.run = run
+
+    @cached_property
+    def nodes(self) -> list[Hashable]:
+        """The label of each node."""
+        return list(map(self._labels.label_of, self.run.network.ids))
+
+    @cached_property
+    def coordinates(self) -> tuple[Sequence[float], Sequence[float]]:
+        """x and y of each node."""
+        with by_memory(self._memory):
+            network = self.run.network if self._drawn else self.run.scenario.network()
+        return network.x, network.y
+
+    def report(self) -> dict[str, Any]:
+        """The run report."""
+        return run_report(self.run)
+
+    def fragment(self) -> str:
+        """The part of the share link after `#`."""
+        from backend.http.share_links import make_link  # its models take a while to load
+
+        return make_link(self.run).fragment
+
+    def link(self) -> str:
+        """The share link at the default address."""
+        return f"{PAGE}#{self.fragment()}"
+
+    def deliveries(self) -> list[tuple[Any, ...]]:
+        """Rows of DELIVERY_COLUMNS, by publication and time. Times are rounded as in the report."""
+        nodes, channels = self.nodes, self.run.channels
+        return [
+            (
+                *(p.id, channels[p.channel], nodes[p.node], nodes[v]),
+                *(round(seconds, 9) for seconds in (p.t, t, t - p.t)),
+                *(hops, v in p.expected),
+            )
+            for p in self.run.publications
+            for v, (t, hops) in sorted(p.delivered.items(), key=lambda entry: (entry[1][0], entry[0]))
+        ]
+
+    def title(self) -> str:
+        """What was played."""
+        run = self.run
+        return f"{run.protocol.title} on {len(run.network.ids):,} nodes for {run.now:g} s"
+
+    def outcome(self) -> str:
+        """How many publications arrived."""
+        published = self.run.publications
+        if not published:
+            return "Nothing was published."
+        expected = sum(len(p.expected) for p in published)
+        delivered = expected - sum(len(p.missing()) for p in published)
+        return f"Publications: {len(published):,}. Deliveries: {delivered:,} of {expected:,}."

@@ -1,0 +1,92 @@
+"""One run: `ringcast.run` and its result."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, Literal
+
+from backend import examples as built_in
+from backend.python import graphs, notebook_picture
+from backend.python.documents import Source, read_scenario
+from backend.python.played import DELIVERY_COLUMNS, Played
+
+if TYPE_CHECKING:
+    import networkx as nx
+    import pandas as pd
+
+    from backend.python.live_page import LivePage
+
+
+def run(
+    scenario: Source | None = None,
+    /,
+    *,
+    engine: Literal["auto", "compiled", "interpreted"] = "auto",
+    **fields: Any,
+) -> Run:
+    """Play a scenario to its end.
+
+    scenario: a dict, a file, a share link, the name of an example, or a NetworkX graph.
+    fields: fields of a scenario, which replace those of the first argument. None removes one.
+    Raises: ScenarioError
+    """
+    return Run(Played(lambda: read_scenario(scenario, fields), engine))
+
+
+def examples() -> dict[str, str]:
+    """What each example is about, by the name that `run` or `sweep` takes."""
+    return {x.name: f"A sweep. {x.summary}" if x.is_sweep else x.summary for x in built_in.listed()}
+
+
+class Run:
+    """A run that has ended; `ringcast.run` makes it. A notebook shows it as a picture."""
+
+    def __init__(self, played: Played) -> None:
+        self._played = played
+
+    @cached_property
+    def report(self) -> dict[str, Any]:
+        """The report that `ringcast run` prints. It names nodes by their ids, which are text."""
+        return self._played.report()
+
+    @property
+    def digest(self) -> str:
+        """A hash of all that happened: equal runs have equal digests."""
+        return self._played.run.digest
+
+    @cached_property
+    def link(self) -> str:
+        """A share link, for a server at the default address. Any other server takes its part from `#` on."""
+        return self._played.link()
+
+    @cached_property
+    def deliveries(self) -> pd.DataFrame:
+        """A row for each publication and each subscriber that got it."""
+        import pandas as pd
+
+        return pd.DataFrame(self._played.deliveries(), columns=list(DELIVERY_COLUMNS)).astype(
+            DELIVERY_COLUMNS
+        )
+
+    def graph(self, kind: Literal["links", "tree", "ring"] = "links") -> nx.Graph[Hashable]:
+        """The working links, or the tree or ring that the nodes have built, at the end of the run.
+
+        Raises: ScenarioError if the protocol builds no such thing.
+        """
+        return graphs.of_run(self._played, kind)
+
+    def show(self, *, wait: bool | None = None) -> LivePage:
+        """Open the run on the live page: in a notebook below the cell, otherwise in the browser.
+
+        wait: whether to serve until Ctrl-C. By default only a script waits, since the server ends with it.
+        """
+        from backend.python.live_page import show
+
+        return show(self._played.fragment(), wait)
+
+    def __repr__(self) -> str:
+        return f"<Run {self.digest}: {self._played.title()}. {self._played.outcome()}>"
+
+    def _repr_svg_(self) -> str | None:
+        return notebook_picture.svg(self._played)

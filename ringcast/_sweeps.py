@@ -1,0 +1,72 @@
+"""Many runs: `ringcast.sweep`, and the results of any sweep."""
+
+from __future__ import annotations
+
+import os
+from typing import TYPE_CHECKING, Any
+
+from backend.extras import missing
+from backend.python.documents import Source, read_sweep_document
+from ringcast._packages import check_packages
+
+if TYPE_CHECKING:
+    import pandas as pd
+    from pyspark.sql import DataFrame, SparkSession
+
+
+def sweep(
+    document: Source | None = None,
+    /,
+    *,
+    spark: SparkSession | None = None,
+    out: str | os.PathLike[str] | None = None,
+    **fields: Any,
+) -> DataFrame:
+    """Play a sweep on Spark, and return a row for each run.
+
+    document: a dict, a file, or the name of an example. `fields` replace its fields.
+    spark: a session, which is left as it was. Default: the one that is running, or a new local one.
+    out: a folder for the results, which all workers can write to. A sweep that was begun there is continued.
+    Default: a temporary folder that lasts as long as this process.
+    Raises: ScenarioError, and RuntimeError if Spark fails.
+    """
+    _require_spark("ringcast.sweep")
+    check_packages("spark_batch")
+    from spark_batch.data_frame import play_sweep
+
+    return play_sweep(read_sweep_document(document, fields), spark, out)
+
+
+def read_sweep(path: str | os.PathLike[str]) -> SweepResults:
+    """Read the folder of a sweep, or a Parquet file that the page exported. Starts no Spark. Raises: ScenarioError"""
+    return SweepResults(path)
+
+
+class SweepResults:
+    """The results of a sweep.
+
+    rows: a row for each run, in their order. document: the sweep document.
+    axes: a column of `rows` for each axis. metrics: the columns that were measured.
+    """
+
+    def __init__(self, path: str | os.PathLike[str]) -> None:
+        _require_spark("ringcast.read_sweep")
+        from backend.python.sweep_rows import read_rows
+
+        self._sweep, table = read_rows(path)
+        self.rows: pd.DataFrame = table.to_pandas()
+        self.document: dict[str, Any] = self._sweep.plain
+        self.axes: list[str] = [axis.columns[0].path for axis in self._sweep.axes]
+        self.metrics: list[str] = [name for name in self._sweep.metrics if name in self.rows]
+
+    def scenario(self, run: int) -> dict[str, Any]:
+        """The scenario of the run with this number, for `ringcast.run`. Raises: IndexError"""
+        return self._sweep.document(int(run))
+
+    def __repr__(self) -> str:
+        return f"<SweepResults {self._sweep.name!r}: {len(self.rows):,} of {self._sweep.runs:,} runs>"
+
+
+def _require_spark(name: str) -> None:
+    if advice := missing("spark"):
+        raise ImportError(f"{name} {advice}")

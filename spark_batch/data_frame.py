@@ -1,0 +1,108 @@
+"""`ringcast.sweep`: plays a sweep in the caller's process, and returns its rows as a Spark DataFrame.
+
+The process and the Spark session are the caller's. So nothing here changes the environment or a setting, stops a session,
+or tags the jobs of the caller's thread.
+"""
+
+from __future__ import annotations
+
+import atexit
+import os
+import shutil
+import tempfile
+import threading
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING
+from uuid import uuid4
+
+from engine.core.errors import ScenarioError
+from engine.sweeps import Folder, Sweep
+from spark_batch.job import Job, reason
+from spark_batch.progress_bar import ProgressBar
+from spark_batch.session import DEFAULT_MASTER, Session, borrow, connect
+from spark_batch.summary import read_rows
+
+if TYPE_CHECKING:
+    from pyspark.sql import DataFrame, SparkSession
+
+_started: list[Session] = []
+"""The sessions that were started here. Their workers have this installation."""
+
+
+def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[str] | None) -> DataFrame:
+    """See `ringcast.sweep`."""
+    folder = None if out is None else _claimed(Path(out), sweep)
+    session = _session(spark)
+    if folder is None:
+        if not session.master.startswith("local"):
+            allowed = "out=FOLDER, which all workers have at the same path, as on a shared file system"
+            raise ScenarioError("out", None, allowed, "a cluster needs a folder for the results")
+        path = tempfile.mkdtemp(prefix="ringcast-sweep-")
+        atexit.register(shutil.rmtree, path, ignore_errors=True)
+        folder = _claimed(Path(path), sweep)
+    bar = ProgressBar(sweep.name)
+    try:
+        _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
+    finally:
+        bar.close()
+    return read_rows(session.spark, sweep, [folder.rows]).orderBy("run")
+
+
+def _claimed(path: Path, sweep: Sweep) -> Folder:
+    folder = Folder(path.absolute())
+    folder.claim(sweep)
+    folder.check_engine()
+    return folder
+
+
+def _session(spark: SparkSession | None) -> Session:
+    """The given session, the running one, or a new local one. Asking Spark for a new one would change a running one."""
+    from pyspark import SparkContext
+    from pyspark.errors import PySparkRuntimeError
+    from pyspark.sql import SparkSession
+
+    if spark is None:
+        with suppress(PySparkRuntimeError):
+            spark = SparkSession.active()
+    if spark is None and SparkContext._active_spark_context is not None:
+        spark = SparkSession.builder.getOrCreate()
+    if spark is not None:
+        return next((own for own in _started if own.spark is spark and not own.is_stopped), None) or borrow(
+            spark
+        )
+    before = dict(os.environ)
+    try:
+        session = connect(DEFAULT_MASTER)
+    finally:
+        for name in os.environ.keys() - before.keys():
+            del os.environ[name]
+        os.environ.update(before)
+    session.configurable = False  # the caller goes on to use it
+    _started.append(session)
+    return session
+
+
+def _play(job: Job) -> None:
+    """Play in another thread, which has tags of its own. Ctrl-C cancels the job."""
+    errors, ended = list[BaseException](), threading.Event()
+
+    def work() -> None:
+        try:
+            job.play()
+        except BaseException as error:
+            errors.append(error)
+        finally:
+            ended.set()
+
+    job.session.thread(work, job.tag).start()
+    try:
+        while not ended.wait(0.2):  # on Windows, Ctrl-C does not interrupt a wait
+            pass
+    except KeyboardInterrupt:
+        job.cancel()
+        raise
+    if errors and isinstance(errors[0], ScenarioError):
+        raise errors[0]
+    if errors:
+        raise RuntimeError(f"The sweep failed. {reason(errors[0])}") from errors[0]
