@@ -102,8 +102,8 @@ def show_share(title: str, share: float, note: str = "") -> None:
     """Show which share of the work is done (0 … 1) as a bar."""
     if is_terminal():
         bar = _line(title, 1.0, SHARE)
-        bar.set_postfix_str(note, refresh=False)
-        bar.update(min(1.0, share) - bar.n)
+        bar.n = min(1.0, share)
+        bar.set_postfix_str(note)
 
 
 def clear_progress() -> None:

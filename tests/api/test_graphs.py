@@ -1,0 +1,149 @@
+"""NetworkX graphs into a run and out of it. NetworkX says what to expect."""
+
+from typing import get_args
+
+import networkx as nx
+import numpy as np
+import pytest
+
+import ringcast
+from backend.python.plain import Converter
+from engine.commands.registry import AnyCommand
+
+
+def play(graph, events=(), protocol="flooding", **more):
+    return ringcast.run(graph, protocol=protocol, events=events, **{"duration_s": 60, **more})
+
+
+def edges(graph):
+    return set(map(frozenset, graph.edges()))
+
+
+@pytest.mark.parametrize(
+    "graph",
+    [
+        nx.karate_club_graph(),
+        nx.grid_2d_graph(3, 4),
+        nx.florentine_families_graph(),
+        nx.path_graph([np.int64(7), "x", (np.int64(1), "a"), 2.5, frozenset({"b", "a"})]),
+        nx.cycle_graph(5).to_directed(),
+        nx.MultiGraph(nx.cycle_graph(5)),
+        nx.MultiDiGraph(nx.cycle_graph(5)),
+    ],
+)
+def test_flooding_takes_shortest_paths_between_the_graphs_own_labels(graph):
+    first, *others = graph
+    events = [{"t": 0, "do": "subscribe", "node": v, "channel": "a"} for v in others]
+    run = play(graph, [*events, {"t": 10, "do": "publish", "node": first, "channel": "a"}], duration_s=11)
+    assert list(run.graph()) == list(graph)
+    assert edges(run.graph()) == edges(graph)
+    table = run.deliveries
+    assert set(table["publisher"]) == {first}
+    hops = dict(zip(table["subscriber"], table["hops"], strict=True))
+    assert {first: 0, **hops} == nx.shortest_path_length(graph, first)
+
+
+def test_the_tree_has_shortest_paths_from_the_chosen_root_and_the_ring_walks_around_it():
+    graph = nx.grid_2d_graph(3, 4)
+    run = play(graph, protocol={"name": "psvr", "params": {"root": (2, 3)}})
+    tree, ring = run.graph("tree"), run.graph("ring")
+    assert nx.is_arborescence(tree)
+    assert edges(tree) <= edges(graph)
+    assert nx.shortest_path_length(tree, (2, 3)) == nx.shortest_path_length(graph, (2, 3))
+    assert set(ring.edges) == set(tree.edges) | set(tree.reverse().edges)
+    at = {p: v for v, own in ring.nodes(data="positions") for p in own}
+    assert sorted(at) == list(range(2 * 11))
+    assert set(ring.edges) == {(at[p], at[(p + 1) % 22]) for p in at}
+
+
+def test_each_part_of_a_divided_network_has_its_own_ring():
+    graph = nx.disjoint_union(nx.path_graph(3), nx.path_graph(4))
+    assert set(play(graph, protocol="psvr").graph("ring").edges) == set(graph.to_directed().edges)
+
+
+def test_events_name_nodes_by_their_labels():
+    graph = nx.grid_2d_graph(3, 3)
+    events = [
+        {"t": 1, "do": "fail-link", "link": ((0, 0), (0, 1))},
+        {"t": 1, "do": "fail-link", "link": np.array([[2, 0], [2, 1]]), "oneway": True},
+        {"t": 2, "do": "fail-node", "nodes": (1, 1)},
+        {"t": 3, "do": "fail-node", "nodes": [(2, 2)]},
+        {"t": 4, "do": "add-node", "id": (9, 9), "x": 0, "y": 0, "links": [(0, 0)]},
+        {"t": 5, "do": "add-link", "link": [(9, 9), (0, 2)]},
+    ]
+    links = play(graph, events, duration_s=6).graph()
+    graph.remove_edges_from([((0, 0), (0, 1)), ((2, 0), (2, 1)), *graph.edges([(1, 1), (2, 2)])])
+    graph.add_edges_from([((9, 9), (0, 0)), ((9, 9), (0, 2))])
+    assert edges(links) == edges(graph)
+    assert [v for v, alive in links.nodes(data="alive") if not alive] == [(1, 1), (2, 2)]
+
+
+def test_a_number_counts_where_a_field_chooses_nodes():
+    links = play(nx.path_graph(6), [{"t": 1, "do": "fail-node", "nodes": 4}], duration_s=2).graph()
+    assert sum(not alive for _, alive in links.nodes(data="alive")) == 4
+
+
+def test_parameters_clients_and_paths_name_nodes_by_their_labels():
+    graph = nx.path_graph(4)
+    brokers = play(graph, protocol={"name": "mft", "params": {"brokers": [1, 2]}}, duration_s=1)
+    assert brokers.report["scenario"]["protocol"]["params"] == {"brokers": ["1", "2"]}
+    assert play(graph, clients={"at": [3]}, duration_s=1).graph().has_edge(3, "c0")
+    mobility = Converter().scenario({"topology": graph, "mobility": {"paths": {2: np.zeros((1, 3))}}})[
+        "mobility"
+    ]
+    assert mobility == {"paths": {"2": [[0, 0, 0]]}}
+
+
+def test_every_field_of_a_command_is_known_to_name_nodes_or_not():
+    """A new field with text fails here until backend/python/plain.py, or the list below, has it."""
+    no_nodes = {"layer", "field", "channel", "content", "data", "message", "fields", "text"}
+    for command in get_args(get_args(AnyCommand)[0]):
+        for name, field in command.model_fields.items():
+            if "str" in str(field.annotation).replace("strict", "") and name not in no_nodes:
+                path = f"events.0.{field.alias or name}"
+                assert Converter().value(5, path) == "5" or Converter().value([5], path) == ["5"], path
+
+
+def test_positions_are_kept():
+    graph = nx.random_geometric_graph(12, 0.6, seed=1)
+    graph.nodes[3]["pos"] = np.array([0.25, 0.5], dtype=np.float32)
+    graph.nodes[4]["pos"] = (np.int64(1), np.float64(0.5))
+    found = dict(play(graph, duration_s=1).graph().nodes(data="pos"))
+    assert found == {v: tuple(position) for v, position in graph.nodes(data="pos")}
+
+
+def test_nodes_without_positions_get_different_ones():
+    assert len({pos for _, pos in play(nx.path_graph(5), duration_s=1).graph().nodes(data="pos")}) == 5
+
+
+def placed(position):
+    graph = nx.path_graph(2)
+    graph.nodes[1]["pos"] = position
+    return graph
+
+
+@pytest.mark.parametrize(
+    ("graph", "says"),
+    [
+        (nx.Graph(), "no nodes"),
+        (nx.DiGraph([(0, 1), (1, 0), (1, 2)]), "one direction only.*1 to 2.*to_undirected"),
+        (nx.MultiGraph([(0, 1), (1, 0)]), "parallel edges"),
+        (nx.MultiDiGraph([(0, 1), (1, 0), (1, 0)]), "parallel edges"),
+        (nx.Graph([(0, 1), (1, 1)]), "self-loop.*1 to 1"),
+        (nx.Graph([(1, "1")]), "two nodes have one id.*1 and '1'"),
+        (nx.Graph([((0, 1), "(0, 1)")]), "two nodes have one id"),
+        (nx.Graph([("x" * 65, "y")]), "cannot be the id"),
+        (nx.Graph([("*", "y")]), "cannot be the id"),
+        (placed("1,2"), r"nodes\[1\].pos: not a position"),
+        (placed((1, 2, 3, 4)), "not a position"),
+        (placed((np.nan, 2)), "not a position"),
+    ],
+)
+def test_what_a_network_cannot_express_is_refused(graph, says):
+    with pytest.raises(ringcast.ScenarioError, match=says):
+        play(graph)
+
+
+def test_a_graph_that_the_protocol_does_not_build_is_refused():
+    with pytest.raises(ringcast.ScenarioError, match=r"no such graph.*allowed: links$"):
+        play(nx.path_graph(2), duration_s=1).graph("tree")

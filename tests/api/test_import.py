@@ -1,0 +1,70 @@
+"""`import ringcast` in a new process: what it loads, and what it says when a user's file hides one of our packages."""
+
+import subprocess
+import sys
+
+import pytest
+
+import ringcast
+
+HEAVY = {"numba", "pandas", "networkx", "pyspark", "pyarrow", "tqdm"}
+
+
+def python(code, folder):
+    return subprocess.run(
+        [sys.executable, "-c", code], cwd=folder, capture_output=True, text=True, check=False
+    )
+
+
+def loaded(code, folder):
+    done = python(f"import sys, ringcast; {code}; print(*sys.modules)", folder)
+    assert done.returncode == 0, done.stderr
+    return {name.partition(".")[0] for name in done.stdout.split()}
+
+
+def test_the_import_loads_nothing_heavy_and_no_server(tmp_path):
+    assert loaded("pass", tmp_path) & {*HEAVY, "backend", "spark_batch", "numpy"} == set()
+    assert (
+        loaded("import ringcast.declare; ringcast.register", tmp_path) & {*HEAVY, "backend", "spark_batch"}
+        == set()
+    )
+
+
+def test_a_small_run_needs_neither_the_compiler_nor_tables(tmp_path):
+    assert loaded("ringcast.run('psvr-fig5').report", tmp_path) & HEAVY <= {"tqdm"}
+
+
+def test_all_names_exist_and_no_others():
+    assert [getattr(ringcast, name).__name__ for name in ringcast.__all__] == ringcast.__all__
+    assert not hasattr(ringcast, "play")
+
+
+@pytest.mark.parametrize(
+    ("file", "code", "named"),
+    [
+        ("engine.py", "pass", "engine.py"),
+        ("engine/__init__.py", "pass", "engine"),
+        ("backend.py", "ringcast.run", "backend.py"),
+        ("backend/__init__.py", "ringcast.run", "backend"),
+        ("spark_batch/__init__.py", "ringcast.sweep('density')", "spark_batch"),
+    ],
+)
+def test_a_file_in_the_way_is_named_and_not_run(file, code, named, tmp_path):
+    (tmp_path / file).parent.mkdir(exist_ok=True)
+    (tmp_path / file).write_text("print('was run')")
+    done = python(f"import ringcast; {code}", tmp_path)
+    assert f"ImportError: {tmp_path / named} is in the way" in done.stderr
+    assert done.stdout == ""
+
+
+def test_a_module_of_the_users_that_is_already_imported_is_named(tmp_path):
+    (tmp_path / "engine.py").touch()
+    assert f"{tmp_path / 'engine.py'} is in the way" in python("import engine, ringcast", tmp_path).stderr
+
+
+def test_plain_folders_of_these_names_disturb_nothing(tmp_path):
+    for name in ("engine", "backend", "spark_batch"):
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "main.py").touch()
+    done = python("import ringcast; print(ringcast.run('psvr-fig5').digest)", tmp_path)
+    assert done.stdout.strip() == ringcast.run("psvr-fig5").digest, done.stderr

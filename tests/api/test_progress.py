@@ -1,0 +1,52 @@
+"""tqdm's bar: where somebody watches, and nowhere else."""
+
+import sys
+
+import pytest
+
+import ringcast
+from backend import terminal
+from backend.python import played
+from spark_batch.progress import Progress
+from spark_batch.progress_bar import ProgressBar
+
+
+def test_a_long_run_shows_a_bar_in_a_notebook_but_not_in_a_log(monkeypatch, capsys):
+    monkeypatch.setattr(terminal, "SILENT_S", 0.0)
+    monkeypatch.setattr(played, "EVENTS_PER_SLICE", {"interpreted": 100})
+    digest = ringcast.run("psvr-fig5").digest
+    assert capsys.readouterr().err == ""
+    monkeypatch.setitem(sys.modules, "ipykernel", None)
+    assert ringcast.run("psvr-fig5").digest == digest
+    assert "PSVR:   0%|" in capsys.readouterr().err
+
+
+def test_the_line_of_a_command_changes_between_bar_and_text_and_is_removed(monkeypatch, capsys):
+    terminal.show_share("check", 0.5)
+    assert capsys.readouterr().err == ""
+    monkeypatch.setattr(terminal, "is_terminal", lambda: True)
+    terminal.show_share("check", 0.5, "3 so far")
+    assert "check:  50%|" in (shown := capsys.readouterr().err)
+    assert "3 so far" in shown
+    terminal.show_progress("shrinking {it}")
+    assert capsys.readouterr().err.split("\r")[-1].rstrip() == "shrinking {it}"
+    terminal.clear_progress()
+    assert capsys.readouterr().err == "\r" + " " * len("shrinking {it}") + "\r"
+
+
+@pytest.mark.parametrize(
+    ("logs", "expected"), [(False, ""), (True, "1,500 of 3,000 runs, 2 failed, 50.0/s, 30 s left\n")]
+)
+def test_without_a_terminal_only_the_command_logs_a_sweep(logs, expected, capsys):
+    ProgressBar("density", logs=logs).show(Progress(1500, 2, 3000, 50.0, 30.0))
+    assert capsys.readouterr().err == expected
+
+
+def test_a_sweep_shows_a_bar_in_a_notebook(monkeypatch, capsys):
+    monkeypatch.setitem(sys.modules, "ipykernel", None)
+    bar = ProgressBar("density")
+    bar.show(Progress(1500, 2, 3000, doing="summarising"))
+    bar.close()
+    last = capsys.readouterr().err.split("\r")[-1]
+    assert last.startswith("density:  50%|")
+    assert last.endswith("| 1,500 of 3,000 runs, 2 failed, summarising\n")

@@ -1,0 +1,211 @@
+"""`ringcast.run`: its arguments, and its result beside that of the command line."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+import defusedxml.ElementTree as ET  # noqa: N817
+import networkx as nx
+import numpy as np
+import pandas as pd
+import pytest
+
+import ringcast
+from engine.scenario.share_link import decode
+
+EVENTS = [
+    {"t": 0, "do": "subscribe", "node": 5, "channel": "a"},
+    {"t": 80, "do": "publish", "node": 30, "channel": "a"},
+]
+LINE = {
+    "version": 1,
+    "topology": {"kind": "line", "n": 4},
+    "protocol": {"name": "flooding"},
+    "duration_s": 12,
+    "events": [
+        {"t": 0, "do": "subscribe", "node": "3", "channel": "a"},
+        {"t": 0, "do": "subscribe", "node": "1", "channel": "a"},
+        {"t": 10, "do": "publish", "node": "0", "channel": "a"},
+    ],
+}
+COLUMNS = "publication channel publisher subscriber published_s delivered_s delay_s hops expected"
+
+
+def command(*words, document):
+    words = [sys.executable, "-m", "backend.cli", *words]
+    return subprocess.run(
+        words, input=json.dumps(document), capture_output=True, text=True, check=True
+    ).stdout
+
+
+@pytest.fixture(scope="module")
+def karate():
+    return ringcast.run(topology=nx.karate_club_graph(), protocol="psvr", duration_s=90, events=EVENTS)
+
+
+def test_report_digest_and_link_are_those_of_the_command_line(karate):
+    graph = nx.karate_club_graph()
+    document = {
+        "version": 1,
+        "topology": {
+            "kind": "explicit",
+            "nodes": [{"id": str(v)} for v in graph],
+            "links": [[str(a), str(b)] for a, b in graph.edges],
+        },
+        "protocol": {"name": "psvr"},
+        "duration_s": 90,
+        "events": [{**event, "node": str(event["node"])} for event in EVENTS],
+    }
+    report = json.loads(command("run", "-", document=document))
+    assert karate.report == report
+    assert karate.digest == report["digest"]
+    assert karate.link == "http://127.0.0.1:8000/#" + command("link", "-", document=document).strip()
+
+
+def test_a_link_replays_to_its_digest(karate):
+    assert decode(karate.link).digest == karate.digest
+    for text in (karate.link, karate.link.partition("#")[2]):
+        assert ringcast.run(text).digest == karate.digest
+
+
+def test_a_link_ends_where_it_was_shared_unless_a_duration_is_given():
+    link = command("link", "-", "--until", "10.015", document=LINE)
+    assert ringcast.run(link).digest == decode(link).digest
+    assert ringcast.run(link, duration_s=12).digest == ringcast.run(LINE).digest != decode(link).digest
+
+
+def test_a_dict_a_path_and_an_example_are_the_same_run(tmp_path):
+    document = json.loads((Path(__file__).parents[2] / "backend/examples/psvr-fig5.json").read_text())[
+        "scenario"
+    ]
+    (path := tmp_path / "run.json").write_text(json.dumps(document))
+    digest = json.loads(command("run", "-", document=document))["digest"]
+    assert {ringcast.run(source).digest for source in (document, path, str(path), "psvr-fig5")} == {digest}
+    assert {"psvr-fig5", "density"} <= ringcast.examples().keys()
+
+
+def test_keywords_replace_fields_and_leave_the_dict_alone():
+    before = json.dumps(LINE)
+    scenario = ringcast.run(LINE, protocol="single-tree", seed=7, events=None).report["scenario"]
+    assert (scenario["protocol"]["name"], scenario["seed"], scenario["events"]) == ("single-tree", 7, [])
+    assert json.dumps(LINE) == before
+
+
+def test_a_topology_may_be_a_file_or_a_built_in_network(tmp_path):
+    nx.write_graphml(nx.path_graph(4), tmp_path / "line.graphml")
+    assert ringcast.run(LINE, topology=tmp_path / "line.graphml").deliveries["hops"].tolist() == [1, 3]
+    assert len(ringcast.run(LINE, topology="mesh-17", events=None).graph()) == 17
+
+
+def test_numpy_and_pandas_values_are_ordinary_input():
+    events = [
+        {"t": np.float32(0), "do": np.str_("subscribe"), "node": v, "channel": "a"} for v in np.array([3, 1])
+    ]
+    events.append({"t": np.int8(10), "do": "publish", "node": np.uint16(0), "channel": "a"})
+    topology = {"kind": "line", "n": np.int64(4)}
+    run = ringcast.run(LINE, topology=topology, seed=np.int32(1), duration_s=np.float64(12), events=events)
+    assert run.report == ringcast.run(LINE).report
+    for nodes in (
+        np.array([1, 2]),
+        pd.Series([1, 2]),
+        range(1, 3),
+        {2, 1},
+        (1, 2),
+        nx.path_graph([1, 2]).nodes,
+    ):
+        scenario = ringcast.run(LINE, workload={"subscribers": nodes, "publishers": np.int64(2)}).report[
+            "scenario"
+        ]
+        assert (scenario["workload"]["subscribers"], scenario["workload"]["publishers"]) == (["1", "2"], 2)
+
+
+def test_deliveries_have_a_row_for_each_delivery():
+    table = ringcast.run(LINE, radio={"kind": "ideal", "delay_s": 0.25}).deliveries
+    assert list(table.columns) == COLUMNS.split()
+    assert table.values.tolist() == [
+        ["p1", "a", "0", "1", 10.0, 10.25, 0.25, 1, True],
+        ["p1", "a", "0", "3", 10.0, 10.75, 0.75, 3, True],
+    ]
+    empty = ringcast.run(LINE, events=[]).deliveries
+    assert empty.empty
+    assert empty.dtypes.to_dict() == table.dtypes.to_dict()
+
+
+def test_both_engines_give_the_same_results(karate):
+    compiled = ringcast.run(karate.report["scenario"], engine="compiled")
+    plain = ringcast.run(karate.report["scenario"], engine="interpreted")
+    assert compiled._repr_svg_() == plain._repr_svg_()
+    assert compiled.report == plain.report
+    assert compiled.deliveries.equals(plain.deliveries)
+    for kind in ("links", "tree", "ring"):
+        assert nx.utils.graphs_equal(compiled.graph(kind), plain.graph(kind))
+
+
+@pytest.mark.parametrize("name", ["psvr-walk", "passenger", "hash-ring", "out-of-reach"])
+def test_moving_nodes_and_clients_have_graphs_and_a_picture(name):
+    run = ringcast.run(name, engine="interpreted")
+    graph = run.graph()
+    assert set(run.deliveries["subscriber"]) <= set(graph)
+    assert 0 < graph.number_of_edges() < len(graph) * (len(graph) - 1) / 2
+    network = ET.fromstring(run._repr_svg_()).find("{*}g")
+    assert len(network.findall("{*}g")) == len(graph)
+
+
+def test_the_picture_shows_users_text_as_text():
+    nasty = '<b a="&'
+    events = [{"t": 0, "do": do, "node": nasty, "channel": "<i>&"} for do in ("subscribe", "publish")]
+    name = "</svg><script>\x01"
+    svg = ringcast.run(LINE, topology=nx.path_graph([nasty, "b"]), events=events, name=name)._repr_svg_()
+    root = ET.fromstring(svg)
+    assert not {"script", "b", "i"} & {element.tag.rpartition("}")[2] for element in root.iter()}
+    text = "".join(root.itertext())
+    assert all(part in text for part in (nasty, "<i>&", "</svg><script>"))
+
+
+def test_a_large_network_is_shown_as_text():
+    run = ringcast.run(topology={"kind": "line", "n": 3001}, protocol="flooding", duration_s=0.01)
+    assert run._repr_svg_() is None
+    assert "on 3,001 nodes" in repr(run)
+
+
+@pytest.mark.parametrize(
+    ("source", "fields", "says"),
+    [
+        (None, {}, "topology"),
+        (5, {}, "not a document"),
+        ("psvr-fig6", {}, "no such file or example.*psvr-fig"),
+        (Path(__file__), {}, "not JSON"),
+        ("http://127.0.0.1:8000/#s1.AAAA", {}, "cut or altered"),
+        (LINE, {"duration": 5}, "duration_s"),
+        (LINE, {"duration_s": np.nan}, "not a finite number"),
+        (LINE, {"protocol": "psrv"}, "unknown protocol"),
+        (LINE, {"engine": "fast"}, "auto, compiled, interpreted"),
+        (LINE, {"topology": "lipzig"}, "no such file or network.*leipzig"),
+        (LINE, {"topology": np.eye(3)}, "topology"),
+        (LINE, {"events": [{"t": 0, "do": "fail-node", "node": True}]}, r"events\[0\].node"),
+        (LINE, {"events": [{"t": 0, "do": "fail-node", "node": 1.5}]}, r"events\[0\].node"),
+        (LINE, {"events": [{"t": 0, "do": "fail-node", "node": 9}]}, r"events\[0\].node"),
+        (LINE, {"events": [object()]}, "not JSON data"),
+    ],
+)
+def test_mistakes_are_named(source, fields, says):
+    with pytest.raises(ringcast.ScenarioError, match=says):
+        ringcast.run(source, **fields)
+
+
+def test_the_checker_passes_a_protocol_and_finds_a_broken_promise(tmp_path):
+    passed = ringcast.check("flooding", cases=np.int64(5))
+    assert passed
+    assert (sum(passed.passed.values()), passed.counterexample) == (5, None)
+    failed = ringcast.check("sf", promises="link-fails", cases=20)
+    words = ["check", "sf", "--promise", "link-fails", "--cases", "20", "--out", str(tmp_path)]
+    done = subprocess.run(
+        [sys.executable, "-m", "backend.cli", *words], capture_output=True, text=True, check=False
+    )
+    assert not failed
+    assert f"{failed.summary}\nlink      {failed.link}\n" in done.stdout
+    assert failed.counterexample == json.loads((tmp_path / "counterexample.json").read_text())
+    for wrong in ({"cases": 0}, {"seed": 1.5}, {"promises": ["all"]}, {"params": {"no": 1}}):
+        with pytest.raises(ringcast.ScenarioError):
+            ringcast.check("flooding", **wrong)
