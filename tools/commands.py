@@ -63,10 +63,8 @@ def main(argv: Sequence[str]) -> int:
                 argparse.ArgumentParser(prog="make wheel", description=WHEEL).parse_args(rest)
                 wheel.make()
                 return 0
-            case ["spark"]:
-                os.nice(19)
-                install.prepare_spark()
-                return 0
+            case ["background"]:
+                return _background()
             case ["lock", *rest]:
                 parser = argparse.ArgumentParser(prog="tools/lock", description=LOCK)
                 parser.add_argument(
@@ -100,18 +98,30 @@ def _run(rest: Sequence[str]) -> int:
     install.build()
     if args.host != parser.get_default("host"):
         _build_for_class()
-    # Spark can be prepared while the page is used. Ctrl-C ends this, too.
+    # The rest is built while the page is used. Ctrl-C ends this, too.
     subprocess.Popen(
-        [sys.executable, "-E", "-m", "tools.boot", "spark"],
+        [sys.executable, "-E", "-m", "tools.boot", "background"],
         cwd=ROOT,
         stdin=DEVNULL,
         stdout=DEVNULL,
-        stderr=DEVNULL,
     )
     serve = [str(PYTHON), "-m", "backend.cli", "serve", *rest]
     sys.stdout.flush()
     env = {"RINGCAST_COMPILE_AHEAD": "1"} | environment()  # compiles the protocols in the background
     os.execve(serve[0], serve, env)
+
+
+def _background() -> int:
+    """Build what the server can start without. A step that fails says so, and the others are still done."""
+    os.nice(19)
+    code = 0
+    for build in (docs.build, static_page.build, install.prepare_spark):
+        try:
+            build()
+        except Stop as stop:
+            print(f"warning: {stop}", file=sys.stderr)
+            code = stop.code
+    return code
 
 
 def _build_for_class() -> None:

@@ -26,6 +26,7 @@ import time
 import tomllib
 from pathlib import Path
 
+from tools import parts
 from tools.console import CACHE, ROOT, Stop, run_logged, say
 from tools.steps import (
     BIN,
@@ -41,7 +42,7 @@ from tools.steps import (
     step,
 )
 
-DIST = ROOT / "frontend" / "dist"
+DIST = ROOT / parts.PAGE
 
 NODE_NEEDED = (22, 17)
 
@@ -80,8 +81,7 @@ def build() -> None:
     key = digest([*sources("frontend"), ROOT / "package-lock.json"])
 
     def vite() -> None:
-        command: list[str | Path] = [MODULES / ".bin" / "vite", "build", "frontend", "--logLevel", "warn"]
-        carry_out("build the page", command, ours=True)
+        carry_out("build the page", parts.page(BIN / "node"), ours=True)
 
     with alone():
         step("Building the page (a few seconds)", key, CACHE / "dist.stamp", DIST / "index.html", vite)
@@ -244,9 +244,7 @@ def _install_node(tools: bool) -> None:
 
     def npm() -> None:
         _need_space(tools)
-        options = ["--ignore-scripts", "--no-audit", "--no-fund", "--include=optional"]
-        options.append("--include=dev" if tools else "--omit=dev")
-        carry_out("install npm packages", [BIN / "npm", "ci", *options])
+        carry_out("install npm packages", [BIN / "npm", *parts.npm_options(tools=tools)])
 
     label = "Installing npm packages (10 to 20 seconds the first time)"
     step(label, key, MODULES / "made.stamp", MODULES, npm)

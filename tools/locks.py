@@ -8,9 +8,9 @@ import re
 import sys
 from pathlib import Path
 
-from tools import install, static_page
+from tools import install, parts, static_page
 from tools.console import CACHE, ROOT, Stop, run_logged, say
-from tools.static_page import LOCK as PAGE_LOCK
+from tools.parts import PAGE_LOCK
 from tools.steps import BIN, environment
 
 UV = "uv==0.13.9"
@@ -18,7 +18,7 @@ COMPILE = (
     "pip", "compile", "--quiet", "--universal", "--python-version=3.11", "--generate-hashes",
     "--no-emit-index-url", "--no-emit-find-links", "--custom-compile-command=tools/lock",
 )  # fmt: skip
-RUN_EXTRAS = ["--extra=research", "--extra=spark"]
+RUN_EXTRAS = ["--extra=docs", "--extra=research", "--extra=spark"]
 """What `./run` installs."""
 LOCKS = ("requirements.lock", "requirements-dev.lock", PAGE_LOCK, "package-lock.json")
 
@@ -65,7 +65,7 @@ def _lock_page(home: Path) -> None:
     options = [option for option in COMPILE if option != "--python-version=3.11"]
     options += [
         "--no-annotate",
-        f"--python-version={static_page.PYTHON_VERSION}",
+        f"--python-version={parts.PYODIDE_PYTHON}",
         f"--constraint={constraints}",
     ]
     _call("lock requirements-page", home / "bin" / "uv", *options, "requirements-page.in", "-o", PAGE_LOCK)

@@ -19,7 +19,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from tools import docs, static_page
+from tools import docs, parts, static_page
 from tools.console import CACHE, ROOT, Stop, run_logged, say, show, stopping
 from tools.install import build, prepare_spark
 from tools.steps import COMPILED, LOGS, MODULES, VENV, environment
@@ -172,6 +172,12 @@ def _pytest(name: str, *tests: str, without: Sequence[str] = ()) -> Check:
     return Check(name, [_python("pytest"), "-q", *options], report, read_junit)
 
 
+def _mypy_for(platform: str) -> Check:
+    """What users install, and what builds it, as on another operating system."""
+    options = [f"--platform={platform}", f"--cache-dir={CACHE / f'mypy-{platform}'}"]
+    return Check(f"mypy {platform}", [_python("mypy"), *options, *parts.PACKAGES, "tools/build_backend.py"])
+
+
 SUITES = {
     "format": Suite(
         "ruff format and prettier, without changing files",
@@ -188,9 +194,11 @@ SUITES = {
         ],
     ),
     "types": Suite(
-        "mypy, svelte-check and tsc, in strict mode",
+        "mypy (also for Windows and macOS), svelte-check and tsc, in strict mode",
         [
             Check("mypy", [_python("mypy")]),
+            _mypy_for("win32"),
+            _mypy_for("darwin"),
             Check("svelte-check", [_node("svelte-check"), *_SVELTE_CHECK]),
             Check("tsc", [_node("tsc"), "--noEmit", "-p", "e2e/tsconfig.json"]),
         ],
@@ -271,6 +279,7 @@ SUITES["quick"] = Suite(
 SUITES["long"] = Suite(
     "pytest: checks that take long or need system packages",
     [replace(_pytest("long", _LONG), limit_s=6 * LIMIT_S)],
+    needs_page=True,
 )
 ALL = [name for name in SUITES if name not in ("quick", "long")]
 

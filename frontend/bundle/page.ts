@@ -4,8 +4,8 @@
  * WHEELS is a folder with the packages of requirements-page.lock. backend/static_page.py makes a folder for a static
  * host of the file. Pyodide itself compiles the Python, for that must be done by the version that runs it.
  */
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
+import { dirname, join, posix, relative, sep } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { loadPyodide } from 'pyodide'
 import { build } from 'vite'
@@ -61,8 +61,8 @@ async function packPython(): Promise<Packed> {
     for (const entry of readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true })) {
       const path = join(entry.parentPath, entry.name)
       if (!entry.isFile() || path.includes('__pycache__')) continue
-      const copy = `/server/${relative(ROOT, path)}`
-      python.FS.mkdirTree(dirname(copy))
+      const copy = `/server/${relative(ROOT, path).replaceAll(sep, '/')}`
+      python.FS.mkdirTree(posix.dirname(copy))
       python.FS.writeFile(copy, new Uint8Array(readFileSync(path)))
     }
   python.FS.writeFile('/stdlib.zip', new Uint8Array(readFileSync(join(PYODIDE, 'python_stdlib.zip'))))
@@ -119,7 +119,10 @@ const html = text('index.html')
       `<script type="application/json" id="ringcast-server">${contents.replaceAll('<', '\\u003c')}</script>\n` +
       `    <script type="module">${script(text('page.js'))}</script>\n  </body>`,
   )
-writeFileSync(target, html)
+// A running server never offers half a file.
+mkdirSync(dirname(target), { recursive: true })
+writeFileSync(`${target}.part`, html)
+renameSync(`${target}.part`, target)
 
 const total = sizes.reduce((sum, [, size]) => sum + size, 0) / 1e6
 const list = sizes.map(([name, size]) => `${name} ${(size / 1e6).toFixed(2)}`).join(', ')

@@ -11,7 +11,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from tools.commands import _check_port
+from tools.commands import _background, _check_port
 from tools.console import Stop
 from tools.install import base_python
 
@@ -87,3 +87,16 @@ def test_an_old_python_is_told_so(tmp_path: Path) -> None:
     assert done.returncode == 2
     assert done.stderr.startswith("error: Python 3.99 or newer is needed")
     assert done.stderr.count("\n") == 1
+
+
+def test_a_failure_in_the_background_is_told_and_the_rest_is_built(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    page, spark = Mock(), Mock()
+    monkeypatch.setattr("os.nice", Mock())
+    monkeypatch.setattr("tools.docs.build", Mock(side_effect=Stop("could not build the documentation", 1)))
+    monkeypatch.setattr("tools.static_page.build", page)
+    monkeypatch.setattr("tools.install.prepare_spark", spark)
+    assert _background() == 1
+    assert capsys.readouterr().err == "warning: could not build the documentation\n"
+    assert (page.call_count, spark.call_count) == (1, 1)

@@ -1,0 +1,165 @@
+"""An empty environment outside the clone, and what a user does with the Ringcast that is installed in it."""
+
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import httpx2
+
+from tools import docs, install, static_page, wheel
+from tools.console import ROOT
+from tools.steps import BIN
+
+VERSIONS = re.compile(r"^[a-z0-9][\w.-]*==[^\\\n]+", re.MULTILINE)
+EXAMPLE = """
+import networkx as nx, ringcast
+run = ringcast.run(topology=nx.karate_club_graph(), protocol="psvr", duration_s=90,
+                   events=[{"t": 0, "do": "subscribe", "node": 5, "channel": "a"},
+                           {"t": 80, "do": "publish", "node": 30, "channel": "a"}])
+assert run.report["digest"] == run.digest
+assert "#s1." in run.link
+assert [str(node) for node in run.deliveries["subscriber"]] == ["5"]
+assert nx.is_tree(run.graph("tree").to_undirected()) and len(run.graph("tree")) == 34
+assert run.graph("links").number_of_edges() == 78
+assert len(run.graph("ring")) >= 34
+print(run.digest)
+"""
+SWEEP_IN_OWN_SESSION = """
+import os, ringcast
+from pyspark.sql import SparkSession
+from spark_batch.java import java_home
+os.environ["JAVA_HOME"] = str(java_home())
+spark = SparkSession.builder.master("local[1]").config("spark.ui.enabled", "false").getOrCreate()
+print(ringcast.sweep("sweep.json", spark=spark).count())
+spark.stop()
+"""
+
+
+def scenario(protocol: str) -> dict:
+    """One publication for the other end of a line."""
+    events = [
+        {"t": 0, "do": "subscribe", "node": "3", "channel": "a"},
+        {"t": 50, "do": "publish", "node": "0", "channel": "a"},
+    ]
+    topology = {"kind": "line", "n": 4}
+    return {
+        "version": 1,
+        "topology": topology,
+        "protocol": {"name": protocol},
+        "events": events,
+        "duration_s": 60,
+    }
+
+
+def built_wheel() -> Path:
+    """As `make wheel` builds it."""
+    install.build()
+    static_page.build()
+    docs.build()
+    return wheel.pack()
+
+
+def succeed(*command: str | Path, **options) -> str:
+    done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
+    assert done.returncode == 0, f"{done.stdout[-4000:]}\n{done.stderr[-8000:]}"
+    return done.stdout
+
+
+class Environment:
+    """A virtual environment, and an empty home folder in which its commands run."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder, self.home = folder, folder / "home"
+        self.python, self.ringcast = folder / "venv" / "bin" / "python", folder / "venv" / "bin" / "ringcast"
+        succeed(sys.executable, "-m", "venv", "--without-pip", folder / "venv")
+        self.home.mkdir()
+        hidden = folder / "hidden"  # hides the machine's Java: most laptops have none
+        hidden.mkdir()
+        (hidden / "java").symlink_to("/bin/false")
+        path = os.pathsep.join([str(self.python.parent), str(hidden), os.defpath])
+        self.env = {
+            "HOME": str(self.home),
+            "PATH": path,
+            "PYTHONUNBUFFERED": "1",
+            "SPARK_LOCAL_IP": "127.0.0.1",
+        }
+
+    def install(self, requirement: str, *, locked: bool) -> None:
+        """`locked`: the versions that are tested elsewhere; else the newest, as a user gets them."""
+        pip = [sys.executable, "-m", "pip", f"--python={self.python}", "install", "--no-compile"]
+        if locked:
+            constraints = self.folder / "constraints.txt"
+            constraints.write_text("\n".join(VERSIONS.findall((ROOT / "requirements.lock").read_text())))
+            pip.append(f"--constraint={constraints}")
+        succeed(*pip, requirement, cwd=self.home)
+
+    def run(self, *command: str | Path) -> str:
+        return succeed(*command, cwd=self.home, env=self.env, timeout=1200)
+
+    @contextmanager
+    def serving(self) -> Iterator[httpx2.Client]:
+        """A client of `ringcast serve`, which must print no traceback and stop cleanly."""
+        command, log = [self.ringcast, "serve", "--port", "0"], self.folder / "server.log"
+        with (
+            log.open("w") as errors,
+            subprocess.Popen(
+                command, cwd=self.home, env=self.env, stdout=subprocess.PIPE, stderr=errors, text=True
+            ) as server,
+        ):
+            try:
+                found = re.search(r"http://\S+", server.stdout.readline())
+                assert found is not None, log.read_text()
+                with httpx2.Client(base_url=found[0], timeout=120) as http:
+                    yield http
+            finally:
+                server.send_signal(signal.SIGINT)
+        assert "Traceback" not in log.read_text(), log.read_text()
+        assert server.returncode == 0
+
+    def check_parts(self) -> None:
+        """The server has the page, the documentation, the one file and the examples."""
+        with self.serving() as http:
+            assert '<div id="app">' in http.get("/").text
+            health = http.get("/api/health").json()
+            assert (health["page_file"], health["docs"]) == (True, True)
+            assert "pip install" in http.get("/docs/install.html").text
+            assert 'id="ringcast-server"' in http.get("/ringcast.html").text
+            assert any(example["is_sweep"] for example in http.get("/api/examples").json())
+            assert http.post("/api/sessions", json={"example": "psvr-fig5"}).status_code == 201
+
+    def check_browser(self, *paths: str) -> None:
+        """On each of these pages a browser sees a publication arrive."""
+        with self.serving() as http:
+            urls = [str(http.base_url.join(path)) for path in paths]
+            printed = succeed(BIN / "node", ROOT / "e2e" / "publicationArrives.ts", *urls)
+        arrived = [json.loads(line)["delivered"] for line in printed.splitlines()]
+        assert len(arrived) == len(paths)
+        assert min(arrived) > 0
+
+    def check_example(self) -> None:
+        """The example of `import ringcast` gives the clone's digest."""
+        assert self.run(self.python, "-c", EXAMPLE) == succeed(sys.executable, "-c", EXAMPLE, cwd=ROOT)
+
+    def write_sweep(self, protocol: str) -> None:
+        """sweep.json: four runs."""
+        axes = [{"path": "topology.n", "values": [4, 5]}]
+        sweep = {"version": 1, "base": scenario(protocol), "axes": axes, "repetitions": 2}
+        (self.home / "sweep.json").write_text(json.dumps(sweep | {"metrics": ["delivery_ratio"]}))
+
+    def check_sweep_in_own_session(self) -> None:
+        self.write_sweep("flooding")
+        assert self.run(self.python, "-c", SWEEP_IN_OWN_SESSION).split()[-1] == "4"
+
+    def check_plugin_sweep(self) -> None:
+        """A new protocol delivers in each run of a sweep on Spark."""
+        self.run(self.ringcast, "new", "mine")
+        self.write_sweep("mine")
+        self.run(self.ringcast, "sweep", "sweep.json", "--plugin", "mine.py", "--out", "swept")
+        read = "import ringcast; print(ringcast.read_sweep('swept').rows['delivery_ratio'].tolist())"
+        assert json.loads(self.run(self.python, "-c", read)) == [1.0] * 4

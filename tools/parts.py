@@ -1,0 +1,69 @@
+"""The parts that are built, and the commands that build them, on any operating system.
+
+A clone runs the commands with its own environment, and only when due. The build backend runs them all, in a copy.
+Paths are relative to the root of either.
+"""
+
+import shutil
+from pathlib import Path
+
+Command = list[str | Path]
+
+PAGE = Path("frontend", "dist")
+PAGE_FILE = Path("build", "ringcast.html")
+DOCS = Path("build", "docs")
+BUILT = Path("backend", "built")
+"""Where a package has the parts. See `backend.settings.BUILT`."""
+IN_PACKAGE = {"page": PAGE, "ringcast.html": PAGE_FILE, "docs": DOCS, "sweeps": Path("examples", "sweeps")}
+
+PACKAGES = ("ringcast", "engine", "backend", "spark_batch")
+WHEEL_SOURCES = ("pyproject.toml", "README.md", "LICENSE", "tools", *PACKAGES)
+"""With the parts, these make a wheel."""
+
+PAGE_LOCK = "requirements-page.lock"
+PYODIDE_PYTHON = "3.14"
+"""The one in the npm package `pyodide`, and the platform of its wheels."""
+PYODIDE_PLATFORM = "pyemscripten_2026_0_wasm32"
+
+
+def npm_options(*, tools: bool) -> Command:
+    """What makes npm install package-lock.json. `tools`: with the packages for tests."""
+    dev = "--include=dev" if tools else "--omit=dev"
+    return ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--include=optional", dev]
+
+
+def page(node: Path) -> Command:
+    """Builds `PAGE`."""
+    return [node, Path("node_modules", "vite", "bin", "vite.js"), "build", "frontend", "--logLevel", "warn"]
+
+
+def browser_wheels(python: Path, wheels: Path) -> Command:
+    """Downloads the Python packages of the page that needs no server."""
+    target = [f"--platform={PYODIDE_PLATFORM}", f"--python-version={PYODIDE_PYTHON}", "--only-binary=:all:"]
+    locked = ["--no-deps", "--require-hashes", "-r", PAGE_LOCK]
+    return [python, "-m", "pip", "download", *target, *locked, "-d", wheels]
+
+
+def page_file(node: Path, wheels: Path) -> Command:
+    """Builds `PAGE_FILE`."""
+    return [node, Path("frontend", "bundle", "page.ts"), wheels, PAGE_FILE]
+
+
+def docs(python: Path, site: Path) -> Command:
+    """Builds the documentation into this folder, which is absolute."""
+    return [python, "-m", "mkdocs", "build", "--site-dir", site]
+
+
+def in_wheel() -> dict[Path, Path]:
+    """The files and folders that a wheel is made from, each with its place in the wheel's source tree."""
+    sources = {Path(name): Path(name) for name in WHEEL_SOURCES}
+    return sources | {source: BUILT / name for name, source in IN_PACKAGE.items()}
+
+
+def copy(source: Path, target: Path) -> None:
+    """Copy a file or a folder, without Python's caches."""
+    if source.is_dir():
+        shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__"))
+    else:
+        target.parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(source, target)
