@@ -30,7 +30,7 @@ DOCS = built("docs", ROOT / "build" / "docs")
 
 
 def docs() -> Path | None:
-    """The folder of the documentation; None if `make docs` has not built it."""
+    """The folder of the documentation; None if it has not been built."""
     return DOCS if (DOCS / "index.html").is_file() else None
 
 
@@ -60,7 +60,7 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
         f"python/{ENGINE_VERSION}",
     }
     if site is not None and (out / "docs").resolve() != site.resolve():
-        names |= {f"docs/{path.relative_to(site)}" for path in site.rglob("*") if path.is_file()}
+        names |= {f"docs/{path.relative_to(site).as_posix()}" for path in site.rglob("*") if path.is_file()}
     _claim(out, names)
     (out / "python" / ENGINE_VERSION).mkdir(parents=True, exist_ok=True)
     (out / "ringcast.html").write_text(page, "utf-8")
@@ -106,7 +106,7 @@ def _written_by_2_0(out: Path) -> set[str]:
             own.append(page)
             own += out.glob("python/*") if '"worker":"python/' in found[0] else ()
             own += out.glob("docs/**/*") if '"docs":"docs/index.html"' in found[0] else ()
-    return {str(path.relative_to(out)) for path in own}
+    return {path.relative_to(out).as_posix() for path in own}
 
 
 def _content(url: str) -> bytes:

@@ -1,6 +1,7 @@
 """The page itself: files of the built front end, with what browsers may keep and for how long."""
 
 import asyncio
+import time
 from functools import partial
 from pathlib import Path as FilePath
 from typing import Annotated
@@ -22,15 +23,33 @@ router = APIRouter(include_in_schema=False)
 READ = ["GET", "HEAD"]
 MAX_RUN = 100_000
 
-MISSING = """<!doctype html>
-<html lang="en"><meta charset="utf-8"><title>Ringcast</title>
+NOTICE = """<!doctype html>
+<html lang="en"><meta charset="utf-8"><title>Ringcast</title>{head}
 <body style="font: 16px/1.5 system-ui, sans-serif; max-width: 40em; margin: 4em auto; padding: 0 1em">
-<h1>The page has not been built yet</h1>
-<p>The server is up: its API answers at <a href="/api/health">/api/health</a>. The files of the page are missing.</p>
-<p>Stop the server and start it with <code>./run</code>, which builds the page first, or build it yourself:</p>
-<pre>npm ci &amp;&amp; npm run build</pre>
+{body}
 </body></html>
 """
+MISSING = NOTICE.format(
+    head="",
+    body="""<h1>The page has not been built yet</h1>
+<p>The server is up: its API answers at <a href="/api/health">/api/health</a>. The files of the page are missing.</p>
+<p>Stop the server and start it with <code>./run</code>, which builds the page first, or build it yourself:</p>
+<pre>npm ci &amp;&amp; npm run build</pre>""",
+)
+DOCS_MISSING = NOTICE.format(
+    head='<meta http-equiv="refresh" content="5">',
+    body="""<h1>The documentation is not ready yet</h1>
+<p><code>./run</code> builds it in the background, in about a minute. This page then shows it.
+<a href="/">Ringcast itself</a> works already.</p>
+<p>If you started the server in another way, or nothing changes, run <code>make docs</code>.</p>""",
+)
+MEDIA_TYPES = {
+    ".css": "text/css",
+    ".js": "text/javascript",
+    ".svg": "image/svg+xml",
+    ".wasm": "application/wasm",
+}
+"""Browsers insist on these. On Windows Python would ask the registry, which other programs change."""
 
 
 @router.api_route("/", methods=READ)
@@ -111,7 +130,11 @@ def _page_file(server: State) -> FilePath:
     path = server.settings.page_file
     if not path.is_file():
         raise Refusal(
-            404, "/ringcast.html", "", "the page as a file, after `make page`", "it has not been built"
+            404,
+            "/ringcast.html",
+            "",
+            "the page as a file, a minute after `./run` has started, or after `make page`",
+            "it has not been built",
         )
     return path
 
@@ -121,13 +144,21 @@ async def own_page(server: Server, path: str) -> Response:
     """The page that needs no server, as a folder: its runs play in the visitor's browser."""
     folder = server.settings.data / "page"
     async with server.writes_page:
-        if not server.page_policies:
+        if not server.page_policies or _is_newer(server.settings.page_file, folder / "index.html"):
             server.page_policies = await asyncio.to_thread(_publish, _page_file(server), folder)
     response = _file(folder, path or "index.html", "python")
     response.headers["Content-Security-Policy"] = server.page_policies.get(
         path, server.page_policies["index.html"]
     )
     return response
+
+
+def _is_newer(file: FilePath, published: FilePath) -> bool:
+    """`./run` builds the file anew while the server runs."""
+    try:
+        return published.stat().st_mtime < file.stat().st_mtime <= time.time()
+    except OSError:
+        return False
 
 
 def _publish(file: FilePath, folder: FilePath) -> dict[str, str]:
@@ -147,7 +178,7 @@ def documentation(path: str) -> Response:
     """A file of the documentation. Its pages show the program in frames."""
     folder = docs()
     if folder is None:
-        raise Refusal(404, "/docs/", "", "the documentation, after `make docs`", "it has not been built")
+        return HTMLResponse(DOCS_MISSING, 503, {"Cache-Control": "no-store", "Retry-After": "5"})
     if not path or path.endswith("/"):
         path += "index.html"
     response = _file(folder, path, "assets/javascripts")
@@ -175,5 +206,6 @@ def _file(folder: FilePath, path: str, immutable: str) -> Response:
     never_changes = target.is_relative_to(folder / immutable)
     return FileResponse(
         target,
+        media_type=MEDIA_TYPES.get(target.suffix),
         headers={"Cache-Control": "public, max-age=31536000, immutable" if never_changes else "no-cache"},
     )
