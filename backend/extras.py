@@ -1,5 +1,7 @@
 """Extras of the package: optional dependencies that research and Spark need, and the server does without."""
 
+import json
+from importlib.metadata import PackageNotFoundError, distribution
 from importlib.util import find_spec
 
 from engine import ENGINE_VERSION
@@ -18,7 +20,21 @@ def missing(extra: str) -> str | None:
     """How to install an extra; None if it is installed."""
     if find_spec(MODULES[extra]) is not None:
         return None
-    return f"needs packages that are not installed: pip install '{WHEEL}[{extra}]'"
+    arguments = _packages(extra) or f"'{WHEEL}[{extra}]'"
+    return f"needs packages that are not installed: pip install {arguments}"
+
+
+def _packages(extra: str) -> str:
+    """The extra's requirements for a shell, if pip has built Ringcast from its sources: the user has no wheel then."""
+    try:
+        installed = distribution("ringcast")
+    except PackageNotFoundError:
+        return ""
+    origin = json.loads(installed.read_text("direct_url.json") or "{}")
+    if origin.get("url", "").endswith(".whl") or origin.get("dir_info", {}).get("editable"):
+        return ""
+    requirements = (line.partition(";") for line in installed.requires or ())
+    return " ".join(f'"{name.strip()}"' for name, _, marker in requirements if f'"{extra}"' in marker)
 
 
 def require(extra: str, command: str) -> None:
