@@ -30,7 +30,7 @@ class ReportedSend(Part):
 
     t: float = Field(description="when it was sent, in virtual seconds")
     from_: str = Field(alias="from", description="the id of the sender")
-    to: str = Field(description="the id of the receiver; without meaning for a broadcast")
+    to: str | None = Field(description="the id of the receiver; null for a broadcast")
     fields: dict[str, int] = Field(
         description="the message's fields that tell its way, as its protocol declares"
     )

@@ -5,6 +5,7 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
+from engine.core.declare import NONE
 from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries, rounds
 from engine.run.run import Run
@@ -67,7 +68,7 @@ def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
             {
                 "t": round(t, 9),
                 "from": ids[a],
-                "to": ids[b],
+                "to": None if b == NONE else ids[b],
                 "fields": {f: getattr(m, f) for f in shown[type(m)]},
             }
             for t, a, b, m in p.sends

@@ -28,11 +28,6 @@ from engine.radios.registry import AnyRadio
 from engine.scenario.workload import Workload
 
 
-def _without_description(schema: dict[str, JsonValue]) -> None:
-    """For a field whose JSON schema a test pins exactly. The reference in the docs still shows its description."""
-    del schema["description"]
-
-
 class ProtocolChoice(Part):
     """Which protocol runs, and its parameters; the protocol's own declaration checks those."""
 
@@ -61,7 +56,6 @@ class Scenario(Part):
     seed: Annotated[int, WholeNumber(0, MAX_SEED)] = Field(
         default=1,
         description="every random choice follows from it: network, timers, losses, traffic and faults",
-        json_schema_extra=_without_description,
     )
     topology: Topology = Field(description="the nodes and links at the start")
     clients: Clients | None = Field(default=None, description="further nodes, each attached to a router")

@@ -128,3 +128,13 @@ def test_report_and_inspector_show_its_layers(spec: ProtocolSpec) -> None:
     layers = seen["layers"]
     assert [layer["name"] for layer in layers] == [layer.name for layer in spec.layers]
     assert all(fact["label"] and fact["value"] for layer in layers for fact in layer["facts"])
+
+
+def test_a_report_names_no_receiver_of_a_broadcast():
+    line = {"kind": "line", "n": 3}
+    events = [{"t": 9, "do": "publish", "node": "0", "channel": "c"}]
+    document = {"version": 1, "topology": line, "protocol": {"name": "flooding"}, "events": events}
+    run = Run(load_scenario({**document, "duration_s": 10}))
+    run.advance(10)
+    sends = run_report(run)["publications"][0]["sends"]
+    assert [(send["from"], send["to"]) for send in sends] == [("0", None), ("1", None), ("2", None)]

@@ -402,7 +402,8 @@ def test_the_schema_states_fields_and_ranges() -> None:
     made = schema("scenario")
     assert set(made["properties"]) == {*EXAMPLE, "workload", "clients", "compare"}
     assert made["properties"]["seed"] | {"title": ""} == {
-        "type": "integer", "default": 1, "minimum": 0, "maximum": 2**63 - 1, "title": ""
+        "type": "integer", "default": 1, "minimum": 0, "maximum": 2**63 - 1, "title": "",
+        "description": "every random choice follows from it: network, timers, losses, traffic and faults",
     }  # fmt: skip
     assert "from" in made["$defs"]["Inject"]["properties"]
     with pytest.raises(ScenarioError, match="did you mean 'scenario'"):
