@@ -1,13 +1,17 @@
 """The protocols there are, their parameters checked, and their declarations as documents."""
 
 from collections import namedtuple
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
+from os import PathLike
+from pathlib import Path
 from typing import Any
 
 from engine.core.declare import Param, ProtocolSpec, Role, fields
-from engine.core.errors import ScenarioError
+from engine.core.errors import PluginError, ScenarioError
 from engine.documents.validation import load_part
 from engine.networks.node_choice import NodeChoice
+from engine.plugins import blame, found, load
 from engine.protocols.aodv import AODV
 from engine.protocols.brokers import BROKERS
 from engine.protocols.flooding import FLOODING
@@ -51,19 +55,72 @@ PROTOCOLS: dict[str, ProtocolSpec] = {
         AODV,
     )
 }
+BUILT_IN = dict(PROTOCOLS)
 IN_ENV = (Role.ROOT, Role.LEADER, Role.CHANNELS)  # rules find these in `st.env`, all others in `st.par`
 
 
 def protocols() -> dict[str, ProtocolSpec]:
-    """All protocols by name."""
+    """All protocols by name, plug-ins last."""
+    _find_plugins()
     return dict(PROTOCOLS)
 
 
 def protocol(name: str) -> ProtocolSpec:
     """The protocol called `name`. Raises ScenarioError."""
-    if name not in PROTOCOLS:
-        raise ScenarioError("protocol.name", name, ", ".join(PROTOCOLS), "unknown protocol")
+    if name not in PROTOCOLS and name not in protocols():
+        allowed = f"{', '.join(PROTOCOLS)}, or one that --plugin FILE.py adds"
+        raise ScenarioError("protocol.name", name, allowed, "unknown protocol")
     return PROTOCOLS[name]
+
+
+def register(plugin: ProtocolSpec | str | PathLike[str]) -> list[ProtocolSpec]:
+    """Add a protocol, or run a file and add each protocol that it defines. Returns what was added.
+
+    A plug-in takes the place of an earlier one of the same name, but not of a built-in protocol. Raises ScenarioError.
+    """
+    given: object = plugin
+    if isinstance(given, ProtocolSpec):
+        return add([load.from_object(given)])
+    if not isinstance(given, str | PathLike):
+        raise ScenarioError("plug-in", given, "a ProtocolSpec, or the path of a Python file", "not a plug-in")
+    path = Path(given)
+    return add(load.from_source(str(path.resolve()), load.read(path), BUILT_IN.values()))
+
+
+def add(plugins: list[ProtocolSpec]) -> list[ProtocolSpec]:
+    """Add protocols that `engine.plugins.load` has checked. Raises PluginError if a name is taken."""
+    names = [spec.name for spec in plugins]
+    for spec in plugins:
+        assert spec.origin is not None
+        if spec.name in BUILT_IN or names.count(spec.name) > 1:
+            remedy = f'Give the protocol its own, such as "my-{spec.name}"'
+            raise PluginError(spec.origin.file, spec.origin.line, f"the name {spec.name} is taken", remedy)
+    PROTOCOLS.update(zip(names, plugins, strict=True))
+    return plugins
+
+
+@cache
+def _find_plugins() -> None:
+    """Add those of installed packages and of the parent process. What was registered here has priority."""
+    built_in = BUILT_IN.values()
+    for name, spec in {x.name: x for x in (*found.installed(built_in), *found.inherited(built_in))}.items():
+        PROTOCOLS.setdefault(name, spec)
+
+
+def digest_of(name: str) -> str | None:
+    """The hash of the source of the plug-in with this name; None if there is no such plug-in."""
+    spec = None if name in BUILT_IN else protocols().get(name)
+    return spec.origin.digest if spec and spec.origin else None
+
+
+def plugins_among(names: Iterable[str]) -> dict[str, str]:
+    """The hash of each of these protocols that is a plug-in."""
+    return {name: digest for name in sorted(set(names)) if (digest := digest_of(name))}
+
+
+def plugin_mistake(error: BaseException) -> PluginError | None:
+    """The exception as the mistake of a plug-in, if it has passed through one."""
+    return error if isinstance(error, PluginError) else blame.in_any(error, PROTOCOLS.values())
 
 
 def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str]) -> dict[str, Any]:
@@ -183,4 +240,5 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
 def _param(p: Param, layer: str) -> dict[str, Any]:
     choices = [{"value": value, "title": title} for value, title in p.choices]
     plain = {name: value for name, value in p._asdict().items() if name != "size"}
+    plain["title"] = p.title or p.name
     return {**plain, "layer": layer, "kind": p.kind, "role": p.role or "", "choices": choices}

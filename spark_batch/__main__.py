@@ -6,6 +6,8 @@ import sys
 from argparse import ArgumentParser
 
 from engine.core.errors import ScenarioError
+from engine.plugins import option as plugin_option
+from engine.registry import register
 from spark_batch import archive, bench, calls, cluster, sweep, worker
 from spark_batch.session import add_options, conf
 
@@ -15,7 +17,9 @@ def parser() -> ArgumentParser:
     top = ArgumentParser(prog="ringcast", description="Sweeps on Spark.")
     commands = top.add_subparsers(dest="command", required=True, metavar="COMMAND")
     text = "play a scenario with many parameters and seeds, and write the results into a folder"
-    sweep.add_options(commands.add_parser("sweep", help=text, description=text))
+    command = commands.add_parser("sweep", help=text, description=text)
+    sweep.add_options(command)
+    plugin_option.add_option(command)
     add_options(commands.add_parser("worker", help="run the sweeps that standard input names"))
     add_options(commands.add_parser("calls", help="call the functions that standard input names"))
     text = "start or stop a small Spark cluster on this machine, for tests"
@@ -34,6 +38,8 @@ def main() -> int:
     try:
         match args.command:
             case "sweep":
+                for file in args.plugin:
+                    register(file)
                 return sweep.run(args)
             case "bench":
                 return bench.run(args)

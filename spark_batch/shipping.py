@@ -1,8 +1,8 @@
 """Sends the program to workers on other machines: as a zip in the task, unpacked once per machine.
 
-The zip holds the sources of `engine` and `spark_batch` and their compiled code. numba finds compiled code by the path and
-time of its source. So the folder has the same path on every machine, named by a hash of its content, and the files have the
-same times. Workers need a Python of the same version with the packages of requirements.lock, numba among them.
+The zip holds the sources of `engine`, `ringcast` and `spark_batch`, and their compiled code. numba finds compiled code by
+the path and time of its source. So the folder has the same path on every machine, named by a hash of its content, and the
+files have the same times. Workers need a Python of the same version with the packages of requirements.lock, numba among them.
 """
 
 import io
@@ -18,14 +18,16 @@ from hashlib import blake2b
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
-PACKAGES = ("engine", "spark_batch")
+PACKAGES = ("engine", "ringcast", "spark_batch")
 ZIP_TIME = (2020, 1, 1, 0, 0, 0)
 UNIX_TIME = 1_577_836_800
 """The same time in seconds since 1970."""
 LOCK = "compiling.lock"
 COMPILE = """
 import sys
+from spark_batch.plugins import adopt
 from spark_batch.worker_state import load_code, parse_sweep
+adopt(sys.stdin.readline().strip())
 load_code(parse_sweep(sys.stdin.read()))
 """
 
@@ -41,7 +43,7 @@ class Program:
 def pack_sources() -> bytes:
     """The sources as a zip. Equal sources give equal bytes."""
     files = {
-        str(path.relative_to(ROOT)): path
+        path.relative_to(ROOT).as_posix(): path
         for package in PACKAGES
         for path in sorted((ROOT / package).rglob("*"))
         if path.is_file() and "__pycache__" not in path.parts
@@ -67,6 +69,7 @@ def program_for(document: str) -> Program:
     from pyspark import cloudpickle
 
     import spark_batch.tasks
+    from spark_batch.plugins import pack
 
     for module in (sys.modules[__name__], spark_batch.tasks):
         cloudpickle.register_pickle_by_value(module)  # type: ignore[no-untyped-call]
@@ -75,8 +78,9 @@ def program_for(document: str) -> Program:
     cache = _cache_of(folder)
     if document:
         env = os.environ | {"PYTHONPATH": str(folder), "RINGCAST_CACHE": str(cache)}
+        given = f"{pack(document)}\n{document}"
         subprocess.run(
-            [sys.executable, "-c", COMPILE], input=document, text=True, env=env, cwd=folder, check=True
+            [sys.executable, "-c", COMPILE], input=given, text=True, env=env, cwd=folder, check=True
         )
     cache.mkdir(exist_ok=True)
     files = sorted(
@@ -93,11 +97,12 @@ def _cache_of(folder: Path) -> Path:
 
 def unpack(sources: bytes) -> Path:
     """The folder with these sources on this machine. The first process that needs it unpacks them."""
-    parent = Path(tempfile.gettempdir()) / f"ringcast-code-{os.getuid()}"
+    user = "own" if sys.platform == "win32" else os.getuid()  # Windows has a temporary folder for each user
+    parent = Path(tempfile.gettempdir()) / f"ringcast-code-{user}"
     parent.mkdir(mode=0o700, exist_ok=True)
     status = parent.lstat()
-    if status.st_uid != os.getuid() or status.st_mode & 0o022:  # others could change the code that runs
-        raise PermissionError(f"{parent} can be written by others")
+    if sys.platform != "win32" and (status.st_uid != user or status.st_mode & 0o022):
+        raise PermissionError(f"{parent} can be written by others")  # who could change the code that runs
     folder = parent / blake2b(sources, digest_size=8).hexdigest()
     if not folder.exists():
         _unzip(sources, folder)

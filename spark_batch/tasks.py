@@ -7,6 +7,7 @@ Workers on other machines get this module by value, before the program. So funct
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from spark_batch.plugins import pack
 from spark_batch.shipping import Program, install
 
 TASK_SCHEMA = "chunk long, runs long, failed long"
@@ -20,8 +21,9 @@ def chunk_task(
     """Play chunks of a sweep into the folder `out`.
 
     Input: indices into `chunks`, each (number, first run, end). Output: a row for each chunk. `program`: None where it is
-    installed.
+    installed. The sweep's plug-ins travel with the task.
     """
+    plugins = pack(document)
 
     def run(batches: Iterator[Any]) -> Iterator[Any]:
         if program is not None:
@@ -30,8 +32,10 @@ def chunk_task(
 
         from engine.sweeps import Folder
         from spark_batch.chunks import play_chunk
+        from spark_batch.plugins import adopt
         from spark_batch.worker_state import load_code, parse_sweep
 
+        adopt(plugins)
         for batch in batches:
             for index in batch.column(0).to_pylist():
                 number, first, end = chunks[index]
@@ -47,15 +51,18 @@ def chunk_task(
 
 def warm_up_task(document: str) -> Task:
     """Only load what other tasks need, if the program is installed. `document`: a sweep whose code to load, or empty."""
+    plugins = pack(document)
 
     def run(batches: Iterator[Any]) -> Iterator[Any]:
         from contextlib import suppress
 
         with suppress(ImportError):
             import spark_batch.chunks  # noqa: F401
+            from spark_batch.plugins import adopt
             from spark_batch.worker_state import load_code, parse_sweep
 
             if document:
+                adopt(plugins)
                 load_code(parse_sweep(document))
         yield from batches
 

@@ -46,7 +46,10 @@ def needed_code(sweep: Sweep) -> dict[str, int]:
 def _code_name(sweep: Sweep, run: int) -> str:
     document = sweep.document(run)
     radio = document.get("radio") or {}
-    return f"{document.get('protocol', {}).get('name')} {radio.get('kind', 'ideal')} {radio.get('order', '')}".strip()
+    name = document.get("protocol", {}).get("name")
+    return (
+        f"{name}{sweep.plugins.get(name, '')} {radio.get('kind', 'ideal')} {radio.get('order', '')}".strip()
+    )
 
 
 def load_code(sweep: Sweep, on_compile: Callable[[str], None] = lambda title: None) -> Sweep:

@@ -2,7 +2,10 @@
 
 import gc
 
+import pytest
 from hypothesis import HealthCheck, settings
+
+from engine.registry import PROTOCOLS, protocols
 
 # A busy machine is slow, not broken.
 settings.register_profile(
@@ -11,3 +14,12 @@ settings.register_profile(
 settings.load_profile("untimed")
 
 gc.set_threshold(100_000, 20, 20)  # as in `backend.cli.main`: frequent collections only cost time
+
+
+@pytest.fixture
+def own_registry():
+    """Forget the plug-ins that a test registers."""
+    before = protocols()
+    yield
+    PROTOCOLS.clear()
+    PROTOCOLS.update(before)

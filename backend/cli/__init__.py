@@ -14,17 +14,21 @@ from collections.abc import Callable, Sequence
 from typing import NoReturn
 
 from backend.address import add_address
-from backend.cli import check, documents, figure, lesson, operator, page, play, study, worst
+from backend.cli import check, documents, figure, lesson, new, operator, page, play, study, worst
 from backend.cli import compile as compiling
 from backend.errors import Refusal
 from backend.extras import MissingExtra, require
 from backend.http.players import fork_server
+from backend.platforms import spark_problem
 from backend.terminal import clear_progress
 from engine import ENGINE_VERSION
-from engine.core.errors import ScenarioError
+from engine.core.errors import PluginError, ScenarioError
+from engine.plugins import found, option
+from engine.registry import plugin_mistake, protocols, register
 
 SERVE_HELP = "start the web server; Ctrl-C stops it"
 BENCH_HELP = "measure the speed of the engines, and compare it with other programs"
+WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile")  # and `sweep`, in spark_batch
 SPARK_COMMANDS = {
     "sweep": "play a scenario with many parameters and seeds, on this machine or on a Spark cluster",
     "cluster": "start or stop a small Spark cluster on this machine, for tests",
@@ -53,6 +57,7 @@ def parser() -> argparse.ArgumentParser:
     operator.add_to(commands)
     play.add_to(commands)
     check.add_to(commands)
+    new.add_to(commands)
     documents.add_to(commands)
     lesson.add_to(commands)
     figure.add_to(commands)
@@ -60,6 +65,8 @@ def parser() -> argparse.ArgumentParser:
     study.add_to(commands)
     compiling.add_to(commands)
     page.add_to(commands)
+    for name in WITH_PLUGINS:
+        option.add_option(commands.choices[name])
     # These parse their own arguments.
     commands.add_parser("bench", help=BENCH_HELP, add_help=False)
     for name, text in SPARK_COMMANDS.items():
@@ -68,6 +75,8 @@ def parser() -> argparse.ArgumentParser:
 
 
 def _serve(args: argparse.Namespace) -> int:
+    if args.plugin:
+        found.hand_down(protocols().values())
     if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
         fork_server.start()
     from backend.cli.serve import serve  # imports the web server, which no other command needs
@@ -77,9 +86,11 @@ def _serve(args: argparse.Namespace) -> int:
 
 def _start_spark_command(argv: Sequence[str]) -> NoReturn:
     """Replace this process by one for Spark. Raises: MissingExtra"""
+    if problem := spark_problem():
+        raise MissingExtra(f"{argv[0]} {problem}")
     require("spark", argv[0])
     sys.stdout.flush()
-    os.execv(sys.executable, [sys.executable, "-m", "spark_batch", *argv])
+    os.execv(sys.executable, [sys.executable, "-P", "-m", "spark_batch", *argv])
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -87,6 +98,9 @@ def main(argv: Sequence[str] | None = None) -> int:
     argv = list(sys.argv[1:] if argv is None else argv)
     # Runs hold many objects for long, so frequent collections only cost time.
     gc.set_threshold(100_000, 20, 20)
+    os.environ["PYTHONSAFEPATH"] = (
+        "1"  # child processes do not import a user's engine.py from the working folder
+    )
     if hasattr(signal, "SIGPIPE") and argv[:1] != ["serve"]:
         # `ringcast run … | head` ends silently. A server must survive viewers that disconnect.
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
@@ -99,10 +113,14 @@ def main(argv: Sequence[str] | None = None) -> int:
         if argv[:1] and argv[0] in SPARK_COMMANDS:
             _start_spark_command(argv)
         args = parser().parse_args(argv)
+        for file in getattr(args, "plugin", ()):
+            register(file)
         run: Callable[[argparse.Namespace], int] = args.run
         code = run(args)
         sys.stdout.flush()
         return code
+    except PluginError as error:
+        return _bug(error) if os.environ.get("RINGCAST_TRACEBACK") else _user_mistake(str(error))
     except (ScenarioError, MissingExtra) as error:
         return _user_mistake(str(error))
     except Refusal as refusal:
@@ -133,6 +151,8 @@ def _user_mistake(message: str) -> int:
 def _bug(error: Exception) -> int:
     if os.environ.get("RINGCAST_TRACEBACK"):
         raise error
+    if mistake := plugin_mistake(error):
+        return _user_mistake(str(mistake))
     clear_progress()
     text = " ".join(f"{type(error).__name__}: {error}".split())
     print(f"ringcast: a bug of ours, {text}; RINGCAST_TRACEBACK=1 shows where", file=sys.stderr)

@@ -1,11 +1,11 @@
 """`ringcast compile`: compile protocols ahead, so that no run has to wait."""
 
 import argparse
-import os
+import sys
 import time
 from typing import Any
 
-from engine.registry import PROTOCOLS, protocol
+from engine.registry import protocol, protocols
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -24,11 +24,16 @@ def add_to(commands: Any) -> None:
 
 
 def _compile(args: argparse.Namespace) -> int:
+    import psutil
+
     from engine.compiled import cache  # imports numba, which no other command needs at its start
 
     if args.idle:
-        os.nice(LOWEST_PRIORITY)
-    specs = [protocol(name) for name in args.protocol or PROTOCOLS]
+        if sys.platform == "win32":
+            psutil.Process().nice(psutil.IDLE_PRIORITY_CLASS)
+        else:
+            psutil.Process().nice(LOWEST_PRIORITY)
+    specs = [protocol(name) for name in args.protocol or protocols()]
     for spec in specs:
         if not spec.compiled:
             print(f"{spec.name}: always interpreted")

@@ -12,6 +12,7 @@ from starlette.exceptions import HTTPException
 from backend.errors import ErrorBody, Problem, Refusal
 from engine.core.errors import ScenarioError, shown
 from engine.documents.wording import path_of
+from engine.registry import plugin_mistake
 
 log = logging.getLogger("ringcast")
 
@@ -97,6 +98,8 @@ def install(app: FastAPI) -> None:
 
     @app.exception_handler(Exception)
     async def _unexpected(request: Request, error: Exception) -> JSONResponse:
+        if mistake := plugin_mistake(error):
+            return answer(422, Problem(**mistake.as_dict()))
         number = secrets.token_hex(4)
         log.error("error %s in %s %s", number, request.method, request.url.path, exc_info=error)
         message = f"the server made a mistake; its log calls it {number}"

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from backend.http.bodies import SharedLink, Unlinked
 from backend.live.start import ExpectedDigest, Moment, Start
-from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
+from engine.run import sharing
 from engine.run.run import Run
 from engine.scenario import share_link
 from engine.scenario.scenario import Scenario, as_document
@@ -20,7 +20,7 @@ LEAD_S = 3.0
 
 def make_link(run: Run) -> SharedLink:
     """The run so far as a share link."""
-    return _as_link(Shared(run.scenario, ENGINE_VERSION), run.digest, run.now)
+    return _as_link(sharing.shared(run.scenario), run.digest, run.now)
 
 
 def moment_link(text: str, question: str) -> SharedLink:
@@ -54,27 +54,21 @@ def unlink(text: str) -> Unlinked:
         engine=shared.engine,
         digest=shared.digest,
         end_s=shared.end_s,
-        note=_note(shared.engine),
+        note=sharing.differences(shared),
     )
-
-
-def _note(engine: str) -> str | None:
-    if engine == ENGINE_VERSION:
-        return None
-    ours = f"Engine {ENGINE_VERSION} plays the same document as it is, perhaps differently."
-    return f"This link was made with engine {engine}. {ours}"
 
 
 async def open_link(text: str, most_s: float) -> tuple[Scenario, Start]:
     """The scenario of a link, and how its session begins: at the link's end, paused, or playing from before it."""
     shared = await asyncio.to_thread(share_link.decode, text)
+    sharing.require_plugins(shared)
     if shared.end_s is not None and shared.end_s > most_s:
         allowed = f"at most {most_s:,g} virtual seconds on this server"
         raise ScenarioError("link.end_s", shared.end_s, allowed, "too long to be replayed")
     expected = None
     if shared.digest is not None and shared.end_s is not None:
         expected = ExpectedDigest(shared.digest, shared.end_s)
-    start = Start(note=_note(shared.engine), goal=shared.end_s, expected_digest=expected)
+    start = Start(note=sharing.differences(shared), goal=shared.end_s, expected_digest=expected)
     if shared.end_s is not None and shared.lead_s is not None:
         start.moment = Moment(shared.end_s, max(0.0, shared.end_s - shared.lead_s), shared.question)
         start.goal, start.play = start.moment.from_s, True

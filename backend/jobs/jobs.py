@@ -221,6 +221,7 @@ class Jobs:
             if job.outdated:
                 allowed = "starting its document again, as a new sweep; the old results stay readable"
                 raise Refusal(409, "sweep", id, allowed, other_engine(job.engine))
+            (await self.read(id, folders.sweep_of)).check_plugins()
             check_spark()
             check_queue(self.settings, len(self.scheduler.queue()))
             await self._check_disk(job.expected_mb)

@@ -36,6 +36,7 @@ from backend.settings import Settings
 from backend.store import Progress
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
+from engine.registry import plugin_mistake
 from engine.run.run import Run
 from engine.scenario.scenario import as_document
 
@@ -153,10 +154,9 @@ class Session(Actor):
         except Exception as error:  # ours: this session ends, the server goes on
             number = secrets.token_hex(4)
             log.error("error %s in %s", number, self.name, exc_info=error)
+            text = str(plugin_mistake(error) or f"the server made a mistake; its log calls it {number}")
             for viewer in (*self.viewers, *self.comparison.viewers):
-                viewer.dismiss(
-                    f"the server made a mistake; its log calls it {number}", messages.Close.MISTAKE
-                )
+                viewer.dismiss(text, messages.Close.MISTAKE)
         finally:
             self._slices.busy(False)
 

@@ -1,18 +1,18 @@
 """A failing case for people: one sentence, a scenario document and a share link."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import groupby
 from typing import Any
 
-from engine import ENGINE_VERSION
 from engine.check.case import Case, Event
 from engine.check.failure import Failure
 from engine.check.findings import in_words
 from engine.check.model import subject
 from engine.documents.wording import listed
+from engine.run.sharing import shared
 from engine.scenario.scenario import load_scenario
-from engine.scenario.share_link import Shared, encode
+from engine.scenario.share_link import encode
 
 LEAD_S = 3.0
 CLAUSES = {
@@ -49,7 +49,7 @@ class Counterexample:
         """The fragment of a share link, which opens shortly before the failure."""
         end_s = max(0.0, self.failure.t - 1) if self.failure.ends_run else self.failure.end_s
         lead_s = min(end_s, end_s - self.failure.t + LEAD_S)
-        return encode(Shared(load_scenario(self.document()), ENGINE_VERSION, end_s=end_s, lead_s=lead_s))
+        return encode(replace(shared(load_scenario(self.document())), end_s=end_s, lead_s=lead_s))
 
     def sentence(self) -> str:
         """The network, what happens in it, and what goes wrong."""

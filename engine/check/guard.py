@@ -4,18 +4,20 @@ from collections.abc import Callable
 from types import SimpleNamespace
 from typing import Any
 
+from engine.core.checked_port import CheckedPort
 from engine.core.declare import NONE, fields
+from engine.core.errors import Interruption
 from engine.core.port import Port
 from engine.core.simulator import Simulator
 
 MAX_AT_ONCE = 50_000  # messages of nodes to themselves at one moment
 
 
-class NotLocal(Exception):
+class NotLocal(Interruption):
     """The rule of one node has reached for another node. The text says for what."""
 
 
-class TimeStands(Exception):
+class TimeStands(Interruption):
     """Nodes keep sending to themselves without a delay."""
 
 
@@ -61,6 +63,10 @@ class Guard(Port):
 
         sim.timers, sim.handlers = list(map(watched, sim.timers)), list(map(watched, sim.handlers))
         sim.fused = dict.fromkeys(sim.handlers)
+
+
+class PluginGuard(Guard, CheckedPort):
+    """The same for a plug-in, whose messages are checked too."""
 
 
 class _OwnRow:

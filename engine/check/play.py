@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from engine.check.failure import Failure, Kind
-from engine.check.guard import Guard, NotLocal, TimeStands
-from engine.core.errors import ScenarioError
+from engine.check.guard import Guard, NotLocal, PluginGuard, TimeStands
+from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import DELIVER, SEND
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -39,7 +39,7 @@ def play(document: dict[str, Any], *, guarded: bool) -> Observed:
     """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused."""
     run = Run(load_scenario(document), drawn=False)
     run.sample_s = SAMPLE_S
-    guard, seen = Guard(run.simulation.sim), Observed()
+    guard, seen = (PluginGuard if run.protocol.origin else Guard)(run.simulation.sim), Observed()
     if guarded:
         guard.watch_state()
     try:
@@ -48,6 +48,8 @@ def play(document: dict[str, Any], *, guarded: bool) -> Observed:
         kind, text = Kind.STORM, "nodes send to themselves without end, and time stands still"
     except NotLocal as error:
         kind, text = Kind.NOT_LOCAL, f"{_place(error)} uses {error} of another node"
+    except PluginError as error:
+        kind, text = Kind.RAISES, f"a rule fails in {str(error).removesuffix('.')}"
     except ScenarioError as error:
         if error.path.startswith("events"):
             raise

@@ -5,7 +5,6 @@ is a hash over everything that compiled code depends on: all files of the engine
 as they are loaded with the constants they read, the versions of numba, numpy and Python, and the options.
 """
 
-import fcntl
 import importlib.util
 import os
 import platform
@@ -15,6 +14,7 @@ import sys
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from hashlib import blake2b
 from pathlib import Path
 from types import ModuleType
@@ -23,7 +23,9 @@ from typing import Any
 import llvmlite
 import numba
 import numpy as np
+from filelock import FileLock
 from numba.extending import register_jitable
+from platformdirs import user_cache_path
 
 from engine.compiled import inlining
 
@@ -32,7 +34,9 @@ MAX_FOLDERS = 40  # of a few MB; the least recently used are removed
 MARK = ".ringcast-cache"
 """A file in each folder that the cache has made, with the name of the folder. No other folder is ever removed."""
 BOUNDS = os.environ.get("RINGCAST_BOUNDS", "") not in ("", "0")
-"""Whether compiled code checks every index: slower, for tests."""
+"""Whether all compiled code checks every index: slower, for tests."""
+checks_indices = ContextVar("checks_indices", default=BOUNDS)
+"""The same for the code that is being compiled."""
 
 
 def _engine() -> bytes:
@@ -49,11 +53,7 @@ _AS_LOADED = _engine()  # later edits concern later processes
 def home() -> Path:
     """The folder of the cache: RINGCAST_CACHE, or the user's own; a temporary folder if that is not writable."""
     named = os.environ.get("RINGCAST_CACHE")
-    base = (
-        Path(named)
-        if named
-        else Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "ringcast"
-    )
+    base = Path(named) if named else user_cache_path("ringcast", appauthor=False)
     try:
         base.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryFile(dir=base):
@@ -65,21 +65,19 @@ def home() -> Path:
 @contextmanager
 def alone() -> Iterator[None]:
     """Within this context no other process that uses it compiles; it then finds what this one has compiled."""
-    with (home() / "compiling.lock").open("a") as file:
-        fcntl.flock(file, fcntl.LOCK_EX)
+    with FileLock(home() / "compiling.lock"):
         yield
 
 
 def _temporary() -> Path:
     """A temporary folder that nobody else can write to, because its content is executed."""
-    base = Path(tempfile.gettempdir()) / f"ringcast-{os.getuid()}"
-    try:
-        base.mkdir(mode=0o700, exist_ok=True)
-        status = base.lstat()
-        if stat.S_ISDIR(status.st_mode) and status.st_uid == os.getuid() and not status.st_mode & 0o022:
-            return base
-    except OSError:
-        pass
+    if sys.platform != "win32":
+        base = Path(tempfile.gettempdir()) / f"ringcast-{os.getuid()}"
+        with suppress(OSError):
+            base.mkdir(mode=0o700, exist_ok=True)
+            status = base.lstat()
+            if stat.S_ISDIR(status.st_mode) and status.st_uid == os.getuid() and not status.st_mode & 0o022:
+                return base
     return Path(tempfile.mkdtemp(prefix="ringcast-"))
 
 
@@ -139,9 +137,9 @@ def _last_used(place: Path) -> float:
 def load(name: str, text: str, place: Path, scope: dict[str, Any]) -> ModuleType:
     """Load a generated module from a file in the cache, where numba finds its source; `scope`: its first global names."""
     path = place / f"{name}.py"
-    if not path.exists() or path.read_text() != text:
+    if not path.exists() or path.read_text("utf-8") != text:
         part = path.with_suffix(f".{os.getpid()}")
-        part.write_text(text)
+        part.write_text(text, "utf-8")
         part.replace(path)
     spec = importlib.util.spec_from_file_location(f"ringcast_{place.name}_{name}", path)
     assert spec is not None
@@ -161,15 +159,22 @@ def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None
             register_jitable(_nrt=False, **options)(f)
 
 
-def compiled(function: Callable[..., Any], place: Path, **options: Any) -> Any:
-    """Compile `function` into the cache folder; it releases the GIL. Compiled code cannot call it: see `inlining`."""
+def compiled(function: Callable[..., Any], place: Path, *, checked: bool = False, **options: Any) -> Any:
+    """Compile `function` into the cache folder; it releases the GIL. Compiled code cannot call it: see `inlining`.
+
+    checked: whether it checks every index, also without BOUNDS.
+    """
+    checked = checked or BOUNDS
     was = numba.config.CACHE_DIR
     numba.config.CACHE_DIR = str(place)
     try:
-        dispatcher = numba.njit(nogil=True, cache=True, boundscheck=BOUNDS, **options)(function)
+        dispatcher = numba.njit(nogil=True, cache=True, boundscheck=checked, **options)(function)
     finally:
         numba.config.CACHE_DIR = was
-    disk_cache, compile_parts = dispatcher._cache, dispatcher.compile
+    disk_cache, compile_all = (
+        getattr(dispatcher, "_cache", dispatcher),
+        inlining.outermost(dispatcher).compile,
+    )
 
     def load(signature: Any, target: Any) -> Any:
         # Skips the registration of everything that numba can compile, which takes 0.25 s and is needed only to compile.
@@ -177,8 +182,13 @@ def compiled(function: Callable[..., Any], place: Path, **options: Any) -> Any:
             return disk_cache._load_overload(signature, target)
 
     def compile_(signature: Any) -> Any:
-        with inlining.only(function.__qualname__):
-            return inlining.on_large_stack(compile_parts, signature)
+        before = checks_indices.set(checked)
+        try:
+            return compile_all(signature)
+        finally:
+            checks_indices.reset(before)
 
-    disk_cache.load_overload, dispatcher.compile = load, compile_
+    if hasattr(disk_cache, "_guard_against_spurious_io_errors") and hasattr(disk_cache, "_load_overload"):
+        disk_cache.load_overload = load  # else this numba has other internals, and loads in its own way
+    dispatcher.compile = compile_
     return dispatcher

@@ -130,7 +130,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         "reference": reference,
     }
     text = [
-        f'"""The {spec.title} stack as one function: generated from its declarations; do not edit."""',
+        f'"""The {spec.name} stack as one function: generated from its declarations; do not edit."""',
         "from collections import namedtuple",
         "import numpy as np",
         f"from engine.compiled.kernel import ({_names(kernel)})",
@@ -163,7 +163,9 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
     stack.net, stack.par = module.Net, module.Par
     _by_net[stack.net] = stack
     stack.state, stack.truth = module.State, module.Truth
-    stack.advance = _CompiledFunction(spec, cache.compiled(module.advance, stack.place, _nrt=False))
+    # A wrong index would overwrite other memory. The built-in protocols are tested for that; plug-ins are not.
+    advance = cache.compiled(module.advance, stack.place, checked=spec.origin is not None, _nrt=False)
+    stack.advance = _CompiledFunction(spec, advance)
     return stack
 
 

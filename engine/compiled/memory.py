@@ -7,7 +7,7 @@
 They are indexed like nested lists and have a length. A row consists of an address and a length; its stride is part of its
 type, so an access costs one multiplication by a constant. Nothing is allocated, and no references are counted. Integers
 are read as 64 bits however they are stored, so a function is compiled once; storing one that does not fit raises
-OverflowError. Negative indices do not wrap: with RINGCAST_BOUNDS=1 every index is checked.
+OverflowError. Negative indices do not wrap: in plug-ins, and with RINGCAST_BOUNDS=1, every index is checked.
 """
 
 import operator
@@ -38,7 +38,7 @@ from numba.np import arrayobj
 from numba.np.numpy_support import from_dtype
 from numpy.typing import NDArray
 
-from engine.compiled.cache import BOUNDS
+from engine.compiled.cache import checks_indices
 
 BYTE = ir.IntType(8).as_pointer()
 WORD, OFFSET = ir.IntType(64), ir.IntType(32)
@@ -142,7 +142,7 @@ def _advance(builder: Any, data: Any, count: Any, stride: int) -> Any:
 
 
 def _check(context: Any, builder: Any, wrong: Any, error: type, text: str, *, always: bool = False) -> None:
-    if BOUNDS or always:
+    if always or checks_indices.get():
         with builder.if_then(wrong, likely=False):
             context.call_conv.return_user_exc(builder, error, (text,))
 

@@ -293,7 +293,7 @@ class CompiledSimulator:
                 f"{self.spec.name}: a number is stored beyond the domain that its field declares, in {self._where()}; "
                 "declare a wider domain, or play it on the interpreted engine"
             ) from None
-        except IndexError as error:  # with RINGCAST_BOUNDS only
+        except (IndexError, ZeroDivisionError) as error:  # indices: see `cache.compiled`
             raise ProtocolBug(f"{self.spec.name}: {error}, in {self._where()}") from None
         return reason
 

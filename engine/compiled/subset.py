@@ -89,7 +89,9 @@ def sources(spec: ProtocolSpec) -> set[Path]:
             found.add(Path(inspect.getfile(thing)).resolve())
         except (OSError, TypeError):
             continue
-    return found
+    # A plug-in file counts as it was loaded, in `loaded_code`. The cells of a notebook are no files.
+    loaded = {Path(spec.origin.path).resolve()} if spec.origin else set()
+    return {path for path in found - loaded if path.is_file()}
 
 
 def loaded_code(spec: ProtocolSpec) -> str:
@@ -97,7 +99,7 @@ def loaded_code(spec: ProtocolSpec) -> str:
 
     A file may have changed since it was imported, and a constant may come from another file.
     """
-    parts = []
+    parts = [spec.origin.digest] if spec.origin else []
     for f in sorted(functions(spec), key=lambda f: (f.__module__, f.__qualname__)):
         parts.append(f"{f.__module__}.{f.__qualname__} {_content(f.__code__)} {f.__defaults__!r}")
         parts += [f"  {name} {value}" for name, value in _read_by_name(f)]

@@ -9,6 +9,8 @@ every node of the network), `slot, near` (the positions of the neighbour behind 
 of a whole-number parameter, for a memory of that size. Rows are ragged: a node has as many slots as neighbours, at most
 that many positions.
 A `Kind` gives an entry's domain, its value at power-on, and its label and unit for readers.
+
+Most of a declaration has defaults. A field without a kind holds a whole number of 31 bits, or as a float a time.
 """
 
 from collections import namedtuple
@@ -31,10 +33,12 @@ from typing import (
 from engine.core.demand import Size
 from engine.core.deprecation import takes_old_arguments
 from engine.core.errors import ProtocolBug
+from engine.core.origin import Origin
 from engine.core.promises import Promises, undeclared
 from engine.core.rng import Stream
 
 NONE = -1
+LARGEST = (1 << 31) - 1  # of a field without a kind
 
 T = TypeVar("T")
 Column: TypeAlias = list[T]
@@ -200,8 +204,8 @@ class Param(NamedTuple):
 
     name: str
     default: Any
-    title: str
-    help: str
+    title: str = ""
+    help: str = ""
     lo: float = 0.0
     hi: float = 0.0
     unit: str = ""
@@ -227,7 +231,7 @@ class Param(NamedTuple):
 
 
 def Period(
-    name: str, default: float, title: str, help: str, longest: float = 60.0, symbol: str = ""
+    name: str, default: float, title: str = "", help: str = "", longest: float = 60.0, symbol: str = ""
 ) -> Param:
     """How often a timer runs: a parameter from 0.1 s on."""
     return Param(name, default, title, help, 0.1, longest, "s", symbol=symbol)
@@ -302,10 +306,37 @@ class Message:
         return "to" in self.type.__annotations__
 
 
+def _message_of(declared: type) -> Message:
+    """How a kind of message is described, if no layer does so."""
+    names = getattr(declared, "_fields", ())
+    shape = "publication" if "publication" in names else "structure"
+    return Message(declared, declared.__name__.upper(), shape, _summary_of(declared))
+
+
+def _summary_of(declared: type) -> str:
+    """The first paragraph of a docstring that somebody has written."""
+    text = " ".join((declared.__doc__ or "").partition("\n\n")[0].split())
+    return "" if text.startswith(f"{getattr(declared, '__name__', '')}(") else text
+
+
+def _fill(declaration: object, **defaults: Any) -> None:
+    """Give the empty fields of a frozen declaration these values."""
+    for name, value in defaults.items():
+        if not getattr(declaration, name):
+            object.__setattr__(declaration, name, value)
+
+
+class NoState(NamedTuple):
+    """The nodes keep nothing."""
+
+
 @takes_old_arguments
 @dataclass(frozen=True)
 class Layer:
     """One layer: its state and rules. `every` maps a timer to the parameter that holds its period.
+
+    By default `key` and `title` follow from the name, and `summary` is the docstring of the state. A kind of message in
+    `on` that no layer has in `messages` is described by its class. `requests` are for a protocol that names none.
 
     `back` is for messages that are only sent by unicast. If nobody acknowledged one, it comes back to the node that sent
     it, with the slot it was for. A radio without acknowledgements returns only what it never sent.
@@ -327,12 +358,12 @@ class Layer:
     """
 
     name: str
-    key: str
-    title: str
-    summary: str
-    state: type
-    every: Mapping[Timer, str]
-    on: Mapping[type, Handler]
+    key: str = ""
+    title: str = ""
+    summary: str = ""
+    state: type = NoState
+    every: Mapping[Timer, str] = field(default_factory=dict)
+    on: Mapping[type, Handler] = field(default_factory=dict)
     messages: tuple[Message, ...] = ()
     params: tuple[Param, ...] = ()
     back: Mapping[type, Handler] = field(default_factory=dict)
@@ -345,6 +376,11 @@ class Layer:
     check: Check | None = None
     counts_routed: bool = False
     waits_for_tree: str = ""  # an input that is 1 until the tree first stands: see engine.run.tree_setup
+    requests: tuple[Message, ...] = ()
+
+    def __post_init__(self) -> None:
+        key, title = self.name.replace("-", "_"), self.name.capitalize()
+        _fill(self, key=key, title=title, summary=_summary_of(self.state))
 
 
 def with_defaults(layers: Sequence[Layer], **defaults: Any) -> tuple[Layer, ...]:
@@ -361,20 +397,31 @@ class ProtocolSpec:
     """Everything that the rest of the system needs of a protocol.
 
     `requests` are the messages by which an application asks its node: `subscribe` and `unsubscribe`, with the channel, and
-    `publish`, with the channel and the number of the publication.
+    `publish`, with the channel and the number of the publication. By default they are those of its layers.
+
+    By default `title` is the name, and `summary` that of the top layer. The registry gives a plug-in its `origin`.
     """
 
     name: str
-    title: str
-    summary: str
-    source: str
-    layers: tuple[Layer, ...]  # bottom up
-    stabilises: bool
+    title: str = ""
+    summary: str = ""
+    source: str = ""
+    layers: tuple[Layer, ...] = ()  # bottom up
+    stabilises: bool = False
     params: tuple[Param, ...] = ()
     requests: tuple[Message, ...] = ()
     compiled: bool = True
     check: Check | None = None
     promises: Promises | None = None
+    origin: Origin | None = None
+
+    def __post_init__(self) -> None:
+        layers: Any = self.layers
+        if not (isinstance(layers, tuple | list) and all(isinstance(layer, Layer) for layer in layers)):
+            remedy = "Write layers=(LOWER, UPPER), with a comma even after a single one"
+            raise ProtocolBug("`layers` is not a tuple of Layer", remedy=remedy)
+        summary = layers[-1].summary if layers else ""
+        _fill(self, title=self.name, summary=summary, requests=tuple(m for x in layers for m in x.requests))
 
     @property
     def promised(self) -> Promises:
@@ -390,8 +437,12 @@ class ProtocolSpec:
     @cached_property
     def messages(self) -> tuple[Message, ...]:
         """Those of the top layer, of the others from the bottom up, the requests, and the optional ones."""
-        *others, top = self.layers
-        declared = (*top.messages, *(m for layer in others for m in layer.messages), *self.requests)
+        described = {m.type for x in self.layers for m in x.messages} | {m.type for m in self.requests}
+        *others, top = (
+            (*layer.messages, *(_message_of(m) for m in layer.on if m not in described))
+            for layer in self.layers
+        )
+        declared = (*top, *(m for own in others for m in own), *self.requests)
         return tuple(sorted(declared, key=lambda m: m.optional))
 
     @cached_property
@@ -472,11 +523,21 @@ def fields(declared: type) -> tuple[Field, ...]:
     """The annotated fields of a state or message type, in order."""
     found = []
     for name, hint in get_type_hints(declared, include_extras=True).items():
-        if get_origin(hint) is not Annotated:
-            raise ProtocolBug(f"{declared.__name__}.{name} is not declared with Annotated[…]")
-        _, *axes, kind = get_args(hint)
+        holds, *axes = get_args(hint) if get_origin(hint) is Annotated else (hint,)
+        kind = axes.pop() if axes and isinstance(axes[-1], Kind) else _kind_of(declared, name, holds)
         found.append(Field(name, tuple(axes), kind))
     return tuple(found)
+
+
+def _kind_of(declared: type, name: str, holds: Any) -> Kind:
+    """The kind of a field that declares none."""
+    if holds is int and name in ("channel", "publication", "to"):  # the engine reads these of a message
+        return {"channel": Int(name, 0, "channel"), "publication": Int(name, 0, 0), "to": NodeId(name)}[name]
+    while get_origin(holds) in (list, Sequence):
+        (holds,) = get_args(holds)
+    if holds not in (int, float):
+        raise ProtocolBug(f"{declared.__name__}.{name} holds neither int nor float")
+    return Int(name, NONE, LARGEST) if holds is int else Seconds(name)
 
 
 def int_fields(message: type) -> list[str]:

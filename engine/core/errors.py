@@ -42,8 +42,31 @@ class ScenarioError(Exception):
         }
 
 
+class PluginError(ScenarioError):
+    """A mistake in a plug-in: `path` is its file and line, `allowed` the remedy."""
+
+    def __init__(self, file: str, line: int, problem: str, remedy: str) -> None:
+        super().__init__(f"{file}:{line}", "", remedy, problem.removesuffix("."))
+        self.args = (file, line, problem, remedy)
+
+    def __str__(self) -> str:
+        return f"{self.path}: {self.problem}. {self.allowed}."
+
+    def as_dict(self) -> dict[str, Any]:
+        """The message has the place too, for readers that show nothing else."""
+        return {**super().as_dict(), "value": "", "message": f"{self.path}: {self.problem}"}
+
+
 class ProtocolBug(Exception):
-    """Ours: a protocol or the engine broke its own rules. Never caught."""
+    """A protocol or the engine broke its own rules. Never caught, unless the protocol is a plug-in."""
+
+    def __init__(self, *args: object, remedy: str = "") -> None:
+        super().__init__(*args)
+        self.remedy = remedy
+
+
+class Interruption(Exception):
+    """Whoever watches the rules of a run ends it by this, from inside a rule."""
 
 
 class OutsideSubset(Exception):

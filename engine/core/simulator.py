@@ -22,6 +22,7 @@ from heapq import heappop, heapreplace
 from typing import Any
 
 from engine.core import storage
+from engine.core.checked_port import CheckedPort
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
 from engine.core.frames_in_flight import FramesInFlight
@@ -110,7 +111,7 @@ class Simulator:
         self.transmit: Callable[[Event], None] = (
             self.frames_in_flight.append if self.radio is None else self.radio.send
         )
-        self.net = Port(self)
+        self.net = Port(self) if spec.origin is None else CheckedPort(self)
         self.receivers: list[list[tuple[int, int]]] = []
         self.receiver_nodes: list[list[int]] = []
         self.unreachable: list[list[tuple[int, int]]] = []

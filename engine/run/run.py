@@ -27,12 +27,12 @@ from engine.commands.request import Request
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.declare import NONE, ProtocolSpec, Role
 from engine.core.deprecation import renamed_argument
-from engine.core.errors import OutsideSubset, ScenarioError
+from engine.core.errors import OutsideSubset, PluginError, ScenarioError
 from engine.core.simulator import JITTER
 from engine.core.trace import COMMAND, Record
 from engine.documents.limits import MAX_NODES
 from engine.networks.network import Network, central_node
-from engine.registry import as_tuple, parameters, protocol, warnings
+from engine.registry import as_tuple, digest_of, parameters, protocol, warnings
 from engine.run import snapshot, views
 from engine.run.chosen_nodes import ChosenNodes
 from engine.run.deliveries import Publication
@@ -41,6 +41,7 @@ from engine.run.depth_limit import first_limit, links_vary, next_limit
 from engine.run.inputs import knows_places
 from engine.run.live_network import LiveNetwork
 from engine.run.memory import check_memory, parts_of
+from engine.run.plugin_mistakes import blames_plugin
 from engine.run.recoveries import Recoveries
 from engine.run.simulation import Simulation
 from engine.run.sizes import MORE_RECORDS as MORE_RECORDS
@@ -78,6 +79,7 @@ class Run(DeprecatedMembers):
     Raises ScenarioError for a document that cannot be played, and OutsideSubset for a protocol that `compiled` cannot play.
     """
 
+    @blames_plugin
     def __init__(
         self,
         scenario: Scenario,
@@ -137,7 +139,9 @@ class Run(DeprecatedMembers):
         more = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
         self.sample_s = scenario.radio.sample_s * more if judged else inf
         self.schedule = Schedule(scenario, network)
-        demand = ScenarioDemand(scenario, network, values, self.schedule.planned, subscriptions)
+        count = partial(_most_subscriptions, spec, values, network)
+        demand = ScenarioDemand(scenario, network, values, self.schedule.planned, count)
+        demand.subscriptions = subscriptions
         self.sizes = Sizes(spec, scenario.protocol.params, demand)
         self.params |= self.sizes.automatic
         timers = [self.params[name] for layer in spec.layers for name in layer.every.values()]
@@ -267,6 +271,7 @@ class Run(DeprecatedMembers):
 
     # --- time
 
+    @blames_plugin
     def advance(self, until: float, budget: int | None = None) -> bool:
         """Play to virtual time `until`; False if about `budget` engine events were played before that.
 
@@ -333,6 +338,7 @@ class Run(DeprecatedMembers):
         if error is not None and not any(self.event(k)[1].corrupts for k in self.applied):
             raise error
 
+    @blames_plugin
     def step_event(self) -> bool:
         """Play one engine event, after any command, sample and check that is due before it; False if none is left.
 
@@ -386,6 +392,7 @@ class Run(DeprecatedMembers):
         """
         return self.take(load_event({**document, "t": self.now}))
 
+    @blames_plugin
     def take(self, command: AnyCommand) -> int:
         """The same with a command whose `t` is now."""
         index = len(self.scenario.events)
@@ -404,11 +411,13 @@ class Run(DeprecatedMembers):
             _check_channels(grown, self.protocol, self._room)
             self.schedule.take(index, event)
             self._apply(index, event)
+        except PluginError:
+            raise
         except ScenarioError as error:
             path = error.path.replace(f"events[{index}]", "event", 1)
             raise ScenarioError(path, error.value, error.allowed, error.problem) from None
         self.scenario = grown
-        self.sizes.demand.add(event)
+        self.sizes.demand = self.sizes.demand.after(grown)
         return index
 
     def _check_later_events(self, grown: Scenario, event: Command) -> None:
@@ -540,6 +549,7 @@ class Run(DeprecatedMembers):
         movement = self.simulation.movement
         state = {
             "engine": ENGINE_VERSION,
+            **({"plugin": self.protocol.origin.digest} if self.protocol.origin else {}),
             "scenario": as_document(self.scenario),
             "simulation": snapshot.save(simulation),
             "ticks": self._ticks,
@@ -565,7 +575,9 @@ class Run(DeprecatedMembers):
     @staticmethod
     @renamed_argument("snapshot", "saved")
     def can_resume(saved: dict[str, Any]) -> bool:
-        """Whether this engine wrote it."""
+        """Whether this engine wrote it, and for a plug-in with the same source."""
+        if "plugin" in saved and saved["plugin"] != digest_of(saved["scenario"]["protocol"]["name"]):
+            return False
         return saved.get("engine") == ENGINE_VERSION
 
     @classmethod
@@ -599,13 +611,20 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[st
     if spec.has_far_messages:
         network = network.without_access_links()
     values = parameters(spec, scenario.protocol.params, network.ids)
-    # A broker that misses an unsubscription keeps the record.
-    kept_s = values.get(spec.name_of(Role.FORGET), inf if "brokers" in spec.overlays else 0.0)
-    subscriptions = check_events(scenario, network, kept_s)
+    subscriptions = _most_subscriptions(spec, values, network, scenario)
     for k, event in enumerate(scenario.events):
         event.check_protocol(spec, f"events[{k}]")
     _check_workload(scenario, spec)
     return network, values, subscriptions
+
+
+def _most_subscriptions(
+    spec: ProtocolSpec, values: dict[str, Any], network: Network, scenario: Scenario
+) -> int:
+    """How many there are at most at once. Raises ScenarioError for events that do not fit the network."""
+    # A broker that misses an unsubscription keeps the record.
+    kept_s = values.get(spec.name_of(Role.FORGET), inf if "brokers" in spec.overlays else 0.0)
+    return check_events(scenario, network, kept_s)
 
 
 def _unpacked(saved: dict[str, Any] | bytes) -> dict[str, Any]:

@@ -4,8 +4,8 @@ Tables are allocated once. A live command would change what the document needs, 
 writes the sizes into the document.
 """
 
-from bisect import bisect_right, insort
-from collections.abc import Mapping, Sequence
+from bisect import bisect_right
+from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
 from math import ceil
 from typing import Any
@@ -30,7 +30,10 @@ ECHO_HOPS = 2  # a neighbour sends a flood back
 
 
 class ScenarioDemand:
-    """The `Demand` of a scenario. `workload`: its commands. What takes long is worked out when a table asks for it."""
+    """The `Demand` of a scenario. `workload`: its commands. Each part is worked out when a table asks for it.
+
+    count_subscriptions: the most that a document has at once.
+    """
 
     def __init__(
         self,
@@ -38,13 +41,30 @@ class ScenarioDemand:
         network: Network,
         params: Mapping[str, Any],
         workload: Sequence[Command],
-        subscriptions: int,
+        count_subscriptions: Callable[[Scenario], int],
     ) -> None:
-        self._scenario, self._network = scenario, network
-        self.params, self.subscriptions, self.nodes = dict(params), subscriptions, network.n
-        self.joins = ceil(sum(event.new_nodes for event in scenario.events))
-        self.unsubscriptions = sum(isinstance(c, Unsubscribe) for c in (*workload, *scenario.events))
-        self._published = sorted(c.t for c in (*workload, *scenario.events) if isinstance(c, Publish))
+        self._scenario, self._network, self._workload = scenario, network, workload
+        self.params, self.nodes, self._count_subscriptions = dict(params), network.n, count_subscriptions
+
+    def after(self, grown: Scenario) -> "ScenarioDemand":
+        """The demand of the same document with a live command."""
+        return ScenarioDemand(grown, self._network, self.params, self._workload, self._count_subscriptions)
+
+    @cached_property
+    def subscriptions(self) -> int:
+        return self._count_subscriptions(self._scenario)
+
+    @cached_property
+    def joins(self) -> int:
+        return ceil(sum(event.new_nodes for event in self._scenario.events))
+
+    @cached_property
+    def unsubscriptions(self) -> int:
+        return sum(isinstance(c, Unsubscribe) for c in (*self._workload, *self._scenario.events))
+
+    @cached_property
+    def _published(self) -> list[float]:
+        return sorted(c.t for c in (*self._workload, *self._scenario.events) if isinstance(c, Publish))
 
     @cached_property
     def movers(self) -> int:
@@ -70,11 +90,6 @@ class ScenarioDemand:
     def publications_within(self, seconds: float) -> int:
         times = self._published
         return max((bisect_right(times, t + seconds) - k for k, t in enumerate(times)), default=0)
-
-    def add(self, command: Command) -> None:
-        """Count a live publication."""
-        if isinstance(command, Publish):
-            insort(self._published, command.t)
 
 
 class Sizes:

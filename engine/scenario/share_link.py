@@ -3,7 +3,8 @@
 A fragment is `s1.` and base64url of raw deflate of canonical JSON, with a checksum at the end:
 
     {"s": scenario without its defaults, "e": engine version, "d": digest, "t": virtual time of the digest,
-     "b": play from so many seconds before t, "q": a question about that moment}
+     "b": play from so many seconds before t, "q": a question about that moment,
+     "p": the plug-ins that it needs, as {protocol: [name of its file, hash of its source]}}
 
 All but the first two may be missing. A new field is one more in `_About` and `Shared`.
 Format 1 includes the deflate dictionary below: changing one byte of it breaks every link ever made, so a
@@ -15,10 +16,11 @@ import binascii
 import hashlib
 import re
 import zlib
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from typing import Annotated, Any
 
-from pydantic import ValidationError
+from pydantic import Field, ValidationError
 
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Name, Part, Text, Time
@@ -60,6 +62,7 @@ class Shared:
     end_s: float | None = None
     lead_s: float | None = None
     question: str = ""
+    plugins: Mapping[str, tuple[str, str]] = field(default_factory=dict)
 
 
 MAX_QUESTION = 160
@@ -74,6 +77,7 @@ class _About(Part):
     t: Time | None = None
     b: Time | None = None
     q: Question = ""
+    p: dict[Name, tuple[Annotated[str, Text(255, printable=True)], Name]] = Field(default={}, max_length=4)
 
 
 def encode(shared: Shared) -> str:
@@ -86,6 +90,7 @@ def encode(shared: Shared) -> str:
         "t": shared.end_s,
         "b": shared.lead_s,
         "q": shared.question,
+        "p": dict(shared.plugins),
     }
     packet = {"s": tree, **_read_about(about).model_dump(exclude_defaults=True)}
     text = dump(packet)
@@ -117,7 +122,7 @@ def decode(fragment: str) -> Shared:
         raise ScenarioError("link", _shortened(fragment), "a share link of a scenario", "no scenario inside")
     about = _read_about({k: v for k, v in packet.items() if k != "s"})
     scenario = load_scenario({"version": 1, **packet["s"]}, "link")
-    return Shared(scenario, about.e, about.d, about.t, about.b, about.q)
+    return Shared(scenario, about.e, about.d, about.t, about.b, about.q, about.p)
 
 
 def _read_about(fields: dict[str, Any]) -> _About:

@@ -19,12 +19,12 @@ from pydantic import Field, JsonValue, TypeAdapter, ValidationError
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Number, Part, Text, WholeNumber
+from engine.documents.field_types import Name, Number, Part, Text, WholeNumber
 from engine.documents.json_reader import plain_tree
 from engine.documents.limits import MAX_SEED
 from engine.documents.validation import explain
 from engine.documents.wording import one_of
-from engine.registry import protocol
+from engine.registry import plugins_among, protocol
 from engine.run.batch import varied
 from engine.scenario.scenario import canonical_tree, dump, load_scenario
 from engine.sweeps import checks, metrics
@@ -53,6 +53,9 @@ class SweepDocument(Part):
     )
     timeout_s: Annotated[float, Number(0, 86_400, "seconds", open_low=True)] = Field(
         default=60.0, description="real time after which a run is given up and becomes a row with its error"
+    )
+    plugins: dict[Name, Name] = Field(
+        default={}, max_length=1000, description="the hash of each plug-in's source; Ringcast fills this in"
     )
 
 
@@ -101,6 +104,20 @@ class Sweep:
     def timeout_s(self) -> float:
         """Real seconds after which a run is given up."""
         return float(self.plain.get("timeout_s", 60.0))
+
+    @property
+    def plugins(self) -> dict[str, str]:
+        """The hash of the source of each plug-in among its protocols."""
+        return dict(self.plain.get("plugins", {}))
+
+    def check_plugins(self) -> None:
+        """Raises: ScenarioError unless the plug-ins are loaded with the source that the sweep was begun with."""
+        loaded = plugins_among(self.plugins)
+        for name, digest in self.plugins.items():
+            if loaded.get(name) != digest:
+                problem = f"the plug-in {name} {'has changed' if name in loaded else 'is not loaded'}"
+                allowed = "--plugin with the file as it was, or a new sweep; the old results stay readable"
+                raise ScenarioError("plugins", name, allowed, problem)
 
     @cached_property
     def columns(self) -> tuple[Column, ...]:
@@ -217,7 +234,15 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     if not document.metrics:
         names = metrics.default_metrics(sweep.protocols, routes=sweep.method == "routes")
         sweep = replace(sweep, metrics=tuple(names))
-    return sweep
+    return sweep if checked else _with_plugins(sweep)
+
+
+def _with_plugins(sweep: Sweep) -> Sweep:
+    """The document names the present source of its plug-ins, and its metrics, so that it can be read without them."""
+    plain = {key: value for key, value in sweep.plain.items() if key != "plugins"}
+    if plugins := plugins_among(spec.name for spec in sweep.protocols):
+        plain = json.loads(dump({**plain, "plugins": plugins, "metrics": sweep.metrics}))
+    return replace(sweep, plain=plain)
 
 
 def _check(sweep: Sweep, document: SweepDocument) -> None:
@@ -281,7 +306,7 @@ def _protocol_names(base: Mapping[str, Any], columns: tuple[Column, ...]) -> Ite
 
 
 def sweep_id(sweep: Sweep) -> str:
-    """A hash of the document: 16 hexadecimal digits."""
+    """A hash of the document, and so of the source of its plug-ins: 16 hexadecimal digits."""
     return blake2b(dump(sweep.plain), digest_size=8).hexdigest()
 
 

@@ -75,6 +75,8 @@ class Folder:
                     "out", str(self.path), "an empty or a new folder", "there is something else in it"
                 )
             if current_id not in (None, sweep_id(sweep)):
+                if {**self.sweep().plain, "plugins": None} == {**sweep.plain, "plugins": None}:
+                    self.sweep().check_plugins()
                 raise ScenarioError(
                     "out", str(self.path), "another folder, or this sweep", "it holds another sweep"
                 )
@@ -128,8 +130,9 @@ class Folder:
             raise ScenarioError("out", str(self.path), allowed, other_engine(engine))
 
     def begin(self) -> None:
-        """Record that this engine plays the runs. Raises: ScenarioError if another has played some."""
+        """Record that this engine plays the runs. Raises: ScenarioError if other code has played some."""
         self.check_engine()
+        self.sweep().check_plugins()
         if self.versions() != (current := Versions(FORMAT, ENGINE_VERSION)):
             self.write(VERSIONS, json.dumps(current._asdict()).encode())
 

@@ -65,6 +65,14 @@ def test_live_publications_get_a_warning_and_replay_exactly():
         assert each.warnings()[0].startswith("memory = 16 ")
 
 
+def test_live_subscriptions_get_the_warning_of_their_replay():
+    run = play({**document("mft", GRID, []), "protocol": {"name": "mft", "params": {"list_room": 4}}}, 1)
+    for node in "012":
+        run.command({"do": "subscribe", "node": node, "channel": "c"})
+    assert run.warnings() == Run(run.scenario).warnings()
+    assert run.warnings()[0].startswith("list_room = 4 is less than the 9 ")
+
+
 def test_the_fallback_floods_a_whole_burst():
     events = [subscribe("3"), {"t": 20, "do": "fail-node", "node": "1"}, *[publish("0", 20.001)] * 40]
     square = {

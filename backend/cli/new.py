@@ -1,0 +1,43 @@
+"""`ringcast new`: write a protocol to start from."""
+
+import argparse
+from pathlib import Path
+from typing import Any
+
+from engine.core.errors import ScenarioError
+from engine.plugins.declaration import NAME, NAME_RULE
+from engine.registry import protocols
+
+TEMPLATE = Path(__file__).with_name("template.txt")
+PACKAGES = (
+    "ringcast",
+    "engine",
+    "backend",
+    "spark_batch",
+)  # a file of such a name would hide them from Python
+
+
+def add_to(commands: Any) -> None:
+    """Add the command."""
+    text = "write a working protocol to start from, as NAME.py"
+    command = commands.add_parser("new", help=text, description=text)
+    command.add_argument("name", metavar="NAME", help="the name of the protocol, such as my-flood")
+    command.set_defaults(run=_new)
+
+
+def _new(args: argparse.Namespace) -> int:
+    name = args.name.removesuffix(".py")
+    if not NAME.fullmatch(name):
+        raise ScenarioError("NAME", name, NAME_RULE, "not a name of a protocol")
+    if name in (*protocols(), *PACKAGES):
+        raise ScenarioError("NAME", name, f"another name, such as my-{name}", "this name is taken")
+    file = Path(f"{name}.py")
+    try:
+        with file.open("x", encoding="utf-8") as out:
+            out.write(TEMPLATE.read_text("utf-8").replace('"my-flood"', f'"{name}"'))
+    except FileExistsError:
+        raise ScenarioError("NAME", name, "another name", f"{file} exists already") from None
+    print(f"Wrote {file}. Test it, or see it on the page:")
+    print(f"  ringcast check {name} --plugin {file}")
+    print(f"  ringcast serve --plugin {file}")
+    return 0

@@ -1,0 +1,54 @@
+"""`net` for plug-ins: it refuses a wrong call at once, so that the error names the line that made it."""
+
+from numbers import Integral
+from typing import Any
+
+from engine.core.errors import ProtocolBug
+from engine.core.port import Port
+
+LARGEST = (1 << 63) - 1
+
+
+class CheckedPort(Port):
+    """A `Port` that checks its arguments. The built-in protocols have tests instead, and stay faster."""
+
+    __slots__ = ()
+
+    def unicast(self, v: int, j: int, m: Any) -> None:
+        self._check_message(v, m)
+        super().unicast(v, j, m)
+
+    def send(self, v: int, m: Any) -> None:
+        self._check_message(v, m)
+        super().send(v, m)
+
+    def after(self, v: int, delay: float, m: Any) -> None:
+        self._check_message(v, m)
+        super().after(v, delay, m)
+
+    def deliver(self, v: int, channel: int, publication: int) -> None:
+        self._check_numbers("net.deliver", {"v": v, "channel": channel, "publication": publication})
+        if not (self._sim.spec.by_content or 0 <= channel < self._sim.st.env.channels):
+            raise ProtocolBug(
+                f"there is no channel {channel}", remedy="Write net.deliver(v, channel, publication)"
+            )
+        super().deliver(v, channel, publication)
+
+    def _check_message(self, v: int, m: Any) -> None:
+        kind = self._sim.kinds.get(type(m))
+        if kind is None:
+            remedy = "Send an instance of a message class that has a rule: on={MessageClass: rule}"
+            raise ProtocolBug(f"{m!r:.60} is no message of this protocol", remedy=remedy)
+        numbers = (*m[:-1], *m[-1]) if self._sim.listed[kind] else m
+        for x in (v, *numbers):
+            if type(x) is not int or not -LARGEST <= x <= LARGEST:
+                names = [*m._fields[:-1], *[m._fields[-1]] * len(numbers)] if m._fields else []
+                for name, value in (("v", v), *zip(names, numbers, strict=False)):
+                    self._check_numbers(type(m).__name__, {name: value})
+                return
+
+    def _check_numbers(self, what: str, values: dict[str, Any]) -> None:
+        for name, value in values.items():
+            if not (isinstance(value, Integral) and abs(int(value)) <= LARGEST):
+                remedy = "Use whole numbers of up to 63 bits, such as int(1000 * net.now()) for a time"
+                raise ProtocolBug(f"{name} of {what} is {value!r:.40}", remedy=remedy)

@@ -1,0 +1,22 @@
+"""Where a protocol from outside the package comes from."""
+
+from dataclasses import dataclass
+from pathlib import PurePath
+
+
+@dataclass(frozen=True)
+class Origin:
+    """The place of a plug-in's declaration, and the hash of its source.
+
+    text: the source of a plug-in file as it was loaded. Empty for a protocol that Python code has registered.
+    """
+
+    path: str
+    line: int
+    digest: str
+    text: str = ""
+
+    @property
+    def file(self) -> str:
+        """The name of the file, without the folders of this machine."""
+        return PurePath(self.path).name

@@ -1,0 +1,70 @@
+"""Turn an exception in a plug-in into a sentence with its file, its line and a remedy."""
+
+import re
+import traceback
+from collections.abc import Collection, Iterable
+from pathlib import PurePath
+
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import PluginError, ProtocolBug
+from engine.plugins import places
+from engine.plugins.parts import own_functions
+
+REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
+    (SyntaxError, "Correct the syntax of this line, or of the one before"),
+    (ModuleNotFoundError, "A plug-in is one file: install that package, or move its code into this file"),
+    (ImportError, "Import only names that the module has; ringcast.declare lists its own in __all__"),
+    (UnboundLocalError, "Give it a value before this line. What must last belongs in the layer's state"),
+    (NameError, "Define or import that name, or correct its spelling"),
+    (AttributeError, "Use declared names only: state is st.KEY.FIELD[v], and messages cannot be changed"),
+    (IndexError, "Keep the index within its axis, whatever a message or a fault has written"),
+    (ZeroDivisionError, "State may be 0 at any time: divide by max(1, x)"),
+    (RecursionError, "Let the rule end, and go on with net.after(v, 0.0, m)"),
+    (TypeError, "Compare the arguments and their types with docs/your-own-protocol.md"),
+    (SystemExit, "A plug-in only declares: put other code below `if __name__ == '__main__':`"),
+    (ProtocolBug, "Change the rule; docs/your-own-protocol.md says what rules may do"),
+    (BaseException, "Rules must not raise, whatever the state and the message: test for this case before"),
+)
+
+
+def while_loading(error: BaseException, path: str) -> PluginError:
+    """For an exception from running the file `path`."""
+    place = _innermost(error, {path}) or (PurePath(path).name, 1)
+    if isinstance(error, SyntaxError) and error.filename == path:
+        place = place[0], error.lineno or 1
+    return _explained(error, place)
+
+
+def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
+    """For an exception from a run of a plug-in. Compiled code has no traceback, but its errors name the rule."""
+    assert spec.origin is not None
+    named = re.findall(r"`(\w+)`", str(error))
+    rule = next((f for f in own_functions(spec) if f.__name__ in named), None)
+    if mistake := in_any(error, [spec]):
+        return mistake
+    remedy = "Change that rule, or a function that it calls. The interpreted engine names the exact line"
+    return _explained(error, places.of(spec.origin, rule), remedy if rule else "")
+
+
+def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError | None:
+    """For an exception that has passed through the code of one of these plug-ins; else None."""
+    paths = {f.__code__.co_filename for spec in specs if spec.origin for f in own_functions(spec)}
+    place = _innermost(error, paths)
+    return place and _explained(error, place)
+
+
+def _innermost(error: BaseException, paths: Collection[str]) -> tuple[str, int] | None:
+    frames = [frame for frame in traceback.extract_tb(error.__traceback__) if frame.filename in paths]
+    return (PurePath(frames[-1].filename).name, frames[-1].lineno or 1) if frames else None
+
+
+def _explained(error: BaseException, place: tuple[str, int], remedy: str = "") -> PluginError:
+    if isinstance(error, ProtocolBug):
+        problem = str(error)
+    else:
+        lines = traceback.format_exception_only(error)
+        problem = next(line for line in lines if not line.startswith(" ")).strip()
+        if isinstance(error, ImportError) and error.path:
+            problem = problem.removesuffix(f" ({error.path})")
+    usual = next(text for kind, text in REMEDIES if isinstance(error, kind))
+    return PluginError(*place, problem, remedy or getattr(error, "remedy", "") or usual)

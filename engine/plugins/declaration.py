@@ -1,0 +1,188 @@
+"""Find the mistakes in a plug-in's declaration before it runs. Each has a place and a remedy."""
+
+import inspect
+import re
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from keyword import iskeyword
+from typing import Any, NamedTuple, get_args, get_origin, get_type_hints
+
+from engine.core.declare import Ints, Layer, Message, Param, ProtocolSpec, fields
+from engine.core.errors import PluginError, ProtocolBug
+from engine.core.origin import Origin
+from engine.core.promises import Promises
+from engine.plugins import places
+
+NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,39}")
+NAME_RULE = "up to 40 letters, digits, - and _, with a letter first"
+AXES = ("slot", "pos", "near", "channel", "node")
+SHAPES = ("publication", "subscription", "structure", "local")
+CONTAINERS = ("Column[int]", 'Annotated[Table[int], "slot"]', 'Annotated[Cube[int], "slot", "channel"]')
+
+
+class Mistake(NamedTuple):
+    """`at` and `field` say where: see `places.of`."""
+
+    problem: str
+    remedy: str
+    at: Any = None
+    field: str = ""
+
+
+def check_declaration(spec: ProtocolSpec, origin: Origin) -> None:
+    """Raises PluginError for the first mistake. Each group of checks relies on those before it."""
+    checks = (_structure, _names, _parameters, _types, _rules)
+    try:
+        mistake = next((found for check in checks for found in check(spec)), None)
+    except Exception as error:  # a declaration may hold any object
+        remedy = "Compare its arguments and their types with docs/your-own-protocol.md"
+        mistake = Mistake(f"the declaration cannot be read: {error}", remedy)
+    if mistake is not None:
+        raise PluginError(*places.of(origin, mistake.at, mistake.field), mistake.problem, mistake.remedy)
+
+
+def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
+    if not (type(spec.name) is str and NAME.fullmatch(spec.name)):
+        yield Mistake(f"{spec.name!r} cannot be the name of a protocol", f"Use {NAME_RULE}", spec.name)
+    if not spec.layers:
+        yield Mistake(
+            "the protocol has no layers", "Give them from the bottom up: layers=(SUBSCRIPTIONS, MINE)"
+        )
+    if spec.promises is not None and type(spec.promises) is not Promises:
+        yield Mistake(
+            "`promises` is not a Promises", "Write promises=Promises({Promise.BURST: 'the reason'})"
+        )
+    lists: list[tuple[str, Any, type, Any]] = [
+        ("params", spec.params, Param, None),
+        ("requests", spec.requests, Message, None),
+    ]
+    for layer in spec.layers:
+        lists += [
+            ("params", layer.params, Param, layer.name),
+            ("messages", layer.messages, Message, layer.name),
+        ]
+        for name in ("on", "every", "back"):
+            if not isinstance(getattr(layer, name), Mapping):
+                remedy = 'Write on={MessageClass: rule} and every={rule: "name_of_its_period"}'
+                yield Mistake(f"`{name}` of layer {layer.name} is not a dictionary", remedy, layer.name)
+    for name, given, kind, at in lists:
+        if not (isinstance(given, tuple) and all(isinstance(x, kind) for x in given)):
+            remedy = f"Write {name}=({kind.__name__}(…),), with a comma even after a single one"
+            yield Mistake(f"`{name}` is not a tuple of {kind.__name__}", remedy, at)
+
+
+def _names(spec: ProtocolSpec) -> Iterator[Mistake]:
+    keys, params = [layer.key for layer in spec.layers], [p.name for p in spec.all_params()]
+    for name in (*keys, *params):
+        if not name.isidentifier() or iskeyword(name) or name.startswith("_"):
+            yield Mistake(f"rules cannot write {name!r} as a name", "Use letters, digits and _", name)
+    names = [layer.name for layer in spec.layers]
+    for what, all_names in (
+        ("key", ["env", "par", "content", *keys]),
+        ("layer", names),
+        ("parameter", params),
+    ):
+        for name, count in Counter(all_names).items():
+            if count > 1:
+                yield Mistake(f"the {what} {name!r} is taken", "Rename it, or declare it only once", name)
+
+
+def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
+    for p in spec.all_params():
+        if p.kind not in ("choice", "node", "int", "float"):
+            remedy = 'Use a number, 0 or 1 for a switch, or choices=(("value", "its meaning"), …)'
+            yield Mistake(f"the default of {p.name} is {p.default!r}", remedy, p.name)
+        if p.kind == "choice" and not all(type(c) is tuple and len(c) == 2 for c in p.choices):
+            remedy = 'Write choices=(("value", "its meaning"), …)'
+            yield Mistake(f"the choices of {p.name} are not pairs", remedy, p.name)
+        if p.kind == "choice" and p.default not in dict(p.choices):
+            yield Mistake(f"the default of {p.name} is none of its choices", "Use one of them", p.name)
+        if p.kind in ("int", "float") and not p.lo <= p.default <= p.hi:
+            problem = f"the default of {p.name} is outside its range, {p.lo:g} to {p.hi:g}"
+            yield Mistake(problem, "Give the parameter its range: lo=…, hi=…", p.name)
+
+
+def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
+    sizes = [p.name for p in spec.all_params() if p.kind == "int"]
+    for layer in spec.layers:
+        for declared in (layer.state, *layer.on, *layer.back, *(m.type for m in layer.messages)):
+            yield from _readable(declared, layer)
+        hints = get_type_hints(layer.state)
+        for f in fields(layer.state):
+            for axis in f.axes:
+                if not (type(axis) is str and (axis.isdigit() or axis in (*AXES, *sizes))):
+                    remedy = (
+                        f'Use {", ".join(AXES)}, a number such as "16", or a parameter with whole numbers'
+                    )
+                    yield Mistake(f"{axis!r} is no axis", remedy, layer.state, f.name)
+            if _depth(hints[f.name]) != len(f.axes) + 1 or len(f.axes) > 2:
+                problem = f"the type of {f.name} does not fit its axes"
+                remedy = f"Write {CONTAINERS[0]} for a number a node, {CONTAINERS[1]} for a row, or {CONTAINERS[2]}"
+                yield Mistake(problem, remedy, layer.state, f.name)
+        if layer.gate and layer.gate not in hints:
+            yield Mistake(f"the gate {layer.gate!r} is no field", "Name a flag of this layer", layer.gate)
+    for m in spec.messages:
+        if m.shape not in SHAPES:
+            yield Mistake(f"{m.shape!r} is no shape of a message", f"Use {', '.join(SHAPES)}", m.shape)
+        hints = get_type_hints(m.type)
+        for name, hint in hints.items():
+            if hint is not int and not (hint == Ints and name == list(hints)[-1] and "size" in hints):
+                remedy = "Declare it as int. Only the last field may be a list: Ints, after a field `size`"
+                yield Mistake(f"{m.type.__name__}.{name} is no whole number", remedy, m.type, name)
+
+
+def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
+    if not (isinstance(declared, type) and hasattr(declared, "_fields")):
+        name = getattr(declared, "__name__", repr(declared))
+        remedy = "Declare state and messages as `class Name(NamedTuple)`, and write on={MessageClass: rule}"
+        yield Mistake(
+            f"{name} is not a NamedTuple", remedy, declared if isinstance(declared, type) else layer.name
+        )
+    try:
+        fields(declared)
+    except (NameError, TypeError, ProtocolBug) as error:
+        yield Mistake(str(error), "Correct the annotation of that field", declared)
+
+
+def _depth(hint: Any) -> int:
+    return 1 + _depth(get_args(hint)[0]) if get_origin(hint) is list else 0
+
+
+def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:
+    periods = [p.name for p in spec.all_params() if p.kind in ("int", "float") and p.lo > 0]
+    handled = Counter(m for layer in spec.layers for m in layer.on)
+    for layer in spec.layers:
+        for rule in (*layer.on.values(), *layer.back.values()):
+            yield from _takes(rule, "st, net, v, j, m", layer)
+        for timer, period in layer.every.items():
+            yield from _takes(timer, "st, net, v", layer)
+            if period not in periods:
+                remedy = 'Write every={rule: "tick_s"} and params=(Period("tick_s", 1.0),)'
+                yield Mistake(f"the period {period!r} is no parameter above 0", remedy, layer.name)
+        for message in layer.back:
+            if message not in handled:
+                remedy = f"Add {message.__name__} to `on`"
+                yield Mistake(f"{message.__name__} comes back, but never arrives", remedy, message)
+    for m in spec.messages:
+        name = m.type.__name__
+        if handled[m.type] != 1:
+            problem = f"{name} has {handled[m.type] or 'no'} rules"
+            yield Mistake(problem, f"Give one layer a rule for it: on={{{name}: on_{name.lower()}}}", m.type)
+        if m not in spec.requests and m.type.__module__ in (
+            "engine.layers.application",
+            "engine.layers.by_content",
+        ):
+            yield Mistake(
+                f"no application asks for {name}", "Put SUBSCRIPTIONS first in `layers`, or give `requests`"
+            )
+
+
+def _takes(rule: Any, arguments: str, layer: Layer) -> Iterator[Mistake]:
+    try:
+        inspect.signature(rule).bind(*arguments.split(", "))
+    except (TypeError, ValueError):
+        name = getattr(rule, "__name__", repr(rule))
+        at = rule if hasattr(rule, "__code__") else layer.name
+        yield Mistake(
+            f"{name} cannot be called as a rule", f"Give a function with the arguments ({arguments})", at
+        )

@@ -1,0 +1,53 @@
+"""The plug-ins that a process gets without asking: those of installed packages, and those of the server that started it."""
+
+import atexit
+import json
+import os
+import tempfile
+import warnings
+from collections.abc import Collection, Iterable, Iterator
+from pathlib import Path
+from types import ModuleType
+
+from engine.core.declare import ProtocolSpec
+from engine.plugins import load
+
+GROUP = "ringcast.protocols"
+VARIABLE = "RINGCAST_PLUGINS"
+
+
+def installed(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
+    """The protocols of the entry points. Each names a protocol or a module. A broken one gives only a warning."""
+    from importlib.metadata import entry_points  # takes a while
+
+    for entry in entry_points(group=GROUP):
+        try:
+            loaded = entry.load()
+            specs = (
+                load.protocols_in(loaded, built_in).values() if isinstance(loaded, ModuleType) else [loaded]
+            )
+            if not specs or not all(isinstance(spec, ProtocolSpec) for spec in specs):
+                raise TypeError("it names neither a ProtocolSpec nor a module with one")
+            if taken := {spec.name for spec in specs} & {spec.name for spec in built_in}:
+                raise ValueError(f"the name {min(taken)} is that of a built-in protocol")
+            yield from [load.from_object(spec) for spec in specs]
+        except Exception as error:
+            warnings.warn(f"the plug-in {entry.name} = {entry.value} is left out: {error}", stacklevel=1)
+
+
+def hand_down(specs: Iterable[ProtocolSpec]) -> None:
+    """Let the children of this process load these plug-in files as they were loaded here, also after an edit."""
+    sources = {spec.origin.path: spec.origin.text for spec in specs if spec.origin and spec.origin.text}
+    if sources:
+        handle, name = tempfile.mkstemp(prefix="ringcast-plugins-", suffix=".json")
+        atexit.register(Path(name).unlink, missing_ok=True)
+        with open(handle, "w", encoding="utf-8") as file:
+            json.dump(sources, file)
+        os.environ[VARIABLE] = name
+
+
+def inherited(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
+    """The protocols that the parent of this process has handed down."""
+    if name := os.environ.get(VARIABLE):
+        for path, text in json.loads(Path(name).read_bytes()).items():
+            yield from load.from_source(path, text, built_in)

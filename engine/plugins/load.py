@@ -1,0 +1,85 @@
+"""Run a plug-in's source, and find the protocols that it defines. Only whoever starts the program calls this."""
+
+import linecache
+import sys
+from collections.abc import Collection
+from dataclasses import replace
+from hashlib import blake2b
+from importlib.util import decode_source
+from pathlib import Path
+from types import ModuleType
+
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import PluginError, ScenarioError
+from engine.core.origin import Origin
+from engine.plugins import blame, places
+from engine.plugins.declaration import check_declaration
+from engine.plugins.parts import digest_of, own_functions
+
+
+def read(path: Path) -> str:
+    """The source in a file, with line ends as on Linux. Raises ScenarioError."""
+    try:
+        return decode_source(path.read_bytes())
+    except OSError as error:
+        problem = "there is no such file" if isinstance(error, FileNotFoundError) else str(error.strerror)
+        raise ScenarioError(
+            "plug-in", str(path), "a Python file; `ringcast new NAME` writes one", problem
+        ) from None
+    except (SyntaxError, ValueError):
+        raise PluginError(path.name, 1, "this is not text in UTF-8", "Save the file as UTF-8") from None
+
+
+def from_source(path: str, text: str, imported: Collection[ProtocolSpec]) -> list[ProtocolSpec]:
+    """The protocols that a source defines, checked. The file need not exist here. Raises PluginError.
+
+    imported: protocols that the source may have imported.
+    """
+    # numba's cache finds classes by their module, so equal sources get equal names on every machine.
+    module = ModuleType(f"ringcast_plugin_{blake2b(text.encode(), digest_size=8).hexdigest()}")
+    module.__file__ = path
+    sys.modules[module.__name__] = module
+    remember_source(path, text)
+    try:
+        exec(compile(text, path, "exec", dont_inherit=True), vars(module))
+    except (Exception, SystemExit) as error:
+        raise blame.while_loading(error, path) from error
+    specs = [
+        with_origin(spec, Origin(path, places.of_protocol(text, name), "", text))
+        for name, spec in protocols_in(module, imported).items()
+    ]
+    if not specs:
+        remedy = 'End it with a line such as PROTOCOL = ProtocolSpec("my-protocol", layers=(SUBSCRIPTIONS, MY_LAYER))'
+        raise PluginError(Path(path).name, max(1, len(text.splitlines())), "it defines no protocol", remedy)
+    return specs
+
+
+def remember_source(path: str, text: str) -> None:
+    """Make `inspect` find this source, whatever becomes of the file. Both engines read the source of rules."""
+    linecache.cache[path] = (len(text), None, [line + "\n" for line in text.split("\n")], path)
+
+
+def protocols_in(module: ModuleType, imported: Collection[ProtocolSpec]) -> dict[str, ProtocolSpec]:
+    """The protocols of a module by the names of their variables, each once, without the `imported` ones."""
+    found: dict[str, ProtocolSpec] = {}
+    for name, value in vars(module).items():
+        if isinstance(value, ProtocolSpec) and not any(value is x for x in (*imported, *found.values())):
+            found[name] = value
+    return found
+
+
+def from_object(spec: ProtocolSpec) -> ProtocolSpec:
+    """A protocol that Python code has made, checked. Raises PluginError."""
+    path, line = places.of_caller()
+    spec = with_origin(spec, Origin(path, line, ""))
+    if rules := own_functions(spec):
+        assert spec.origin is not None
+        code = rules[0].__code__
+        return replace(spec, origin=replace(spec.origin, path=code.co_filename, line=code.co_firstlineno))
+    return spec
+
+
+def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
+    """The protocol with this origin and its hash. Raises PluginError for a mistake in the declaration."""
+    check_declaration(spec, origin)
+    return replace(spec, origin=replace(origin, digest=digest_of(spec, origin.text)))

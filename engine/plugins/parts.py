@@ -1,0 +1,80 @@
+"""The code that belongs to a plug-in, and its hash."""
+
+import inspect
+import sys
+from collections.abc import Iterator
+from hashlib import blake2b
+from types import FunctionType, ModuleType
+from typing import Any
+
+from engine.core.declare import ProtocolSpec, fields
+from engine.core.source import names, reachable
+
+NOT_PLUGINS = {"engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
+
+
+def is_foreign(thing: Any) -> bool:
+    """Whether a function or class is neither Ringcast's nor Python's."""
+    return str(getattr(thing, "__module__", "")).partition(".")[0] not in NOT_PLUGINS
+
+
+def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
+    """The rules, judges and other functions that the plug-in brings, with all that they call."""
+    given: list[Any] = [spec.check]
+    for layer in spec.layers:
+        given += [*layer.every, *layer.on.values(), *layer.back.values()]
+        given += [layer.place, layer.facts, layer.table, layer.check]
+        given += vars(layer.judge).values() if layer.judge else ()
+    return [f for f in reachable(given[::-1]) if is_foreign(f)]
+
+
+def own_classes(spec: ProtocolSpec) -> list[type]:
+    """The types of state and messages that the plug-in declares."""
+    truths = [layer.judge.truth for layer in spec.layers if layer.judge and layer.judge.truth]
+    declared = [*(layer.state for layer in spec.layers), *(m.type for m in spec.messages), *truths]
+    return [c for c in declared if is_foreign(c)]
+
+
+def digest_of(spec: ProtocolSpec, text: str) -> str:
+    """A hash of all that decides how the plug-in plays: 16 hexadecimal digits.
+
+    text: its file. Without one, as in a notebook, the declaration takes its place.
+    """
+    parts = [text or _declaration(spec), *(line for f in own_functions(spec) for line in _function(f))]
+    return blake2b("\n".join(parts).encode(), digest_size=8).hexdigest()
+
+
+def _function(f: FunctionType) -> Iterator[str]:
+    try:
+        yield inspect.getsource(f)
+    except OSError:  # typed at a prompt that keeps no source
+        yield f"{f.__code__.co_code.hex()} {f.__code__.co_names} {_plain(f.__code__.co_consts)}"
+    yield _plain([f.__defaults__, *(cell.cell_contents for cell in f.__closure__ or ())])
+    read = sorted(names(f.__code__))
+    for name in read:
+        value = f.__globals__.get(name)
+        if isinstance(value, ModuleType):
+            yield _plain([vars(value).get(attribute) for attribute in read])
+        else:
+            yield _plain(value)
+
+
+def _plain(value: object) -> str:
+    """Numbers and text, also in tuples and lists. Other objects have no stable description."""
+    if isinstance(value, tuple | list):
+        return f"({', '.join(map(_plain, value))})"
+    return repr(value) if isinstance(value, int | float | str) else ""
+
+
+def _declaration(spec: ProtocolSpec) -> str:
+    parts: list[Any] = [p._replace(size=None) for p in spec.all_params()]
+    parts += [(m.name, m.shape, fields(m.type)) for m in spec.messages]
+    for layer in spec.layers:
+        rules = [(m.__name__, _name(f)) for m, f in (*layer.on.items(), *layer.back.items())]
+        timers = [(_name(f), period) for f, period in layer.every.items()]
+        parts.append((layer.name, layer.key, layer.gate, fields(layer.state), rules, timers))
+    return repr(parts)
+
+
+def _name(rule: object) -> str:
+    return str(getattr(rule, "__qualname__", ""))

@@ -1,0 +1,43 @@
+"""Where in a plug-in something stands: a file and a line."""
+
+import ast
+import traceback
+from pathlib import Path, PurePath
+from typing import Any
+
+from engine.core.origin import Origin
+
+PACKAGES = [Path(__file__).parents[2] / name for name in ("engine", "ringcast", "backend", "spark_batch")]
+
+
+def of_protocol(text: str, variable: str) -> int:
+    """The last line that assigns to this variable."""
+    lines = (
+        node.lineno
+        for node in ast.walk(ast.parse(text))
+        if isinstance(node, ast.Name) and node.id == variable and isinstance(node.ctx, ast.Store)
+    )
+    return max(lines, default=1)
+
+
+def of_caller() -> tuple[str, int]:
+    """The innermost call from outside Ringcast."""
+    outside = [
+        frame
+        for frame in traceback.extract_stack()
+        if not any(Path(frame.filename).is_relative_to(package) for package in PACKAGES)
+    ]
+    return (outside[-1].filename, outside[-1].lineno or 1) if outside else ("plug-in", 1)
+
+
+def of(origin: Origin, thing: Any = None, field: str = "") -> tuple[str, int]:
+    """The place of a function, of a class or one of its fields, or of a word in quotes. Else that of the protocol."""
+    if code := getattr(thing, "__code__", None):
+        return PurePath(code.co_filename).name, code.co_firstlineno
+    for node in ast.walk(ast.parse(origin.text)):
+        if isinstance(thing, type) and isinstance(node, ast.ClassDef) and node.name == thing.__name__:
+            own = (x for x in node.body if isinstance(x, ast.AnnAssign) and ast.unparse(x.target) == field)
+            return origin.file, next(own, node).lineno
+        if isinstance(thing, str) and isinstance(node, ast.Constant) and node.value == thing:
+            return origin.file, node.lineno
+    return origin.file, origin.line

@@ -1,0 +1,34 @@
+"""What goes wrong while a plug-in plays is the plug-in's mistake, with its file and line."""
+
+from collections.abc import Callable
+from functools import wraps
+from typing import Any, TypeVar, cast
+
+from engine.core.errors import Interruption, OutsideSubset, ScenarioError
+from engine.plugins import blame
+
+Method = TypeVar("Method", bound=Callable[..., Any])
+
+
+def blames_plugin(method: Method) -> Method:
+    """For methods of a run. They raise PluginError, with the exception as its cause.
+
+    A rule that raised has done half of its work, so the run does not go on: it raises the same error again.
+    """
+
+    @wraps(method)
+    def blaming(run: Any, *args: Any, **given: Any) -> Any:
+        if mistake := vars(run).get("mistake"):
+            raise mistake
+        try:
+            return method(run, *args, **given)
+        except (ScenarioError, OutsideSubset, Interruption, MemoryError):
+            raise
+        except Exception as error:
+            spec = getattr(run, "protocol", None)
+            if spec is not None and spec.origin is not None:
+                run.mistake = blame.while_playing(error, spec)
+                raise run.mistake from error
+            raise
+
+    return cast(Method, blaming)

@@ -1,0 +1,42 @@
+"""What a share link says about the program that made it, and whether this program can play it."""
+
+from engine import ENGINE_VERSION
+from engine.core.errors import ScenarioError
+from engine.registry import digest_of, protocols
+from engine.scenario.scenario import Scenario
+from engine.scenario.share_link import Shared
+
+
+def shared(scenario: Scenario) -> Shared:
+    """A link to the start of this scenario, with the version of the engine and the plug-ins that it needs."""
+    known = protocols()
+    choices = [scenario.protocol, *(variant.protocol for variant in scenario.compare)]
+    specs = [known.get(choice.name) for choice in choices if choice]
+    plugins = {spec.name: (spec.origin.file, spec.origin.digest) for spec in specs if spec and spec.origin}
+    return Shared(scenario, ENGINE_VERSION, plugins=plugins)
+
+
+def require_plugins(link: Shared) -> None:
+    """Raises ScenarioError if the link needs a plug-in that is not loaded. A link never loads one."""
+    for name, (file, _) in link.plugins.items():
+        if name not in protocols():
+            allowed = f"a Ringcast that was started with --plugin {file}; ask the link's author for that file"
+            raise ScenarioError(
+                "link", name, allowed, f"this link needs the plug-in {file}, with the protocol {name}"
+            )
+
+
+def differences(link: Shared) -> str | None:
+    """Why this program may play the link differently; None if it has the same engine and plug-ins."""
+    notes = []
+    if link.engine != ENGINE_VERSION:
+        ours = f"Engine {ENGINE_VERSION} plays the same document as it is, perhaps differently."
+        notes.append(f"This link was made with engine {link.engine}. {ours}")
+    for name, (file, digest) in link.plugins.items():
+        if name not in protocols():
+            notes.append(f"This link needs the plug-in {file}, with the protocol {name}.")
+        elif digest_of(name) != digest:
+            notes.append(
+                f"This link was made with another version of the plug-in {file}. It may play differently."
+            )
+    return " ".join(notes) or None

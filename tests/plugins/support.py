@@ -1,0 +1,33 @@
+"""The protocol that `ringcast new` writes, with changes, and a scenario for it."""
+
+import subprocess
+import sys
+
+from backend.cli.new import TEMPLATE
+
+SOURCE = TEMPLATE.read_text("utf-8")
+GRID = {
+    "version": 1,
+    "topology": {"kind": "grid", "rows": 3, "cols": 3},
+    "protocol": {"name": "my-flood"},
+    "events": [
+        {"t": 0, "do": "subscribe", "node": "8", "channel": "a"},
+        {"t": 0, "do": "subscribe", "node": "4", "channel": "b"},
+        {"t": 1, "do": "publish", "node": "0", "channel": "a"},
+    ],
+    "duration_s": 3,
+}
+DELIVER = "net.deliver(v, m.channel, m.publication)"
+
+
+def written(folder, right="", wrong="", name="mine.py"):
+    """The file, with one change."""
+    assert not right or SOURCE.count(right) == 1
+    file = folder / name
+    file.write_text(SOURCE.replace(right, wrong) if right else SOURCE, "utf-8")
+    return file
+
+
+def ringcast(folder, *words, **options):
+    command = [sys.executable, "-m", "backend.cli", *map(str, words)]
+    return subprocess.run(command, cwd=folder, capture_output=True, encoding="utf-8", check=False, **options)
