@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from backend.cli.new import TEMPLATE
 from engine.protocols import token_ring
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -20,8 +21,8 @@ def block(language: str) -> str:
     return found[1]
 
 
-def test_it_includes_the_whole_file_word_for_word() -> None:
-    assert block("python") == SOURCE
+def test_it_includes_both_files_word_for_word() -> None:
+    assert re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL) == [TEMPLATE.read_text("utf-8"), SOURCE]
 
 
 def test_the_file_is_short() -> None:
