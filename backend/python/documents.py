@@ -13,11 +13,11 @@ from backend.cli.files import read_file
 from backend.python.graphs import is_graph
 from backend.python.labels import Labels, builtin
 from backend.python.plain import Converter, in_order, is_list
-from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
+from engine.run import sharing
 from engine.scenario import share_link
 from engine.scenario.scenario import Scenario, as_document, load_scenario
 from engine.sweeps import Sweep, load_sweep
@@ -86,9 +86,9 @@ def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float |
         return {"topology": source}, None
     if isinstance(source, str) and LINK.match(source) and not os.path.exists(source):
         shared = share_link.decode(source)
-        if shared.engine != ENGINE_VERSION:
-            text = f"This link was made with engine {shared.engine}. Engine {ENGINE_VERSION} may play it differently."
-            warnings.warn(text, stacklevel=2)
+        sharing.require_plugins(shared)
+        if note := sharing.differences(shared):
+            warnings.warn(note, stacklevel=2)
         return as_document(shared.scenario), shared.end_s if shared.digest else None
     return _document(source, what, examples.ORDER, examples.scenario), None
 

@@ -1,6 +1,7 @@
 """The live page, served by a thread of this process: so it plays the protocols that were registered here."""
 
 import atexit
+import concurrent.futures.thread  # noqa: F401  # registers its exit hook before ours
 import sys
 import tempfile
 import threading
@@ -84,7 +85,8 @@ def _server() -> str:
         thread.join(STOP_S)
 
     thread.start()
-    atexit.register(stop)
+    # Stopping needs thread pools, which Python closes before `atexit`. This hook runs earlier, last registered first.
+    getattr(threading, "_register_atexit", atexit.register)(stop)
     ready.wait()
     if not server.started:
         raise RuntimeError("Ringcast's server did not start; the error above says why.")
