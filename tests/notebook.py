@@ -1,21 +1,67 @@
-"""Plays the notebook for the results of sweeps."""
+"""Plays the notebook. `python -m tests.notebook` also writes its outputs anew."""
 
+import ast
+import base64
+import io
 import json
+import os
+import tempfile
+from contextlib import chdir, redirect_stdout
 from pathlib import Path
 from typing import Any
 
 import matplotlib
+import matplotlib.pyplot as plt
+import pandas as pd
 import pytest
 
 NOTEBOOK = Path(__file__).parents[1] / "docs/notebooks/a-sweep.ipynb"
+FORMS = {"text/plain": "__repr__", "text/html": "_repr_html_", "image/svg+xml": "_repr_svg_"}
 
 
 def play_notebook(results: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
     """All variables of the notebook at its end. `results`: a folder, or a file exported from the page."""
     monkeypatch.setenv("SWEEP_RESULTS", str(results))
+    return executed()[1]
+
+
+def executed() -> tuple[dict[str, Any], dict[str, Any]]:
+    """The notebook with new outputs, and its variables."""
     matplotlib.use("agg")
-    scope: dict[str, Any] = {}
-    for cell in json.loads(NOTEBOOK.read_text())["cells"]:
-        if cell["cell_type"] == "code":
-            exec(compile("".join(cell["source"]), cell["id"], "exec"), scope)
-    return scope
+    plt.close("all")
+    notebook, scope = json.loads(NOTEBOOK.read_text("utf-8")), dict[str, Any]()
+    cells = [cell for cell in notebook["cells"] if cell["cell_type"] == "code"]
+    with pd.option_context("display.width", 120, "display.max_columns", 20):  # whatever the terminal
+        for count, cell in enumerate(cells, 1):
+            cell |= {"execution_count": count, "outputs": _outputs(cell, count, scope)}
+    return notebook, scope
+
+
+def _outputs(cell: dict[str, Any], count: int, scope: dict[str, Any]) -> list[dict[str, Any]]:
+    """As Jupyter shows them: what was printed, the value of the last line, and figures."""
+    code = ast.parse("".join(cell["source"]))
+    last = code.body.pop().value if isinstance(code.body[-1], ast.Expr) else None
+    with redirect_stdout(io.StringIO()) as printed:
+        exec(compile(code, cell["id"], "exec"), scope)
+        value = last and eval(compile(ast.Expression(last), cell["id"], "eval"), scope)  # noqa: S307
+    outputs: list[dict[str, Any]] = []
+    if text := printed.getvalue():
+        outputs.append({"output_type": "stream", "name": "stdout", "text": text.splitlines(keepends=True)})
+    if value is not None:
+        shown = {form: getattr(value, name)() for form, name in FORMS.items() if hasattr(value, name)}
+        data = {form: text.splitlines(keepends=True) for form, text in shown.items() if text}
+        outputs.append(
+            {"output_type": "execute_result", "execution_count": count, "data": data, "metadata": {}}
+        )
+    for number in plt.get_fignums():
+        plt.figure(number).savefig(png := io.BytesIO(), format="png", metadata={"Software": None})
+        data = {"image/png": base64.b64encode(png.getvalue()).decode(), "text/plain": ["<Figure>"]}
+        outputs.append({"output_type": "display_data", "data": data, "metadata": {}})
+    plt.close("all")
+    return outputs
+
+
+if __name__ == "__main__":
+    os.environ.pop("SWEEP_RESULTS", None)
+    with tempfile.TemporaryDirectory() as folder, chdir(folder):
+        NOTEBOOK.write_text(json.dumps(executed()[0], indent=1, ensure_ascii=False) + "\n", "utf-8")

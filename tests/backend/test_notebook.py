@@ -59,5 +59,6 @@ def test_any_sweep(
     exported.write_bytes(b"".join(as_parquet([chunk], row_columns(sweep), dump(sweep.plain))))
     found = play_notebook(exported, monkeypatch)
     assert found["x"] == x
+    assert found["again"].digest == rows[found["row"]["run"]]["digest"]
     assert found["plot"].get_legend_handles_labels()[1] == lines
     assert found["summary"]["count"].sum() == (sweep.runs if len(axes) < 3 else sweep.runs / 2)

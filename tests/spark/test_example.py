@@ -2,13 +2,14 @@
 
 import json
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from engine.sweeps import load_sweep
 from spark_batch.job import Job
 from spark_batch.session import Session
-from tests.notebook import play_notebook
+from tests.notebook import NOTEBOOK, executed, play_notebook
 from tests.spark.support import folder, rows
 
 ROOT = Path(__file__).parents[2]
@@ -25,3 +26,17 @@ def test_the_notebook_reads_the_example(
     scope = play_notebook(out.path, monkeypatch)
     assert scope["plot"].get_legend_handles_labels()[1] == ["PSVR", "single tree"]
     assert len(scope["pairs"]) == 4 * 3 * 2
+
+
+def test_the_notebook_has_the_outputs_that_it_gives(
+    session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """`python -m tests.notebook` writes them anew. Only the text is compared: fonts differ between machines."""
+
+    def texts(notebook: dict[str, Any]) -> list[Any]:
+        outputs = [output for cell in notebook["cells"] for output in cell.get("outputs", ())]
+        return [output.get("text") or output["data"]["text/plain"] for output in outputs]
+
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("SWEEP_RESULTS", raising=False)
+    assert texts(executed()[0]) == texts(json.loads(NOTEBOOK.read_text("utf-8")))
