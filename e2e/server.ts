@@ -18,6 +18,8 @@ export class Server {
   log = ''
   /** How it ended when nobody had asked it to; empty while all is well. */
   died = ''
+  /** Further arguments of `ringcast serve`, from its next start on. */
+  flags: string[] = []
   private child: ChildProcess | undefined
 
   readonly port: number
@@ -51,7 +53,7 @@ export class Server {
   async up(): Promise<void> {
     const child = spawn(
       PYTHON,
-      ['-m', 'backend.cli', 'serve', '--host', '127.0.0.1', '--port', `${this.port}`],
+      ['-m', 'backend.cli', 'serve', '--host', '127.0.0.1', '--port', `${this.port}`, ...this.flags],
       {
         cwd: ROOT,
         env: {

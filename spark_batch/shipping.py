@@ -2,7 +2,7 @@
 
 The zip holds the sources of `engine`, `ringcast` and `spark_batch`, and their compiled code. numba finds compiled code by
 the path and time of its source. So the folder has the same path on every machine, named by a hash of its content, and the
-files have the same times. Workers need a Python of the same version with the packages of requirements.lock, numba among them.
+files have the same times. Workers need a Python of the same version with the packages of requirements.lock.
 """
 
 import io

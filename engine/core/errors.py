@@ -53,8 +53,9 @@ class PluginError(ScenarioError):
         return f"{self.path}: {self.problem}. {self.allowed}."
 
     def as_dict(self) -> dict[str, Any]:
-        """The message has the place too, for readers that show nothing else."""
-        return {**super().as_dict(), "value": "", "message": f"{self.path}: {self.problem}"}
+        """The message says it all: readers would show the remedy as what is allowed."""
+        message = f"the plug-in has a mistake at {self.path}: {self.problem}. {self.allowed}"
+        return {"path": self.path, "value": "", "allowed": "", "message": message}
 
 
 class ProtocolBug(Exception):

@@ -125,8 +125,8 @@ class Opening {
   /** Opens the run of a link. A link from another engine version asks first. */
   private async openLink(fragment: string, address: Address): Promise<void> {
     const { note, engine } = await api.unlink(fragment)
-    if (note) {
-      const here = (await api.health()).version
+    const here = note ? (await api.health()).version : engine
+    if (note && here !== engine) {
       this.obstacle = { kind: 'other-version', made: engine, here, note, fragment, address }
     } else await this.openAsIs(fragment, address)
   }

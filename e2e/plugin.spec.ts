@@ -1,0 +1,56 @@
+/** A protocol from a file of the user's, on the page. */
+import { readFile, writeFile } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import { test } from './fixtures.ts'
+import { expect, openSession } from './page.ts'
+import type { Server } from './server.ts'
+
+const TEMPLATE = resolve(import.meta.dirname, '../backend/cli/template.txt')
+const GRID = {
+  version: 1,
+  topology: { kind: 'grid', rows: 3, cols: 3 },
+  radio: { kind: 'ideal', delay_s: 0.1 },
+  protocol: { name: 'my-flood' },
+  events: [
+    { t: 0, do: 'subscribe', node: '8', channel: 'a' },
+    { t: 1, do: 'publish', node: '0', channel: 'a' },
+  ],
+  duration_s: 60,
+}
+
+/** Starts the server with the template, in which the delivery is this statement. Then it spoils the file. */
+async function serve(server: Server, delivery = '$&'): Promise<void> {
+  const file = join(server.data, 'mine.py')
+  await writeFile(file, (await readFile(TEMPLATE, 'utf8')).replace(/net\.deliver.*/, delivery))
+  server.flags = ['--plugin', file]
+  await server.restart()
+  await writeFile(file, 'half an edit')
+}
+
+test.use({ expectedErrors: [/422/] })
+
+test('a plug-in delivers, is compared, and its link names it', async ({ page, ownServer, server }) => {
+  await serve(ownServer)
+  await openSession(page, GRID, ownServer.url)
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await expect(page.getByText(/1 of 1/).first()).toBeVisible()
+  await page.getByRole('button', { name: 'Compare', exact: true }).click()
+  await page.getByRole('button', { name: /^Flooding/ }).click()
+  await expect(page.getByTestId('comparison').getByRole('heading')).toHaveText(['my-flood', 'Flooding'])
+
+  const id = await page.evaluate(() => window.ringcast.session)
+  const link = await page.request.get(`${ownServer.url}/api/sessions/${id}/link`)
+  const { fragment } = (await link.json()) as { fragment: string }
+  await page.goto(`${server.url}/#${fragment}`)
+  await expect(page.getByText(/needs the plug-in mine\.py/i).first()).toBeVisible()
+  await expect(page.getByText(/started with --plugin mine\.py/)).toBeVisible()
+  await expect(page.getByText('another version')).toBeHidden()
+})
+
+test('a mistake in a rule stops the run, and names its line', async ({ page, ownServer }) => {
+  await serve(ownServer, 'print(hops)')
+  await openSession(page, GRID, ownServer.url)
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await expect(page.getByText(/mine\.py:30: NameError/).first()).toBeVisible()
+  await page.close() // before its server goes
+})
