@@ -1,5 +1,6 @@
 """Spark Connect: the same command, another address."""
 
+import json
 import os
 import socket
 import subprocess
@@ -71,3 +72,30 @@ def test_connect_gives_the_same_rows(server: str, tmp_path: Path) -> None:
     summary = out.read_summary()
     assert summary is not None
     assert (summary["runs_done"], len(summary["points"])) == (of.runs, of.points)
+
+
+OWN_SESSION = """
+import json, sys
+from pyspark.sql import SparkSession
+import ringcast
+
+spark = SparkSession.builder.remote(sys.argv[1]).getOrCreate()
+spark.addTag("mine")
+before = spark.conf.getAll
+try:
+    ringcast.sweep("sweep.json", spark=spark)
+except ringcast.ScenarioError as error:
+    refusal = error.problem
+rows = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark, out="out").collect()]
+json.dump([rows, refusal, spark.conf.getAll == before, list(spark.getTags())], sys.stdout)
+"""
+
+
+def test_a_users_connect_session_needs_a_folder_and_is_left_as_it_was(server: str, tmp_path: Path) -> None:
+    of = sweep(repetitions=1, method="interpreted")
+    (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
+    words = [sys.executable, "-c", OWN_SESSION, server]
+    result = subprocess.run(words, cwd=tmp_path, check=False, capture_output=True, text=True, timeout=900)
+    assert result.returncode == 0, result.stderr
+    refusal = "a cluster needs a folder for the results"
+    assert json.loads(result.stdout) == [plain_loop(of), refusal, True, ["mine"]]
