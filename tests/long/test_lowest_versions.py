@@ -93,4 +93,4 @@ def test_research_and_documentation(installed):
     succeed(installed.python, "-m", "mkdocs", "build", "--site-dir", site, cwd=ROOT, env=installed.env)
     assert (site / "index.html").is_file()
     installed.run(installed.ringcast, "figure", "psvr-7", "--out", "figure")
-    assert list((installed.home / "figure").glob("*.png"))
+    assert "<svg" in (installed.home / "figure" / "psvr-7.svg").read_text()
