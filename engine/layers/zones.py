@@ -151,11 +151,31 @@ def search(st: ZonesState, net: RoutedNet, v: int) -> None:
         return
     if w != v:
         ask(st, net, v, w)
-    z.alone[v] = counted(z.alone[v], is_alone(st, v))
+    # A JOIN for a gap goes to the closest contact, and that may be a dead end every time.
+    d = edge_with_gap(st, v) if st.par.zones == PLACES else NONE
+    z.alone[v] = counted(z.alone[v], is_alone(st, v) or d != NONE)
     if z.alone[v] == SEARCHES:
         for w in range(0 if z.home[v] == v else z.routers[v], st.env.n):
             if can_ask(net, v, w):
-                ask(st, net, v, w)
+                if is_alone(st, v):
+                    ask(st, net, v, w)
+                else:
+                    net.send(v, join_for_gap(st, v, w, d))
+
+
+def edge_with_gap(st: ZonesState, v: int) -> int:
+    """The first edge with a place behind it where v knows nobody; NONE if there is none."""
+    for d in range(4):
+        if gap(st, v, d) != NONE:
+            return d
+    return NONE
+
+
+def join_for_gap(st: ZonesState, v: int, w: int, d: int) -> Join:
+    """The question to w who is in the first gap behind edge d."""
+    at, beyond = gap(st, v, d), zone_of(st, v)[d] - 1 + (d & 1)
+    x, y = (beyond, at) if d < UP else (at, beyond)
+    return Join(w, v, v, x, y, 0, NONE)
 
 
 def ask(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
@@ -166,13 +186,9 @@ def ask(st: ZonesState, net: RoutedNet, v: int, w: int) -> None:
 
 def close_gaps(st: ZonesState, net: RoutedNet, v: int) -> None:
     """Ask who is behind edges where v knows nobody."""
-    mine = zone_of(st, v)
     for d in range(4):
-        at = gap(st, v, d)
-        if at != NONE:
-            beyond = mine[d] - 1 + (d & 1)
-            x, y = (beyond, at) if d < UP else (at, beyond)
-            pass_on(st, net, v, Join(v, v, v, x, y, 0, NONE))
+        if gap(st, v, d) != NONE:
+            pass_on(st, net, v, join_for_gap(st, v, v, d))
 
 
 def tell(st: ZonesState, net: RoutedNet, v: int, w: int, asks: int, size: int) -> None:

@@ -21,3 +21,13 @@ def test_two_peers_among_a_hundred_nodes_find_each_other(protocol, seed):
     if protocol == "spine":
         document["clients"] = {"at": ["0", "1"]}
     assert len(play(document, judged=False).publications[0].delivered) == 1
+
+
+def test_a_peer_whose_closest_contact_is_a_dead_end_finds_its_other_neighbours():
+    """After the partition, node 3 borders on 4 and 6. It knows only 2 and 5, and the closer of them knows nobody else."""
+    cut = {"t": 34, "do": "partition", "nodes": ["0", "1", "7"]}
+    topology = {"kind": "gnp", "n": 8, "mean_degree": 5}
+    document = {"version": 1, "seed": 56, "topology": topology, "protocol": {"name": "spine"}}
+    run = play({**document, "events": [cut], "duration_s": 114})
+    assert set(run.simulation.sim.st.zones.contact[3]) - {-1} == {2, 4, 5, 6}
+    assert None not in run.since
