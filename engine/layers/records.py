@@ -31,7 +31,7 @@ RENEWAL = Param(
     "renewal",
     "leases",
     "Renewal",
-    "Whether subscriptions are sent again and again.",
+    "Whether subscriptions are sent again and again. If not, one is lost if it is made before the layers below stand.",
     choices=(
         ("leases", "nodes forget what is not renewed"),
         ("never", "sent once, as in the paper"),

@@ -1,6 +1,6 @@
 """What the sample of `./test` and the full check of `./test long` share."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from random import Random
 
 from engine.check.case import Case
@@ -11,7 +11,7 @@ from engine.registry import protocol
 from engine.scenario.scenario import load_scenario
 
 MISTAKES = ("rule", "update")  # parameters of PSVR
-AS_IN_PAPERS = ("renewal", "zones")  # choices besides the default that do not stabilise
+AS_IN_PAPERS = ("renewal", "zones", "repair")  # choices besides the default that do not stabilise
 TOPOLOGIES = [
     {"kind": "zones", "Z": 2, "clients": 5},
     {"kind": "zones", "Z": 3, "clients": 6},
@@ -67,8 +67,14 @@ def check_choices(name, numbers):
     for number in numbers:
         r, is_quiet = Random(number), number % 3 == 0
         params = {key: x for key, x in any_way(r, spec).items() if is_quiet or key not in AS_IN_PAPERS}
+        if params.get("renewal") == "never":  # without leases, a record that nobody unsubscribes stays
+            params.pop("lazy_unsubscribe", None)
         checker = Checker(name, [Promise.QUIET] if is_quiet else (), params)
         case = generate(spec, checker.promises, 1, number, on(r.choice(TOPOLOGIES), number))
+        if params.get("renewal") == "never":  # a subscription that is sent once needs the structure at once
+            case = replace(
+                case, events=tuple({**e, "t": e["t"] + spec.promised.settle_s} for e in case.events)
+            )
         failure, deliveries = checker.examine(case)
         assert failure is None, (number, params)
         owed += deliveries
