@@ -110,6 +110,15 @@ class Server(uvicorn.Server):
         """Tell whoever started the server."""
         print(text, flush=True)
 
+    def run(self, sockets: list[socket.socket] | None = None) -> None:
+        if sys.platform == "win32":
+            from backend.cli.windows_loop import new_loop
+
+            with asyncio.Runner(loop_factory=new_loop) as runner:
+                runner.run(self.serve(sockets))
+        else:
+            super().run(sockets)
+
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
         await super().startup(sockets)
         if self.started:
