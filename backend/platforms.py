@@ -1,5 +1,6 @@
 """What differs between Linux, macOS and Windows for the user. The page without a server imports this, too."""
 
+import io
 import os
 import sys
 
@@ -13,6 +14,14 @@ def cores() -> int:
     else:
         count = os.cpu_count() or 1
     return count
+
+
+def use_utf8_output() -> None:
+    """Let standard output and error write what they do on Linux. Into a pipe or file, Windows would write cp1252."""
+    if sys.platform == "win32":
+        for stream in (sys.stdout, sys.stderr):
+            if isinstance(stream, io.TextIOWrapper) and not stream.isatty():
+                stream.reconfigure(encoding="utf-8", errors=stream.errors, newline="\n")
 
 
 def spark_problem() -> str | None:
