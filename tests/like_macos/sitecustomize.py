@@ -1,0 +1,49 @@
+"""Makes Linux look like macOS to Ringcast, in each process that has this folder on its PYTHONPATH.
+
+Ringcast and platformdirs read "darwin" in `sys.platform`, and Ringcast finds no /proc and no /sys. Other packages
+keep their code for Linux: they have their own for macOS. Calls that macOS lacks are gone, and two limits fail.
+"""
+
+import errno
+import os
+import resource
+import sys
+
+OURS = ("backend", "engine", "ringcast", "spark_batch")
+MOST_FILES = 10_240
+_setrlimit = resource.setrlimit
+
+
+def _package(frame):
+    spec = frame.f_globals.get("__spec__")
+    return spec.name.partition(".")[0] if spec else ""
+
+
+class _System(type(sys)):
+    @property
+    def platform(self):
+        return "darwin" if _package(sys._getframe(1)) in (*OURS, "platformdirs") else "linux"
+
+
+def _hide_linux_folders(event, arguments):
+    if event in ("open", "os.listdir", "os.scandir") and str(arguments[0]).startswith(("/proc", "/sys/")):
+        frame = sys._getframe(1)
+        while frame and _package(frame) in sys.stdlib_module_names:
+            frame = frame.f_back
+        if frame and _package(frame) in OURS:
+            raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), arguments[0])
+
+
+def _set_limit(kind, limits):
+    if kind == resource.RLIMIT_DATA or (kind == resource.RLIMIT_NOFILE and limits[0] > MOST_FILES):
+        raise ValueError("current limit exceeds maximum limit")
+    _setrlimit(kind, limits)
+
+
+sys.__class__ = _System
+sys.addaudithook(_hide_linux_folders)
+_setrlimit(resource.RLIMIT_NOFILE, (256, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))
+resource.setrlimit = _set_limit
+del resource.prlimit
+for _name in ("sched_getaffinity", "sched_setaffinity", "pidfd_open", "memfd_create", "pipe2", "fdatasync"):
+    vars(os).pop(_name, None)

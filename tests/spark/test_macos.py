@@ -1,0 +1,19 @@
+"""Spark on an imitation of macOS: see tests/like_macos. The data folder has a space in its path there."""
+
+from tests import served
+
+
+def test_the_sweep_button(tmp_path):
+    with served.visiting(served.start("serve", "--port", "0", env=served.like_macos(tmp_path))) as http:
+        sweep = served.sweep_to_its_end(http)
+        assert (sweep["state"], sweep["done"], sweep["failed"]) == ("done", 4, 0), sweep
+    assert list((tmp_path / "Library/Application Support/ringcast/sweeps").rglob("summary.json"))
+
+
+def test_a_cluster_starts_and_stops(tmp_path):
+    env = served.like_macos(tmp_path)
+    master = served.run("cluster", "start", "--workers", "1", env=env).strip()
+    try:
+        assert served.run("cluster", "status", env=env) == f"{master} master worker1\n"
+    finally:
+        assert served.run("cluster", "stop", env=env) == "2 processes ended\n"

@@ -1,0 +1,54 @@
+"""Modules of the user's with the names of ours, in the working folder, reach no command and no child process."""
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+
+from backend.http import precompile
+from engine.sweeps import Folder
+from tests import served
+
+ENV = {name: value for name, value in os.environ.items() if name != "PYTHONSAFEPATH"}
+
+
+@pytest.fixture
+def folder(tmp_path):
+    """A folder whose modules leave a mark and fail when they are imported."""
+    mark = tmp_path / "imported"
+    (tmp_path / "backend").mkdir()
+    for name in ("engine.py", "backend/__init__.py", "spark_batch.py"):
+        (tmp_path / name).write_text(
+            f"open({str(mark)!r}, 'w').close()\nraise ImportError('the user has this')"
+        )
+    yield tmp_path
+    assert not mark.exists()
+
+
+def test_a_server_with_its_sessions_and_its_sweeps(folder):
+    env = ENV | {"RINGCAST_DATA": str(folder / "data")}
+    with served.visiting(served.start("serve", "--port", "0", cwd=folder, env=env)) as http:
+        served.publish_and_pause(http, served.create(http))
+        assert served.sweep_to_its_end(http)["state"] == "done"
+
+
+def test_a_sweep_on_the_command_line(folder):
+    (folder / "sweep.json").write_text(json.dumps(served.SWEEP))
+    served.run("sweep", "sweep.json", "--out", "out", "--master", "local[1]", cwd=folder, env=ENV)
+    assert Folder(folder / "out").chunk(0).exists()
+
+
+def test_the_compiler_in_the_background(folder):
+    done = subprocess.run(
+        [*precompile.COMMAND, "--help"], cwd=folder, env=ENV, capture_output=True, check=False
+    )
+    assert b"usage: ringcast compile" in done.stdout, done.stderr
+
+
+def test_sparks_daemon_where_no_command_has_set_the_environment(folder):
+    (folder / "spark_batch.py").unlink()  # Spark finds the daemon itself by that name
+    command = [sys.executable, "-c", "import spark_batch.daemon, engine; print(engine.ENGINE_VERSION)"]
+    done = subprocess.run(command, cwd=folder, env=ENV, capture_output=True, check=False)
+    assert done.returncode == 0, done.stderr
