@@ -20,7 +20,7 @@ def require_plugins(link: Shared) -> None:
     """Raises ScenarioError if the link needs a plug-in that is not loaded. A link never loads one."""
     for name, (file, _) in link.plugins.items():
         if name not in protocols():
-            allowed = f"a Ringcast that was started with --plugin {file}; ask the link's author for that file"
+            allowed = f"a Ringcast that was started with --plugin {file}, or ringcast.register in Python"
             raise ScenarioError(
                 "link", name, allowed, f"this link needs the plug-in {file}, with the protocol {name}"
             )
