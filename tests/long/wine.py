@@ -1,4 +1,4 @@
-"""Windows' Python with the locked packages, under Wine. The first use installs it into .cache/wine, about 2 GB."""
+"""Windows' Python with the locked packages, under Wine. The first use installs it into .cache/wine, 1.2 GB."""
 
 import hashlib
 import os
