@@ -97,7 +97,10 @@ def _cache_of(folder: Path) -> Path:
 
 def unpack(sources: bytes) -> Path:
     """The folder with these sources on this machine. The first process that needs it unpacks them."""
-    user = "own" if sys.platform == "win32" else os.getuid()  # Windows has a temporary folder for each user
+    if sys.platform == "win32":
+        user = 0  # each has a temporary folder there
+    else:
+        user = os.getuid()
     parent = Path(tempfile.gettempdir()) / f"ringcast-code-{user}"
     parent.mkdir(mode=0o700, exist_ok=True)
     status = parent.lstat()

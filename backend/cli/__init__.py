@@ -19,7 +19,7 @@ from backend.cli import compile as compiling
 from backend.errors import Refusal
 from backend.extras import MissingExtra, require
 from backend.http.players import fork_server
-from backend.platforms import spark_problem
+from backend.platforms import spark_problem, use_utf8_output
 from backend.terminal import clear_progress
 from engine import ENGINE_VERSION
 from engine.core.errors import PluginError, ScenarioError
@@ -96,6 +96,7 @@ def _start_spark_command(argv: Sequence[str]) -> NoReturn:
 def main(argv: Sequence[str] | None = None) -> int:
     """Run one command and return its exit code."""
     argv = list(sys.argv[1:] if argv is None else argv)
+    use_utf8_output()
     # Runs hold many objects for long, so frequent collections only cost time.
     gc.set_threshold(100_000, 20, 20)
     os.environ["PYTHONSAFEPATH"] = (

@@ -66,8 +66,7 @@ class Prepared:
     def clear(self) -> None:
         """Forget what an earlier server has left: its engine may have been another one."""
         for path in self._own_files("*"):
-            with suppress(OSError):
-                path.unlink()
+            _remove(path)
 
     def _own_files(self, pattern: str) -> list[Path]:
         return [path for path in self.folder.glob(pattern) if OWN_FILE.fullmatch(path.name)]
@@ -125,7 +124,7 @@ class Prepared:
         if len(run.data) <= LARGEST_SHARE * self.most_bytes:
             self._write(self._file("shared", key), run)
             self._thin_out()
-        self._file("lease", key).unlink(missing_ok=True)
+        _remove(self._file("lease", key))
 
     def save(self, path: Path) -> None:
         """Write the examples to a file, for the version of Python that runs this."""
@@ -147,7 +146,7 @@ class Prepared:
             if size <= self.most_bytes:
                 return
             size -= files[path].st_size
-            path.unlink(missing_ok=True)
+            _remove(path)
 
     def _file(self, kind: str, key: str) -> Path:
         return self.folder / f"{kind}-{hashlib.sha256(key.encode()).hexdigest()}.run"
@@ -159,7 +158,7 @@ class Prepared:
             part.write_bytes(marshal.dumps((run.data, asdict(run.curves))))
             part.replace(path)
         except OSError:
-            part.unlink(missing_ok=True)
+            _remove(part)
 
 
 def key_of(scenario: Scenario, t: float) -> str:
@@ -193,3 +192,9 @@ def _played(run: Run, t: float, renew: Callable[[], object]) -> PreparedRun:
     for at, wrong in run.samples:
         curves.add(at, wrong)
     return PreparedRun(zlib.compress(run.kept(), 1), curves)
+
+
+def _remove(path: Path) -> None:
+    """The file may be gone already. On Windows it stays while another session has it open."""
+    with suppress(OSError):
+        path.unlink()

@@ -3,6 +3,7 @@
 import asyncio
 import time
 from functools import partial
+from os.path import normpath
 from pathlib import Path as FilePath
 from typing import Annotated
 
@@ -197,8 +198,11 @@ def _file(folder: FilePath, path: str, immutable: str) -> Response:
     """A file in a folder. Addresses of those below `immutable` carry a hash of their content, so they never change."""
     folder = folder.resolve()
     try:
-        target = (folder / path).resolve()
-        exists = target.is_relative_to(folder) and target.is_file()
+        # Resolving a path outside could make Windows ask another host.
+        target = FilePath(normpath(folder / path))
+        exists = (
+            target.is_relative_to(folder) and target.resolve().is_relative_to(folder) and target.is_file()
+        )
     except (OSError, ValueError):
         exists = False
     if not exists:
