@@ -7,6 +7,31 @@ import { expect, live } from './page.ts'
 const SWEEPS = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
 const ID = '5220bb464c5ff1a1'
 
+test.describe('a newcomer', () => {
+  test.use({ newcomer: true })
+
+  test('who opens a run of a sweep gets that run, and no introduction', async ({ page, ownServer }) => {
+    await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
+    await ownServer.restart()
+    // The first example, which the page asks for at its start, comes after the sweep's run.
+    const { promise: opened, resolve: release } = Promise.withResolvers<void>()
+    await page.route('**/api/sessions', async (route) => {
+      if (route.request().postData()?.includes('first-visit')) await opened
+      await route.continue()
+    })
+    await page.goto(`${ownServer.url}/sweep/${ID}#run=0`)
+    await page.getByRole('button', { name: 'Open this run' }).click()
+    await live(page)
+    const session = await page.evaluate(() => window.ringcast.session)
+    const example = page.waitForResponse('**/api/sessions')
+    release()
+    await (await example).finished()
+    await expect(page.getByRole('button', { name: 'Skip introduction' })).toBeHidden()
+    expect(await page.evaluate(() => window.ringcast.session)).toBe(session)
+    await page.close() // before its server goes
+  })
+})
+
 test('an old sweep names its engine, shows runs that did not heal, and is run again', async ({
   page,
   ownServer,

@@ -113,7 +113,10 @@ class Opening {
     clearAddress()
     this.still = FIRST_NETWORK
     if (!embedding) introduction.begin()
-    this.openCreated(await api.create({ example: FIRST_VISIT }), { kind: 'none' })
+    const before = this.latestAsked
+    const created = await api.create({ example: FIRST_VISIT })
+    // On a sweep's page, one of its runs may have been opened meanwhile.
+    if (this.latestAsked === before) this.openCreated(created, { kind: 'none' })
   }
 
   /** Starts the first example anew, with nodes that know nothing of each other. */
@@ -167,6 +170,7 @@ class Opening {
     digest: string | null,
     notice: { title: string; text: string; label: string; run: () => void },
   ): Promise<void> {
+    introduction.end()
     await this.replace({ scenario: { ...scenario }, from_s, digest, play: true })
     notices.show(notice.title, notice.text, notice)
   }
