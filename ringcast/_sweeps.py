@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import os
+import warnings
 from typing import TYPE_CHECKING, Any
 
 from backend.extras import missing
 from backend.python.documents import Source, read_sweep_document
+from engine.core.errors import ScenarioError
 from ringcast._packages import check_packages
 
 if TYPE_CHECKING:
@@ -61,6 +63,10 @@ class SweepResults:
 
     def scenario(self, run: int) -> dict[str, Any]:
         """The scenario of the run with this number, for `ringcast.run`. Raises: IndexError"""
+        try:
+            self._sweep.check_plugins()
+        except ScenarioError as error:
+            warnings.warn(f"{error.problem}, so this scenario may not play as its row", stacklevel=2)
         return self._sweep.document(int(run))
 
     def __repr__(self) -> str:

@@ -1,6 +1,7 @@
 """`ringcast new`: write a protocol to start from."""
 
 import argparse
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -29,7 +30,7 @@ def _new(args: argparse.Namespace) -> int:
     name = args.name.removesuffix(".py")
     if not NAME.fullmatch(name):
         raise ScenarioError("NAME", name, NAME_RULE, "not a name of a protocol")
-    if name in (*protocols(), *PACKAGES):
+    if name in (*protocols(), *PACKAGES, *sys.stdlib_module_names):
         raise ScenarioError("NAME", name, f"another name, such as my-{name}", "this name is taken")
     file = Path(f"{name}.py")
     try:

@@ -180,6 +180,7 @@ class CompilationNotice:
         if self._title:
             self._thread.join()
             clear_progress()
+        if self._title and error[0] is None:
             duration = time.monotonic() - self._start
             print(f"Compiled {self._title} in {duration:.1f} s", file=sys.stderr, flush=True)
 

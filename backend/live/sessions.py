@@ -197,6 +197,11 @@ class Sessions:
                     f"This run was made with engine {parked.engine}; engine {ENGINE_VERSION} plays the same document, "
                     "perhaps differently."
                 )
+            elif run.protocol.origin is not None:
+                file = run.protocol.origin.file
+                start.note = (
+                    f"This run was played again with the plug-in {file} as it is now, perhaps differently."
+                )
         session = Session(parked.id, parked.token, run, self.settings, start, self.load)
         session.set_back = parked.t if parked.interrupted else None
         return session

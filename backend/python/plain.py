@@ -7,7 +7,8 @@ becomes its field. A label becomes an id only in a field that names nodes: elsew
 import os
 import re
 import warnings
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
+from itertools import islice
 from typing import Any
 
 from backend.cli.networks import find_network
@@ -16,7 +17,7 @@ from backend.python.graphs import as_topology, is_graph
 from backend.python.labels import Labels, builtin
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.documents.limits import MAX_DEPTH
+from engine.documents.limits import MAX_DEPTH, MAX_LINKS
 from engine.registry import protocols, register
 
 NEW_NODE = re.compile(r"events\.\d+\.id")
@@ -53,6 +54,8 @@ class Converter:
         if isinstance(value, str | os.PathLike) and path == "topology":
             return _network_fields(value)["topology"]
         value = self._named_protocol(value) if PROTOCOL.fullmatch(path) else builtin(value)
+        if isinstance(value, Iterator):  # such as `graph.neighbors(1)`; it may have no end
+            value = list(islice(value, MAX_LINKS + 1))
         role = self._role(path)
         if role in (ONE_NODE, NEW_NODE):
             return self.labels.id_of(value, is_new=role is NEW_NODE)

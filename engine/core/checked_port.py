@@ -7,6 +7,7 @@ from engine.core.errors import ProtocolBug
 from engine.core.port import Port
 
 LARGEST = (1 << 63) - 1
+MAX_IN_FLIGHT = 1_000  # for each node, and for a hundred more
 
 
 class CheckedPort(Port):
@@ -16,10 +17,21 @@ class CheckedPort(Port):
 
     def unicast(self, v: int, j: int, m: Any) -> None:
         self._check_message(v, m)
+        sim = self._sim
+        if j < -1 and not sim.spec.has_far_messages:  # the underlay has such slots for clients
+            raise ProtocolBug(f"there is no slot {j}", remedy="Use a slot from 0 on, or net.broadcast(v, m)")
+        if len(sim.frames_in_flight) > MAX_IN_FLIGHT * (sim.n + 100):
+            remedy = "Pass each message on only once. `ringcast check` shows the smallest network on which this happens"
+            raise ProtocolBug(
+                f"messages multiply: {len(sim.frames_in_flight):,} are in flight", remedy=remedy
+            )
         super().unicast(v, j, m)
 
     def send(self, v: int, m: Any) -> None:
         self._check_message(v, m)
+        if not hasattr(m, "to"):
+            remedy = "Give it a field `to`, or send it to a neighbour with net.unicast(v, j, m)"
+            raise ProtocolBug(f"net.send cannot tell whom {type(m).__name__} is for", remedy=remedy)
         super().send(v, m)
 
     def after(self, v: int, delay: float, m: Any) -> None:

@@ -14,6 +14,10 @@ def shown(value: object, limit: int = 80) -> str:
     return text.encode("utf-8", "backslashreplace").decode()  # half a character cannot be sent
 
 
+def _blank(kind: type[Exception]) -> Exception:
+    return kind.__new__(kind)
+
+
 class ScenarioError(Exception):
     """The user's mistake: names the place, the value found there and what is allowed instead.
 
@@ -26,6 +30,11 @@ class ScenarioError(Exception):
         self.allowed = allowed
         self.problem = problem
         super().__init__(str(self))
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """For pickle, by which a pool of processes returns an error. The value is kept as text."""
+        value = self.value if isinstance(self.value, str | int | float | None) else shown(self.value)
+        return _blank, (type(self),), {**vars(self), "args": self.args, "value": value}
 
     def __str__(self) -> str:
         """One line: what, where, what is allowed."""
@@ -47,7 +56,6 @@ class PluginError(ScenarioError):
 
     def __init__(self, file: str, line: int, problem: str, remedy: str) -> None:
         super().__init__(f"{file}:{line}", "", remedy, problem.removesuffix("."))
-        self.args = (file, line, problem, remedy)
 
     def __str__(self) -> str:
         return f"{self.path}: {self.problem}. {self.allowed}."

@@ -20,7 +20,7 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (IndexError, "Keep the index within its axis, whatever a message or a fault has written"),
     (ZeroDivisionError, "State may be 0 at any time: divide by max(1, x)"),
     (RecursionError, "Let the rule end, and go on with net.after(v, 0.0, m)"),
-    (TypeError, "Compare the arguments and their types with docs/your-own-protocol.md"),
+    (TypeError, "Check the arguments and their types. A field of the state needs its node: st.KEY.FIELD[v]"),
     (SystemExit, "A plug-in only declares: put other code below `if __name__ == '__main__':`"),
     (ProtocolBug, "Change the rule; docs/your-own-protocol.md says what rules may do"),
     (BaseException, "Rules must not raise, whatever the state and the message: test for this case before"),
@@ -42,7 +42,8 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
     rule = next((f for f in own_functions(spec) if f.__name__ in named), None)
     if mistake := in_any(error, [spec]):
         return mistake
-    remedy = "Change that rule, or a function that it calls. The interpreted engine names the exact line"
+    remedy = "Change that rule, or a function that it calls. Unless the index is negative, such as NONE,"
+    remedy += " the interpreted engine names the line"
     return _explained(error, places.of(spec.origin, rule), remedy if rule else "")
 
 
@@ -67,4 +68,6 @@ def _explained(error: BaseException, place: tuple[str, int], remedy: str = "") -
         if isinstance(error, ImportError) and error.path:
             problem = problem.removesuffix(f" ({error.path})")
     usual = next(text for kind, text in REMEDIES if isinstance(error, kind))
+    if declared := isinstance(error, AttributeError) and getattr(error.obj, "_fields", None):
+        usual = f"Use one of the declared names: {', '.join(declared)}"
     return PluginError(*place, problem, remedy or getattr(error, "remedy", "") or usual)

@@ -111,9 +111,7 @@ def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
         for f in fields(layer.state):
             for axis in f.axes:
                 if not (type(axis) is str and (axis.isdigit() or axis in (*AXES, *sizes))):
-                    remedy = (
-                        f'Use {", ".join(AXES)}, a number such as "16", or a parameter with whole numbers'
-                    )
+                    remedy = f'Write in quotes {", ".join(AXES)}, a number such as "16", or an int parameter'
                     yield Mistake(f"{axis!r} is no axis", remedy, layer.state, f.name)
             if _depth(hints[f.name]) != len(f.axes) + 1 or len(f.axes) > 2:
                 problem = f"the type of {f.name} does not fit its axes"

@@ -14,6 +14,7 @@ from engine.core.errors import PluginError, ScenarioError
 from engine.core.origin import Origin
 from engine.plugins import blame, places
 from engine.plugins.declaration import check_declaration
+from engine.plugins.determinism import check_determinism
 from engine.plugins.parts import digest_of, own_functions
 
 
@@ -80,6 +81,7 @@ def from_object(spec: ProtocolSpec) -> ProtocolSpec:
 
 
 def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
-    """The protocol with this origin and its hash. Raises PluginError for a mistake in the declaration."""
+    """The protocol with this origin and its hash. Raises PluginError for a mistake that shows without a run."""
     check_declaration(spec, origin)
+    check_determinism(spec)
     return replace(spec, origin=replace(origin, digest=digest_of(spec, origin.text)))

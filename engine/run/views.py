@@ -10,6 +10,8 @@ from engine.run.simulation import Simulation
 ALIVE, SUBSCRIBER, ROOT, CORRUPTED, PUBLISHER = 1, 2, 4, 8, 16
 WRONG = 8  # bit of the lowest layer
 
+SHOWN_ENTRIES = 8
+
 
 def dropped(simulation: Simulation) -> dict[str, int]:
     """Drops by reason."""
@@ -140,7 +142,7 @@ def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, 
 
 
 def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, str]]:
-    """Facts of a layer that brings none: its fields with one value a node or a position, as they are declared."""
+    """Facts of a layer that brings none: its fields with at most one axis, as they are declared."""
     found = []
     own, state = _own(simulation, v), getattr(simulation.state(), layer.key)
     for field in fields(layer.state):
@@ -155,6 +157,12 @@ def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, s
         elif field.axes == ("pos",):
             shown = [_shown(simulation, field.kind, v, x) for _, x in zip(own, row, strict=False)]
             found.append((field.kind.label, ", ".join(shown) or "none", "by own position"))
+        elif len(field.axes) == 1:
+            start = field.kind.initial(simulation.state().env, v)
+            changed = [(k, x) for k, x in enumerate(row) if x != start]
+            shown = [f"[{k}] {_shown(simulation, field.kind, v, x)}" for k, x in changed[:SHOWN_ENTRIES]]
+            text = ", ".join(shown + ["…"] * (len(changed) > SHOWN_ENTRIES)) or "as at the start"
+            found.append((field.kind.label, text, "the entries that differ from their value at the start"))
     return found
 
 

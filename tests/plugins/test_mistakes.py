@@ -1,5 +1,7 @@
 """A mistake in a plug-in names its file, its line and a remedy."""
 
+import pickle
+
 import pytest
 
 from engine.check.failure import Kind
@@ -58,6 +60,10 @@ MISTAKES = [
     (SEND, "net.broadcast(v, Pub(m.channel, net.now()))", "net.broadcast(", "publication of Pub is 1.0"),
     (SEND, "net.broadcast(v + 99, m)", "net.broadcast(", "IndexError"),
     (SEND, "net.unicast(v, 7, m)", "net.unicast(", "slot 7"),
+    (SEND, "net.unicast(v, -2, m)", "net.unicast(", "no slot -2"),
+    (SEND, "net.send(v, m)", "net.send(", "Give it a field `to`"),
+    ("if st.flood.seen[v][k] != m.publication", "if True", "net.broadcast(", "messages multiply"),
+    ("if st.flood.seen", "if st.my_flood.seen", "if st.my_flood", "env, par, subscriptions, flood"),
     (SEND, "m.channel = 3", "m.channel = 3", "messages cannot be changed"),
 ]
 
@@ -84,6 +90,39 @@ def test_it_names_file_line_and_remedy(tmp_path, right, wrong, line, words):
     assert words in str(error)
     assert error.allowed
     assert str(tmp_path) not in str(error)
+
+
+@pytest.mark.parametrize(
+    ("first", "statement", "remedy"),
+    [
+        ("import random", "random.random()", "net.uniform(v)"),
+        ("from random import random as dice", "dice()", "net.uniform(v)"),
+        ("import random; dice = random.Random(1)", "dice.random()", "net.uniform(v)"),
+        ("import numpy as np", "np.random.rand()", "net.uniform(v)"),
+        ("", "import random", "net.uniform(v)"),
+        ("from time import time", "time()", "net.now()"),
+        ("SEEN = set()", "SEEN.add(k)", "layer's state"),
+        ("SEEN = [[0]]", "SEEN[0][0] += 1", "layer's state"),
+        ("COUNT = 0", "global COUNT", "layer's state"),
+    ],
+)
+def test_a_rule_that_would_differ_from_run_to_run_is_refused(tmp_path, first, statement, remedy):
+    file = written(tmp_path, DELIVER, statement)
+    file.write_text(f"{file.read_text()}{first}\n")
+    error = failure(file)
+    assert (error.path, remedy in error.allowed) == ("mine.py:30", True)
+
+
+def test_a_table_that_rules_only_read_is_no_mistake(tmp_path):
+    file = written(tmp_path, "% 256", "% SIZES[0]")
+    file.write_text(f"{file.read_text()}import random\nSIZES = [256]\n")
+    assert [spec.name for spec in register(file)] == ["my-flood"]
+
+
+def test_an_error_comes_back_from_another_process(tmp_path):
+    for error in (failure(written(tmp_path, DELIVER, "1 // 0")), ScenarioError("loss", 1.5, "0 to 1")):
+        copy = pickle.loads(pickle.dumps(error))  # noqa: S301
+        assert (type(copy), str(copy), copy.as_dict()) == (type(error), str(error), error.as_dict())
 
 
 def test_compiled_code_checks_indices_and_names_the_rule(tmp_path):

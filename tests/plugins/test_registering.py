@@ -11,7 +11,7 @@ from engine.compiled import subset
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN, digest_of, protocol, register
-from engine.run import sharing
+from engine.run import sharing, views
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import decode, encode
@@ -116,6 +116,14 @@ def test_a_link_names_the_plug_ins_of_compared_runs_too(tmp_path):
     assert sharing.differences(link) is None
     register(written(tmp_path, "% 256", "% 128"))
     assert "another version of the plug-in mine.py" in sharing.differences(link)
+
+
+def test_the_inspector_shows_a_table_that_the_layer_declares(tmp_path):
+    register(written(tmp_path))
+    run = played()
+    assert [fact[:2] for fact in views.facts(run.simulation, run.protocol.layers[-1], 4)] == [
+        ("seen", "[1] 1")
+    ]
 
 
 def test_a_run_does_not_go_on_after_a_rule_has_raised(tmp_path):
