@@ -46,4 +46,4 @@ def _read(content: Content, draft: Draft) -> None:
         draft.notes.append("heights were left out")
 
 
-BONNMOTION = Format("bonnmotion", "BonnMotion (.movements)", _recognises, _is_certain, _read)
+BONNMOTION = Format("bonnmotion", "BonnMotion (.movements)", _recognises, _is_certain, _read, ("movements",))

@@ -35,4 +35,6 @@ def _read(content: Content, draft: Draft) -> None:
         draft.stop(draft.node(mote, where), Stop(*(number(cell, where) for cell in place)), where)
 
 
-COOJA = Format("cooja", "Cooja (mote, time, x, y)", _recognises, _is_certain, _read)
+COOJA = Format(
+    "cooja", "Cooja (mote, time, x, y)", _recognises, _is_certain, _read, ("dat",), alias="cooja-movements"
+)

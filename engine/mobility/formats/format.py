@@ -11,6 +11,7 @@ class Format(NamedTuple):
     """A format of movement files. `name`: for programs, `title`: for people. `read` raises ScenarioError.
 
     recognises: among movement files; is_certain: also where the file might be a network, by its first lines.
+    extensions: without the dot; has_columns: a table, whose columns a user may name.
     """
 
     name: str
@@ -18,6 +19,14 @@ class Format(NamedTuple):
     recognises: Callable[[Content], bool]
     is_certain: Callable[[Content], bool]
     read: Callable[[Content, Draft], None]
+    extensions: tuple[str, ...] = ()
+    has_columns: bool = False
+    alias: str = ""
+
+    @property
+    def choice(self) -> str:
+        """What `--format` calls it: the alias where a network format has the same name."""
+        return self.alias or self.name
 
 
 def lines_of(content: Content) -> list[tuple[str, list[str]]]:

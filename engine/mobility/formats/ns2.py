@@ -66,4 +66,4 @@ def _recognises(content: Content) -> bool:
     return "$node_(" in content.text
 
 
-NS2 = Format("ns2", "ns-2 (setdest)", _recognises, _recognises, _read)
+NS2 = Format("ns2", "ns-2 (setdest)", _recognises, _recognises, _read, ("tcl", "ns_movements"))
