@@ -6,13 +6,14 @@ the command line and the page's list follow from there.
 
 import re
 import zlib
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import cached_property
 from typing import Any, NamedTuple, Self
 
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json, text_of
 from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.wording import one_of
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.network import Network
 
@@ -24,6 +25,8 @@ PACKED = {
     b"\xfd7zXZ": "xz",
     b"\x28\xb5\x2f\xfd": "zstd",
 }
+COLUMNS = ("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target", "time", "-")
+"""What a column of a table may be; "-" leaves it out."""
 
 _JSON = re.compile(rb"\{|\[(?![A-Z])")  # `[General]` begins a configuration
 _COMMENT = re.compile(rb"<!--.*?-->", re.DOTALL)
@@ -33,7 +36,18 @@ _ROOT = re.compile(rb"<(?:[A-Za-z_][\w.-]*:)?([A-Za-z_][\w.-]*)")
 def shown_name(filename: str) -> str:
     """A file's name fit for a message: no folders, nothing unprintable, not long."""
     name = re.split(r"[\\/]", filename)[-1]
-    return "".join(c if c.isprintable() else "?" for c in name)[:60] or "file"
+    name = name if len(name) <= 60 else f"{name[:43]}…{name[-16:]}"  # the extension stays
+    return "".join(c if c.isprintable() else "?" for c in name) or "file"
+
+
+class UnclearFormat(ScenarioError):
+    """No format fits a file, or several do. `candidates`: the names of those to choose from, perhaps none."""
+
+    def __init__(
+        self, path: str, value: object, allowed: str, problem: str = "", candidates: Sequence[str] = ()
+    ) -> None:
+        super().__init__(path, value, allowed, problem)
+        self.candidates: tuple[str, ...] = tuple(candidates)
 
 
 def _unpacked(data: bytes, name: str, max_size: int) -> bytes:
@@ -51,13 +65,34 @@ def _unpacked(data: bytes, name: str, max_size: int) -> bytes:
     return found
 
 
+def _checked(columns: Sequence[str]) -> tuple[str, ...]:
+    names = tuple(column.strip().lower() for column in columns)
+    for k, name in enumerate(names):
+        if name not in COLUMNS:
+            raise ScenarioError("columns", name, one_of(name, list(COLUMNS)), "unknown column")
+        if name != "-" and name in names[:k]:
+            raise ScenarioError("columns", name, 'each once; "-" leaves a column out', "column given twice")
+    return names
+
+
 class Content:
     """What is in a file, unpacked if it was gzip; `name` is what errors call it.
+
+    `extension`: of the name, in lower case, such as ".csv"; empty where there is none. `columns`: what the user says each
+    column of a table is, from COLUMNS. `is_chosen`: the user named the format, so its reader need not doubt it.
 
     Raises: ScenarioError for what is too big, damaged, or packed otherwise.
     """
 
-    def __init__(self, data: bytes, name: str, max_size: int = MAX_DOCUMENT) -> None:
+    def __init__(
+        self,
+        data: bytes,
+        name: str,
+        max_size: int = MAX_DOCUMENT,
+        columns: Sequence[str] = (),
+        *,
+        is_chosen: bool = False,
+    ) -> None:
         if len(data) > max_size:
             raise ScenarioError(name, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")
         if data.startswith(GZIP):
@@ -69,6 +104,9 @@ class Content:
             if data.startswith(magic):
                 raise ScenarioError(name, packer, "the file inside, unpacked", "a packed file")
         self.data, self.name, self.max_size = data, name, max_size
+        self.columns, self.is_chosen = _checked(columns), is_chosen
+        _, dot, extension = name.lower().removesuffix(".gz").rpartition(".")
+        self.extension = dot + extension if dot else ""
 
     @cached_property
     def is_xml(self) -> bool:
@@ -110,7 +148,8 @@ class Format(NamedTuple):
     """A format of network files.
 
     `name`: for programs, `title`: for people. `read` and `write` raise ScenarioError for what they cannot handle. Without
-    `write` the format can only be read.
+    `write` the format can only be read. `extensions`: the usual ones, such as ".csv". `has_columns`: it is a table, and
+    the user may say what its columns are.
     """
 
     name: str
@@ -118,3 +157,5 @@ class Format(NamedTuple):
     recognises: Callable[[Content], bool]
     read: Callable[[Content], NetworkFile]
     write: Callable[[Network], str] | None = None
+    extensions: tuple[str, ...] = ()
+    has_columns: bool = False
