@@ -3,7 +3,7 @@
  *
  *     ringcast.protocol, ringcast.radio, ringcast.dropped, ringcast.delivery, ringcast.recovery
  *     ringcast.t, ringcast.digest, ringcast.session, ringcast.layers, ringcast.phase, ringcast.selected
- *     ringcast.node('wurzelfunk')    its flags in words, parent, depth, positions, and where it is on the screen
+ *     ringcast.node('R9')            its flags in words, parent, depth, positions, and where it is on the screen
  *     ringcast.nodes()               all ids
  *     ringcast.timeX(83)             where the timeline shows a virtual time
  */

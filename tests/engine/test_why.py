@@ -94,7 +94,7 @@ def test_old_numbers_and_a_tree_in_a_circle() -> None:
     document = {**examples.scenario("first-visit"), "protocol": psvr}
     run, kept = Run(load_scenario(document)), []
     index = run.network.names.index
-    for t, name in ((62.0, "159-14"), (80.0, "71-52")):
+    for t, name in ((62.0, "R22"), (80.0, "R202")):
         run.advance(t)
         run.command({"do": "fail-node", "node": run.network.ids[index(name)]})
         kept.append((run.now, run.kept()))
@@ -107,8 +107,8 @@ def test_old_numbers_and_a_tree_in_a_circle() -> None:
     assert {
         run.network.names[v]: f"{reason.title} {reason.text}" for v, reason in answer.reasons.items()
     } == {
-        "67-43": "67-43 had a new number. The message went to its old number, 131, which was 93-20 by then.",
-        "71-43": "71-43 was cut off. 71-20-serverraum and 104-30 each took the other for the way to the root.",
+        "R174": "R174 had a new number. The message went to its old number, 131, which was R164 by then.",
+        "R34": "R34 was cut off. R2 and R53 each took the other for the way to the root.",
     }
     facts = Facts(answer, start)
     facts.check_hops()

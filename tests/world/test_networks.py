@@ -1,6 +1,7 @@
 """Networks: generators, layouts, helpers, and the ones that ship with the product."""
 
 import itertools
+import json
 import math
 from typing import Any
 
@@ -390,3 +391,10 @@ def test_a_number_of_nodes_that_a_network_cannot_give(topology: dict[str, Any], 
 
 def lille(**more: Any) -> dict[str, Any]:
     return {"kind": "builtin", "name": "iotlab-lille", "range_m": 2.0, **more}
+
+
+@pytest.mark.parametrize("city", ["leipzig", "bremen", "munich"])
+def test_a_city_has_neither_the_names_nor_the_coordinates_of_homes(city):
+    data = json.loads((DATA / f"{city}.json").read_text("utf-8"))
+    assert data.keys() == {"nodes", "names", "x", "y", "links", "quality"}
+    assert data["names"] == [f"R{node}" for node in data["nodes"]]

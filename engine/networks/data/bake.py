@@ -23,8 +23,9 @@ SCALE = 40.0
 
 
 def freifunk(source: Path) -> dict[str, Any]:
-    """A city: ids, names, places on the map, drawing, links with transmit qualities.
+    """A city: ids, names, drawing, links with transmit qualities.
 
+    Many routers stand in private homes and are named after the address, so their names and coordinates are left out.
     `ic-0`, which meshnet-lab adds to join separate segments, is not a router and is left out.
     """
     data = json.loads(source.read_text("utf-8"))
@@ -42,11 +43,9 @@ def freifunk(source: Path) -> dict[str, Any]:
     x, y = _draw_city(len(ids), links, where)
     return {
         "nodes": ids,
-        "names": [str(node.get("name", i)).strip() for i, node in zip(ids, data["nodes"], strict=True)],
+        "names": [f"R{i}" for i in ids],
         "x": x,
         "y": y,
-        "lat": [None if p is None else round(p[1], 4) for p in where],
-        "lon": [None if p is None else round(p[0], 4) for p in where],
         "links": links,
         "quality": [rows[link] for link in links],
     }

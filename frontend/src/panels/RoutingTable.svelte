@@ -15,7 +15,7 @@
     const found = /^(\d+(?:\.\d+)?) s(?: ago)?(?:, stale)?$/.exec(cell)
     return found ? Number(found[1]) : null
   }
-  /** "206 (wurzelfunk)": a position and its node. */
+  /** "206 (R9)": a position and its node. */
   const split = (cell: string): [string, string] => {
     const found = /^(\S+) \((.+)\)$/.exec(cell)
     return found ? [found[1] ?? cell, found[2] ?? ''] : [cell, '']

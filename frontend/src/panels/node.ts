@@ -40,7 +40,7 @@ export function roleOf(v: number, shown = run): string {
   return `${place}, ${channels.length ? `subscribes to ${channels.join(', ')}` : 'forwards only'}`
 }
 
-/** "71-52, 11 neighbours, all correct", for screen readers. */
+/** "R202, 11 neighbours, all correct", for screen readers. */
 export function describeNode(v: number): string {
   const { world, state } = run.model
   const name = world.names[v] ?? ''
