@@ -5,6 +5,7 @@ JSON schema still gets the plain `minimum`, `maximum`, `maxLength`.
 """
 
 import math
+import unicodedata
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Annotated, Any
@@ -31,6 +32,26 @@ def readable(number: float) -> str:
     if number == int(number):
         return f"{int(number):,}" if abs(number) < 1e6 else f"{number:.0e}".replace("e+0", "e")
     return f"{number:g}"
+
+
+_DIRECTION_CONTROLS = frozenset(map(chr, (*range(0x202A, 0x202F), *range(0x2066, 0x206A))))
+
+
+def is_printable(text: str) -> bool:
+    """Whether the text is one line without control characters.
+
+    Unlike `str.isprintable`, it takes every kind of space, joiners, soft hyphens, and emoji that are newer than this
+    Python. It refuses the controls that reorder the text around them.
+    """
+    return text.isprintable() or not any(
+        unicodedata.category(c) in ("Cc", "Cs", "Zl", "Zp") or c in _DIRECTION_CONTROLS or c in "\ufffe\uffff"
+        for c in text
+    )
+
+
+def is_blank(text: str) -> bool:
+    """Whether a reader sees nothing of the text."""
+    return all(c.isspace() or unicodedata.category(c) == "Cf" for c in text)
 
 
 class FieldType:
@@ -153,9 +174,9 @@ class Text(FieldType):
             raise invalid("empty", self.allowed())
         if len(value) > self.longest:
             raise invalid("too long", self.allowed())
-        if self.printable and not value.isprintable():
+        if self.printable and not is_printable(value):
             raise invalid("contains characters that cannot be printed", self.allowed())
-        if self.shortest and not value.strip():
+        if self.shortest and is_blank(value):
             raise invalid("only blanks", self.allowed())
         return value
 

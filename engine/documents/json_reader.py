@@ -12,6 +12,7 @@ from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_DOCUMENT
+from engine.documents.text import decoded
 from engine.documents.wording import path_of
 
 HUGE = 10_000
@@ -39,27 +40,8 @@ def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 
 def text_of(data: bytes | str, what: str, max_size: int = MAX_DOCUMENT) -> str:
-    """The text of a document (UTF-8, a byte order mark is dropped), refused when empty, binary or too big."""
-    if len(data) > max_size:
-        raise ScenarioError(what, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")
-    if isinstance(data, bytes):
-        try:
-            text = data.decode("utf-8")
-        except UnicodeDecodeError as e:
-            raise ScenarioError(
-                f"{what}, byte {e.start}",
-                f"0x{data[e.start]:02x}",
-                "text in UTF-8; save the file as UTF-8",
-                "not UTF-8",
-            ) from None
-    else:
-        text = data
-    text = text.removeprefix("\ufeff")
-    if not text.strip():
-        raise ScenarioError(what, "", "a document with content", "empty")
-    if "\0" in text:
-        raise ScenarioError(what, "a NUL character", "a text document", "binary data")
-    return text
+    """The text of a document, without the note on its encoding. Raises: ScenarioError as `decoded`."""
+    return decoded(data, what, max_size)[0]
 
 
 def parse_json(data: bytes | str, what: str = "scenario", max_size: int = MAX_DOCUMENT) -> Any:

@@ -1,0 +1,88 @@
+"""From bytes to text: the one step that decodes every file, whatever it holds.
+
+A byte order mark decides. Without one, zero bytes in a regular pattern mean UTF-16 or UTF-32. Anything else is UTF-8 if it can
+be, and Windows-1252 if not. The last is a guess, so it comes with a note.
+"""
+
+import codecs
+import re
+
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_DOCUMENT
+
+_MARKS = (  # The mark of UTF-32 LE begins with that of UTF-16 LE, so it comes first.
+    (codecs.BOM_UTF32_LE, "UTF-32-LE"),
+    (codecs.BOM_UTF32_BE, "UTF-32-BE"),
+    (codecs.BOM_UTF16_LE, "UTF-16-LE"),
+    (codecs.BOM_UTF16_BE, "UTF-16-BE"),
+    (codecs.BOM_UTF8, "UTF-8"),
+)
+_CONTROL = re.compile("[\0-\x08\x0e-\x1f]")
+_LINE_END = re.compile("\r\r\n|\r\n?")  # The first is what Python's csv module writes on Windows by mistake.
+_END_OF_FILE = "\x1a"
+"""What DOS programs and `copy a+b` append."""
+_SAMPLE = 4_096
+_SAVE = "text; save the file as UTF-8"
+
+
+def decoded(data: bytes | str, what: str, max_size: int = MAX_DOCUMENT) -> tuple[str, str]:
+    """The text, with line feeds as line ends and no byte order mark, and a note if the encoding was guessed (else "").
+
+    Raises: ScenarioError if the data is too big, empty, binary or broken.
+    """
+    if len(data) > max_size:
+        raise ScenarioError(what, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")
+    text, note = (data, "") if isinstance(data, str) else _decode(data, what)
+    text = _LINE_END.sub("\n", text.lstrip("\ufeff").removesuffix(_END_OF_FILE))
+    text = text.replace("\n\ufeff", "\n")  # Files that were joined keep their marks.
+    if not text.strip():
+        raise ScenarioError(what, "", "a document with content", "empty")
+    if "\0" in text:
+        raise ScenarioError(what, "a NUL character", "a text document", "binary data")
+    return text, note
+
+
+def _decode(data: bytes, what: str) -> tuple[str, str]:
+    marked = next((name for mark, name in _MARKS if data.startswith(mark)), None)
+    if marked is None and (wide := _wide_encoding(data)) is not None:
+        text = data.decode(wide, "replace")
+        if "\ufffd" not in text and not _has_controls(text):
+            return text, f"read as {wide[:6]}"
+    try:
+        return data.decode(marked or "UTF-8"), ""
+    except UnicodeDecodeError as e:
+        place, found = f"{what}, byte {e.start}", f"0x{data[e.start]:02x}"
+    if marked is not None:
+        raise ScenarioError(place, found, _SAVE, f"begins as {marked} but does not go on so")
+    text = data.decode("cp1252", "replace")
+    if _has_controls(text):
+        raise ScenarioError(place, found, _SAVE, "binary data")
+    if "\ufffd" in text or _is_mostly_utf8(data):
+        raise ScenarioError(place, found, _SAVE, "not UTF-8")
+    return text, "read as Windows-1252; if letters look wrong, save the file as UTF-8"
+
+
+def _has_controls(text: str) -> bool:
+    return _CONTROL.search(text.removesuffix(_END_OF_FILE)) is not None
+
+
+def _wide_encoding(data: bytes) -> str | None:
+    """UTF-16 or UTF-32, from where the zero bytes are: digits, blanks and line ends have them in every script."""
+    start = data[:_SAMPLE]
+    if b"\0" not in start:
+        return None
+    if len(data) % 4 == 0:
+        for name, highest in (("UTF-32-LE", 3), ("UTF-32-BE", 0)):
+            if not any(start[highest::4]) and max(start[2 if highest else 1 :: 4]) <= 0x10:
+                return name
+    even, odd = start[0::2].count(0), start[1::2].count(0)
+    if max(even, odd) < max(2, len(start) / 10, 2 * min(even, odd)):
+        return None
+    return "UTF-16-LE" if odd > even else "UTF-16-BE"
+
+
+def _is_mostly_utf8(data: bytes) -> bool:
+    """Whether it is UTF-8 with a few broken bytes. Windows-1252 would garble the letters that are right."""
+    valid = data.decode("utf-8", "ignore")
+    letters = len(valid) - len(valid.encode("ascii", "ignore"))
+    return letters >= len(data) - len(valid.encode())

@@ -1,0 +1,58 @@
+"""The one step that decodes text."""
+
+import gzip
+import random
+import struct
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.documents.field_types import is_printable
+from engine.documents.text import decoded
+
+WIDE = ["utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"]
+
+
+@pytest.mark.parametrize("text", ["a b\n", "Grüße;Küche\n1;2\n", "東京,大阪\n一,😀\n"])
+@pytest.mark.parametrize("encoding", ["utf-8", *WIDE])
+@pytest.mark.parametrize("mark", ["", "\ufeff"])
+@pytest.mark.parametrize("end", ["\n", "\r\n", "\r", "\r\r\n"])
+def test_unicode_comes_back(text, encoding, mark, end):
+    found, note = decoded((mark + text.replace("\n", end)).encode(encoding), "x")
+    assert found == text
+    assert note == ("" if mark or encoding == "utf-8" else f"read as {encoding[:6].upper()}")
+
+
+def test_windows_1252_comes_with_a_note():
+    text, note = decoded(b"Gr\xfc\xdfe \x80 \x84so\x93\r\n\x1a", "x")
+    assert text == "Grüße € „so“\n"
+    assert note.startswith("read as Windows-1252")
+
+
+@pytest.mark.parametrize(
+    ("data", "problem"),
+    [
+        (b"\x89PNG\r\n\x1a\n\x00", "binary data"),
+        (gzip.compress(b"a b", mtime=0), "binary data"),
+        (random.Random(1).randbytes(500), "binary data"),
+        (struct.pack("<40H", *range(40)), "binary data"),
+        (b"a b\0c d\n", "binary data"),
+        (bytes(64), "binary data"),
+        ("Grüße ".encode() + b"K\xfcche", "not UTF-8"),
+        (b"a \x81", "not UTF-8"),
+        ("a b".encode("utf-16")[:-1], "begins as UTF-16"),
+        (" \r\n".encode("utf-16"), "empty"),
+        (b"a" * 1001, "too big"),
+    ],
+)
+def test_what_is_no_text_is_refused(data, problem):
+    with pytest.raises(ScenarioError) as caught:
+        decoded(data, "x", 1000)
+    assert caught.value.problem.startswith(problem)
+
+
+def test_printable_text_may_have_any_space_and_joiners():
+    for text in ("a\xa0b", "Quoi\u202f?", "東\u3000京", "می\u200cخواهم", "👩\u200d🔬", "\U0001fae9"):
+        assert is_printable(text)
+    for text in ("a\nb", "a\tb", "\x1b[0m", "a\u2028b", "\u202eabc", "\x85", "\ud800", "\uffff"):
+        assert not is_printable(text)
