@@ -121,7 +121,7 @@ async def why(server: Server, request: Request, id: Id, number: int) -> Why:
     return Why.model_validate(await server.sessions.answers.to(question))
 
 
-@router.get("/{id}/nodes/{node}/origin", responses=refusals(404, 429, 503))
+@router.get("/{id}/nodes/{node:path}/origin", responses=refusals(404, 429, 503))
 async def origin(
     server: Server,
     request: Request,
@@ -132,11 +132,14 @@ async def origin(
     entry: Annotated[int | None, Query(description="instead of a fact: the key of a routing entry")] = None,
     channel: Annotated[str, Query(description="of the routing table")] = "",
     t: Annotated[float | None, Query(description="when; by default the moment shown")] = None,
+    node_id: Annotated[
+        str | None, Query(description="replaces the node of the path, where clients drop ids such as `..`")
+    ] = None,
 ) -> Origin:
     """Who set what a node shows, and what had caused that."""
     server.rates.take(request)
     shown = (layer, fact) if entry is None else entry
-    search = await server.sessions.on(id, lambda session: who_set(session, node, shown, channel, t))
+    search = await server.sessions.on(id, lambda session: who_set(session, node_id or node, shown, channel, t))
     return Origin.model_validate(await server.sessions.answers.find(search))
 
 

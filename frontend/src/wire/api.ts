@@ -207,7 +207,8 @@ export const api = {
     const given = Object.entries(asked).flatMap(([name, value]) =>
       value === undefined ? [] : [`${name}=${part(value)}`],
     )
-    return json<Origin>(`/api/sessions/${part(id)}/nodes/${part(node)}/origin?${given.join('&')}`)
+    // The node goes into the query: a browser drops the id `..` from a path, however it is encoded.
+    return json<Origin>(`/api/sessions/${part(id)}/nodes/-/origin?node_id=${part(node)}&${given.join('&')}`)
   },
   link: (id: string) => json<SharedLink>(`/api/sessions/${part(id)}/link`),
   figures: (id: string) => json<Figures>(`/api/sessions/${part(id)}/figures`),
