@@ -43,6 +43,11 @@ class Trace(Mobility):
         min_length=1, description="by node: (seconds, x, y) in the order of time; others stay"
     )
     step_s: Step = 0.1
+    jumps: bool = Field(
+        default=False,
+        exclude_if=lambda jumps: not jumps,  # documents without it stay readable for older versions
+        description="nodes stay until the time of their next place and then jump there, as in Cooja",
+    )
 
     def ways(self, network: Network, seed: int) -> Ways:
         """See Mobility."""
@@ -55,16 +60,16 @@ class Trace(Mobility):
                     raise ScenarioError(
                         f"mobility.paths.{node}[{k}]", stops[k][0], allowed, "a step back in time"
                     )
-            legs[v] = _legs(stops, network.x[v], network.y[v])
+            legs[v] = _legs(stops, network.x[v], network.y[v], self.jumps)
         stops_x, stops_y = zip(*((x, y) for stops in self.paths.values() for _, x, y in stops), strict=True)
         x, y = (*network.x, *stops_x), (*network.y, *stops_y)
         return Ways(self.step_s, legs, ((min(x), min(y)), (max(x), max(y))))
 
 
-def _legs(stops: Sequence[Stop], x: float, y: float) -> Iterator[Leg]:
+def _legs(stops: Sequence[Stop], x: float, y: float, jumps: bool) -> Iterator[Leg]:
     """From (x, y) to the first stop, and so on."""
     t = 0.0
     for there, to_x, to_y in stops:
-        yield Leg(t, there, x, y, to_x, to_y)
+        yield Leg.rest(t, there, x, y) if jumps else Leg(t, there, x, y, to_x, to_y)
         t, x, y = there, to_x, to_y
     yield Leg.rest(t, inf, x, y)

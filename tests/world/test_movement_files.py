@@ -1,10 +1,15 @@
 """Movement files: what each format says, and answers to broken ones."""
 
+import random
+
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.mobility.formats.registry import read_movements
-from engine.scenario.read_file import read_network_file
+from engine.mobility.formats.registry import FORMATS, read_movements
+from engine.mobility.places import Places
+from engine.networks.explicit import Explicit
+from engine.networks.formats.format import Content, UnclearFormat
+from engine.scenario.read_file import open_file, read_network_file
 
 NS2 = """# nodes: 2
 $node_(0) set X_ 10.0
@@ -26,6 +31,119 @@ CSC = """<?xml version="1.0" encoding="UTF-8"?>
     <interface_config>org.contikios.cooja.mspmote.interfaces.MspMoteID<id>9</id></interface_config></mote>
 </simulation></simconf>
 """
+
+
+def places(text, *times, name=""):
+    """Where b is at these times, if the file moves a network with a at (0, 0) and b at (20, 0)."""
+    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 20, "y": 0}]
+    network = Explicit.model_validate(
+        {"kind": "explicit", "nodes": nodes, "links": [], "range_m": 30}
+    ).build()
+    follower = Places(read_movements(text.encode(), name, network.ids).mobility.ways(network, 1))
+    x, y, found = list(network.x), list(network.y), []
+    for t in times:
+        follower.put(t, x, y)
+        found.append((x[1], y[1]))
+    return found
+
+
+def test_cooja_motes_stay_and_then_jump():
+    assert places("0 0.0 0 0\n1 0.0 25 0\n1 40.0 400 0\n", 0, 39.9, 40, 99) == [(25, 0)] * 2 + [(400, 0)] * 2
+
+
+def test_a_cooja_mote_stays_in_the_network_until_its_first_line():
+    assert places("1 40 400 7\n", 0, 39.9, 40) == [(20, 0), (20, 0), (400, 7)]
+
+
+def test_cooja_movements_with_whole_seconds_are_no_links():
+    opened = open_file(b"0 0 10.5 10\n1 0 50.5 10\n0 5 20.5 10\n1 5 50.5 30\n", "whole-seconds.dat")
+    assert opened.mobility.paths == {"0": ((0, 10.5, 10), (5, 20.5, 10)), "1": ((0, 50.5, 10), (5, 50.5, 30))}
+    assert opened.mobility.jumps
+    assert any("Cooja starts the file again" in note for note in opened.network.notes)
+
+
+def test_paths_without_jumps_are_written_as_before():
+    assert set(read_movements(b"0 1 2 5 3 4").mobility.model_dump()) == {"kind", "paths", "step_s"}
+
+
+START = "$node_(1) set X_ 20\n$node_(1) set Y_ 0\n"
+
+
+@pytest.mark.parametrize(
+    "jump",
+    [
+        '$ns_ at 40.0 "$node_(1) set X_ 400"\n$ns_ at 40.0 "$node_(1) set Y_ 7"\n',
+        "$ns at 40 {$node_(1) set Y_ 7; $node_(1) set X_ 400} ;# far away; $node_(1) set X_ 0\n",
+        '$ns_ at 40 "\\$node_(1) set X_ 400";$ns_ at 40 "$node_(1) set Y_ 7";\n',
+    ],
+)
+def test_a_timed_set_of_ns2_is_a_jump_wherever_the_start_places_stand(jump):
+    assert places(START + jump, 39.9, 40) == places(jump + START, 39.9, 40) == [(20, 0), (400, 7)]
+
+
+def test_ns2_commands_count_in_the_order_of_time_and_a_jump_ends_a_walk():
+    script = START + '$ns_ at 20 "$node_(1) set Y_ 50"\n$ns_ at 10 "$node_(1) setdest 120 0 1"\n'
+    assert places(script, 15, 20, 60) == [(25, 0), (30, 50), (30, 50)]
+
+
+def test_ns2_names_what_it_leaves_out():
+    assert read_movements((NS2 + "$node_(1) set Z_ 3\n$node_(2) set X_ 1\n").encode()).notes == (
+        "heights were left out",
+        "nodes without both X_ and Y_ left out: 1",
+        "lines with other commands left out: 1, first line 7 ($god_ set-dist 0 1 1)",
+    )
+
+
+def test_bonnmotion_with_heights_needs_no_header():
+    found = read_movements(b"0 10 20 0 5 30 40 0 9 50 60 0\n")
+    assert found.mobility.paths == {"0": ((0, 10, 20), (5, 30, 40), (9, 50, 60))}
+    assert any("lacks the line #3D" in note for note in found.notes)
+
+
+def test_bonnmotion_that_fits_with_and_without_heights_is_ambiguous():
+    data = b"0 10 20 1 5 30 40 2 9 50 60 3\n"
+    with pytest.raises(UnclearFormat, match="ambiguous") as caught:
+        read_movements(data, "walk.movements")
+    assert caught.value.candidates == ("bonnmotion", "bonnmotion-3d")
+    assert read_movements(data, format="bonnmotion").mobility.paths["0"][1] == (1, 5, 30)
+    assert read_movements(data, format="bonnmotion-3d").mobility.paths["0"][1] == (5, 30, 40)
+    assert read_movements(b"#3D\n" + data).mobility.paths["0"][1] == (5, 30, 40)
+
+
+@pytest.mark.parametrize("size", [3, 4])
+def test_random_bonnmotion_files_come_back_equal_or_are_called_ambiguous(size):
+    draw, ambiguous = random.Random(size), 0
+    for _ in range(200):
+        stops = draw.choice([2, 3, 4, 6, 12])
+        paths = [
+            [
+                (t, *(draw.uniform(0, 100) for _ in range(size - 1)))
+                for t in [0, *sorted(draw.sample(range(1, 200), stops - 1))]
+            ]
+            for _ in range(draw.randint(1, 4))
+        ]
+        text = "\n".join(" ".join(str(value) for stop in path for value in stop) for path in paths)
+        try:
+            found = read_movements(text.encode()).mobility.paths
+        except UnclearFormat:
+            ambiguous += 1
+        else:
+            assert found == {str(k): tuple(stop[:3] for stop in path) for k, path in enumerate(paths)}
+    assert ambiguous < 20
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "0 1 0 1\n1 0 1 0\n0 1 0 1\n1 0 1 0\n",
+        "0 1 1 1 1 1\n1 0 1 1 1 1\n1 1 0 1 1 1\n1 1 1 0 1 1\n1 1 1 1 0 1\n1 1 1 1 1 0\n",
+        "0 1 2 3 4 5\n1 2 3\n2 4 5\n",
+        "0 1 0.9 0.8\n0 2 0.7 0.9\n1 2 0.5 0.5\n",
+        "The script has $node_(0) in it.\n",
+    ],
+)
+def test_matrices_lists_links_and_prose_are_no_movements(text):
+    assert [form.name for form in FORMATS if form.is_certain(Content(text.encode(), "file"))] == []
 
 
 def test_bonnmotion_has_a_line_a_node() -> None:
@@ -74,7 +192,9 @@ def test_a_cooja_simulation_without_a_unit_disk_offers_a_range() -> None:
         ("$node_(0) set X_ a", "x, line 1", "12.5"),
         ('$ns_ at 2 "$node_(0) setdest 1 1 1"', "x, line 1", "set X_"),
         ("$node_($i) set X_ 1", "x, line 1", "number of a node"),
-        (NS2 + '$ns_ at 4 "$node_(0) setdest 1 1 1"', "x, line 11", "at least 30"),
+        (NS2 + '$ns_ at -4 "$node_(1) setdest 1 1 1"', "x, line 11", "seconds from 0"),
+        (NS2 + '$ns_ at 40 "$node_(0) setdest 1 1 -1"', "x, line 11", "metres a second"),
+        (NS2 + '$ns_ at 40 "$node_(0) set X_ [expr 1 + 2]"', "x, line 11", "set X_ 8.0"),
         (NS2 + '$ns_ at 40 "$node_(0) setdest 1 1"', "x, line 11", "speed"),
         (NS2 + '$ns_ at 40 "$node_(0) setdest 1 1 0.000001"', "x, line 11", "seconds from 0"),
         ("$node_(0) set Y_ 1", "x", "one node"),

@@ -1,8 +1,12 @@
-"""BonnMotion's `.movements`: a line a node, with time, x and y of every place, and a height where the file begins with #3D.
+"""BonnMotion's `.movements`: a line a node, with time, x and y of every place, and a height in three dimensions.
+
+BonnMotion begins a file of three dimensions with #3D. Files for OMNeT++ lack that line, so the times must tell how many
+numbers a place has. Where they do not, the format with heights is a second candidate.
 
 Source: Aschenbruck et al.: BonnMotion, a Mobility Scenario Generation and Analysis Tool (2010).
 """
 
+import re
 from itertools import pairwise
 
 from engine.core.errors import ScenarioError
@@ -11,39 +15,100 @@ from engine.mobility.formats.format import Format, lines_of
 from engine.networks.formats.format import Content
 from engine.networks.formats.table import is_number
 
+FLAT, HIGH = 3, 4
+"""Numbers a place."""
+_HEADER = re.compile(r"^[ \t]*#[ \t]*3D[ \t\r]*$", re.MULTILINE | re.IGNORECASE)
+
+
+def _numbers(content: Content) -> list[list[float]]:
+    """The lines; none if one has anything but numbers."""
+    lines = [fields for _, fields in lines_of(content)]
+    if not all(is_number(cell) for fields in lines for cell in fields):
+        return []
+    return [[float(cell) for cell in fields] for fields in lines]
+
+
+def _fit(lines: list[list[float]], size: int) -> int:
+    """How well the lines divide into places of this size: 0 not at all, 1 with jumps, 2 as BonnMotion writes them."""
+    if not lines or any(len(line) % size or line[0] < 0 for line in lines):
+        return 0
+    shortest = min((b - a for line in lines for a, b in pairwise(line[::size])), default=1)
+    return 0 if shortest < 0 else 1 if shortest == 0 else 2
+
+
+def _sizes(content: Content, lines: list[list[float]]) -> list[int]:
+    """The sizes of a place that fit best."""
+    if _HEADER.search(content.text):
+        return [HIGH] if _fit(lines, HIGH) else []
+    fits = {size: _fit(lines, size) for size in (FLAT, HIGH)}
+    return [size for size, fit in fits.items() if fit and fit == max(fits.values())]
+
+
+def _are_paths(content: Content, lines: list[list[float]], size: int) -> bool:
+    """Time passes on some line, and the lines are no adjacency matrix or list."""
+    if content.extension == ".movements" or _HEADER.search(content.text):
+        return True
+    if not any(line[-size] > line[0] for line in lines):
+        return False
+    is_square = all(len(line) == len(lines) for line in lines)
+    if is_square and (
+        all(line[k] == 0 for k, line in enumerate(lines)) or {v for line in lines for v in line} <= {0, 1}
+    ):
+        return False
+    begin_like_ids = len({line[0] for line in lines}) == len(lines) > 1
+    return not (begin_like_ids and all(v.is_integer() for line in lines for v in line))
+
 
 def _recognises(content: Content) -> bool:
     return any(is_number(fields[0]) for _, fields in lines_of(content)[:1])
 
 
 def _is_certain(content: Content) -> bool:
-    """Two places and more on a line are no link."""
-    lines = [fields for _, fields in lines_of(content)]
-    size = 4 if content.text.lstrip().startswith("#3D") else 3
-    return (
-        any(len(fields) > size for fields in lines)
-        and all(len(fields) % size == 0 and all(map(is_number, fields)) for fields in lines)
-        and all(_is_ordered(fields[::size]) for fields in lines)
-    )
+    lines = _numbers(content)
+    return any(_are_paths(content, lines, size) for size in _sizes(content, lines)[:1])
 
 
-def _is_ordered(times: list[str]) -> bool:
-    return all(float(a) <= float(b) for a, b in pairwise(times))
+def _may_have_heights(content: Content) -> bool:
+    """Both sizes fit equally well."""
+    lines = _numbers(content)
+    return len(_sizes(content, lines)) == 2 and _are_paths(content, lines, HIGH)
 
 
 def _read(content: Content, draft: Draft) -> None:
-    has_heights = content.text.lstrip().startswith("#3D")
-    fields_per_stop = 4 if has_heights else 3
+    if _HEADER.search(content.text):
+        _read_places(content, draft, HIGH)
+    elif _sizes(content, _numbers(content)) == [HIGH]:
+        draft.notes.append(
+            "the file lacks the line #3D, but its times fit only with time, x, y and z for every place"
+        )
+        _read_places(content, draft, HIGH)
+    else:
+        _read_places(content, draft, FLAT)
+
+
+def _read_with_heights(content: Content, draft: Draft) -> None:
+    _read_places(content, draft, HIGH)
+
+
+def _read_places(content: Content, draft: Draft, size: int) -> None:
     for k, (where, fields) in enumerate(lines_of(content)):
         node = draft.node(str(k), where)
-        if len(fields) % fields_per_stop:
-            allowed = "time, x and y" + (" and z" if has_heights else "") + " for every place"
+        if len(fields) % size:
+            allowed = ("time, x, y and z" if size == HIGH else "time, x and y") + " for every place"
             raise ScenarioError(where, f"{len(fields):,} numbers", allowed, "a place is not complete")
         numbers = [number(cell, where) for cell in fields]
-        for i in range(0, len(numbers), fields_per_stop):
+        for i in range(0, len(numbers), size):
             draft.stop(node, Stop(*numbers[i : i + 3]), where)
-    if has_heights:
+    if size == HIGH:
         draft.notes.append("heights were left out")
 
 
-BONNMOTION = Format("bonnmotion", "BonnMotion (.movements)", _recognises, _is_certain, _read, ("movements",))
+BONNMOTION = Format("bonnmotion", "BonnMotion (.movements)", _recognises, _is_certain, _read, (".movements",))
+BONNMOTION_3D = Format(
+    "bonnmotion-3d",
+    "BonnMotion with heights (time, x, y, z)",
+    _may_have_heights,
+    _may_have_heights,
+    _read_with_heights,
+    (".movements",),
+)

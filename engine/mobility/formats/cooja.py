@@ -1,7 +1,12 @@
 """Movement files of Cooja's plugin Mobility: a line a place, with the mote's number from 0 on, time, x and y.
 
-The motes themselves are in the simulation file, `.csc`, which is a network file.
+A mote stays where it is until the time of its next line, and then jumps. The motes themselves are in the simulation file,
+`.csc`, which is a network file.
+
+Source: org.contikios.cooja.plugins.Mobility. Deviation: the plugin starts the file again after its last line.
 """
+
+from itertools import pairwise
 
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.draft import Draft, Stop, number
@@ -9,32 +14,64 @@ from engine.mobility.formats.format import Format, lines_of
 from engine.networks.formats.format import Content
 from engine.networks.formats.table import is_number
 
+FIELDS = (4, 5)
+"""Some files add a height, which the plugin ignores."""
+
 
 def _recognises(content: Content) -> bool:
-    return any(len(fields) == 4 and fields[0].isdigit() for _, fields in lines_of(content)[:1])
+    return any(len(fields) in FIELDS and fields[0].isdigit() for _, fields in lines_of(content)[:1])
 
 
 def _is_certain(content: Content) -> bool:
-    """Some mote comes twice, later, at times that are no whole numbers, as nodes would be."""
+    """Some mote comes again later, and the times do not look like the second ends of links."""
     lines = [fields for _, fields in lines_of(content)]
-    if not all(len(fields) == 4 and fields[0].isdigit() and all(map(is_number, fields)) for fields in lines):
+    if not all(
+        len(fields) in FIELDS and fields[0].isdigit() and all(map(is_number, fields)) for fields in lines
+    ):
         return False
-    times: dict[str, float] = {}
+    times: dict[str, list[float]] = {}
     for mote, t, *_ in lines:
-        if float(t) < times.get(mote, 0.0):
-            return False
-        times[mote] = float(t)
-    return len(times) < len(lines) and not all(t.isdigit() for _, t, *_ in lines)
+        times.setdefault(mote, []).append(float(t))
+    steps = [b - a for own in times.values() for a, b in pairwise(own)]
+    if not steps or min(steps) < 0 or min(own[0] for own in times.values()) < 0:
+        return False
+    if not all(t.isdigit() for _, t, *_ in lines):
+        return True
+    starts = {own[0] for own in times.values()}
+    start_together = starts == {0} or (len(starts) == 1 and len(times) > 2)
+    return min(steps) > 0 and (start_together or lines[0][:2] == ["0", "0"] or _has_places(lines))
+
+
+def _has_places(lines: list[list[str]]) -> bool:
+    """The lines are in the order of time, as the plugin needs them, and x and y are too large for qualities of links."""
+    in_order = all(float(a[1]) <= float(b[1]) for a, b in pairwise(lines))
+    is_metres = all(any(abs(float(fields[k])) > 1 for fields in lines) for k in (2, 3))
+    return in_order and is_metres and lines[0][1] == "0"
 
 
 def _read(content: Content, draft: Draft) -> None:
+    draft.jumps = True
+    latest, late, has_heights = 0.0, 0, False
     for where, fields in lines_of(content):
-        if len(fields) != 4:
+        if len(fields) not in FIELDS:
             raise ScenarioError(where, " ".join(fields)[:60], "mote, time, x and y", "not a place of a mote")
-        mote, *place = fields
-        draft.stop(draft.node(mote, where), Stop(*(number(cell, where) for cell in place)), where)
+        t, x, y, *height = (number(cell, where) for cell in fields[1:])
+        draft.stop(draft.node(fields[0], where), Stop(t, x, y), where)
+        has_heights |= bool(height)
+        late += t < latest
+        latest = max(latest, t)
+    if has_heights:
+        draft.notes.append("the fifth column was left out, as Cooja does")
+    if late:
+        draft.notes.append(
+            f"lines that count at their own time, although Cooja plays them after a later one: {late:,}"
+        )
+    if latest:
+        draft.notes.append(
+            f"motes jump from place to place; after {latest:g} s they stay, whereas Cooja starts the file again"
+        )
 
 
 COOJA = Format(
-    "cooja", "Cooja (mote, time, x, y)", _recognises, _is_certain, _read, ("dat",), alias="cooja-movements"
+    "cooja", "Cooja (mote, time, x, y)", _recognises, _is_certain, _read, (".dat",), alias="cooja-movements"
 )

@@ -29,10 +29,14 @@ class Stop(NamedTuple):
 
 @dataclass(frozen=True)
 class MovementFile:
-    """Movements that were read, and the network that they imply: all nodes at their first places, linked by a range."""
+    """Movements that were read, and the network that they imply: all nodes at their first places, linked by a range.
+
+    notes: those of the network's notes that are about the movements.
+    """
 
     mobility: Trace
     network: NetworkFile
+    notes: tuple[str, ...] = ()
 
 
 class Draft:
@@ -45,6 +49,8 @@ class Draft:
         self.nodes = nodes
         self.stops: defaultdict[int, list[Stop]] = defaultdict(list)
         self.notes: list[str] = []
+        self.jumps = False
+        self.names: dict[int, str] = {}  # of a file that names its nodes, without a given network
 
     def node(self, cell: str, where: str) -> int:
         """The number of a node."""
@@ -76,15 +82,19 @@ class Draft:
 
     def finish(self, kind: str, name: str) -> MovementFile:
         """The trace and its network; `name`: what errors call the file."""
-        ids = {k: str(k) if self.nodes is None else self.nodes[k] for k in sorted(self.stops)}
-        network = network_draft.Draft(notes=self.notes)
+        ids = {
+            k: self.names.get(k, str(k)) if self.nodes is None else self.nodes[k] for k in sorted(self.stops)
+        }
+        if self.nodes is not None and 0 < len(ids) < len(self.nodes):
+            self.notes.append(f"nodes that the file does not move: {len(self.nodes) - len(ids):,}")
+        network = network_draft.Draft(notes=list(self.notes))
         for k, node in ids.items():
             network.node(node, name, position=self.stops[k][0][1:])
         found = network.finish(kind, name, positions_only=True)
         paths: dict[str, tuple[tuple[float, float, float], ...]] = {
             node: tuple(self.stops[k]) for k, node in ids.items()
         }
-        return MovementFile(Trace(kind="trace", paths=paths), found)
+        return MovementFile(Trace(kind="trace", paths=paths, jumps=self.jumps), found, tuple(self.notes))
 
 
 def number(cell: str, where: str) -> float:

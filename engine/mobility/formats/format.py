@@ -11,7 +11,7 @@ class Format(NamedTuple):
     """A format of movement files. `name`: for programs, `title`: for people. `read` raises ScenarioError.
 
     recognises: among movement files; is_certain: also where the file might be a network, by its first lines.
-    extensions: without the dot; has_columns: a table, whose columns a user may name.
+    extensions: the usual ones, such as ".dat"; has_columns: a table, whose columns a user may name.
     """
 
     name: str

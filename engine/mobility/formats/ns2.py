@@ -2,59 +2,119 @@
 
     $node_(3) set X_ 8.0
     $ns_ at 2.0 "$node_(3) setdest 90.0 44.0 1.5"
+    $ns_ at 9.0 "$node_(3) set X_ 400.0"
 
-Whoever is sent elsewhere on the way turns round there and then. All other lines of the script are left out.
+The script runs before the simulation does: start places count wherever they stand, and timed commands in the order of their
+times. Whoever is sent elsewhere on the way turns round there and then. A timed `set` is a jump, which ends a walk.
+
+Source: ns-3's Ns2MobilityHelper, which reads the same three commands.
 """
 
 import re
+from collections import defaultdict
+from collections.abc import Iterator
 from math import sqrt
+from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.draft import Draft, Stop, number
 from engine.mobility.formats.format import Format
 from engine.networks.formats.format import Content
 
-_START = re.compile(r"\s*\$node_\((?P<node>[^)]*)\)\s+set\s+(?P<axis>[XY])_\s+(?P<value>\S+)")
-_WALK = re.compile(
-    r'\s*\$ns_?\s+at\s+(?P<t>\S+)\s+"\$node_\((?P<node>[^)]*)\)\s+setdest\s+(?P<x>\S+)\s+(?P<y>\S+)\s+(?P<speed>[^\s"]+)\s*"'
-)
+_NODE = r"\\?\$node_?\((?P<node>[^()]*)\)"
+_TIMED = re.compile(r'\$ns_?\s+at\s+(?P<t>\S+)\s+(?:"(?P<quoted>[^"]*)"|\{(?P<braced>[^{}]*)\})')
+_SET = re.compile(_NODE + r"\s+set\s+(?P<axis>[XYZ])_\s+(?P<value>\S+)")
+_WALK = re.compile(_NODE + r"\s+setdest\s+(?P<x>\S+)\s+(?P<y>\S+)\s+(?P<speed>\S+)")
+_MOVES = re.compile(r"\bsetdest|\$node_?\([^()]*\)\s+set\s+[XY]_")
+_COMMAND = re.compile(r'(?:"[^"]*"|\{[^{}]*\}|[^;#])+')
+_SCRIPT = re.compile(r"^[^#\n]*?\$node_?\([^()\n]*\)[ \t]+set(?:dest|[ \t]+[XYZ]_)", re.MULTILINE)
+
+
+class _Command(NamedTuple):
+    """A jump along one axis, or a walk if it has a speed. Without a time it gives a start place."""
+
+    where: str
+    t: float | None
+    to: dict[str, float]
+    speed: float | None = None
 
 
 def _read(content: Content, draft: Draft) -> None:
-    starts: dict[int, dict[str, float]] = {}
-    ordered: dict[int, float] = {}  # when the node was last sent somewhere
+    commands: defaultdict[int, list[_Command]] = defaultdict(list)
+    left_out: dict[int, str] = {}
     for line_number, line in enumerate(content.text.splitlines(), 1):
         where = f"{content.name}, line {line_number}"
-        if found := _START.match(line):
-            node = draft.node(found["node"], where)
-            start = starts.setdefault(node, {})
-            start[found["axis"]] = number(found["value"], where)
-            if len(start) == 2 and node not in draft.stops:
-                draft.stop(node, Stop(0.0, start["X"], start["Y"]), where)
-        elif found := _WALK.match(line):
-            node = draft.node(found["node"], where)
-            if node not in draft.stops:
-                allowed = f"$node_({node}) set X_ … and set Y_ … before it"
-                raise ScenarioError(where, found["node"], allowed, "unknown node")
-            t, x, y, speed = (number(found[name], where) for name in ("t", "x", "y", "speed"))
-            if t < ordered.get(node, 0.0):
-                allowed = f"at least {ordered.get(node, 0.0):g}, the time before it"
-                raise ScenarioError(where, f"{t:g}", allowed, "a step back in time")
-            ordered[node] = t
-            here = _turn(draft.stops[node], t)
-            draft.stop(node, here, where)
-            if speed > 0:
-                dx, dy = x - here.x, y - here.y
-                draft.stop(node, Stop(t + sqrt(dx * dx + dy * dy) / speed, x, y), where)
-        elif "setdest" in line and not line.lstrip().startswith("#"):
-            allowed = '$ns_ at 2.0 "$node_(3) setdest 90.0 44.0 1.5": time, node, x, y and speed'
-            raise ScenarioError(where, line.strip()[:60], allowed, "not a movement")
+        for t, text in _commands_in(line):
+            time = None if t is None else number(t, where)
+            if found := _SET.fullmatch(text):
+                command = _Command(where, time, {found["axis"]: number(found["value"], where)})
+            elif found := _WALK.fullmatch(text):
+                x, y, speed = (number(found[name], where) for name in ("x", "y", "speed"))
+                command = _Command(where, time or 0.0, {"X": x, "Y": y}, speed)
+            elif _MOVES.search(text):
+                allowed = (
+                    '$ns_ at 2.0 "$node_(3) setdest 90.0 44.0 1.5": time, node, x, y and speed; '
+                    "or $node_(3) set X_ 8.0"
+                )
+                raise ScenarioError(where, line.strip()[:60], allowed, "not a movement")
+            else:
+                left_out.setdefault(line_number, text)
+                continue
+            commands[draft.node(found["node"], where)].append(command)
+    for node, own in commands.items():
+        _follow(node, [command for command in own if "Z" not in command.to], draft)
+    if any(command.to.get("Z") for own in commands.values() for command in own):
+        draft.notes.append("heights were left out")
+    if unplaced := len(commands) - len(draft.stops):
+        draft.notes.append(f"nodes without both X_ and Y_ left out: {unplaced:,}")
+    if left_out:
+        first, text = next(iter(left_out.items()))
+        start = "".join(c if c.isprintable() else " " for c in text[:40])
+        draft.notes.append(
+            f"lines with other commands left out: {len(left_out):,}, first line {first} ({start})"
+        )
+
+
+def _commands_in(line: str) -> Iterator[tuple[str | None, str]]:
+    """(time, command) for each command of a line, up to a comment. Semicolons divide commands."""
+    for found in _COMMAND.finditer(line):
+        if line[found.start() - 1 : found.start()] == "#" or line.startswith("#"):
+            return
+        timed = _TIMED.fullmatch(found[0].strip())
+        texts = (timed["quoted"] or timed["braced"] or "").split(";") if timed else [found[0]]
+        yield from ((timed["t"] if timed else None, text.strip()) for text in texts if text.strip())
+
+
+def _follow(node: int, commands: list[_Command], draft: Draft) -> None:
+    """Add the stops of one node."""
+    start = {axis: value for command in commands if command.t is None for axis, value in command.to.items()}
+    timed = sorted(((c.t, c) for c in commands if c.t is not None), key=lambda pair: pair[0])
+    # Jumps give the start place too: at second 0, or where nothing else does.
+    while timed and timed[0][1].speed is None and (timed[0][0] == 0 or len(start) < 2):
+        start |= timed.pop(0)[1].to
+    if len(start) < 2:
+        if timed:
+            allowed = f"a start place: $node_({node}) set X_ … and set Y_ …"
+            raise ScenarioError(timed[0][1].where, str(node), allowed, "unknown node")
+        return
+    draft.stop(node, Stop(0.0, start["X"], start["Y"]), commands[0].where)
+    for t, (where, _, to, speed) in timed:
+        here = _turn(draft.stops[node], t)
+        draft.stop(node, here, where)
+        x, y = to.get("X", here.x), to.get("Y", here.y)
+        if speed is None:
+            draft.stop(node, Stop(t, x, y), where)
+        elif speed > 0:
+            dx, dy = x - here.x, y - here.y
+            draft.stop(node, Stop(t + sqrt(dx * dx + dy * dy) / speed, x, y), where)
+        elif speed < 0:
+            raise ScenarioError(where, f"{speed:g}", "metres a second, from 0 on", "not a speed")
 
 
 def _turn(stops: list[Stop], t: float) -> Stop:
     """Where the node is at time t; it does not go on to its last stop if that is later."""
     last = stops[-1]
-    if t >= last.t:
+    if t >= last.t or len(stops) == 1:
         return Stop(t, last.x, last.y)
     stops.pop()
     before = stops[-1]
@@ -63,7 +123,7 @@ def _turn(stops: list[Stop], t: float) -> Stop:
 
 
 def _recognises(content: Content) -> bool:
-    return "$node_(" in content.text
+    return _SCRIPT.search(content.text) is not None
 
 
-NS2 = Format("ns2", "ns-2 (setdest)", _recognises, _recognises, _read, ("tcl", "ns_movements"))
+NS2 = Format("ns2", "ns-2 (setdest)", _recognises, _recognises, _read, (".tcl", ".ns_movements"))
