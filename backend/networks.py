@@ -1,13 +1,15 @@
 """Built-in networks, and networks read from files."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from pydantic import BaseModel, Field
 
 from backend.errors import Refusal
+from backend.file_formats import FilePreview, RefusedFile, preview
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
+from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.mobility.formats.registry import read_movements
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import Explicit, to_explicit
@@ -52,6 +54,7 @@ class UploadedNetwork(BaseModel):
     topology: dict[str, Any] = Field(description="of kind `explicit`, ready for a scenario document")
     facts: NetworkFacts
     format: str = Field(description="recognised by the content")
+    preview: FilePreview
     notes: list[str] = Field(description="what a reader should know about it")
     needs_range: bool = Field(
         description="positions only: `topology.range_m` is an offer that can be changed"
@@ -88,20 +91,47 @@ def network(name: str, range_m: float | None) -> BuiltinNetwork:
     return BuiltinNetwork(name=name, title=title, topology=_plain(to_explicit(found)), facts=facts(found))
 
 
-def read(data: bytes, filename: str, most_nodes: int, most_bytes: int) -> UploadedNetwork:
-    """The network in a file, and how its nodes move. Raises ScenarioError."""
-    return _described(open_file(data, filename, most_bytes), most_nodes)
+def read(
+    data: bytes,
+    filename: str,
+    most_nodes: int,
+    most_bytes: int,
+    format: str = "",
+    columns: Sequence[str] = (),
+) -> UploadedNetwork:
+    """The network in a file, and how its nodes move. Raises RefusedFile."""
+    try:
+        opened = open_file(data, filename, most_bytes, format=format, columns=columns)
+        return _described(opened, most_nodes, preview(data, filename, most_bytes, [_choice(opened)]))
+    except ScenarioError as error:
+        raise RefusedFile(error, data, filename, most_bytes) from error
 
 
 def read_movement_file(
-    text: str, filename: str, nodes: list[str] | None, most_nodes: int, most_bytes: int
+    data: bytes,
+    filename: str,
+    nodes: list[str] | None,
+    most_nodes: int,
+    most_bytes: int,
+    format: str = "",
+    columns: Sequence[str] = (),
 ) -> UploadedNetwork:
-    """The movements in a file, of these nodes or of its own. Raises ScenarioError."""
-    file = read_movements(text.encode("utf-8", "replace"), filename, nodes, most_bytes)
-    return _described(OpenedFile(file.network, file.mobility), most_nodes)
+    """The movements in a file, of these nodes or of its own. Raises RefusedFile."""
+    try:
+        file = read_movements(data, filename, nodes, most_bytes, format=format, columns=columns)
+        opened = OpenedFile(file.network, file.mobility)
+        return _described(opened, most_nodes, preview(data, filename, most_bytes, [_choice(opened)]))
+    except ScenarioError as error:
+        raise RefusedFile(error, data, filename, most_bytes) from error
 
 
-def _described(opened: OpenedFile, most_nodes: int) -> UploadedNetwork:
+def _choice(opened: OpenedFile) -> str:
+    """The name by which a user chooses the format that the file was read in."""
+    choices = {} if opened.mobility is None else {form.name: form.choice for form in MOVEMENT_FORMATS}
+    return choices.get(opened.network.format, opened.network.format)
+
+
+def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> UploadedNetwork:
     file, mobility = opened
     if len(file.topology.nodes) > most_nodes:
         allowed = f"at most {most_nodes:,} nodes on this server"
@@ -112,6 +142,7 @@ def _described(opened: OpenedFile, most_nodes: int) -> UploadedNetwork:
         topology=_plain(file.topology),
         facts=facts(network),
         format=file.format,
+        preview=beginning,
         notes=list(file.notes),
         needs_range=file.needs_range,
         drawing=Drawing(

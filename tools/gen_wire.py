@@ -13,7 +13,7 @@ from typing import Any, get_args
 from pydantic import BaseModel
 from pydantic.json_schema import models_json_schema
 
-from backend import errors, examples, networks, protocols
+from backend import errors, examples, file_formats, networks, protocols
 from backend.http import bodies, run_figures, why_answer
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
@@ -38,7 +38,17 @@ def models() -> list[type[BaseModel]]:
     server = get_args(get_args(messages.ServerMessage)[0])
     api = [
         m
-        for module in (bodies, why_answer, run_figures, schemas, networks, examples, lessons, errors)
+        for module in (
+            bodies,
+            why_answer,
+            run_figures,
+            schemas,
+            networks,
+            file_formats,
+            examples,
+            lessons,
+            errors,
+        )
         for m in vars(module).values()
         if isinstance(m, type)
         and issubclass(m, BaseModel)

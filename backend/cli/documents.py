@@ -6,7 +6,18 @@ import sys
 from typing import Any
 
 from backend.cli.files import read_file
+from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
+
+COLUMNS_HELP = (
+    "what the columns of a table are, in order: id, name, x, y, z, latitude, longitude, source, target, time, "
+    "or - to leave one out; write --columns=-,x,y if the first is -"
+)
+
+
+def column_names(text: str) -> tuple[str, ...]:
+    """The value of --columns. An empty name leaves a column out, as - does."""
+    return tuple(name.strip().lower() or "-" for name in text.split(","))
 
 
 def add_to(commands: Any) -> None:
@@ -14,13 +25,20 @@ def add_to(commands: Any) -> None:
     text = "print facts about a network, or convert it to another format"
     topology = commands.add_parser("topology", help=text, description=text)
     topology.add_argument(
-        "network", metavar="NAME_OR_FILE", help="a built-in network, or a file (- for standard input)"
+        "network",
+        metavar="NAME_OR_FILE",
+        nargs="?",
+        help="a built-in network, or a file (- for standard input)",
     )
     topology.add_argument(
         "--to",
         metavar="FORMAT",
         help="print the network in this format, such as graphml or csv; `--to list` prints all formats",
     )
+    topology.add_argument(
+        "--format", default="", help="read the file in this format, where its content leaves a doubt"
+    )
+    topology.add_argument("--columns", type=column_names, default=(), metavar="A,B,…", help=COLUMNS_HELP)
     topology.set_defaults(run=_topology)
 
     text = "print the scenario in a share link"
@@ -49,13 +67,21 @@ def _dump(document: Any) -> None:
 
 def _topology(args: argparse.Namespace) -> int:
     from backend import networks
-    from backend.cli.networks import find_network
+    from backend.cli.networks import find_network, print_notes
     from engine.networks.formats.registry import write_network
 
-    topology, _, notes = find_network(args.network)
+    if "list" in (args.to, args.format):
+        _list_formats()
+        return 0
+    if args.network is None:
+        raise ScenarioError("NAME_OR_FILE", "nothing", "a built-in network or a file", "no network given")
+    topology, mobility, notes = find_network(args.network, args.format, args.columns)
     network = topology.build()
     if args.to is not None:
         sys.stdout.write(write_network(network, args.to))
+        print_notes(notes)
+        if mobility is not None:
+            print_notes(["the movements were left out: --to writes the nodes at their first places"])
         return 0
     facts = networks.facts(network)
     print(f"nodes       {facts.nodes:,}")
@@ -69,6 +95,15 @@ def _topology(args: argparse.Namespace) -> int:
     for note in notes:
         print(f"note        {note}")
     return 0
+
+
+def _list_formats() -> None:
+    from backend import file_formats
+
+    formats = file_formats.listed()
+    width = max(len(form.name) for form in formats)
+    for form in formats:
+        print(f"{form.name:<{width}}  {'read, write' if form.writable else 'read':<11}  {form.title}")
 
 
 def _unlink(args: argparse.Namespace) -> int:

@@ -9,15 +9,17 @@ import threading
 import time
 from collections.abc import Callable
 from contextlib import ExitStack
-from typing import Any
+from typing import Any, NamedTuple
 
+from backend.cli.documents import COLUMNS_HELP, column_names
 from backend.cli.files import open_output, read_file
-from backend.cli.networks import find_network
+from backend.cli.networks import find_network, print_notes
 from backend.memory import available_bytes
 from backend.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
+from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.mobility.formats.registry import read_movements
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -28,6 +30,14 @@ EVENTS_PER_SLICE = {"interpreted": 50_000, "compiled": 2_000_000}
 """Events between two updates of the progress line."""
 SILENT_S = 1.0
 """Shorter runs show no progress."""
+
+
+class Source(NamedTuple):
+    """The value of --topology or --mobility, and what the user says about that file."""
+
+    name: str
+    format: str = ""
+    columns: tuple[str, ...] = ()
 
 
 def add_to(commands: Any) -> None:
@@ -50,8 +60,17 @@ def add_to(commands: Any) -> None:
     run.add_argument(
         "--mobility",
         metavar="FILE",
-        help="let the scenario's nodes move as in this file: BonnMotion (.movements), ns-2 (setdest), or Cooja; "
-        "its number 0 is the first node",
+        help="let the scenario's nodes move as in this file: BonnMotion (.movements), ns-2 (setdest), Cooja, "
+        "or a table of time, id, x, y; its number 0 is the first node",
+    )
+    run.add_argument(
+        "--format",
+        action="append",
+        default=[],
+        help="the format of the --topology or --mobility file, from `ringcast topology --to list`; once for each",
+    )
+    run.add_argument(
+        "--columns", action="append", type=column_names, default=[], metavar="A,B,…", help=COLUMNS_HELP
     )
     run.add_argument(
         "--engine",
@@ -83,7 +102,7 @@ def _run(args: argparse.Namespace) -> int:
         allowed = "a file for one of them: --report F or --trace F.jsonl"
         raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
-        run = _load(args.file, "all" if args.trace else "none", args.engine, args.mobility, args.topology)
+        run = _load(args.file, "all" if args.trace else "none", args.engine, *_sources(args))
         write_trace = _ignore
         if args.trace:
             out = files.enter_context(open_output(args.trace))
@@ -116,7 +135,31 @@ def _link(args: argparse.Namespace) -> int:
     return 0
 
 
-def _scenario(name: str | None, network: str | None) -> Scenario:
+def _sources(args: argparse.Namespace) -> tuple[Source | None, Source | None]:
+    """The movement file and the network. With both, the first gets a format of movements, and columns with a time."""
+    sources = {
+        option: Source(name)
+        for option in ("mobility", "topology")
+        if (name := getattr(args, option)) is not None
+    }
+    of_movements = {form.choice for form in MOVEMENT_FORMATS}
+    given = [
+        *(("format", name, name.lower() in of_movements) for name in args.format),
+        *(("columns", names, "time" in names) for names in args.columns),
+    ]
+    for field, value, moves in given:
+        if not sources:
+            raise ScenarioError(
+                f"--{field}", value, "with --topology or --mobility", "no file that it describes"
+            )
+        option = next(iter(sources)) if len(sources) == 1 or moves else "topology"
+        if getattr(sources[option], field):
+            raise ScenarioError(f"--{field}", value, "one for each file", f"given twice for --{option}")
+        sources[option] = sources[option]._replace(**{field: value})
+    return sources.get("mobility"), sources.get("topology")
+
+
+def _scenario(name: str | None, network: Source | None) -> Scenario:
     """The scenario of this file, on this network if one is given; without a file a proposed one."""
     if name is None and network is None:
         raise ScenarioError(
@@ -128,9 +171,8 @@ def _scenario(name: str | None, network: str | None) -> Scenario:
     if network is None:
         assert scenario is not None
         return scenario
-    topology, mobility, notes = find_network(network)
-    for note in notes:
-        print(f"ringcast: {note}", file=sys.stderr)
+    topology, mobility, notes = find_network(*network)
+    print_notes(notes)
     if scenario is None:
         return proposed_scenario(topology, mobility)
     moves = {} if mobility is None else {"mobility": mobility}
@@ -138,13 +180,15 @@ def _scenario(name: str | None, network: str | None) -> Scenario:
 
 
 def _load(
-    name: str | None, trace: str, engine: str, movement_file: str | None = None, network: str | None = None
+    name: str | None, trace: str, engine: str, movements: Source | None = None, network: Source | None = None
 ) -> Run:
     scenario = _scenario(name, network)
-    if movement_file is not None:
+    if movements is not None:
         ids = scenario.topology.for_moving_nodes().build(scenario.seed, drawn=False).ids
-        mobility = read_movements(read_file(movement_file, MAX_DOCUMENT), movement_file, ids).mobility
-        scenario = scenario.model_copy(update={"mobility": mobility})
+        data = read_file(movements.name, MAX_DOCUMENT)
+        file = read_movements(data, movements.name, ids, format=movements.format, columns=movements.columns)
+        print_notes(file.notes)
+        scenario = scenario.model_copy(update={"mobility": file.mobility})
     # A layout takes long. It matters only where nodes move, or join beside others.
     drawn = scenario.mobility.moves or any(event.new_nodes for event in scenario.events)
     with CompilationNotice() as notice:

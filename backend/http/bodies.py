@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Literal
 
-from pydantic import BaseModel, ConfigDict, Field, model_validator
+from pydantic import Base64Bytes, BaseModel, ConfigDict, Field, model_validator
 
 from engine.documents.limits import MAX_NODES
 from engine.scenario.share_link import Question
@@ -145,25 +145,33 @@ class ProtocolAsked(Asked):
     params: dict[str, Any] = Field({}, max_length=100)
 
 
-class NetworkFormat(BaseModel):
-    """A format of network files."""
-
-    name: str
-    title: str
-    writable: bool = Field(description="`ringcast topology --to` can write it")
-
-
 class MovementFile(Asked):
-    """A movement file: BonnMotion, ns-2 or Cooja, recognised by the content."""
+    """A movement file: exactly one of `base64` and `text`."""
 
-    text: str = Field(description="what is in the file")
-    filename: str = Field("", max_length=255, description="for messages")
+    base64: Base64Bytes | None = Field(None, description="the bytes of the file, in any encoding, also gzip")
+    text: str | None = Field(None, description="what is in the file, decoded")
+    filename: str = Field(
+        "", max_length=255, description="for messages; its extension is evidence of the format"
+    )
+    format: str = Field("", max_length=100, description="a name from GET /api/formats; default: recognised")
+    columns: list[str] = Field([], max_length=1_000, description="what the columns of a table are, in order")
     nodes: list[str] | None = Field(
         None,
         max_length=MAX_NODES,
         description="ids of the network that moves: number k of the file is the k-th; without them the file "
         "makes a network of its own",
     )
+
+    @model_validator(mode="after")
+    def _one_of(self) -> MovementFile:
+        if (self.text is None) == (self.base64 is None):
+            raise ValueError("exactly one of base64 and text is needed")
+        return self
+
+    @property
+    def data(self) -> bytes:
+        """The bytes of the file."""
+        return self.base64 or (self.text or "").encode("utf-8", "replace")
 
 
 class RadioAsked(Asked):

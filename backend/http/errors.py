@@ -10,6 +10,7 @@ from fastapi.responses import JSONResponse
 from starlette.exceptions import HTTPException
 
 from backend.errors import ErrorBody, Problem, Refusal
+from backend.file_formats import RefusedFile
 from engine.core.errors import ScenarioError, shown
 from engine.documents.wording import path_of
 from engine.registry import plugin_mistake
@@ -76,6 +77,10 @@ def install(app: FastAPI) -> None:
     @app.exception_handler(ScenarioError)
     async def _scenario(request: Request, error: ScenarioError) -> JSONResponse:
         return answer(422, Problem(**error.as_dict()))
+
+    @app.exception_handler(RefusedFile)
+    async def _file(request: Request, error: RefusedFile) -> JSONResponse:
+        return JSONResponse(error.body.model_dump(), 422, {"Cache-Control": "no-store"})
 
     @app.exception_handler(Refusal)
     async def _refusal(request: Request, error: Refusal) -> JSONResponse:

@@ -212,6 +212,58 @@ def test_topology_tells_facts_or_writes_the_network(call: Call, tmp_path: Path) 
         assert "nodes       17\n" in call("topology", "-", stdin=text.encode())[1]
 
 
+@pytest.mark.parametrize("argv", [["mesh-17", "--to", "list"], ["--to", "list"], ["--format", "list"]])
+def test_topology_lists_the_formats(call: Call, argv: list[str]) -> None:
+    code, out, _ = call("topology", *argv)
+    assert code == 0
+    assert re.search(r"^graphml +read, write +GraphML", out, re.MULTILINE)
+    assert re.search(r"^cooja-movements +read +Cooja", out, re.MULTILINE)
+
+
+def test_a_conversion_shows_its_notes(call: Call) -> None:
+    code, out, err = call("topology", "-", "--to", "json", "--format", "edgelist", stdin=b"a b\nb a\nb c\n")
+    assert (code, len(json.loads(out)["links"])) == (0, 2)
+    assert "ringcast: repeated links merged: 1\n" in err
+    assert "movements were left out" in call("topology", "-", "--to", "csv", stdin=b"0 1 1 5 2 2\n0 3 3\n")[2]
+
+
+@pytest.fixture
+def pair(tmp_path: Path) -> str:
+    """A scenario in which a publishes to its neighbour b, at 20 s and at 50 s."""
+    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 20, "y": 0}]
+    events = [
+        {"t": 1, "do": "subscribe", "node": "b", "channel": "c"},
+        *({"t": t, "do": "publish", "node": "a", "channel": "c"} for t in (20, 50)),
+    ]
+    topology = {"kind": "explicit", "nodes": nodes, "links": [], "range_m": 30}
+    fields = {"topology": topology, "protocol": {"name": "flooding"}, "events": events, "duration_s": 55}
+    (tmp_path / "pair.json").write_text(json.dumps(scenario() | fields))
+    return str(tmp_path / "pair.json")
+
+
+@pytest.mark.parametrize(
+    ("text", "options", "note"),
+    [
+        ("0 0.0 0 0\n1 0.0 20 0\n1 40.0 400 0\n", [], "motes jump"),
+        ("1 40 400 0\n", ["--format", "cooja"], "nodes that the file does not move: 1"),
+        (
+            '$ns_ at 40 "$node_(1) set X_ 400"\n$node_(1) set X_ 20\n$node_(1) set Y_ 0\n$ns_ run',
+            [],
+            "line 4",
+        ),
+        ("0 0 0 0\n0 20 0 1 30 20 0 1 40 400 0 1\n", ["--format", "bonnmotion-3d"], "heights"),
+    ],
+)
+def test_a_node_leaves_when_its_file_says(
+    call: Call, pair: str, text: str, options: list[str], note: str
+) -> None:
+    code, out, err = call("run", pair, "--mobility", "-", *options, stdin=text.encode())
+    assert code == 0, err
+    assert [list(p["delivered"]) for p in json.loads(out)["publications"]] == [["b"], []]
+    assert note in err
+    assert "range" not in err
+
+
 def test_protocols_and_schemas(call: Call) -> None:
     assert "psvr: " in call("protocols")[1]
     assert [p["name"] for p in json.loads(call("protocols", "--json")[1])] == list(protocols())
@@ -242,6 +294,14 @@ def test_version_and_help(call: Call) -> None:
         (["run", "DOC", "--report", "/nowhere/report.json"], "no such file"),
         (["run", "DOC", "--trace", "-"], "--report F"),
         (["topology", "atlantis"], "leipzig"),
+        (["topology", "atlantis"], "no such file or built-in network"),
+        (["topology", "mesh.csv"], 'no such file (found "mesh.csv")'),
+        (["run", "--topology", "maps/mesh"], 'no such file (found "maps/mesh")'),
+        (["run", "DOC", "--mobility", "walk.dat"], "no such file"),
+        (["topology"], "no network given"),
+        (["topology", "leipzig", "--format", "csv"], "built-in network"),
+        (["run", "DOC", "--format", "csv"], "--topology or --mobility"),
+        (["run", "--topology", "DOC", "--format", "csv", "--format", "gml"], "given twice"),
         (["topology", "leipzig", "--to", "png"], "graphml"),
         (["topology", "leipzig", "--to", "csv"], "positions"),
         (["unlink", "s1.AAAA"], "link"),

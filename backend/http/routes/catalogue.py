@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Query, Request
 
-from backend import examples, networks
+from backend import examples, file_formats, networks
 from backend.errors import Refusal
 from backend.http import json_schemas
 from backend.http.addresses import http_url, lan_host
@@ -17,7 +17,6 @@ from backend.http.bodies import (
     Document,
     Health,
     MovementFile,
-    NetworkFormat,
     ProtocolAsked,
     RadioAsked,
     RadioSummary,
@@ -31,13 +30,18 @@ from engine import ENGINE_VERSION
 from engine.documents.limits import MAX_COORDINATE
 from engine.documents.wording import one_of
 from engine.networks.builtin import CatalogueEntry, catalogue
-from engine.networks.formats.registry import FORMATS
 from engine.radios.registry import load_radio
 from engine.registry import describe, parameters, protocol, protocols, warnings
 from engine.scenario.scenario import load_scenario
 
 router = APIRouter(prefix="/api", tags=["catalogue"])
 Name = Annotated[str, Path(max_length=100)]
+FILE_REFUSALS = refusals(413, 429) | {
+    422: {
+        "model": file_formats.FileErrorBody,
+        "description": "The file cannot be read, or its format is unclear.",
+    }
+}
 
 
 @router.get("/health")
@@ -71,16 +75,14 @@ async def network(
 
 
 @router.get("/formats")
-async def formats() -> list[NetworkFormat]:
-    """The formats that POST /api/networks reads."""
-    return [
-        NetworkFormat(name=form.name, title=form.title, writable=form.write is not None) for form in FORMATS
-    ]
+async def formats() -> list[file_formats.NetworkFormat]:
+    """The formats that POST /api/networks reads. POST /api/mobility reads those of movements."""
+    return file_formats.listed()
 
 
 @router.post(
     "/networks",
-    responses=refusals(413, 429),
+    responses=FILE_REFUSALS,
     openapi_extra={
         "requestBody": {
             "required": True,
@@ -95,21 +97,38 @@ async def read_network(
     filename: Annotated[
         str, Query(max_length=255, description="tells the format, where the content does not")
     ] = "",
+    format: Annotated[
+        str, Query(max_length=100, description="a name from GET /api/formats; default: recognised")
+    ] = "",
+    columns: Annotated[
+        str,
+        Query(max_length=2_000, description="what the columns of a table are, in order, such as `id,-,x,y`"),
+    ] = "",
 ) -> networks.UploadedNetwork:
     """Read a network file, in any format of GET /api/formats."""
     server.rates.take(request)
     data = await request.body()
     limits = server.settings
-    return await asyncio.to_thread(networks.read, data, filename, limits.max_nodes, limits.max_body)
+    names = [name or "-" for name in columns.split(",")] if columns else []
+    return await asyncio.to_thread(
+        networks.read, data, filename, limits.max_nodes, limits.max_body, format, names
+    )
 
 
-@router.post("/mobility", responses=refusals(413, 429))
+@router.post("/mobility", responses=FILE_REFUSALS)
 async def read_movements(server: Server, request: Request, file: MovementFile) -> networks.UploadedNetwork:
     """Read a movement file: how nodes move, and the network that they form at first."""
     server.rates.take(request)
     limits = server.settings
     return await asyncio.to_thread(
-        networks.read_movement_file, file.text, file.filename, file.nodes, limits.max_nodes, limits.max_body
+        networks.read_movement_file,
+        file.data,
+        file.filename,
+        file.nodes,
+        limits.max_nodes,
+        limits.max_body,
+        file.format,
+        file.columns,
     )
 
 

@@ -323,6 +323,23 @@ export interface Figures {
   healings: HealingFigures[];
 }
 
+/** Body of the error response to a file that cannot be read. */
+export interface FileErrorBody {
+  error: Problem;
+  /** missing if the request itself is wrong */
+  preview: FilePreview | null;
+}
+
+/** The beginning of a file, and the formats that fit it. */
+export interface FilePreview {
+  /** shortened; none if the file is no text */
+  first_lines: string[];
+  /** the same as the cells of a table; none if it is no table */
+  first_rows: string[][];
+  /** names from GET /api/formats; of a file that was read, its format */
+  candidates: string[];
+}
+
 /** Whether a watcher's map follows the owner's; it does until he moves it. */
 export interface Follow {
   type: 'follow';
@@ -595,12 +612,18 @@ export interface MomentAsked {
   question: string;
 }
 
-/** A movement file: BonnMotion, ns-2 or Cooja, recognised by the content. */
+/** A movement file: exactly one of `base64` and `text`. */
 export interface MovementFile {
-  /** what is in the file */
-  text: string;
-  /** for messages */
+  /** the bytes of the file, in any encoding, also gzip */
+  base64?: string | null;
+  /** what is in the file, decoded */
+  text?: string | null;
+  /** for messages; its extension is evidence of the format */
   filename?: string;
+  /** a name from GET /api/formats; default: recognised */
+  format?: string;
+  /** what the columns of a table are, in order */
+  columns?: string[];
   /** ids of the network that moves: number k of the file is the k-th; without them the file makes a network of its own */
   nodes?: string[] | null;
 }
@@ -618,12 +641,19 @@ export interface NetworkFacts {
   diameter: number;
 }
 
-/** A format of network files. */
+/** A format of network files or of movement files. */
 export interface NetworkFormat {
+  /** the value of the parameter `format` */
   name: string;
   title: string;
   /** `ringcast topology --to` can write it */
   writable: boolean;
+  /** the usual ones, such as `.csv` */
+  extensions: string[];
+  /** a table: the parameter `columns` says which column is which */
+  has_columns: boolean;
+  /** a format of movements */
+  moves: boolean;
 }
 
 /** Where a new session starts from: exactly one of `scenario`, `link`, `example`. */
@@ -1271,6 +1301,7 @@ export interface UploadedNetwork {
   facts: NetworkFacts;
   /** recognised by the content */
   format: string;
+  preview: FilePreview;
   /** what a reader should know about it */
   notes: string[];
   /** positions only: `topology.range_m` is an offer that can be changed */

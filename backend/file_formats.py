@@ -1,0 +1,86 @@
+"""What a user needs to say what a file is: the formats to choose from, and the file's first lines."""
+
+import io
+from contextlib import suppress
+from itertools import islice
+
+from pydantic import BaseModel, Field
+
+from backend.errors import ErrorBody, Problem
+from engine.core.errors import ScenarioError
+from engine.mobility.formats.format import Format as MovementFormat
+from engine.networks.formats.format import Content, UnclearFormat, shown_name
+from engine.scenario.read_file import all_formats
+
+LINES, LINE_LENGTH = 8, 200
+COLUMNS, CELL_LENGTH = 40, 40
+
+
+class NetworkFormat(BaseModel):
+    """A format of network files or of movement files."""
+
+    name: str = Field(description="the value of the parameter `format`")
+    title: str
+    writable: bool = Field(description="`ringcast topology --to` can write it")
+    extensions: list[str] = Field(description="the usual ones, such as `.csv`")
+    has_columns: bool = Field(description="a table: the parameter `columns` says which column is which")
+    moves: bool = Field(description="a format of movements")
+
+
+class FilePreview(BaseModel):
+    """The beginning of a file, and the formats that fit it."""
+
+    first_lines: list[str] = Field(description="shortened; none if the file is no text")
+    first_rows: list[list[str]] = Field(
+        description="the same as the cells of a table; none if it is no table"
+    )
+    candidates: list[str] = Field(
+        description="names from GET /api/formats; of a file that was read, its format"
+    )
+
+
+class FileErrorBody(ErrorBody):
+    """Body of the error response to a file that cannot be read."""
+
+    preview: FilePreview | None = Field(default=None, description="missing if the request itself is wrong")
+
+
+class RefusedFile(Exception):
+    """A file cannot be read; `body` is the answer."""
+
+    def __init__(self, error: ScenarioError, data: bytes, filename: str, max_size: int) -> None:
+        super().__init__(str(error))
+        candidates = list(error.candidates) if isinstance(error, UnclearFormat) else []
+        self.body = FileErrorBody(
+            error=Problem(**error.as_dict()), preview=preview(data, filename, max_size, candidates)
+        )
+
+
+def listed() -> list[NetworkFormat]:
+    """All formats that are read."""
+    return [
+        NetworkFormat(
+            name=form.choice if isinstance(form, MovementFormat) else form.name,
+            title=form.title,
+            writable=not isinstance(form, MovementFormat) and form.write is not None,
+            extensions=list(form.extensions),
+            has_columns=form.has_columns,
+            moves=isinstance(form, MovementFormat),
+        )
+        for form in all_formats()
+    ]
+
+
+def preview(data: bytes, filename: str, max_size: int, candidates: list[str]) -> FilePreview:
+    """As much of the beginning of a file as can be shown."""
+    found = FilePreview(first_lines=[], first_rows=[], candidates=candidates)
+    with suppress(ScenarioError):
+        content = Content(data, shown_name(filename), max_size)
+        lines = islice(io.StringIO(content.text, newline=None), LINES)
+        found.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]
+    return found
+
+
+def _shortened(text: str, length: int) -> str:
+    shown = "".join(c if c.isprintable() or c == "\t" else " " for c in text[:length])
+    return shown + ("…" if len(text) > length else "")

@@ -1,0 +1,68 @@
+"""Saying what a file is: the parameters `format` and `columns` of the API, and the preview in its answers."""
+
+import base64
+import gzip
+
+import pytest
+
+from tests.backend.test_http import refused
+
+BOTH_SIZES = b"0 10 20 1 5 30 40 2 9 50 60 3\n"
+JUMP = "# Hütte\r\n0 0 0 0\r\n1 0 20 0\r\n1 40 400 0\r\n"
+
+
+def movements(server, data, **fields):
+    return server.http.post("/api/mobility", json={"base64": base64.b64encode(data).decode(), **fields})
+
+
+def test_formats_have_names_that_differ(server):
+    listed = server.http.get("/api/formats").json()
+    formats = {form["name"]: form for form in listed}
+    assert len(formats) == len(listed)
+    assert (formats["cooja"]["moves"], formats["cooja-movements"]["moves"]) == (False, True)
+    assert formats["bonnmotion"]["extensions"] == [".movements"]
+
+
+@pytest.mark.parametrize(
+    "data",
+    [JUMP.encode("utf-16"), JUMP.encode("cp1252"), JUMP.encode("utf-8-sig"), gzip.compress(JUMP.encode())],
+)
+def test_a_movement_file_arrives_as_bytes(server, data):
+    found = movements(server, data, nodes=["a", "b"]).json()
+    assert found["mobility"]["paths"]["b"] == [[0, 20, 0], [40, 400, 0]]
+    assert (found["format"], found["preview"]["candidates"]) == ("cooja", ["cooja-movements"])
+    assert found["preview"]["first_lines"] == JUMP.splitlines()
+
+
+@pytest.mark.parametrize("body", [{}, {"text": "0 0 0", "base64": "MCAwIDA="}, {"base64": "a"}])
+def test_a_movement_file_is_text_or_base64(server, body):
+    refused(server.http.post("/api/mobility", json=body), 422)
+
+
+def test_an_unclear_file_is_refused_with_candidates_and_first_lines(server):
+    response = movements(server, BOTH_SIZES)
+    assert "ambiguous" in refused(response, 422)["message"]
+    preview = response.json()["preview"]
+    assert preview["candidates"] == ["bonnmotion", "bonnmotion-3d"]
+    assert preview["first_lines"] == [BOTH_SIZES.decode().strip()]
+    assert movements(server, BOTH_SIZES, format="bonnmotion-3d").json()["mobility"]["paths"]["0"][1] == [
+        5,
+        30,
+        40,
+    ]
+    assert "bonnmotion" in refused(movements(server, BOTH_SIZES, format="bonmotion"), 422)["allowed"]
+
+
+def test_a_preview_is_short_and_printable(server):
+    response = server.http.post(
+        "/api/networks", content=("Dear all,\u202e " + "so on " * 99 + "\n").encode() * 50
+    )
+    lines = response.json()["preview"]["first_lines"]
+    assert (len(lines), len(lines[0])) == (8, 201)
+    assert lines[0].isprintable()
+    assert (
+        server.http.post("/api/networks", content=b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").json()["preview"][
+            "first_lines"
+        ]
+        == []
+    )
