@@ -2,7 +2,7 @@
 <script lang="ts">
   import { count, plural } from '../format'
   import Inline from '../lessons/Inline.svelte'
-  import { current } from '../lessons/lesson.svelte'
+  import { current } from '../lessons/lesson.svelte.js'
   import { ui } from '../openPanels.svelte'
   import Icon from '../panels/Icon.svelte'
   import { act } from '../run/actions'

@@ -9,7 +9,7 @@
   import { inPage, pageAddress } from '../wire/connection'
   import type { Challenge, Result } from '../wire/messages.gen'
   import { isBetter, keep, ownBest } from './challenge'
-  import type { OpenLesson } from './lesson.svelte'
+  import type { OpenLesson } from './lesson.svelte.js'
 
   let { lesson, challenge }: { lesson: OpenLesson; challenge: Challenge } = $props()
 

@@ -4,7 +4,7 @@
   import Icon from '../panels/Icon.svelte'
   import { run } from '../run/run.svelte'
   import Challenge from './Challenge.svelte'
-  import type { OpenLesson } from './lesson.svelte'
+  import type { OpenLesson } from './lesson.svelte.js'
   import Inline from './Inline.svelte'
   import Prose from './Prose.svelte'
 

@@ -12,7 +12,7 @@
   import type { LessonTitle } from '../wire/messages.gen'
   import { solved } from './challenge'
   import Lesson from './Lesson.svelte'
-  import { OpenLesson, current } from './lesson.svelte'
+  import { OpenLesson, current } from './lesson.svelte.js'
 
   let titles = $state.raw<LessonTitle[]>([])
   let problem = $state('')
