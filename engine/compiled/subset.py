@@ -55,10 +55,7 @@ BUILTINS = frozenset(["range", "len", "min", "max", "abs", "int", "float", "bool
 
 def rules(spec: ProtocolSpec) -> list[Callable[..., Any]]:
     """All timers and handlers of a protocol, bottom up."""
-    found: list[Callable[..., Any]] = []
-    for layer in spec.layers:
-        found += [*layer.every, *layer.on.values(), *layer.back.values()]
-    return found
+    return spec.rules
 
 
 def judges(spec: ProtocolSpec) -> list[Callable[..., Any]]:

@@ -457,6 +457,14 @@ class ProtocolSpec:
         kinds = {message: first + k for k, message in enumerate(self.message_types[first:])}
         return [kinds.get(m.type, NONE) for m in self.messages]
 
+    @property
+    def rules(self) -> list[Callable[..., Any]]:
+        """All timers and handlers, bottom up."""
+        found: list[Callable[..., Any]] = []
+        for layer in self.layers:
+            found += [*layer.every, *layer.on.values(), *layer.back.values()]
+        return found
+
     def handler(self, kind: int) -> Handler:
         """The rule for a kind of message."""
         came_back = kind >= len(self.messages)

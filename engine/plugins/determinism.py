@@ -30,8 +30,7 @@ CHANGES = {
 
 def check_determinism(spec: ProtocolSpec) -> None:
     """Raises PluginError for the first such line in a rule. It reads the source, and so finds only the plain ways."""
-    rules = [f for layer in spec.layers for f in (*layer.every, *layer.on.values(), *layer.back.values())]
-    for f in filter(is_foreign, reachable(rules)):
+    for f in filter(is_foreign, reachable(spec.rules)):
         try:
             lines, first = inspect.getsourcelines(f)
             tree = ast.parse(textwrap.dedent("".join(lines)))

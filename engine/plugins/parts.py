@@ -20,9 +20,8 @@ def is_foreign(thing: Any) -> bool:
 
 def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
     """The rules, judges and other functions that the plug-in brings, with all that they call."""
-    given: list[Any] = [spec.check]
+    given: list[Any] = [*spec.rules, spec.check]
     for layer in spec.layers:
-        given += [*layer.every, *layer.on.values(), *layer.back.values()]
         given += [layer.place, layer.facts, layer.table, layer.check]
         given += vars(layer.judge).values() if layer.judge else ()
     return [f for f in reachable(given[::-1]) if is_foreign(f)]
