@@ -1,5 +1,6 @@
 """The protocols there are, their parameters checked, and their declarations as documents."""
 
+import re
 from collections import namedtuple
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
@@ -9,7 +10,9 @@ from typing import Any
 
 from engine.core.declare import Param, ProtocolSpec, Role, fields
 from engine.core.errors import PluginError, ScenarioError
+from engine.documents.field_types import as_id
 from engine.documents.validation import load_part
+from engine.documents.wording import did_you_mean
 from engine.networks.node_choice import NodeChoice
 from engine.plugins import blame, found, load
 from engine.protocols.aodv import AODV
@@ -30,6 +33,7 @@ from engine.protocols.single_tree import SINGLE_TREE
 from engine.protocols.source_trees import SOURCE_TREES
 from engine.protocols.spine import SPINE
 from engine.protocols.token_ring import TOKEN_RING
+from engine.scenario import spelling
 from engine.scenario.migrations import migrated
 
 PROTOCOLS: dict[str, ProtocolSpec] = {
@@ -66,11 +70,47 @@ def protocols() -> dict[str, ProtocolSpec]:
 
 
 def protocol(name: str) -> ProtocolSpec:
-    """The protocol called `name`. Raises ScenarioError."""
-    if name not in PROTOCOLS and name not in protocols():
-        allowed = f"{', '.join(PROTOCOLS)}, or one that --plugin FILE.py adds"
+    """The protocol with this name or title, in any letter case. Raises ScenarioError."""
+    spec = _named(name)
+    if spec is None:
+        allowed = f"{did_you_mean(name, PROTOCOLS)}{', '.join(PROTOCOLS)}, or one that --plugin FILE.py adds"
         raise ScenarioError("protocol.name", name, allowed, "unknown protocol")
-    return PROTOCOLS[name]
+    return spec
+
+
+def _named(name: object) -> ProtocolSpec | None:
+    """The exact name comes first, then names, then titles. A spelling that fits two protocols means neither."""
+    if not isinstance(name, str):
+        return None
+    if name in PROTOCOLS or name in protocols():
+        return PROTOCOLS[name]
+    typed = _folded(name)
+    fitting = [spec for spec in PROTOCOLS.values() if _folded(spec.name) == typed]
+    fitting = fitting or [spec for spec in PROTOCOLS.values() if _folded(spec.title) == typed]
+    return fitting[0] if len(fitting) == 1 else None
+
+
+def _folded(name: str) -> str:
+    return re.sub(r"[\s_-]", "", name.casefold())
+
+
+def _respelt(choice: Mapping[str, Any]) -> dict[str, Any]:
+    """A document's `protocol` with the protocol's own name, and with text for the ids in its parameters."""
+    spec, params = _named(choice.get("name")), choice.get("params")
+    if spec is None:
+        return dict(choice)
+    if not isinstance(params, Mapping):
+        return {**choice, "name": spec.name}
+    params = dict(params)
+    for p in spec.all_params():
+        if p.chooses_nodes and isinstance(params.get(p.name), list):
+            params[p.name] = list(map(as_id, params[p.name]))
+        elif p.kind == "node" and not p.chooses_nodes and p.name in params:
+            params[p.name] = as_id(params[p.name])
+    return {**choice, "name": spec.name, "params": params}
+
+
+spelling.add_rule(_respelt)
 
 
 def register(plugin: ProtocolSpec | str | PathLike[str]) -> list[ProtocolSpec]:
@@ -133,7 +173,8 @@ def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str])
     for name in given:
         if name not in declared:
             problem = f"{spec.title} has no such parameter"
-            raise ScenarioError(f"protocol.params.{name}", given[name], ", ".join(declared), problem)
+            allowed = did_you_mean(name, declared) + ", ".join(declared)
+            raise ScenarioError(f"protocol.params.{name}", given[name], allowed, problem)
     values = {name: _value(p, given.get(name, p.default), ids) for name, p in declared.items()}
     warnings(spec, values)
     return values
@@ -156,14 +197,17 @@ def _value(p: Param, value: Any, ids: Sequence[str]) -> Any:
     if p.kind == "choice":
         choices = [choice for choice, _ in p.choices]
         if value not in choices:
-            raise ScenarioError(path, value, " or ".join(choices), "not one of the choices")
+            allowed = did_you_mean(value, choices) + " or ".join(choices)
+            raise ScenarioError(path, value, allowed, "not one of the choices")
         return value
     if p.chooses_nodes:
         return load_part(NodeChoice, value, path)
     if p.kind == "node":
+        value = as_id(value)
         if value != "" and value not in ids:
             some = ", ".join(list(ids)[:8]) + (", …" if len(ids) > 8 else "")
-            raise ScenarioError(path, value, f"a node of the network ({some}) or empty", "unknown node")
+            allowed = f"{did_you_mean(value, ids)}a node of the network ({some}) or empty"
+            raise ScenarioError(path, value, allowed, "unknown node")
         return value
     unit = f" {p.unit}" if p.unit else ""
     allowed = f"{'a whole number' if p.kind == 'int' else 'a number'} from {p.lo:g} to {p.hi:g}{unit}"

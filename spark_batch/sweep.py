@@ -7,7 +7,8 @@ from pathlib import Path
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
-from engine.sweeps import Folder, Sweep, load_sweep
+from engine.documents.text import decoded
+from engine.sweeps import Folder, Sweep, checks, load_sweep
 from engine.sweeps.folder import other_engine
 from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import session as sessions
@@ -29,7 +30,10 @@ def add_options(parser: ArgumentParser) -> None:
 
 def run(args: Namespace) -> int:
     """Run the command. Raises: ScenarioError"""
-    sweep = load_sweep(_read(args.file), "sweep")
+    text, note = decoded(_read(args.file), "sweep")
+    sweep = load_sweep(text, "sweep")
+    for warning in filter(None, (note, *checks.warnings(sweep))):
+        sys.stderr.write(f"warning: {warning}\n")
     if args.dry_run:
         _print_estimate(sweep)
         return 0

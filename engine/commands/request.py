@@ -11,7 +11,7 @@ from engine.commands.command import Command
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.content import Content, in_words, is_channel
-from engine.documents.field_types import Name, NodeId, invalid
+from engine.documents.field_types import Channel, NodeId, invalid
 
 if TYPE_CHECKING:
     from engine.run.simulation import Simulation
@@ -32,7 +32,7 @@ class Request(Command):
     service = True
 
     node: NodeId = Field(description="the node whose application asks")
-    channel: Name | None = Field(
+    channel: Channel | None = Field(
         default=None, description="the name of the channel; give either this or `content`"
     )
     content: Content | None = Field(
@@ -60,6 +60,12 @@ class Request(Command):
         return {"channel": self.channel} if self.content is None else self.content
 
     @property
+    def channel_name(self) -> str | None:
+        """The channel, whichever field names it, also with wildcards; None for any other content."""
+        name = self.about.get("channel")
+        return name if isinstance(name, str) and len(self.about) == 1 else None
+
+    @property
     def subject(self) -> Subject:
         """The same as a key."""
         return tuple(sorted(self.about.items()))
@@ -71,7 +77,7 @@ class Request(Command):
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         super().check_protocol(spec, path)
-        if self.content is not None and not spec.by_content:
+        if self.channel_name is None and not spec.by_content:
             allowed = f"a channel with protocol {spec.name}, or another protocol"
             raise ScenarioError(f"{path}.content", self.content, allowed, f"{spec.title} knows only channels")
 

@@ -115,6 +115,13 @@ class CompiledSimulator:
         self.net.traced[:], self.net.watched[:] = kinds, 0
         self.net.watched[[v for v in nodes or () if v < self.n]] = 1
 
+    def _content_has_grown(self) -> bool:
+        """Whether there are more filters, more events, or more keys of an event than the arrays hold."""
+        held, keys = self.st.content, self.content.keys
+        if held.matches.shape != (len(self.content.filter_keys), len(keys)):
+            return True
+        return bool(keys) and bool(held.keys.shape[1] != len(keys[0]))
+
     def _content_arrays(self) -> Content:
         """The tables of `content`, which may grow between calls of `run`."""
         matches, filter_keys, keys, covered_by = self.content
@@ -246,10 +253,7 @@ class CompiledSimulator:
         next_sample = (self.k[kernel.TICKS] + 1) * self.net.clock[kernel.SAMPLE_S]
         if self.k[kernel.SAMPLE_NOW] or (self.k[kernel.SAMPLING] and next_sample <= sample_until):
             self.legitimate_structure()
-        if self.spec.by_content and self.st.content.matches.shape != (
-            len(self.content.filter_keys),
-            len(self.content.keys),
-        ):
+        if self.spec.by_content and self._content_has_grown():
             self.st = self.st._replace(content=self._content_arrays())
         while True:
             reason = self._advance(float(until), float(sample_until))

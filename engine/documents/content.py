@@ -1,7 +1,7 @@
 """Filters and events by content, as documents write them.
 
     filter   {"room": "3", "temp": [20, 30]}     every attribute must have this value, or lie in this range
-             {"channel": "weather/#"}            as in MQTT: + stands for one level, # for all further ones
+             {"channel": "weather/#"}            text is a topic filter of MQTT: see `topic_filters`
     event    {"room": "3", "temp": 24}           an attribute may have several values: {"tags": ["fire", "east"]}
 
 A channel is the content {"channel": its name}, on both sides.
@@ -14,6 +14,7 @@ from pydantic import AfterValidator, GetCoreSchemaHandler
 from pydantic_core import CoreSchema, core_schema
 
 from engine.core.rng import mix, stream_base
+from engine.documents import topic_filters
 from engine.documents.field_types import Name, Number, Text, invalid
 from engine.documents.limits import MAX_COORDINATE, MAX_ID
 
@@ -66,13 +67,6 @@ def check_filter(content: Mapping[str, Any]) -> None:
             or wanted[0] > wanted[1]
         ):
             raise invalid(f"{name} is no range", "one value, or a range [lowest, highest]")
-        if isinstance(wanted, str):
-            levels = wanted.split("/")
-            if levels[0] in ("+", "#") or "#" in levels[:-1]:
-                raise invalid(
-                    f"{name} has a wildcard in the wrong place",
-                    "+ and # after the first level, # only at the end: weather/+/rain, weather/#",
-                )
 
 
 def is_channel(content: object) -> bool:
@@ -100,10 +94,7 @@ def _fits(wanted: Any, value: Any) -> bool:
         return not isinstance(value, str) and wanted[0] <= value <= wanted[1]
     if not isinstance(wanted, str) or not isinstance(value, str):
         return bool(wanted == value)
-    levels, found = wanted.split("/"), value.split("/")
-    if levels[-1] == "#":
-        levels, found = levels[:-1], found[: len(levels) - 1]
-    return len(levels) == len(found) and all(a in ("+", b) for a, b in zip(levels, found, strict=True))
+    return topic_filters.matches(wanted, value)
 
 
 def covers(wide: Mapping[str, Any], narrow: Mapping[str, Any]) -> bool:
@@ -113,11 +104,7 @@ def covers(wide: Mapping[str, Any], narrow: Mapping[str, Any]) -> bool:
 
 def _includes(wide: Any, narrow: Any) -> bool:
     if isinstance(wide, str) or isinstance(narrow, str):
-        if not isinstance(wide, str) or not isinstance(narrow, str):
-            return False
-        if narrow.endswith("/#"):
-            return wide.endswith("/#") and _fits(wide, narrow[:-2])
-        return _fits(wide, narrow)
+        return isinstance(wide, str) and isinstance(narrow, str) and topic_filters.covers(wide, narrow)
     (low, high), (lowest, highest) = (x if isinstance(x, tuple) else (x, x) for x in (wide, narrow))
     return bool(low <= lowest and highest <= high)
 
@@ -130,6 +117,17 @@ def key(name: str, value: Any) -> int:
     """
     text = f"{name}={value.split('/')[0]}" if isinstance(value, str) else name
     return mix(stream_base(0, text)) >> 33
+
+
+def wildcard_key(name: str) -> int:
+    """The hash for filters whose first level is a wildcard, so that all they name is the attribute."""
+    return key(name, "#")
+
+
+def filter_key(name: str, wanted: Any) -> int:
+    """The hash under which this part of a filter is filed."""
+    is_open = isinstance(wanted, str) and topic_filters.begins_with_wildcard(wanted)
+    return wildcard_key(name) if is_open else key(name, wanted)
 
 
 def in_words(content: Mapping[str, Any]) -> str:

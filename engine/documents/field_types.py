@@ -184,6 +184,24 @@ class Text(FieldType):
         return {"minLength": self.shortest, "maxLength": self.longest}
 
 
+def as_id(value: object) -> object:
+    """A whole number as the id that it stands for: 1 and 1.0 are "1". Anything else stays as it is."""
+    if isinstance(value, float) and value.is_integer() and abs(value) < 2**53:
+        value = int(value)
+    return str(value) if isinstance(value, int) and not isinstance(value, bool) else value
+
+
+@dataclass(frozen=True)
+class Id(Text):
+    """Text that names something. A whole number stands for its digits; 1.10 could mean two ids."""
+
+    def check(self, value: object) -> object:
+        value = as_id(value)
+        if isinstance(value, float):
+            raise invalid("not a whole number", 'a whole number, or text in quotes such as "1.10"')
+        return super().check(value)
+
+
 @dataclass(frozen=True)
 class Flag(FieldType):
     """true or false, and nothing that merely looks like it."""
@@ -229,9 +247,10 @@ class NumberOrList(FieldType):
             raise invalid("out of range", self.allowed())
 
 
-NodeId = Annotated[str, Text(MAX_ID, 1, printable=True)]
+NodeId = Annotated[str, Id(MAX_ID, 1, printable=True)]
+Channel = Annotated[str, Id(MAX_ID, 1, printable=True)]
 Name = Annotated[str, Text(MAX_ID, 1, printable=True)]
-"""A channel, layer, field, message or protocol name."""
+"""A layer, field, message or protocol name."""
 Time = Annotated[float, Number(0, MAX_TIME_S, "seconds")]
 Duration = Annotated[float, Number(0, MAX_TIME_S, "seconds", open_low=True)]
 Fraction = Annotated[float, Number(0, 1)]
@@ -252,7 +271,7 @@ class LinkEnds(FieldType):
         """Refuse other shapes and a node linked to itself."""
         if not isinstance(value, list | tuple) or len(value) != 2:
             raise invalid("not a link", self.allowed())
-        if value[0] == value[1]:
+        if as_id(value[0]) == as_id(value[1]):
             raise invalid("a link from a node to itself", self.allowed())
         return value
 

@@ -1,7 +1,7 @@
 """From bytes to text: the one step that decodes every file, whatever it holds.
 
-A byte order mark decides. Without one, zero bytes in a regular pattern mean UTF-16 or UTF-32. Anything else is UTF-8 if it can
-be, and Windows-1252 if not. The last is a guess, so it comes with a note.
+A byte order mark decides. Without one, zero bytes in a regular pattern mean UTF-16 or UTF-32. Anything else is UTF-8 if it
+can be, and Windows-1252 if not. The last is a guess, so it comes with a note.
 """
 
 import codecs

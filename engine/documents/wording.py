@@ -37,7 +37,13 @@ def listed(names: Sequence[str], limit: int = 8) -> str:
     return ", ".join(names[:limit]) + f", … ({len(names):,} in all)"
 
 
+def did_you_mean(name: object, known: Iterable[str]) -> str:
+    """The question for the nearest known name, with a blank after it; empty if none is near."""
+    guess = nearest(name, known)
+    return "" if guess is None else f"did you mean {guess!r}? "
+
+
 def one_of(name: object, known: Sequence[str], limit: int = 8) -> str:
     """What is allowed where a known name is asked for, the nearest first."""
-    guess = nearest(name, known)
-    return (f"did you mean {guess!r}? Known: " if guess is not None else "one of: ") + listed(known, limit)
+    question = did_you_mean(name, known)
+    return (f"{question}Known: " if question else "one of: ") + listed(known, limit)

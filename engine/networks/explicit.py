@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 from pydantic import Field, model_validator
 
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Coordinate, Fraction, Link, Metres, NodeId, Part, Text, invalid
+from engine.documents.field_types import Coordinate, Fraction, Id, Link, Metres, NodeId, Part, invalid
 from engine.documents.limits import MAX_LINKS, MAX_NODES
 from engine.documents.wording import one_of
 from engine.networks.network import Network, Pairs, linked_within
@@ -19,7 +19,7 @@ class NodeSpec(Part):
     """One node of an explicit network; without x and y it is given a place."""
 
     id: NodeId = Field(description='how links and commands name the node; unique, and not "*"')
-    name: Annotated[str, Text(200, printable=True)] | None = Field(
+    name: Annotated[str, Id(200, printable=True)] | None = Field(
         default=None, description="what people call it, where that is not the id"
     )
     x: Coordinate | None = Field(

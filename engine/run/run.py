@@ -51,6 +51,7 @@ from engine.run.tree_setup import TreeSetup
 from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario, as_document, load_event, load_scenario
 from engine.scenario.schedule import Schedule, check_events
+from engine.scenario.warnings import document_warnings
 
 if TYPE_CHECKING:
     from engine.run.movement import Movement
@@ -526,10 +527,11 @@ class Run(DeprecatedMembers):
         ]
 
     def warnings(self) -> list[str]:
-        """What the parameters do, by themselves or to this network as it is now, that one might not expect: in words."""
+        """What the document and its parameters do to this network as it is now that one might not expect: in words."""
         of_network = views.warnings(self.simulation, fixed_depth=not self._automatic_depth)
         removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
-        return removed + warnings(self.protocol, self.params) + self.sizes.warnings() + of_network
+        of_document = removed + document_warnings(self.scenario, self.protocol, self.now)
+        return of_document + warnings(self.protocol, self.params) + self.sizes.warnings() + of_network
 
     # --- keeping
 
@@ -673,7 +675,7 @@ def _check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
         allowed = f"at most {room}{more}"
         raise ScenarioError("workload.channels", len(names), allowed, "too many channels")
     for k, event in enumerate(scenario.events):
-        name = getattr(event, "channel", None)
+        name = getattr(event, "channel" if spec.by_content else "channel_name", None)
         if name is not None and name not in names:
             names.append(name)
             if len(names) > room:

@@ -1,6 +1,6 @@
 """What subscriptions and publications are about, by number, and who subscribes: channels, or filters and events."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import Any
 
 from engine.core.declare import NONE, Content
@@ -8,12 +8,15 @@ from engine.documents.content import (
     MAX_ATTRIBUTES,
     MAX_VALUES,
     covers,
+    filter_key,
     in_words,
     is_channel,
     key,
     matches,
     values,
+    wildcard_key,
 )
+from engine.documents.topic_filters import begins_with_wildcard
 
 
 class Channels:
@@ -79,7 +82,12 @@ class Channels:
 
 
 class Contents(Channels):
-    """Filters and events. Equal ones have the same number; `tables` grow in place."""
+    """Filters and events. Equal ones have the same number; `tables` grow in place.
+
+    A filter that begins with a wildcard is filed under the `wildcard_key` of its attribute. Events get that key too, but
+    only from the first such subscription on: before, it would cost messages that the papers do not have. The moment is that
+    of the subscription, not that of its numbering, so a live command and its replay agree.
+    """
 
     def __init__(self) -> None:
         super().__init__()
@@ -90,6 +98,7 @@ class Contents(Channels):
         self._filters_by_key: dict[int, list[int]] = {}  # each under one of its keys
         self._filters_with_key: dict[int, list[int]] = {}
         self._events_by_key: dict[int, list[int]] = {}
+        self._with_wildcard_key: set[str] = set()  # attributes
 
     @property
     def tables(self) -> Content:
@@ -100,11 +109,11 @@ class Contents(Channels):
         if is_new:
             self._filters.append(content)
             # Whatever matches has a value with the same key for every attribute, so the smallest is as good as any.
-            keys = sorted({key(name, wanted) for name, wanted in content.items()})
+            keys = sorted({filter_key(name, wanted) for name, wanted in content.items()})
             filed = keys[0]
             self._tables.filter_keys.append(keys + [NONE] * (MAX_ATTRIBUTES - len(keys)))
             self._tables.matches.append(bytearray(len(self._events)))
-            self._compare_filters(number, keys)
+            self._compare_filters(number, filed, sorted({*keys, *map(wildcard_key, content)}))
             self._filters_by_key.setdefault(filed, []).append(number)
             self._compare([number], self._events_by_key.get(filed, ()))
         return number
@@ -114,14 +123,31 @@ class Contents(Channels):
         if is_new:
             self._events.append(content)
             self.names.append(in_words(content))
-            keys = list(dict.fromkeys(key(name, x) for name, given in content.items() for x in values(given)))
-            self._tables.keys.append(keys + [NONE] * (MAX_VALUES - len(keys)))
+            self._tables.keys.append(self._row_of_keys(content))
             for row in self._tables.matches:
                 row.append(0)
-            for k in keys:
+            for k in _keys(content, content.keys()):
                 self._events_by_key.setdefault(k, []).append(number)
                 self._compare(self._filters_by_key.get(k, ()), [number])
         return number
+
+    def subscribe(self, v: int, wanted: int, on: bool) -> None:
+        super().subscribe(v, wanted, on)
+        self._add_wildcard_keys(wanted)
+
+    def _add_wildcard_keys(self, f: int) -> None:
+        """Give all events the keys by which this filter finds them."""
+        names = {
+            name for name, x in self._filters[f].items() if isinstance(x, str) and begins_with_wildcard(x)
+        }
+        if not names <= self._with_wildcard_key:
+            self._with_wildcard_key |= names
+            self._tables.keys[:] = map(self._row_of_keys, self._events)
+
+    def _row_of_keys(self, event: Mapping[str, Any]) -> list[int]:
+        """The compiled engine sees by the length of the rows that they have changed."""
+        keys = _keys(event, self._with_wildcard_key)
+        return keys + [NONE] * (MAX_VALUES + len(self._with_wildcard_key) - len(keys))
 
     def _number(self, what: str, content: Mapping[str, Any], following: int) -> tuple[int, bool]:
         """The number of this content, and whether it is new."""
@@ -134,12 +160,12 @@ class Contents(Channels):
             for e in events:
                 self._tables.matches[f][e] = matches(self._filters[f], self._events[e])
 
-    def _compare_filters(self, new: int, keys: Sequence[int]) -> None:
-        """Note which filters cover the new one, and which it covers. Those have its keys, and perhaps others."""
+    def _compare_filters(self, new: int, filed: int, keys: Sequence[int]) -> None:
+        """Note which filters cover the new one, and which it covers. `keys`: its own, and those of wider filters."""
         covered_by, filters = self._tables.covered_by, self._filters
         wider = (f for k in keys for f in self._filters_by_key.get(k, ()))
         covered_by.append([f for f in wider if covers(filters[f], filters[new])])
-        for f in self._filters_with_key.get(keys[0], ()):
+        for f in self._filters_with_key.get(filed, ()):
             if covers(filters[new], filters[f]):
                 covered_by[f].append(new)
         for k in keys:
@@ -148,6 +174,8 @@ class Contents(Channels):
     def restore(self, saved: dict[str, Any]) -> None:
         """The names follow from the document, which may have later commands than when they were saved."""
         self.subscribers = {c: set(nodes) for c, nodes in saved["subscribers"]}
+        for f in self.subscribers:
+            self._add_wildcard_keys(f)
 
     def matching(self, event: int) -> set[int]:
         rows, keys = self._tables.matches, self._tables.keys[event]
@@ -183,11 +211,18 @@ class ChannelsAndContents(Contents):
         return super().as_plain() | used
 
     def restore(self, saved: dict[str, Any]) -> None:
-        super().restore(saved)
         for content in saved["filters"]:
             super().filter(_with_tuples(content))
         for content in saved["events"]:
             super().event(_with_tuples(content))
+        super().restore(saved)
+
+
+def _keys(event: Mapping[str, Any], with_wildcard_key: Container[str]) -> list[int]:
+    """The keys of an event's values, then the wildcard keys of these attributes."""
+    keys = [key(name, x) for name, given in event.items() for x in values(given)]
+    keys += [wildcard_key(name) for name in sorted(event) if name in with_wildcard_key]
+    return list(dict.fromkeys(keys))
 
 
 def _with_tuples(content: Mapping[str, Any]) -> dict[str, Any]:

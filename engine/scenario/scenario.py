@@ -10,7 +10,7 @@ from __future__ import annotations
 import json
 from typing import Annotated, Any, Literal
 
-from pydantic import Field, JsonValue, ValidationError
+from pydantic import Field, JsonValue, ValidationError, model_validator
 
 from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
@@ -25,6 +25,7 @@ from engine.networks.network import Network
 from engine.networks.topology import Topology
 from engine.radios.ideal import IdealRadio
 from engine.radios.registry import AnyRadio
+from engine.scenario.spelling import respelt
 from engine.scenario.workload import Workload
 
 
@@ -35,6 +36,11 @@ class ProtocolChoice(Part):
     params: dict[Name, JsonValue] = Field(
         default={}, max_length=100, description="values by parameter name; the others keep their defaults"
     )
+
+    @model_validator(mode="before")
+    @classmethod
+    def _respell(cls, given: Any) -> Any:
+        return respelt(given)
 
 
 class Variant(Part):

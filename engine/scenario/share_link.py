@@ -117,7 +117,12 @@ def decode(fragment: str) -> Shared:
         )
     if not loosen.eof or loosen.unused_data:
         raise _damaged(fragment)
-    packet = parse_json(text, "link")
+    try:  # Only Ringcast writes links, so no encoding is guessed.
+        packet = parse_json(text.decode(), "link")
+    except UnicodeDecodeError as e:
+        raise ScenarioError(
+            f"link, byte {e.start}", f"0x{text[e.start]:02x}", COMPLETE, "not UTF-8"
+        ) from None
     if not isinstance(packet, dict) or not isinstance(packet.get("s"), dict):
         raise ScenarioError("link", _shortened(fragment), "a share link of a scenario", "no scenario inside")
     about = _read_about({k: v for k, v in packet.items() if k != "s"})

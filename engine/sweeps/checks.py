@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
@@ -10,6 +11,7 @@ from engine.core.errors import ScenarioError
 from engine.registry import parameters, protocol
 from engine.run.batch import varied
 from engine.scenario.scenario import Scenario, load_scenario
+from engine.scenario.warnings import document_warnings
 from engine.sweeps.axes import Axis, Column
 from engine.sweeps.static_runs import check_routes
 
@@ -18,6 +20,7 @@ if TYPE_CHECKING:
 
 MAX_CHECKED = 100
 """Values to check on each axis: all of a short one, else the ends and some between."""
+MAX_WARNINGS = 5
 NOT_WHOLE = "not a whole number"
 
 
@@ -88,6 +91,20 @@ def _try(sweep: Sweep, values: Mapping[str, Any]) -> None:
         if not values:
             raise ScenarioError(f"base.{error.path}", error.value, error.allowed, error.problem) from None
         raise
+
+
+def warnings(sweep: Sweep) -> list[str]:
+    """The warnings about the documents of the first point, and of those that differ from it on one axis."""
+    found: dict[str, None] = {}
+    points = {0}
+    for k, axis in enumerate(sweep.axes):
+        for j in checked_indices(axis.size):
+            points.add(sweep.point_of([j if i == k else 0 for i in range(len(sweep.axes))]))
+    for point in sorted(points):
+        with suppress(ScenarioError):  # Such a point becomes rows with the error.
+            scenario = load_checked(sweep.document(point * sweep.repetitions))
+            found |= dict.fromkeys(document_warnings(scenario, protocol(scenario.protocol.name)))
+    return list(found)[:MAX_WARNINGS]
 
 
 def checked_indices(size: int) -> Iterator[int]:

@@ -27,6 +27,7 @@ from engine.documents.wording import one_of
 from engine.registry import plugins_among, protocol
 from engine.run.batch import varied
 from engine.scenario.scenario import canonical_tree, dump, load_scenario
+from engine.scenario.spelling import respelt
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, Axis, Column, Path, RowType, Steps, Zip, build_axes
 
@@ -226,7 +227,7 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     tree = plain_tree(data, what)
     if not isinstance(tree, dict):
         raise ScenarioError(what, tree, "an object with version, base, axes, …", "not a sweep document")
-    document = _validate(tree)
+    document = _respelt(_validate(tree))
     axes = build_axes(document.axes)
     sweep = Sweep(_canonical(document), checks.round_ranges(document.base, axes), document.metrics)
     if not checked:
@@ -272,6 +273,23 @@ def _validate(tree: dict[str, Any]) -> SweepDocument:
         return SweepDocument.model_validate(tree)
     except ValidationError as e:
         raise explain(e, tree, SweepDocument) from None
+
+
+def _respelt(document: SweepDocument) -> SweepDocument:
+    """The document with each protocol in its canonical spelling, so that rows and the id do not depend on it."""
+    base = {name: respelt(value) if name == "protocol" else value for name, value in document.base.items()}
+    axes = tuple(
+        Zip(zip=tuple(map(_respelt_steps, axis.zip))) if isinstance(axis, Zip) else _respelt_steps(axis)
+        for axis in document.axes
+    )
+    return document.model_copy(update={"base": base, "axes": axes})
+
+
+def _respelt_steps(steps: Steps) -> Steps:
+    if steps.values is None or steps.path not in PROTOCOL_PATHS:
+        return steps
+    values = (respelt(x) if steps.path == "protocol" else respelt({"name": x})["name"] for x in steps.values)
+    return steps.model_copy(update={"values": tuple(values)})
 
 
 def _canonical(document: SweepDocument) -> dict[str, Any]:

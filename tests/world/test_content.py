@@ -97,8 +97,6 @@ def test_the_tables_agree_with_the_contents_in_any_order() -> None:
         ({"content": {}}, "event.content"),
         ({"content": {"a": [3, 1]}}, "event"),
         ({"content": {"a": ["x", "y"]}}, "event"),
-        ({"content": {"a": "#"}}, "event"),
-        ({"content": {"a": "b/#/c"}}, "event"),
         ({"content": {"a": {"b": 1}}}, "event.content.a"),
         ({"content": {"a": [[1]]}}, "event.content.a"),
     ],

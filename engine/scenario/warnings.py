@@ -1,0 +1,57 @@
+"""What a document says that its author hardly means: events after the end, and wildcards that have no effect."""
+
+from collections.abc import Iterator
+
+from engine.commands.publish import Publish
+from engine.commands.request import Request
+from engine.core.declare import ProtocolSpec
+from engine.documents.content import values
+from engine.documents.topic_filters import has_wildcards, is_valid_filter, is_valid_name
+from engine.scenario.scenario import Scenario
+
+_AFTER_THE_END = "{} comes after the end of the run. Raise duration_s to play it"
+_NO_WILDCARDS = (
+    "{}: this protocol has no wildcards, so this is a plain name. Use one by content, such as hash"
+)
+_INVALID_FILTER = "{}: a wildcard must be a whole level, and # the last one. Elsewhere + and # are plain text"
+_INVALID_NAME = "{}: a published topic has no wildcards, so + and # are plain text"
+
+
+def document_warnings(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) -> list[str]:
+    """One warning of each kind, which names the first case. A session plays past the end: `now` is how far it is."""
+    cases: dict[str, list[str]] = {}
+    for warning, case in (*_late(scenario, now), *_topics(scenario, spec)):
+        cases.setdefault(warning, []).append(case)
+    return [
+        warning.format(f"{first} (and {len(others):,} more)" if others else first)
+        for warning, (first, *others) in cases.items()
+    ]
+
+
+def _late(scenario: Scenario, now: float) -> Iterator[tuple[str, str]]:
+    end = max(scenario.duration_s, now)
+    for k, event in enumerate(scenario.events):
+        if event.t > end:
+            yield _AFTER_THE_END, f"events[{k}] at {event.t:g} s"
+    if (workload := scenario.workload) is not None:
+        for name, t in (("subscribe_s", workload.subscribe_s), ("start_s", workload.start_s)):
+            if t > end:
+                yield _AFTER_THE_END, f"workload.{name} = {t:g} s"
+
+
+def _topics(scenario: Scenario, spec: ProtocolSpec) -> Iterator[tuple[str, str]]:
+    for k, event in enumerate(scenario.events):
+        if isinstance(event, Request):
+            for text in (x for given in event.about.values() for x in values(given) if isinstance(x, str)):
+                if warning := _topic_warning(text, event, spec):
+                    yield warning, f'events[{k}], "{text}"'
+
+
+def _topic_warning(text: str, event: Request, spec: ProtocolSpec) -> str:
+    if is_valid_name(text):
+        return ""
+    if isinstance(event, Publish):
+        return _INVALID_NAME
+    if has_wildcards(text) and not spec.by_content:
+        return _NO_WILDCARDS
+    return "" if is_valid_filter(text) else _INVALID_FILTER

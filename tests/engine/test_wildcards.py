@@ -1,0 +1,100 @@
+"""Subscriptions with wildcards, in every protocol."""
+
+import pytest
+
+from engine.registry import BUILT_IN
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+BY_CONTENT = [(name, {}) for name, spec in BUILT_IN.items() if spec.by_content]
+BY_CONTENT += [
+    (name, {"advertisements": 1})
+    for name, spec in BUILT_IN.items()
+    if any(p.name == "advertisements" for p in spec.all_params())
+]
+BY_CHANNEL = [name for name, spec in BUILT_IN.items() if spec.services and not spec.by_content]
+FILTERS = {"1": "#", "2": "+/rain", "3": "farm/#", "4": "+", "5": "$SYS/#"}
+RECEIVERS = {"farm/rain": {1, 2, 3}, "farm": {1, 3, 4}, "town/rain": {1, 2}, "$SYS/rain": {5}}
+
+
+def request(t, do, node, text, field="channel"):
+    about = {"channel": text} if field == "channel" else {"content": {"channel": text}}
+    return {"t": t, "do": do, "node": node, **about}
+
+
+def scenario(name, events, params=None, **more):
+    topology = {"kind": "line", "n": 6}
+    protocol = {"name": name, "params": params or {}}
+    document = {"version": 1, "topology": topology, "protocol": protocol, "events": events, "duration_s": 50}
+    return load_scenario(document | more)
+
+
+def played(document, engine="interpreted"):
+    run = Run(document, engine=engine)
+    run.advance(50)
+    return run
+
+
+def receivers(run):
+    return [set(p.delivered) for p in run.simulation.deliveries.all]
+
+
+@pytest.mark.parametrize(("name", "params"), BY_CONTENT)
+def test_protocols_by_content_deliver_the_same_under_channel_and_content(name, params):
+    digests = set()
+    for field in ("channel", "content"):
+        events = [request(20, "subscribe", node, wanted, field) for node, wanted in FILTERS.items()]
+        events += [request(40 + k, "publish", "0", topic, field) for k, topic in enumerate(RECEIVERS)]
+        run = played(scenario(name, events, params))
+        assert receivers(run) == list(RECEIVERS.values())
+        assert [p.expected for p in run.simulation.deliveries.all] == list(RECEIVERS.values())
+        assert not any("wildcard" in warning for warning in run.warnings())
+        digests.add(run.digest)
+    assert len(digests) == 1
+
+
+@pytest.mark.parametrize("workload", [None, {"content": {"room": 2}, "start_s": 10}])
+@pytest.mark.parametrize(("name", "params"), [("hash", {}), ("rb", {}), ("brokers", {"advertisements": 1})])
+def test_a_live_wildcard_its_replay_and_a_snapshot_agree(name, params, workload):
+    events = [request(t, "publish", "0", "farm/rain") for t in (15, 45)]
+    live = Run(scenario(name, events, params, workload=workload))
+    live.advance(20)
+    live.command({"do": "subscribe", "node": 4, "channel": "#"})
+    live.advance(30)
+    resumed = Run(live.scenario, saved=live.kept())
+    live.advance(50)
+    resumed.advance(50)
+    assert [set(p.delivered) for p in live.simulation.deliveries.all if p.t in (15, 45)] == [set(), {4}]
+    assert live.digest == resumed.digest == played(live.scenario).digest
+
+
+def test_the_compiled_engine_sees_a_wildcard_that_comes_later():
+    events = [request(t, "publish", "0", "farm/rain") for t in (15, 45)] + [
+        request(20, "subscribe", "4", "#")
+    ]
+    document = scenario("hash", events, workload={"content": {"room": 2}})
+    assert played(document, "compiled").digest == played(document).digest
+
+
+@pytest.mark.parametrize("field", ["channel", "content"])
+@pytest.mark.parametrize("name", BY_CHANNEL)
+def test_a_protocol_without_wildcards_says_so(name, field):
+    warning = Run(scenario(name, [request(1, "subscribe", "1", "farm/#", field)])).warnings()[0]
+    assert warning.startswith('events[0], "farm/#": this protocol has no wildcards')
+
+
+@pytest.mark.parametrize("field", ["channel", "content"])
+@pytest.mark.parametrize(
+    ("do", "text", "words"),
+    [
+        ("subscribe", "sport/tennis#", "whole level"),
+        ("subscribe", "sport/#/ranking", "whole level"),
+        ("subscribe", "sport+".ljust(64, "x"), "whole level"),
+        ("publish", "sport/+", "a published topic has no wildcards"),
+    ],
+)
+def test_what_mqtt_forbids_gets_one_warning(do, text, words, field):
+    (warning,) = Run(scenario("hash", [request(1, do, "1", text, field)] * 3)).warnings()
+    assert words in warning
+    assert "(and 2 more)" in warning
+    assert len(warning) <= 190  # The socket takes 200, and counts may be longer.
