@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import sys
 import textwrap
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -31,8 +32,10 @@ def _check(args: argparse.Namespace) -> int:
     for measure, meaning in vocabulary().items() if not args.files else ():
         print(f"{measure:<16}{meaning}")
     for name in args.files:
-        text = read_file(name, MAX_DOCUMENT)
-        _print(Player(LessonFile(Path(name).name, text.decode("utf-8", "replace"))).lesson)
+        file = LessonFile(Path(name).name, read_file(name, MAX_DOCUMENT))
+        if file.note:
+            print(f"ringcast: {file.file}: {file.note}", file=sys.stderr)
+        _print(Player(file).lesson)
     return 0
 
 

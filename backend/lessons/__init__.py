@@ -15,7 +15,7 @@ FOLDER = Path(__file__).parent
 @lru_cache(maxsize=1)
 def _files() -> dict[str, LessonFile]:
     """By name."""
-    lessons = [LessonFile(path.name, path.read_text("utf-8")) for path in sorted(FOLDER.glob("*.md"))]
+    lessons = [LessonFile(path.name, path.read_bytes()) for path in sorted(FOLDER.glob("*.md"))]
     return {lesson.name: lesson for lesson in lessons}
 
 

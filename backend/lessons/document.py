@@ -7,10 +7,11 @@ the player what to do. Nothing is evaluated here: whether a measure or a node ex
 import json
 import re
 from dataclasses import dataclass, field
+from difflib import get_close_matches
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.documents.wording import nearest
+from engine.documents.text import decoded
 
 KEYS = {
     "Do": "a command, such as `publish node=a channel=news`",
@@ -20,7 +21,12 @@ KEYS = {
     "Answer": "what the question asks for: a measure, such as `messages`",
     "Best": "what counts in a challenge, such as `fewest faults`",
 }
-_KEY_LINE = re.compile(r"([A-Z][a-z]+):\s+(.+)")
+_KEY_LINE = re.compile(r"(\*\*|)([A-Za-z]+)(?:\1\s*:|:\1)\s*(.+)")
+_RULE = re.compile(r"([-*_])(\s*\1){2,}|[–—][-–—]*")
+"""A thematic break of Markdown, or the dash that a word processor makes of one."""
+_CLOSING_MARKS = re.compile(r"\s#+$")
+_FENCE = re.compile(r"(```+|~~~+)\s*(.*)")
+_OPTION = re.compile(r"([-*+•–]|\d+[.)])\s+(.+)")
 
 
 @dataclass(frozen=True)
@@ -57,13 +63,17 @@ class Step:
 
 
 class LessonFile:
-    """A lesson as it is written. `intro` has its title, what it is about, and the network. Raises ScenarioError."""
+    """A lesson as it is written. `intro` has its title, what it is about, and the network.
 
-    def __init__(self, file: str, text: str) -> None:
+    `note` says if its encoding was guessed. Raises ScenarioError.
+    """
+
+    def __init__(self, file: str, data: bytes | str) -> None:
+        text, self.note = decoded(data, file) if data.strip() else ("", "")
         self.file = file
         self.name = file.removesuffix(".md").lstrip("0123456789").lstrip("-")  # the number is for the order
         self.steps: list[Step] = []
-        self._lines = text.splitlines()
+        self._lines = text.removesuffix("\n").split("\n")
         self._at = 0
         self._part: list[Text] = []  # where paragraphs go
         self._paragraph = False
@@ -92,21 +102,31 @@ class LessonFile:
                 self._heading(Text(self._at, text))
             elif not self.steps:
                 raise self.error(self._at, "text before the title", "`# Title` in the first line")
-            elif text.startswith("```"):
-                self._block()
-            elif text == "---":
-                self._part, self._paragraph = self.steps[-1].after, False
+            elif match := _FENCE.fullmatch(text):
+                self._block(match[1], match[2])
+            elif _RULE.fullmatch(text):
+                self._rule()
             elif match := _KEY_LINE.fullmatch(text):
-                self._key(match[1], Text(self._at, match[2]))
-            elif text.startswith("- "):
-                self._option(Text(self._at, text[2:].strip()))
+                self._key(match[2].capitalize(), Text(self._at, match[3]), text)
+            elif (match := _OPTION.fullmatch(text)) and (match[1] == "-" or self._expects_option()):
+                self._option(Text(self._at, match[2]))
             else:
                 self._line_of_text(text)
         if not self.steps:
             raise self.error(1, "an empty lesson", "`# Title` in the first line")
 
+    def _rule(self) -> None:
+        self._paragraph = False
+        if len(self.steps) > 1:  # Above the first step nothing runs, and a rule is an ornament.
+            self._part = self.steps[-1].after
+
+    def _expects_option(self) -> bool:
+        step = self.steps[-1]
+        return step.question is not None and self._part is step.before and not self._paragraph
+
     def _heading(self, found: Text) -> None:
-        marks, _, title = found.text.partition(" ")
+        marks, *words = found.text.split(maxsplit=1)
+        title = _CLOSING_MARKS.sub("", "".join(words))
         self._paragraph = False
         if marks == "###" and len(self.steps) > 1:
             if self.steps[-1].question is not None:
@@ -119,11 +139,11 @@ class LessonFile:
             allowed = "`# ` for the title, `## ` for a step, `### ` for its question"
             raise self.error(found.line, "this heading has no meaning here", allowed)
 
-    def _block(self) -> None:
+    def _block(self, fence: str, language: str) -> None:
         first, lines = self._at, []
-        if self._lines[first - 1].strip() != "```json":
+        if language.lower() != "json":
             raise self.error(first, "only a scenario can stand in a block", "```json")
-        while self._at < len(self._lines) and self._lines[self._at].strip() != "```":
+        while self._at < len(self._lines) and not self._lines[self._at].strip().startswith(fence):
             lines.append(self._lines[self._at])
             self._at += 1
         self._at += 1
@@ -135,7 +155,7 @@ class LessonFile:
             raise self.error(first, "no scenario", "an object: a scenario, or what is to change in it")
         self.steps[-1].scenario = scenario
 
-    def _key(self, key: str, value: Text) -> None:
+    def _key(self, key: str, value: Text, line: str) -> None:
         step = self.steps[-1]
         match key:
             case "Do":
@@ -152,10 +172,10 @@ class LessonFile:
                 step.question.answer = value
             case "Answer":
                 raise self.error(value.line, "an answer without a question", "a heading `### …` above it")
-            case _ if (meant := nearest(key, KEYS)) is not None:
+            case _ if (meant := _misspelt(key, value.text)) is not None:
                 raise self.error(value.line, f"unknown word {key}", f"{meant}: {KEYS[meant]}")
             case _:
-                self._line_of_text(f"{key}: {value.text}")
+                self._line_of_text(line)
 
     def _option(self, option: Text) -> None:
         question = self.steps[-1].question
@@ -182,3 +202,10 @@ class LessonFile:
                 raise self.error(step.question.title.line, "no answer", f"Answer: {KEYS['Answer']}")
             if len(step.question.options) < 2:
                 raise self.error(step.question.title.line, "too few answers to choose from", "`- …` twice")
+
+
+def _misspelt(word: str, rest: str) -> str | None:
+    """The key that a line meant to begin with. `Hint:`, `Test:` and whatever begins a sentence are text."""
+    if rest.endswith((".", "!", "?")):
+        return None
+    return next(iter(get_close_matches(word, [key for key in KEYS if key[0] == word[0]], 1, 0.65)), None)

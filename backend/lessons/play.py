@@ -18,6 +18,7 @@ from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.measures import MEASURES, SECONDS, Moment, Value, holds, in_words, measure
 from backend.lessons.source import Function
 from engine.core.errors import ScenarioError
+from engine.documents.wording import did_you_mean
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, as_document, load_scenario
 
@@ -147,7 +148,8 @@ class Player:
         for node in point:
             if node not in run.network:
                 assert step.point is not None
-                raise self.file.error(step.point.line, "there is no such node", "ids of this network", node)
+                allowed = f"{did_you_mean(node, run.network.ids)}ids of this network"
+                raise self.file.error(step.point.line, "there is no such node", allowed, node)
         code = self._attempt(step.code, lambda: Function(step.code.text)) if step.code is not None else None  # type: ignore[union-attr]
         now = self._now(begin, fresh=step.best is not None)
         if step.best is not None:
@@ -210,6 +212,7 @@ class Player:
         assert step.best is not None
         assert step.until is not None
         better, _, name = step.best.text.partition(" ")
+        better = better.lower()
         if better not in ("fewest", "least", "most"):
             raise self.file.error(
                 step.best.line, "this counts nothing", "fewest, least or most, and a measure"

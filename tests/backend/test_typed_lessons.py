@@ -1,0 +1,73 @@
+"""Lessons as people type them, and as their editors save them."""
+
+import pytest
+
+from backend.cli import main
+from backend.lessons.document import LessonFile
+from engine.core.errors import ScenarioError
+
+LESSON = """# Grüße
+
+```json
+{"example": "psvr-fig5", "events": [{"t": 1, "do": "subscribe", "node": "a", "channel": "rain"}]}
+```
+
+Until: wrong = 0 and time >= 20
+
+## Sending
+
+Do: publish node=d channel=rain
+Until: delivered = 1
+
+### How many?
+
+Answer: messages
+
+- 1
+- 2
+
+---
+
+That needed {messages} messages.
+"""
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp1252"])
+def test_a_lesson_from_windows_plays(encoding, tmp_path, capsys):
+    (tmp_path / "x.md").write_text(LESSON, encoding, newline="\r\n")
+    assert main(["lesson", str(tmp_path / "x.md")]) == 0
+    out, errors = capsys.readouterr()
+    assert out.startswith("# Grüße\n")
+    assert "That needed 2 messages." in out
+    assert ("read as Windows-1252" in errors) == (encoding == "cp1252")
+
+
+@pytest.mark.parametrize(
+    ("usual", "typed"),
+    [
+        *(("---", rule) for rule in ("----", "***", "___", "- - -", "* * *", "—")),
+        *(("Do: ", word) for word in ("do: ", "DO: ", "Do:", "Do\xa0: ", "**Do:** ", "**Do**: ")),
+        *(("\n- ", f"\n{mark} ") for mark in ("*", "+", "1.")),
+        ("```json", "``` JSON"),
+        ("```", "~~~"),
+        ("## Sending", "##\tSending ##"),
+    ],
+)
+def test_other_spellings_mean_the_same(usual, typed):
+    one, other = LessonFile("x.md", LESSON), LessonFile("x.md", LESSON.replace(usual, typed))
+    assert (other.intro, other.steps) == (one.intro, one.steps)
+
+
+def test_best_in_lower_case_makes_a_challenge():
+    assert LessonFile("x.md", LESSON + "best: fewest faults").steps[0].best.text == "fewest faults"
+
+
+@pytest.mark.parametrize("line", ["Hint: look at d", "Note: a", "Test: b", "Node: c", "https://example.org"])
+def test_other_words_with_a_colon_are_text(line):
+    assert LessonFile("x.md", f"{LESSON}\n{line}").steps[0].after[-1].text == line
+
+
+@pytest.mark.parametrize(("line", "meant"), [("untill: time = 3", "Until"), ("Piont: a", "Point")])
+def test_a_misspelt_word_is_refused(line, meant):
+    with pytest.raises(ScenarioError, match=f"allowed: {meant}"):
+        LessonFile("x.md", LESSON + line)
