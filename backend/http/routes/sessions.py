@@ -139,7 +139,9 @@ async def origin(
     """Who set what a node shows, and what had caused that."""
     server.rates.take(request)
     shown = (layer, fact) if entry is None else entry
-    search = await server.sessions.on(id, lambda session: who_set(session, node_id or node, shown, channel, t))
+    search = await server.sessions.on(
+        id, lambda session: who_set(session, node_id or node, shown, channel, t)
+    )
     return Origin.model_validate(await server.sessions.answers.find(search))
 
 
