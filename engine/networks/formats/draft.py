@@ -74,6 +74,13 @@ class Draft:
             self.places[node] = place
         return node
 
+    def named(self, node: str, where: str) -> str:
+        """A node in a file that has no list of nodes: the first mention adds it.
+
+        Raises: ScenarioError for what cannot be an id.
+        """
+        return node if node in self.nodes else self.node(node, where)
+
     def end(self, raw: object, where: str) -> str:
         """The id of a link's end. Many files name nodes in links only, so these are added.
 

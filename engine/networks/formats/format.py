@@ -11,14 +11,17 @@ from functools import cached_property
 from typing import Any, NamedTuple, Self
 
 from engine.core.errors import ScenarioError
-from engine.documents.json_reader import parse_json, text_of
+from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.text import decoded
 from engine.documents.wording import one_of
 from engine.networks.formats.draft import NetworkFile
+from engine.networks.formats.workbook import is_workbook, sheets_in
 from engine.networks.network import Network
 
 SAMPLE = 1_000
 GZIP = b"\x1f\x8b"
+OLD_WORKBOOK = b"\xd0\xcf\x11\xe0"
 PACKED = {
     b"PK\x03\x04": "zip",
     b"BZh": "bzip2",
@@ -28,7 +31,8 @@ PACKED = {
 COLUMNS = ("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target", "time", "-")
 """What a column of a table may be; "-" leaves it out."""
 
-_JSON = re.compile(rb"\{|\[(?![A-Z])")  # `[General]` begins a configuration
+_JSON = re.compile(r"\{|\[(?![A-Z(])")  # `[General]` begins a configuration, `[(1, 2)]` is Python
+_LEADING_COMMENTS = re.compile(r"(?:\s*+(?:(?://|#).*+|/\*(?s:.*?)\*/))++")
 _COMMENT = re.compile(rb"<!--.*?-->", re.DOTALL)
 _ROOT = re.compile(rb"<(?:[A-Za-z_][\w.-]*:)?([A-Za-z_][\w.-]*)")
 
@@ -80,6 +84,7 @@ class Content:
 
     `extension`: of the name, in lower case, such as ".csv"; empty where there is none. `columns`: what the user says each
     column of a table is, from COLUMNS. `is_chosen`: the user named the format, so its reader need not doubt it.
+    `sheets`: the text of each sheet of a workbook; the content is that of the first.
 
     Raises: ScenarioError for what is too big, damaged, or packed otherwise.
     """
@@ -100,6 +105,13 @@ class Content:
             if len(data) > max_size:
                 allowed = f"at most {max_size:,} bytes when unpacked"
                 raise ScenarioError(name, f"more than {max_size:,} bytes", allowed, "too big")
+        self.sheets = sheets_in(data, name, max_size) if is_workbook(data) else {}
+        if self.sheets:
+            data = next(iter(self.sheets.values())).encode()
+        if data.startswith(OLD_WORKBOOK):
+            raise ScenarioError(
+                name, "xls", "the sheet saved as CSV or xlsx", "an old or encrypted Excel workbook"
+            )
         for magic, packer in {**PACKED, GZIP: "gzip in gzip"}.items():
             if data.startswith(magic):
                 raise ScenarioError(name, packer, "the file inside, unpacked", "a packed file")
@@ -121,23 +133,39 @@ class Content:
         return found[1].decode("ascii") if found else ""
 
     @cached_property
+    def _decoded(self) -> tuple[str, str]:
+        return decoded(self.data, self.name, self.max_size)
+
+    @property
     def text(self) -> str:
         """The text. Raises ScenarioError."""
-        return text_of(self.data, self.name, self.max_size)
+        return self._decoded[0]
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """What a reader should know about the decoding. XML names its own encoding. Raises ScenarioError."""
+        return () if self.is_xml or not self._decoded[1] else (self._decoded[1],)
 
     @cached_property
     def sample(self) -> Self:
-        """The first lines, which are enough to recognise a table. Raises ScenarioError."""
+        """The first lines, which are enough to recognise movements. Raises ScenarioError."""
+        lines = self.text.split("\n", SAMPLE)
+        if len(lines) <= SAMPLE:
+            return self
+        data = "\n".join([*lines[:SAMPLE], ""]).encode()
         return type(self)(
-            "".join(self.text.splitlines(keepends=True)[:SAMPLE]).encode(), self.name, self.max_size
+            data, self.name, max(self.max_size, len(data)), self.columns, is_chosen=self.is_chosen
         )
 
     @cached_property
     def json(self) -> Any:
         """The JSON data; None where it is none. Raises ScenarioError for broken JSON."""
-        if not _JSON.match(self._start):
+        if self.is_xml:
             return None
-        return parse_json(self.text, self.name, self.max_size)
+        text = self.text
+        if found := _LEADING_COMMENTS.match(text):  # its lines stay, for the places in errors
+            text = "\n" * found[0].count("\n") + text[found.end() :]
+        return parse_json(text, self.name, self.max_size) if _JSON.match(text.lstrip()) else None
 
     @property
     def _start(self) -> bytes:

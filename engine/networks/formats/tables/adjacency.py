@@ -1,0 +1,67 @@
+"""Adjacency lists: a node and its neighbours in a line, or NetworkX's multiline form with a line a neighbour."""
+
+import re
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.draft import Draft, NetworkFile
+from engine.networks.formats.format import Content
+from engine.networks.formats.tables.rows import DATA, Row
+from engine.networks.formats.tables.table import Table, table_of
+
+
+def lists_in(table: Table) -> list[Row]:
+    """Each node with its neighbours; `a: b, c` is `a b c`."""
+    rows = []
+    for row in table.rows:
+        first, *others = row.cells
+        cells = [
+            cell for cell in (*re.split(r": ?$|: ", first, maxsplit=1), *others) if cell not in ("", ":")
+        ]
+        rows.append(Row(row.line, cells or [first]))
+    return rows
+
+
+def blocks_in(table: Table) -> list[Row] | None:
+    """The same for `a 2`, `b {}`, `c {}`; None where the numbers do not count the lines after them."""
+    rows, k = [], 0
+    while k < len(table.rows):
+        line, cells, _ = table.rows[k]
+        if len(cells) != 2 or not re.fullmatch(r"[0-9]{1,6}", cells[1]):
+            return None
+        count = int(cells[1])
+        block = [row.cells for row in table.rows[k + 1 : k + 1 + count]]
+        if len(block) < count or any(row[1:] not in ([], [DATA]) for row in block):
+            return None
+        rows.append(Row(line, [cells[0], *(row[0] for row in block)]))
+        k += 1 + count
+    return rows
+
+
+def read_lists(content: Content) -> NetworkFile:
+    """A line a node."""
+    table = table_of(content)
+    notes = [f"titles left out: {', '.join(table.titles)[:60]}"] if table.titles else []
+    return _network(table, lists_in(table), "adjlist", notes)
+
+
+def read_blocks(content: Content) -> NetworkFile:
+    """A line a node with its degree, then a line a neighbour."""
+    table = table_of(content)
+    rows = blocks_in(table)
+    if rows is None:
+        allowed = "a node and the number of its neighbours, then a line for each of them"
+        raise ScenarioError(content.name, content.text[:40], allowed, "not a multiline adjacency list")
+    notes = ["attributes of links were left out"] if "{'" in content.text else []
+    return _network(table, rows, "multiline-adjlist", notes)
+
+
+def _network(table: Table, rows: list[Row], kind: str, notes: list[str]) -> NetworkFile:
+    draft = Draft(notes=[*table.notes, *notes])
+    ids = table.ids(cell for row in rows for cell in row.cells)
+    for row in rows:
+        draft.named(ids[row.cells[0]], table.where(row))
+    for row in rows:
+        where = table.where(row)
+        for cell in row.cells[1:]:
+            draft.link(ids[row.cells[0]], draft.named(ids[cell], where), where)
+    return draft.finish(kind, table.name)

@@ -1,0 +1,98 @@
+"""One cell of a table: numbers as people write them, names, and ids that stay text in a spreadsheet."""
+
+import json
+import re
+
+TOTAL = re.compile(
+    r"(?:(?:grand |sub ?)?totals?|sum|summe|gesamt|insgesamt|average|mean|count|合計)(?: ?[:(].*)?",
+    re.IGNORECASE,
+)
+"""What the first cell of a row of totals says."""
+
+METRES = {"m": 1.0, "km": 1000.0, "cm": 0.01, "mm": 0.001, "ft": 0.3048, "feet": 0.3048}
+
+_NUMBER = re.compile(r"[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,3})?", re.ASCII)
+_GROUPED = re.compile(r"[+-]?\d{1,3}([,. '’\u00a0\u202f])\d{3}(?:\1\d{3})*(?:(?!\1)[.,]\d+)?", re.ASCII)
+_WITH_UNIT = re.compile(r"(.*[\d.])\s?([a-z]+)")
+_ANGLE = re.compile(
+    r"([NSEW]?) ?([+-]?[\d.,]+) ?(?:[°º]|deg)? ?(?:([\d.,]+) ?['′] ?)?(?:([\d.,]+) ?(?:\"|″|'') ?)?([NSEW]?)"
+)
+_INTEGER = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
+_TUPLE = re.compile(r"\(-?\d+(, ?-?\d+)+\)")
+_SYNTAX = re.compile(r"[=<>{}\[\];$`|→←↔]|\w\(|^[*(/!]|[:,!?]$|: |\w{4}\.$|^\W+$|^\d\d:\d\d(:\d\d\S*)?$")
+
+
+def is_number(cell: str) -> bool:
+    """Whether it is a number as programs write it."""
+    return _NUMBER.fullmatch(cell) is not None
+
+
+def number_in(cell: str) -> float | None:
+    """The number, also with a decimal comma or groups of digits; None where there is none."""
+    if len(cell) > 60:
+        return None
+    plain = cell.replace("\u2212", "-").replace(",", ".")
+    if is_number(plain):
+        return float(plain)
+    found = _GROUPED.fullmatch(cell)
+    return float(cell.replace(found[1], "").replace(",", ".")) if found else None
+
+
+def metres_in(cell: str, scale: float = 1.0) -> float | None:
+    """A length such as `12,5` or `3 km`; `scale`: the metres in a unit where the cell names none."""
+    found = _WITH_UNIT.fullmatch(cell[:60])
+    if found and found[2] in METRES:
+        cell, scale = found[1], METRES[found[2]]
+    number = number_in(cell)
+    return None if number is None else number * scale
+
+
+def degrees_in(cell: str) -> float | None:
+    """An angle such as `48.1`, `48,1°`, `11.5 W` or `48°6'4"N`."""
+    if (number := number_in(cell)) is not None:
+        return number
+    found = _ANGLE.fullmatch(cell.replace("\u2212", "-")) if len(cell) < 60 else None
+    if found is None:
+        return None
+    degrees, minutes, seconds = (number_in(found[k] or "0") for k in (2, 3, 4))
+    if degrees is None or minutes is None or seconds is None:
+        return None
+    is_negative = found[2].startswith("-") or (found[1] or found[5]) in ("S", "W")
+    return (abs(degrees) + minutes / 60 + seconds / 3600) * (-1 if is_negative else 1)
+
+
+def is_name(cell: str) -> bool:
+    """Whether it looks like the name of a node, not like a piece of a sentence, a program or a log."""
+    if cell.isalnum() or _TUPLE.fullmatch(cell):
+        return True
+    return 0 < len(cell) <= 200 and cell.count(" ") < 5 and _SYNTAX.search(cell) is None
+
+
+def _is_changed_by_spreadsheets(text: str) -> bool:
+    bare = text.lstrip("'")
+    if _INTEGER.fullmatch(bare):
+        return False
+    return bare.startswith(("=", "+", "-", "@")) or is_number(bare) or TOTAL.fullmatch(bare) is not None
+
+
+def as_cell(text: str) -> str:
+    """An id in a CSV file. An apostrophe keeps a spreadsheet from taking it for a formula or a number."""
+    text = "'" + text if _is_changed_by_spreadsheets(text) else text
+    return text if _is_plain(text) else '"' + text.replace('"', '""') + '"'
+
+
+def from_cell(cell: str) -> str:
+    """The id without the apostrophe that `as_cell` adds."""
+    return cell[1:] if cell.startswith("'") and _is_changed_by_spreadsheets(cell) else cell
+
+
+def as_field(text: str) -> str:
+    """An id in an edge list: plain, or a JSON string in which nothing begins as a formula does."""
+    if _INTEGER.fullmatch(text) or (_is_plain(text) and text[0] not in "-@/"):
+        return text
+    quoted = json.dumps(text, ensure_ascii=False)
+    return re.sub(r'(?<=[,; "])[=+@-]', lambda sign: f"\\u{ord(sign[0]):04x}", quoted)
+
+
+def _is_plain(text: str) -> bool:
+    return text.isascii() and all(c.isalnum() or c in "._-:/@" for c in text)

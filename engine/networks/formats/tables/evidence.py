@@ -1,0 +1,241 @@
+"""Which formats a table fits.
+
+Titles settle it. Without titles the same rows may be links, positions, a matrix, neighbours or no network at all, so each
+reading needs evidence: ids that recur, a square of numbers, neighbours that have lines of their own. Where two
+readings have some, both fit, and the caller compares them. Where none has, `doubt` says what is missing.
+"""
+
+import re
+from typing import NamedTuple
+from weakref import WeakKeyDictionary
+
+from engine.networks.formats.format import Content, UnclearFormat
+from engine.networks.formats.tables.adjacency import blocks_in, lists_in
+from engine.networks.formats.tables.cells import is_name, number_in
+from engine.networks.formats.tables.links import first_end
+from engine.networks.formats.tables.matrix import matrix_in
+from engine.networks.formats.tables.positions import untitled_columns
+from engine.networks.formats.tables.rows import BLANK, DATA, Row
+from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.tables.tossim import is_tossim
+
+LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
+LIST_EXTENSIONS = (".adjlist",)
+
+_TITLES = "titles such as source, target or id, x, y"
+_NETWORKX = re.compile(r"#.*\n# GMT ")
+_NO_TABLES = re.compile(r"\.(py|js|ts|c|h|cc|cpp|java|go|rs|sh|sql|log|md|rst|ini|cfg|conf|toml|ya?ml)")
+_KEYWORDS = re.compile(
+    r"import|package|use|using|return|end|def|class|echo|cd|set|let|var|const|export|include|require|print"
+    r"|INFO|DEBUG|WARN|WARNING|ERROR|TRACE|FATAL|GET|POST|FROM|RUN|\d{4}-\d\d-\d\d.*"
+)
+
+
+class Evidence(NamedTuple):
+    """The names of the formats that fit; else perhaps why none does."""
+
+    fits: tuple[str, ...] = ()
+    doubt: UnclearFormat | None = None
+
+
+_fits: WeakKeyDictionary[Content, tuple[str, ...]] = WeakKeyDictionary()
+
+
+def fits(content: Content) -> tuple[str, ...]:
+    """The names of the formats that fit, weighed once for all of them. Raises ScenarioError."""
+    if content not in _fits:
+        _fits[content] = weigh(content).fits
+    return _fits[content]
+
+
+def weigh(content: Content) -> Evidence:
+    """What speaks for each format of tables. Raises ScenarioError where the text cannot be divided into rows."""
+    if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
+        return Evidence()
+    table = table_of(content)
+    if table.has("source", "target") or (table.is_ours and not content.columns):
+        return Evidence(("edgelist",))
+    if table.has("x", "y") or table.has("latitude", "longitude"):
+        return Evidence(() if _moves(table) else ("csv",))
+    if content.columns or not table.rows or _NO_TABLES.fullmatch(content.extension):
+        return Evidence()
+    if not any(any(row.cells[1:]) or ": " in row.cells[0] for row in table.rows):  # a list of words
+        return Evidence(("adjlist",) if _NETWORKX.match(content.text) else ())
+    if all(is_tossim(row.cells) for row in table.rows):
+        return Evidence(("tossim",))
+    is_networkx = _NETWORKX.match(content.text) is not None
+    if blocks_in(table) and (is_networkx or any(row.cells[1:] == [DATA] for row in table.rows)):
+        return Evidence(("multiline-adjlist",))
+    if is_networkx or content.extension in LIST_EXTENSIONS:
+        return Evidence(("adjlist",))
+    return _by_shape(table, is_edge_list=content.extension in LINK_EXTENSIONS)
+
+
+def _moves(table: Table) -> bool:
+    """Whether some node has places at several times."""
+    if not table.has("time", "id"):
+        return False
+    return len({table.cells(row)["id"] for row in table.rows}) < len(table.rows)
+
+
+def _by_shape(table: Table, is_edge_list: bool) -> Evidence:
+    found: list[str] = []
+    matrix = matrix_in(table)
+    if matrix is not None and not is_edge_list:
+        size, is_plain = len(matrix.entries), matrix.is_symmetric or matrix.is_binary
+        if matrix.names or (
+            size > 2 and is_plain and (size > 3 or matrix.has_empty_diagonal or matrix.is_binary)
+        ):
+            return Evidence(("matrix",))
+        if size > 1 and (matrix.has_empty_diagonal or (size > 2 and is_plain)):
+            found.append("matrix")
+    if table.titles:
+        return _with_other_titles(table)
+    if _are_lists(table) and not is_edge_list:
+        found.append("adjlist")
+        if len({len(row.cells) for row in table.rows}) > 2:
+            return Evidence(tuple(found))
+    doubt = _odd_row(table)
+    if doubt is None and is_edge_list:
+        return Evidence(("edgelist",))
+    are_places, are_links = _places_or_links(table)
+    if doubt is None and are_links:
+        doubt = _odd_words(table)
+        found[:0] = [] if doubt else ["edgelist"]
+    elif doubt is None:
+        allowed = f"{_TITLES}; or --format or --columns"
+        doubt = _doubt(
+            table, table.rows[0], allowed, "these numbers may mean several things", "edgelist", "csv"
+        )
+    return Evidence((*found, *(["csv"] if are_places else [])), doubt)
+
+
+def _doubt(table: Table, row: Row, allowed: str, problem: str, *candidates: str) -> UnclearFormat:
+    return UnclearFormat(table.where(row), " ".join(row.cells)[:60], allowed, problem, candidates)
+
+
+def _with_other_titles(table: Table) -> Evidence:
+    """Under titles that mean nothing to us, two columns are links if they have the same nodes."""
+    start, titles = first_end(table), ", ".join(table.titles)[:60]
+    if table.columns.get("id") == 0 and "target" not in table.columns:
+        allowed = "the file with the links, or columns with x and y in metres, or latitude and longitude"
+        return Evidence(
+            (), UnclearFormat(table.name, titles, allowed, "a table of nodes without links or positions")
+        )
+    pairs = [row.cells[start : start + 2] for row in table.rows if len(row.cells) > start + 1]
+    ids = table.ids(cell for pair in pairs for cell in pair)
+    ends = [{ids[pair[k]] for pair in pairs} for k in (0, 1)]
+    are_ids = all(is_name(node) and (node.isdigit() or number_in(node) is None) for node in ids.values())
+    has_loops = any(ids[a] == ids[b] for a, b in pairs)
+    if are_ids and not has_loops and 3 * len(ends[0] & ends[1]) >= max(1, min(map(len, ends))):
+        return Evidence(("edgelist",))
+    allowed = f"{_TITLES} or id, latitude, longitude; or --columns"
+    return Evidence((), UnclearFormat(table.name, titles, allowed, "unknown titles", ("edgelist", "csv")))
+
+
+def _are_lists(table: Table) -> bool:
+    """Each node has one line, and its neighbours have theirs; or lines of whole numbers differ in length."""
+    rows = [row.cells for row in lists_in(table)]
+    nodes, widths = {row[0] for row in rows}, {len(row) for row in rows}
+    has_colons = all(re.search(r":( |$)", " ".join(row.cells[:2])) for row in table.rows)
+    if len(nodes) < len(rows) or len(rows) < 2 or max(widths) < (2 if has_colons else 3):
+        return False
+    if not all(is_name(cell) and len(set(row)) == len(row) for row in rows for cell in row[:50]):
+        return False
+    if all(cell in nodes for row in rows for cell in row):
+        return True
+    is_ragged = len(widths - {1}) > 1 or (has_colons and max(widths) > 2)
+    return is_ragged and all(cell.isdigit() for row in rows for cell in row)
+
+
+def _odd_row(table: Table) -> UnclearFormat | None:
+    """The first row that is not two ids and perhaps one or two numbers, or what NetworkX writes in braces."""
+    start = first_end(table)
+    for row in table.rows:
+        ends, more = row.cells[start : start + 2], [cell for cell in row.cells[start + 2 :] if cell]
+        are_ids = all(is_name(end) for end in ends if end) and (all(ends[1:]) or not more) and bool(ends[0])
+        is_caption = not any(ends[1:]) and BLANK in ends[0] and table.divider != BLANK
+        are_weights = more == [DATA] or (len(more) <= 2 and all(number_in(cell) is not None for cell in more))
+        if not are_ids or is_caption or not are_weights or ends[1:] == [DATA]:
+            allowed = f"two ids, then perhaps a weight; or a first line with {_TITLES}; or --format"
+            return _doubt(table, row, allowed, "no network format recognised: not a line of an edge list")
+    return None
+
+
+def _places_or_links(table: Table) -> tuple[bool, bool]:
+    """Whether the numbers in the first two columns may be metres, and whether they may be nodes."""
+    columns = untitled_columns(table)
+    rows = [row.cells for row in table.rows if len(row.cells) > 1]
+    seconds = [number_in(row[1]) for row in rows]
+    if None in seconds or not rows:
+        return columns is not None and any("°" in row[1] for row in rows), not any(
+            "°" in row[1] for row in rows
+        )
+    firsts = [number_in(row[0]) for row in rows]
+    if None in firsts:  # names beside numbers
+        if columns is not None and not any(firsts) and all(is_name(row[0]) for row in rows):
+            return True, False
+        return False, all(row[1].isdigit() for row in rows) or any(firsts)
+    values = {value for value in (*firsts, *seconds) if value is not None}
+    if not all(value >= 0 and value.is_integer() for value in values):
+        return columns is not None and (
+            len(columns) == 2 or columns[0] == "id" or not _are_digits(rows, 0)
+        ), False
+    has_loops = any(a == b for a, b in zip(firsts, seconds, strict=True))
+    is_dense = max(values) <= len(values) + 1
+    if not (_are_digits(rows, 0) and _are_digits(rows, 1)):  # 2.0 may be the node 2
+        is_mixed = any(row[0].isdigit() for row in rows) and (columns is None or len(columns) == 2)
+        are_links = is_dense and not has_loops
+        return columns is not None and not (is_mixed and are_links), are_links
+    return _whole_numbers(rows, columns, is_dense, has_loops)
+
+
+def _are_digits(rows: list[list[str]], column: int) -> bool:
+    return all(row[column].isdigit() for row in rows)
+
+
+def _whole_numbers(
+    rows: list[list[str]], columns: tuple[str, ...] | None, is_dense: bool, has_loops: bool
+) -> tuple[bool, bool]:
+    """The same for two columns of digits. `is_dense`: they use nearly all numbers up to the largest."""
+    firsts, seconds = [row[0] for row in rows], [row[1] for row in rows]
+    ids = {*firsts, *seconds}
+    if len(rows) > 2 and len(rows[0]) > 2 and ids <= {"0", "1"}:  # a matrix that is not square, or movements
+        return False, False
+    starts = {row[0]: row[1] for row in reversed(rows)}
+    if all(len(row) == 4 for row in rows) and len(starts) < len(rows) and set(starts.values()) == {"0"}:
+        return False, False  # each node at time 0, then later
+    if columns is None or len(rows) < 2:
+        return False, True
+    if columns[0] != "id":
+        is_grid = has_loops and all(node.endswith(("0", "5")) for node in ids) and len(ids) > 1
+        is_scattered = len(rows) > 3 and len(ids) > 1.7 * len(rows)
+        return not is_dense and (is_grid or is_scattered), True
+    known = set(firsts)
+    are_metres = len(set(seconds)) > 1 and 2 * sum(second in known for second in seconds) < len(rows)
+    is_counted = firsts in ([str(k + start) for k in range(len(rows))] for start in (0, 1))
+    if are_metres and is_counted:
+        return True, is_dense
+    return has_loops or (not is_dense and (are_metres or is_counted) and seconds[0] not in known), True
+
+
+def _odd_words(table: Table) -> UnclearFormat | None:
+    """Why rows of two words each may be no links: they are a program, a log or prose, or the first is titles."""
+    start = first_end(table)
+    rows = [row for row in table.rows if any(row.cells[1:])]
+    pairs = [row.cells[start : start + 2] for row in rows]
+    cells = [cell for pair in pairs for cell in pair]
+    others = set(cells[2:])
+    allowed = f"a first line with {_TITLES}; or --format edgelist"
+    are_words = all(len(cell) > 1 and not any(c.isdigit() for c in cell) for cell in cells)
+    is_code = 2 * sum(_KEYWORDS.fullmatch(pair[0]) is not None for pair in pairs) > len(pairs)
+    is_loose = len(set(cells)) == len(cells) and len(table.rows) > 1 and table.divider != "->"
+    if is_code or (are_words and is_loose and all(len(row.cells) <= 2 for row in rows)):
+        return _doubt(
+            table, rows[0], allowed, "no network format recognised: words, perhaps not links", "edgelist"
+        )
+    may_be_titles = pairs[0] == ["0", "1"] or all(re.fullmatch(r"\D{3,}", cell) for cell in pairs[0])
+    is_apart = not others & set(pairs[0]) and len(pairs) > 2 and len(others) <= len(pairs)
+    if may_be_titles and is_apart and table.divider in ",;\t|":
+        return _doubt(table, rows[0], allowed, "titles or a link", "edgelist")
+    return None

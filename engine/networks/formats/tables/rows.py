@@ -1,0 +1,225 @@
+"""From text to rows of cells: what divides the cells, quotes, comments, and links drawn with arrows.
+
+Where tabs, semicolons, bars or commas divide most lines, `csv` reads them and blanks belong to the cells. Otherwise blanks
+divide, and an id with blanks stands in double quotes, as in JSON.
+"""
+
+import csv
+import json
+import re
+from typing import NamedTuple
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.format import SAMPLE, Content
+from engine.networks.formats.tables.cells import is_name, number_in
+
+OUR_EDGE_LIST = "# edge list"
+"""The beginning of those that we write: every cell is an id, as it stands."""
+
+DATA = "{}"
+"""The cell that stands for the attributes which NetworkX writes in braces."""
+
+BLANK = " "
+MAX_LINE = 10_000
+
+_COMMENT = re.compile(r"(?:#+|%+|//)(?=\s|$)|[%]|//|#[/!-]")
+_SEP = re.compile(r'"?sep=(.)"?[,;\t]*', re.IGNORECASE)
+_DATA = re.compile(r"[\s,;|]\{(?:['\"]|\}$)")
+_ENCLOSED = re.compile(r'"[^"]*"|\([^()]*\)')
+_PAIR = re.compile(r"[(\[]([^()\[\]]*,[^()\[\]]*)[)\]],?")
+_ARROW = re.compile(r"<?[-=]{1,3}>|<-{1,3}|-{2,3}|[→←↔⇒⇔⟶—–]|\s-\s|(?<=^\w)-(?=\w$)|(?<=\d)-(?=\d+$)")
+_WEIGHT = re.compile(r"(.*\S)(?:: ?[\d.]+| \d*\.\d+)|(\d+) \d+")
+_SPECIAL = re.compile(r'[",;#(]')
+_DECIMAL = re.compile(r"[+-]?\d+,\d+°?")
+_FIELD = re.compile(
+    r'\s*(?:(?P<quoted>"(?:[^"\\]|\\.)*")|(?P<plain>\([^()"]*\)|[^\s,;"][^\s,;"]*))?\s*(?P<divider>[,;]?)'
+)
+
+
+class Row(NamedTuple):
+    """The cells of a line. `is_comment`: it begins as comments do, though it may be titles or a node such as #1."""
+
+    line: int
+    cells: list[str]
+    is_comment: bool = False
+
+
+class Rows(NamedTuple):
+    """All rows that say something, and what divides their cells."""
+
+    rows: list[Row]
+    divider: str
+
+
+def rows_in(content: Content) -> Rows:
+    """The rows of a text. Raises ScenarioError for broken quotes and endless lines."""
+    lines = content.text.split("\n")
+    if content.text.lstrip().startswith("[("):  # print(graph.edges)
+        lines = re.sub(r"\), *(?=\()", ")\n", content.text.strip()[1:].removesuffix("]")).split("\n")
+    declared = _SEP.fullmatch(lines[0].rstrip(BLANK))
+    if declared:
+        lines[0] = ""
+    _check_lengths(content, lines)
+    if content.text.startswith(OUR_EDGE_LIST):
+        return Rows(_by_blanks(content, lines, set()), BLANK)
+    said = [line.strip() for line in lines if line.strip() and not _is_comment(line)]
+    if said and not declared and all(map(_PAIR.fullmatch, said)):
+        lines = [line if _is_comment(line) else _unwrapped(line) for line in lines]
+    elif not declared and (drawn := _by_arrows(lines)):
+        return Rows(drawn, "->")
+    with_data = _cut_data(lines)
+    said = [line.strip(BLANK) for line in lines if line.strip() and not _is_comment(line)][:SAMPLE]
+    divider = declared[1] if declared else _divider(said)
+    if divider == "," and not declared and _has_decimal_commas(said):
+        lines, divider = [re.sub(r"(?<=\d),(?=\d)", ".", line) for line in lines], BLANK
+    if divider in (BLANK, '"'):
+        return Rows(_by_blanks(content, lines, with_data), BLANK)
+    return Rows(_by_divider(content, lines, divider, with_data), divider)
+
+
+def _check_lengths(content: Content, lines: list[str]) -> None:
+    """Only the rows of a matrix or an adjacency list are long, and there are several of them."""
+    if len(lines) > 3:
+        return
+    for number, line in enumerate(lines, 1):
+        if len(line) > MAX_LINE:
+            allowed = f"lines of at most {MAX_LINE:,} characters"
+            raise ScenarioError(f"{content.name}, line {number}", line[:30] + "…", allowed, "line too long")
+
+
+def _is_comment(line: str) -> bool:
+    return line.lstrip().startswith(("#", "%", "//"))
+
+
+def _unwrapped(line: str) -> str:
+    """`('a', 'b'),` as a line of CSV."""
+    inside = line.strip().removesuffix(",")[1:-1]
+    ends, brace, data = inside.partition("{")
+    return re.sub(r"'([^'\"]*)'", r'"\1"', ends) + brace + data
+
+
+def _cut_data(lines: list[str]) -> set[int]:
+    """Takes NetworkX's attributes off the lines; the numbers of the lines that had some."""
+    cut = set()
+    for k, line in enumerate(lines):
+        if line.rstrip().endswith("}") and (found := _DATA.search(line.rstrip())):
+            lines[k] = line[: found.start()].rstrip(" ,")
+            cut.add(k + 1)
+    return cut
+
+
+def _by_arrows(lines: list[str]) -> list[Row]:
+    """A row a link, if all lines are like `a -> b` or `a -- b -- c`; else none."""
+    rows, has_arrow = [], False
+    for number, line in enumerate(lines, 1):
+        if not line.strip() or _is_comment(line):
+            continue
+        body = line.partition(" # ")[0].strip().removesuffix(";")
+        ends = [end.strip() for end in _ARROW.split(body)]
+        weight = _WEIGHT.fullmatch(ends[-1][:200]) if len(ends) > 1 else None
+        if weight:
+            ends[-1] = weight[1] or weight[2]
+        ends = [end[1:-1] if end.startswith('"') and end.endswith('"') else end for end in ends]
+        if not all(is_name(end) and not re.search(r'[,\t"]', end) for end in ends):
+            return []
+        if len(ends) == 1:
+            if BLANK in ends[0] or "-" in ends[0][1:-1].lstrip("0123456789")[:1]:
+                return []
+            rows.append(Row(number, ends))
+        has_arrow = has_arrow or len(ends) > 1
+        rows += [Row(number, [*ends[k : k + 2], *([DATA] if weight else [])]) for k in range(len(ends) - 1)]
+    return rows if has_arrow else []
+
+
+def _divider(lines: list[str]) -> str:
+    """The first mark that divides most lines; captions above the table do not count."""
+    bare = [_ENCLOSED.sub("q", line).partition(" # ")[0] for line in lines]
+    best, most = BLANK, 0
+    for mark in "\t;|,":
+        has_mark = [mark in (line.removesuffix(";") if line.count(";") == 1 else line) for line in bare]
+        if True not in has_mark[:20]:
+            continue
+        start, count = has_mark.index(True), sum(has_mark)
+        others = sum(
+            len(line.split()) > 1 for line, has in zip(bare[start:], has_mark[start:], strict=True) if not has
+        )
+        if count > max(others, most) and (count > 1 or start == 0):
+            best, most = mark, count
+    # `1<tab>2 0.5`: numbers are divided by whatever is between them.
+    numbers = [line.split() for line in bare if BLANK in line.strip()]
+    if best == "\t" and numbers and all(number_in(cell) is not None for row in numbers for cell in row):
+        return BLANK
+    return best
+
+
+def _has_decimal_commas(lines: list[str]) -> bool:
+    """Whether the lines are like `barn 10,5 20,5`."""
+    return all(
+        all(_DECIMAL.fullmatch(word) for word in words if "," in word)
+        and (len(words) > 2 or (len(words) == 2 and all(number_in(word) is not None for word in words)))
+        for words in (line.split() for line in lines if "," in line)
+    )
+
+
+def _by_divider(content: Content, lines: list[str], divider: str, with_data: set[int]) -> list[Row]:
+    # A quote in a comment opens nothing.
+    lines = [line.replace('"', "") if _COMMENT.match(line.lstrip()) else line for line in lines]
+    try:
+        return _csv_rows(content, lines, divider, with_data, None)
+    except ScenarioError:  # some programs write \" for a quote, and people a blank after one
+        tidy = [re.sub(rf'" +(?={re.escape(divider)}|$)', '"', line) for line in lines]
+        return _csv_rows(content, tidy, divider, with_data, "\\")
+
+
+def _csv_rows(
+    content: Content, lines: list[str], divider: str, with_data: set[int], escape: str | None
+) -> list[Row]:
+    ended = (line + "\n" for line in lines)
+    reader = csv.reader(ended, delimiter=divider, skipinitialspace=True, strict=True, escapechar=escape)
+    rows, number = [], 1
+    try:
+        for row in reader:
+            cells = [_in_one_line(cell) if "\n" in cell else cell.strip() for cell in row]
+            if any(cell.strip("-:=") for cell in cells):  # neither empty nor a rule
+                data = [DATA] if number in with_data else []
+                rows.append(Row(number, cells + data, _is_comment(lines[number - 1])))
+            number = reader.line_num + 1
+    except csv.Error:
+        where, allowed = f"{content.name}, line {number}", 'text in double quotes, "" for a quote inside'
+        raise ScenarioError(where, lines[number - 1][:60], allowed, "broken quotes") from None
+    return rows
+
+
+def _in_one_line(cell: str) -> str:
+    return BLANK.join(cell.split())
+
+
+def _by_blanks(content: Content, lines: list[str], with_data: set[int]) -> list[Row]:
+    rows = []
+    for number, line in enumerate(lines, 1):
+        body, is_comment = line.strip(), _is_comment(line)
+        if is_comment or not _SPECIAL.search(body):
+            cells = body.split()
+        else:
+            cells = _fields(body, f"{content.name}, line {number}")
+        if cells:
+            rows.append(Row(number, cells + ([DATA] if number in with_data else []), is_comment))
+    return rows
+
+
+def _fields(body: str, where: str) -> list[str]:
+    """The fields of one line, up to a comment. `gateway #1` has none."""
+    cells: list[str] = []
+    at = 0
+    while at < len(body) and (body[at] != "#" or (len(cells) == 1 and body[at + 1 : at + 2].isdigit())):
+        found = _FIELD.match(body, at)
+        assert found is not None
+        try:
+            if found.end() == at:
+                raise ValueError("a quote that is not closed")
+            cells.append(str(json.loads(found["quoted"])) if found["quoted"] else found["plain"] or "")
+        except ValueError:
+            allowed = 'text in double quotes, \\" inside'
+            raise ScenarioError(where, body[at : at + 60], allowed, "broken quotes") from None
+        at = found.end()
+    return cells

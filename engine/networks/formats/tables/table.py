@@ -1,0 +1,258 @@
+"""The one reader for tables: it tells captions, titles, rows and totals apart, and notes what it leaves out."""
+
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from weakref import WeakKeyDictionary
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.format import Content
+from engine.networks.formats.tables.cells import TOTAL, degrees_in, from_cell, is_number, metres_in, number_in
+from engine.networks.formats.tables.rows import BLANK, DATA, OUR_EDGE_LIST, Row, rows_in
+from engine.networks.formats.tables.titles import columns_of, stem_of
+
+MOST_CAPTIONS = 20
+_PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
+_SYNTAX = re.compile(r"[*=<>{}$]")
+
+
+@dataclass
+class Table:
+    """Rows below their titles, if there are any.
+
+    `columns`: where id, name, x, y, z, latitude, longitude, source, target and time are, by the titles or by the user's
+    word. `notes`: what was left out. `is_ours`: an edge list that Ringcast wrote.
+    """
+
+    name: str
+    divider: str
+    rows: list[Row]
+    titles: list[str] = field(default_factory=list)
+    columns: dict[str, int] = field(default_factory=dict)
+    notes: list[str] = field(default_factory=list)
+    is_ours: bool = False
+
+    def has(self, *names: str) -> bool:
+        """Whether it has all these columns."""
+        return all(name in self.columns for name in names)
+
+    def where(self, row: Row) -> str:
+        """The place of a row, for errors."""
+        return f"{self.name}, line {row.line}"
+
+    def title(self, column: int) -> str:
+        """What messages call a column."""
+        return (self.titles[column][:40] if column < len(self.titles) else "") or f"column {column + 1}"
+
+    def cells(self, row: Row, columns: dict[str, int] | None = None) -> dict[str, str]:
+        """What a row says in each known column. Raises ScenarioError for too few or too many fields."""
+        columns = self.columns if columns is None else columns
+        needed = max(columns.values(), default=0) + 1
+        is_long = bool(self.titles) and any(cell not in ("", DATA) for cell in row.cells[len(self.titles) :])
+        if len(row.cells) < needed or is_long:
+            count = max(needed, len(self.titles))
+            allowed = f"{count} fields: {', '.join(map(self.title, range(count)))[:200]}"
+            allowed += "; quotes around a field with a comma or a blank" if is_long else ""
+            problem = "too many fields" if is_long else "too few fields"
+            raise ScenarioError(self.where(row), ", ".join(row.cells)[:60], allowed, problem)
+        return {name: row.cells[column] for name, column in columns.items()}
+
+    def left_out(self, used: Iterable[int]) -> list[str]:
+        """The note that names all columns but these, if there are any."""
+        filled = {k for row in self.rows for k, cell in enumerate(row.cells) if cell}
+        others = sorted(filled - set(used))
+        more = f" and {len(others) - 20:,} more" if len(others) > 20 else ""
+        return [f"columns left out: {', '.join(map(self.title, others[:20]))}{more}"] if others else []
+
+    def ids(self, cells: Iterable[str]) -> dict[str, str]:
+        """The id for each of these cells. `2.0` is 2, unless other ids have fractions."""
+        distinct = set(cells)
+        if self.is_ours:
+            return {cell: cell for cell in distinct}
+        floats = {cell: number_in(cell) for cell in distinct if "." in cell or "," in cell}
+        numbers = {cell: value for cell, value in floats.items() if value is not None}
+        is_whole = all(abs(value) < 1e15 and value.is_integer() for value in numbers.values())
+        whole = {cell: str(int(value)) for cell, value in numbers.items()} if is_whole else {}
+        return {cell: whole.get(cell) or from_cell(cell) for cell in distinct}
+
+
+_tables: WeakKeyDictionary[Content, Table] = WeakKeyDictionary()
+
+
+def table_of(content: Content) -> Table:
+    """The table in a file, read once for all formats. Raises ScenarioError."""
+    if content not in _tables:
+        _tables[content] = _read(content)
+    return _tables[content]
+
+
+def _read(content: Content) -> Table:
+    rows, divider = rows_in(content)
+    rows = _without_margins(rows)
+    said = [row for row in rows if not row.is_comment]
+    table = Table(content.name, divider, said, is_ours=content.text.startswith(OUR_EDGE_LIST))
+    if not table.is_ours and said:
+        _find_titles(table, rows)
+        _sort_out_comments(table, rows)
+        _cut_end(table)
+    if content.columns:
+        width = max((len(row.cells) for row in table.rows), default=0)
+        if len(content.columns) > width:
+            allowed = f"at most {width}, one for each column of {content.name}"
+            raise ScenarioError("columns", ",".join(content.columns), allowed, "too many columns")
+        table.columns = {name: k for k, name in enumerate(content.columns) if name != "-"}
+    return table
+
+
+def _without_margins(rows: list[Row]) -> list[Row]:
+    """Without the columns at the left and the right that are empty in all rows."""
+    filled = {k for row in rows if not row.is_comment for k, cell in enumerate(row.cells) if cell} or {0}
+    left, right = min(filled), max(filled) + 1
+    return [row if row.is_comment else Row(row.line, row.cells[left:right]) for row in rows]
+
+
+def _find_titles(table: Table, rows: list[Row]) -> None:
+    """Sets titles and columns, and leaves the rows below them."""
+    said = table.rows
+    for k, row in enumerate(said[:MOST_CAPTIONS]):
+        below = [other for other in rows[: 10 * MOST_CAPTIONS] if other.line > row.line] or said[k + 1 :]
+        if _are_known_titles(_with_units(row.cells, table.divider), below, table.divider, is_first=k == 0):
+            _take_titles(table, row.cells, said[:k], said[k + 1 :])
+            return
+    above = [row for row in rows if row.line < said[0].line]
+    if above:  # NumPy and SNAP write titles as a comment
+        first, *others = above[-1].cells
+        cells = [first.lstrip("#%/ "), *others]
+        if len(cells) == 1 or (not cells[0] and len(cells) > len(said[0].cells)):
+            cells = " ".join(cells).split()
+        if len(cells) == len(said[0].cells) and _are_known_titles(cells, said, table.divider, is_first=False):
+            _take_titles(table, cells, [], said)
+            return
+    for k, row in enumerate(said[:4]):
+        if _are_other_titles(row.cells, said[k + 1 :]):
+            _take_titles(table, row.cells, said[:k], said[k + 1 :])
+            return
+        if not _is_caption(row.cells, table.divider):
+            return
+
+
+def _with_units(cells: list[str], divider: str) -> list[str]:
+    """Blanks do not part `x` from `(m)`."""
+    titles: list[str] = []
+    for cell in cells:
+        if divider == BLANK and titles and re.fullmatch(r"[(\[][^\d]*[)\]]", cell):
+            titles[-1] += BLANK + cell
+        else:
+            titles.append(cell)
+    return titles
+
+
+def _are_known_titles(cells: list[str], below: list[Row], divider: str, is_first: bool) -> bool:
+    """Whether these words name the two ends of links or the two axes, and the next rows agree."""
+    columns = columns_of(cells)
+    pair = next((pair for pair in _PAIRS if set(pair) <= set(columns)), None)
+    if pair is None or any(_SYNTAX.search(cell) or cell.count("(") != cell.count(")") for cell in cells):
+        return False
+    at = [columns[name] for name in pair]
+    rows = [
+        row.cells for row in below[:50] if row.cells != cells and not re.fullmatch(r"\W+", row.cells[0][:2])
+    ]
+    complete = [row for row in rows if len(row) > max(at)]
+    if pair != _PAIRS[0]:  # nodes may be called x and y
+        is_placed = any(all(_is_measure(row[column]) for column in at) for row in complete)
+        return is_placed or (is_first and (pair != _PAIRS[1] or "id" in columns))
+    if not complete:
+        return is_first and len(cells) == 2
+    if stem := stem_of(cells[at[0]]):  # and node1 and node2
+        is_data = any(row[column].lower().startswith(stem) for row in complete for column in at)
+        return is_first and not is_data
+    if divider == BLANK and any(len(row) < len(cells) for row in rows[:2]):  # a sentence with "from" and "to"
+        return False
+    is_usual = [cells[column].lower() for column in at] == ["source", "target"]
+    return is_usual or not any(cells[column] in row for row in complete for column in at)
+
+
+def _is_measure(cell: str) -> bool:
+    return metres_in(cell) is not None or degrees_in(cell) is not None
+
+
+def _are_other_titles(cells: list[str], below: list[Row]) -> bool:
+    """Words above a column of numbers, or anything beside the empty title of pandas' index."""
+    rows = [row.cells for row in below if not TOTAL.fullmatch(row.cells[0])]
+    if not rows or len(cells) < 2 or len(rows[0]) != len(cells) or any(map(_SYNTAX.search, cells)):
+        return False
+    if not cells[0]:
+        return all(cells[1:]) and all(row[0] for row in rows)
+    if any(number_in(cell) is not None for cell in cells) or any(set(cells) & set(row) for row in rows):
+        return False
+    return any(
+        all(len(row) > column and number_in(row[column]) is not None for row in rows)
+        for column in range(min(len(cells), 3))
+    )
+
+
+def _is_caption(cells: list[str], divider: str) -> bool:
+    if any(map(_SYNTAX.search, cells)):
+        return False
+    return len(cells) > 2 and not is_number(cells[2]) if divider == BLANK else not any(cells[1:])
+
+
+def _take_titles(table: Table, cells: list[str], captions: Sequence[Row], rows: list[Row]) -> None:
+    titles = _with_units(cells, table.divider)
+    is_counted = all(row.cells[0] == str(k) or row.cells[0] == str(k + 1) for k, row in enumerate(rows))
+    if table.divider == BLANK and rows and is_counted and all(len(r.cells) == len(titles) + 1 for r in rows):
+        titles = ["", *titles]  # R and pandas print no title above their index
+    table.titles, table.columns = titles, columns_of(titles)
+    table.rows = [row for row in rows if row.cells != cells]
+    _note(table, "lines above the titles left out", captions)
+    _note(table, "repeated titles left out", [row for row in rows if row.cells == cells])
+
+
+def _sort_out_comments(table: Table, rows: list[Row]) -> None:
+    """Below titles a complete row such as `#1,10,5` is no comment. Other comments that look like rows get a note."""
+    width = len(table.titles or table.rows[0].cells)
+    kept = {row.line for row in table.rows}
+    start = next((row.line for row in rows if _with_units(row.cells, table.divider) == table.titles), None)
+    start = min(kept, default=0) if start is None else start
+    alike = [row for row in rows if row.is_comment and len(row.cells) == width and row.cells[0].strip("#%/")]
+    nodes = [row for row in alike if table.titles and row.line > start and re.match(r"#\S", row.cells[0])]
+    table.rows = sorted([*table.rows, *nodes], key=lambda row: row.line)
+    taken = {row.line for row in nodes}
+    others = [
+        row for row in alike if row.line not in taken and (row.line > start or row.cells[0][1].isdigit())
+    ]
+    _note(table, "comments that look like rows left out", others)
+    if not table.titles and table.divider != BLANK:
+        table.rows = [_without_comment(row) for row in table.rows]
+
+
+def _without_comment(row: Row) -> Row:
+    for k, cell in enumerate(row.cells):
+        if " # " in cell:
+            return Row(row.line, [*row.cells[:k], cell.partition(" # ")[0].strip()])
+    return row
+
+
+def _cut_end(table: Table) -> None:
+    """Leaves out totals and remarks below the table."""
+    cut: list[Row] = []
+    while len(table.rows) > 1 and len(cut) < 5:
+        cells = table.rows[-1].cells
+        first, *others = [cell for cell in cells if cell] or [""]
+        is_total = (
+            TOTAL.fullmatch(first) is not None
+            and all(number_in(cell) is not None or cell.startswith("=") for cell in others)
+            and not any(first in row.cells for row in table.rows[:-1])
+        )
+        is_remark = bool(table.titles) and not others and first.count(BLANK) >= (1 if len(cells) == 1 else 3)
+        if not (is_total or is_remark):
+            break
+        cut.insert(0, table.rows.pop())
+    _note(table, "totals or remarks below the table left out", cut)
+
+
+def _note(table: Table, what: str, rows: Sequence[Row]) -> None:
+    if rows:
+        text = "".join(c for c in " ".join(filter(None, rows[0].cells))[:40] if c.isprintable())
+        more = f" and {len(rows) - 1:,} more" if len(rows) > 1 else ""
+        table.notes.append(f'{what}: line {rows[0].line} ("{text}"){more}')
