@@ -25,7 +25,8 @@ LEFT_OUT = (
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
     "numpy/fft/",
     "numpy/lib/recfunctions", "numpy/ma/", "numpy/polynomial/", "numpy/random/", "numpy/testing/", "numpy/typing/",
-    "pydantic/mypy", "pydantic/v1/_hypothesis", "pydantic/v1/mypy", "starlette/testclient",
+    "pydantic/mypy", "pydantic/v1/_hypothesis", "pydantic/v1/mypy", "starlette/testclient", "_yaml/", "yaml/_yaml",
+    "yaml/cyaml",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
 REPLACED = {
@@ -81,6 +82,8 @@ def _left_out(name: str) -> bool:
 
 
 def _add(archive: zipfile.ZipFile, path: Path, name: str) -> None:
+    if name.endswith("-linux-gnu.so"):
+        raise RuntimeError(f"{name} does not run in a browser: its package has no wheel for browsers")
     if path.suffix != ".py":
         archive.write(path, name)
         return

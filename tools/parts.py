@@ -24,6 +24,8 @@ PAGE_LOCK = "requirements-page.lock"
 PYODIDE_PYTHON = "3.14"
 """The one in the npm package `pyodide`, and the platform of its wheels."""
 PYODIDE_PLATFORM = "pyemscripten_2026_0_wasm32"
+SECOND_PLATFORM = "manylinux2014_x86_64"
+"""PyYAML has no wheel for browsers, but works without its compiled part, which tools/pack_page.py leaves out."""
 
 
 def npm_options(*, tools: bool) -> Command:
@@ -39,7 +41,8 @@ def page(node: Path) -> Command:
 
 def browser_wheels(python: Path, wheels: Path) -> Command:
     """Downloads the Python packages of the page that needs no server."""
-    target = [f"--platform={PYODIDE_PLATFORM}", f"--python-version={PYODIDE_PYTHON}", "--only-binary=:all:"]
+    platforms = [f"--platform={PYODIDE_PLATFORM}", f"--platform={SECOND_PLATFORM}"]  # pip prefers the first
+    target = [*platforms, f"--python-version={PYODIDE_PYTHON}", "--only-binary=:all:"]
     locked = ["--no-deps", "--require-hashes", "-r", PAGE_LOCK]
     return [python, "-m", "pip", "download", *target, *locked, "-d", wheels]
 
