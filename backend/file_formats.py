@@ -8,12 +8,14 @@ from pydantic import BaseModel, Field
 
 from backend.errors import ErrorBody, Problem
 from engine.core.errors import ScenarioError
-from engine.mobility.formats.format import Format as MovementFormat
+from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
+from engine.networks.formats.registry import FORMATS
+from engine.networks.formats.tables.table import table_of
 from engine.scenario.read_file import all_formats
 
 LINES, LINE_LENGTH = 8, 200
-COLUMNS, CELL_LENGTH = 40, 40
+ROWS, COLUMNS, CELL_LENGTH = 3, 40, 40
 
 
 class NetworkFormat(BaseModel):
@@ -58,14 +60,16 @@ class RefusedFile(Exception):
 
 def listed() -> list[NetworkFormat]:
     """All formats that are read."""
+    writable = {form.name for form in FORMATS if form.write is not None}
+    of_movements = {form.choice for form in MOVEMENT_FORMATS}
     return [
         NetworkFormat(
-            name=form.choice if isinstance(form, MovementFormat) else form.name,
+            name=form.name,
             title=form.title,
-            writable=not isinstance(form, MovementFormat) and form.write is not None,
+            writable=form.name in writable,
             extensions=list(form.extensions),
             has_columns=form.has_columns,
-            moves=isinstance(form, MovementFormat),
+            moves=form.name in of_movements,
         )
         for form in all_formats()
     ]
@@ -78,7 +82,17 @@ def preview(data: bytes, filename: str, max_size: int, candidates: list[str]) ->
         content = Content(data, shown_name(filename), max_size)
         lines = islice(io.StringIO(content.text, newline=None), LINES)
         found.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]
+        found.first_rows = _first_rows(content)
     return found
+
+
+def _first_rows(content: Content) -> list[list[str]]:
+    """The titles and the rows below them, as the reader of tables divides them. Raises ScenarioError."""
+    if content.is_xml or content.text.lstrip().startswith("{"):
+        return []
+    table = table_of(content.sample)
+    rows = [table.titles] * bool(table.titles) + [row.cells for row in table.rows[:ROWS]]
+    return [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]
 
 
 def _shortened(text: str, length: int) -> str:

@@ -264,6 +264,17 @@ def test_a_node_leaves_when_its_file_says(
     assert "range" not in err
 
 
+def test_each_file_of_a_run_gets_its_columns(call: Call, pair: str, tmp_path: Path) -> None:
+    (tmp_path / "places.csv").write_text("0,0,a\n25,0,b\n")
+    (tmp_path / "walk.csv").write_text("b,25,0,30\nb,400,0,40\n")
+    code, out, err = call(
+        *("run", pair, "--columns", "id,x,y,time", "--columns", "x,y,id"),
+        *("--topology", str(tmp_path / "places.csv"), "--mobility", str(tmp_path / "walk.csv")),
+    )
+    assert code == 0, err
+    assert [list(p["delivered"]) for p in json.loads(out)["publications"]] == [["b"], []]
+
+
 def test_protocols_and_schemas(call: Call) -> None:
     assert "psvr: " in call("protocols")[1]
     assert [p["name"] for p in json.loads(call("protocols", "--json")[1])] == list(protocols())

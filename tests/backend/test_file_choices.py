@@ -66,3 +66,27 @@ def test_a_preview_is_short_and_printable(server):
         ]
         == []
     )
+
+
+def test_the_columns_of_a_table_can_be_named(server):
+    data = b"Ost;Ding;Nord\n0;barn;0\n10;well;5\n"
+    response = server.http.post("/api/networks", content=data)
+    assert response.json()["preview"]["first_rows"][:2] == [["Ost", "Ding", "Nord"], ["0", "barn", "0"]]
+    found = server.http.post("/api/networks?columns=x,id,y", content=data).json()
+    assert [(node["id"], node["x"], node["y"]) for node in found["topology"]["nodes"]] == [
+        ("barn", 0, 0),
+        ("well", 10, 5),
+    ]
+    assert (
+        "longitude" in refused(server.http.post("/api/networks?columns=x,id,w", content=data), 422)["allowed"]
+    )
+    walk = movements(server, b"a,0,1,2\na,5,3,4\n", columns=["id", "time", "x", "y"]).json()
+    assert walk["mobility"]["paths"] == {"a": [[0, 1, 2], [5, 3, 4]]}
+
+
+def test_the_format_of_a_network_file_can_be_named(server):
+    response = server.http.post("/api/networks", content=BOTH_SIZES)
+    refused(response, 422)
+    assert {"bonnmotion", "bonnmotion-3d"} <= set(response.json()["preview"]["candidates"])
+    found = server.http.post("/api/networks?format=bonnmotion-3d", content=BOTH_SIZES).json()
+    assert found["mobility"]["paths"]["0"][1] == [5, 30, 40]

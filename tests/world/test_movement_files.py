@@ -214,3 +214,75 @@ def test_a_broken_simulation_names_the_mote() -> None:
     with pytest.raises(ScenarioError, match="not a number") as caught:
         read_network_file(CSC.replace('y="2"', 'y="two"').encode(), "x")
     assert caught.value.path == "x, mote 2, y"
+
+
+WALK = {"b": ((0, 20, 0), (10, 20, 0), (20, 40.5, 8)), "a": ((0, 0, 0), (20, 1, 2))}
+
+
+@pytest.mark.parametrize(
+    ("text", "columns"),
+    [
+        ("time,id,x,y\n0,a,0,0\n10,b,20,0\n20,a,1,2\n20,b,40.5,8\n", ()),
+        ("sep=;\nA walk\nNode;X (m);Y (m);Time (s)\nb;40,5;8;20\nb;20;0;10\n\na;0;0;0\na;1;2;20\n", ()),
+        (
+            "t [ms]\tsensor\tx_cm\ty_cm\n0\ta\t0\t0\n1e4\tb\t2000\t0\n2e4\ta\t100\t200\n2e4\tb\t4050\t800\n",
+            (),
+        ),
+        ("time,id,x,y\n9:59:50,a,0,0\n10:00:00,b,20,0\n10:00:10,a,1,2\n10:00:10,b,40.5,8\n", ()),
+        ("time,id,x,y\n1700000000,a,0,0\n1700000010,b,20,0\n1700000020,a,1,2\n1700000020,b,40.5,8\n", ()),
+        (
+            "timestamp,id,x,y\n2024-02-29T23:59:50Z,a,0,0\n2024-03-01T01:00:00+01:00,b,20,0\n"
+            "2024-03-01 00:00:10,a,1,2\n2024-03-01 00:00:10,b,40.5,8\n",
+            (),
+        ),
+        ("a 7 0 0 0\nb 7 10 20 0\na 7 20 1 2\nb 7 20 40.5 8\n", ("id", "-", "time", "x", "y")),
+    ],
+)
+def test_a_table_of_movements_in_many_dialects(text, columns):
+    assert read_movements(text.encode(), columns=columns).mobility.paths == WALK
+    assert read_movements(text.encode(), "walk.csv", ["b", "c", "a"], columns=columns).mobility.paths == WALK
+    assert open_file(text.encode(), "walk.csv", columns=columns).mobility.paths == WALK
+
+
+def test_a_table_names_nodes_by_id_or_counts_them():
+    data = b"time,id,x,y,speed\n0,1,5,5,0\n9,1.0,6,6,1\n0,0,7,7,0\n9,0,,,\n"
+    assert set(read_movements(data, "x", ["2", "1", "0"]).mobility.paths) == {"0", "1"}
+    found = read_movements(data, "x", ["a", "b"])
+    assert found.mobility.paths == {"a": ((0, 7, 7),), "b": ((0, 5, 5), (9, 6, 6))}
+    assert found.notes[1:] == ("rows without a place left out: 1", "columns left out: speed")
+    with pytest.raises(ScenarioError, match=r"line 3: unknown node.*did you mean 'barn'"):
+        read_movements(b"time,id,x,y\n0,barn,1,1\n5,barm,2,2\n", "x", ["barn", "well"])
+
+
+def test_the_only_other_column_holds_the_ids():
+    assert set(read_movements(b"time,bus,x,y\n0,M4,1,1\n5,M4,2,2\n").mobility.paths) == {"M4"}
+
+
+def test_a_table_may_list_many_nodes_before_one_moves():
+    rows = [f"{t},n{k},{k},{t}" for t in (0, 5) for k in range(1_100)]
+    assert open_file("\n".join(["time,id,x,y", *rows]).encode()).mobility.paths["n7"] == (
+        (0, 7, 0),
+        (5, 7, 5),
+    )
+
+
+def test_a_table_in_degrees_becomes_metres():
+    (_, x, y), (_, to_x, to_y) = read_movements(b"t,id,lat,lon\n0,a,48,11\n60,a,48.001,11\n").mobility.paths[
+        "a"
+    ]
+    assert (to_x - x, to_y - y) == pytest.approx((0, -111.2), abs=0.3)
+
+
+def test_titles_in_a_comment_leave_a_cooja_file_what_it_is():
+    data = b"#node time(s) x y\n0 0.0 1 1\n1 0.0 5 5\n0 2.5 3 3\n"
+    assert read_movements(data).mobility.jumps
+    assert open_file(data).mobility.jumps
+
+
+def test_time_first_or_mote_first_is_settled_by_the_extension_or_asked():
+    data = b"0 0 10 10\n0 1 50 10\n5 0 20 10\n5 1 50 30\n"
+    with pytest.raises(UnclearFormat) as caught:
+        read_movements(data, "walk.txt")
+    assert caught.value.candidates == ("cooja-movements", "movement-table")
+    assert set(read_movements(data, "walk.dat").mobility.paths) == {"0", "5"}
+    assert set(read_movements(data, "walk.csv").mobility.paths) == {"0", "1"}

@@ -1,7 +1,7 @@
 """BonnMotion's `.movements`: a line a node, with time, x and y of every place, and a height in three dimensions.
 
 BonnMotion begins a file of three dimensions with #3D. Files for OMNeT++ lack that line, so the times must tell how many
-numbers a place has. Where they do not, the format with heights is a second candidate.
+numbers a place has. Where they do not, the user chooses.
 
 Source: Aschenbruck et al.: BonnMotion, a Mobility Scenario Generation and Analysis Tool (2010).
 """
@@ -12,8 +12,8 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.draft import Draft, Stop, number
 from engine.mobility.formats.format import Format, lines_of
-from engine.networks.formats.format import Content
-from engine.networks.formats.table import is_number
+from engine.networks.formats.format import Content, UnclearFormat
+from engine.networks.formats.tables.cells import is_number
 
 FLAT, HIGH = 3, 4
 """Numbers a place."""
@@ -64,14 +64,19 @@ def _recognises(content: Content) -> bool:
 
 
 def _is_certain(content: Content) -> bool:
+    """Raises UnclearFormat if both sizes fit equally well: the nodes begin at the same places, but move differently."""
     lines = _numbers(content)
-    return any(_are_paths(content, lines, size) for size in _sizes(content, lines)[:1])
+    sizes = [size for size in _sizes(content, lines) if _are_paths(content, lines, size)]
+    if len(sizes) == 2:
+        allowed = "--format bonnmotion for time, x, y; or --format bonnmotion-3d for time, x, y, z"
+        problem = "ambiguous: BonnMotion with or without heights"
+        candidates = (BONNMOTION.name, BONNMOTION_3D.name)
+        raise UnclearFormat(content.name, content.text.strip()[:40], allowed, problem, candidates)
+    return bool(sizes)
 
 
-def _may_have_heights(content: Content) -> bool:
-    """Both sizes fit equally well."""
-    lines = _numbers(content)
-    return len(_sizes(content, lines)) == 2 and _are_paths(content, lines, HIGH)
+def _only_by_choice(content: Content) -> bool:
+    return False
 
 
 def _read(content: Content, draft: Draft) -> None:
@@ -107,8 +112,8 @@ BONNMOTION = Format("bonnmotion", "BonnMotion (.movements)", _recognises, _is_ce
 BONNMOTION_3D = Format(
     "bonnmotion-3d",
     "BonnMotion with heights (time, x, y, z)",
-    _may_have_heights,
-    _may_have_heights,
+    _only_by_choice,
+    _only_by_choice,
     _read_with_heights,
     (".movements",),
 )

@@ -12,7 +12,7 @@ from engine.core.errors import ScenarioError
 from engine.mobility.formats.draft import Draft, Stop, number
 from engine.mobility.formats.format import Format, lines_of
 from engine.networks.formats.format import Content
-from engine.networks.formats.table import is_number
+from engine.networks.formats.tables.cells import is_number
 
 FIELDS = (4, 5)
 """Some files add a height, which the plugin ignores."""

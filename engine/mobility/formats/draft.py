@@ -13,10 +13,11 @@ from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_COORDINATE, MAX_NODES, MAX_TIME_S
+from engine.documents.wording import one_of
 from engine.mobility.trace import Trace
 from engine.networks.formats import draft as network_draft
 from engine.networks.formats.draft import NetworkFile
-from engine.networks.formats.table import is_number
+from engine.networks.formats.tables.cells import is_number
 
 
 class Stop(NamedTuple):
@@ -61,6 +62,20 @@ class Draft:
             allowed = f"0 to {len(self.nodes) - 1}, for the network has {len(self.nodes):,} nodes; or a larger network"
             raise ScenarioError(where, cell, allowed, "unknown node")
         return number
+
+    def named(self, ids: Sequence[str], wheres: Sequence[str]) -> list[int]:
+        """The number for each id. They are the ids of the given network, else its numbers."""
+        if self.nodes is None:
+            self.names = dict(enumerate(dict.fromkeys(ids)))
+        numbers = {node: k for k, node in enumerate(self.nodes or self.names.values())}
+        if all(node in numbers for node in ids):
+            return [numbers[node] for node in ids]
+        # Some ids of the network beside unknown ones are a mistake, unless the file counts from 0.
+        if all(node.isdigit() for node in ids) and ("0" in ids or not any(node in numbers for node in ids)):
+            self.notes.append("the ids are not those of the network: 0 was read as its first node, and so on")
+            return [self.node(node, where) for node, where in zip(ids, wheres, strict=True)]
+        node, where = next(pair for pair in zip(ids, wheres, strict=True) if pair[0] not in numbers)
+        raise ScenarioError(where, node[:60], one_of(node, list(numbers)), "unknown node")
 
     def stop(self, node: int, stop: Stop, where: str) -> None:
         """The node's next place."""

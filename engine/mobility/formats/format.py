@@ -10,7 +10,8 @@ from engine.networks.formats.format import Content
 class Format(NamedTuple):
     """A format of movement files. `name`: for programs, `title`: for people. `read` raises ScenarioError.
 
-    recognises: among movement files; is_certain: also where the file might be a network, by its first lines.
+    recognises: among movement files; is_certain: also where the file might be a network, by its first lines. It raises
+    UnclearFormat if the file has two meanings in this format.
     extensions: the usual ones, such as ".dat"; has_columns: a table, whose columns a user may name.
     """
 

@@ -1,7 +1,6 @@
 """The formats of movement files. A new one is a file beside this one, and a name here."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
@@ -11,9 +10,10 @@ from engine.mobility.formats.cooja import COOJA
 from engine.mobility.formats.draft import Draft, MovementFile
 from engine.mobility.formats.format import Format
 from engine.mobility.formats.ns2 import NS2
+from engine.mobility.formats.table import TABLE
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 
-FORMATS: tuple[Format, ...] = (NS2, COOJA, BONNMOTION, BONNMOTION_3D)
+FORMATS: tuple[Format, ...] = (NS2, COOJA, BONNMOTION, BONNMOTION_3D, TABLE)
 
 
 def read_movements(
@@ -79,17 +79,10 @@ def _agreed(forms: list[Format], content: Content, nodes: Sequence[str] | None) 
     return first
 
 
-def movements_in(content: Content) -> MovementFile | None:
-    """The movements in a file that may as well be a network, which gives None. Raises ScenarioError."""
-    form = next((form for form in FORMATS if form.is_certain(content.sample)), None)
-    if form is None:
-        return None
-    found = _read(form, content, None)
-    note = f"this is a movement file, {form.title}: its nodes begin at their first places"
-    return replace(found, network=replace(found.network, notes=(note, *found.network.notes)))
-
-
 def _read(form: Format, content: Content, nodes: Sequence[str] | None) -> MovementFile:
     draft = Draft(nodes)
+    draft.notes += content.notes
+    if len(content.sheets) > 1:
+        draft.notes.append(f"sheets after the first left out: {len(content.sheets) - 1:,}")
     form.read(content, draft)
     return draft.finish(form.name, content.name)
