@@ -9,7 +9,6 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import NodeSpec
 from engine.networks.formats.draft import NetworkFile
-from engine.networks.formats.yaml_subset import parse_yaml
 from engine.scenario.read_file import open_file, read_network_file
 
 
@@ -32,7 +31,11 @@ def test_gexf_has_labels_and_places() -> None:
     found = read(GEXF)
     assert (found.format, found.topology.links) == ("gexf", (("a", "b"), ("b", "d")))
     assert found.topology.nodes[0] == NodeSpec(id="a", name="Anna", x=1, y=-2)
-    assert found.notes == ("nodes added that only links name: 1", "repeated links merged: 1")
+    assert found.notes == (
+        "attributes of links left out: weight",
+        "nodes added that only links name: 1",
+        "repeated links merged: 1",
+    )
     values = '<attvalues><attvalue for="0" value="50"/><attvalue for="1" value="{}"/></attvalues>'
     nodes = "".join(f'<node id="{node}">{values.format(k)}</node>' for k, node in enumerate("abcd"))
     start, end = GEXF.index("<nodes>"), GEXF.index("</nodes>")
@@ -173,30 +176,6 @@ def test_otns_counts_in_tenths_of_a_metre() -> None:
     assert caught.value.path == "x, nodes[1].pos"
 
 
-def test_yaml_as_topology_files_use_it() -> None:
-    text = """
-a: 'x: #1'
-"b c":
-- 1.5
-- - true
-  - ~
-- k: [1, {v: "2"}, []]
-  text: |
-    any: [thing
-  url: http://here:80/
-end:
-"""
-    assert parse_yaml(text, "x") == {
-        "a": "x: #1",
-        "b c": [1.5, [True, None], {"k": [1, {"v": "2"}, []], "text": None, "url": "http://here:80/"}],
-        "end": None,
-    }
-    for broken in ("a: [1", "a: 1\n  b: 2", "a: {b}", "a: 1 ]", "- 1\nb", "a: " + "[" * 99, "- " * 99 + "1"):
-        with pytest.raises(ScenarioError) as caught:
-            parse_yaml(broken, "x")
-        assert caught.value.path.startswith("x, line ")
-
-
 @pytest.mark.parametrize(
     ("text", "nodes"),
     [
@@ -251,8 +230,6 @@ def test_movement_files_are_recognised_where_a_network_is_expected() -> None:
 @pytest.mark.parametrize(
     ("text", "name"),
     [
-        ("strict graph G {\n a -- b\n}", "Graphviz"),
-        ("digraph {a->b}", "Graphviz"),
         ("nodedef>name VARCHAR\na\n", "GDF"),
         ("dl n = 3\n", "UCINET"),
         ("%%MatrixMarket matrix coordinate\n1 2\n", "Matrix Market"),

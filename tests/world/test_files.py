@@ -185,7 +185,10 @@ def test_netjson_and_gephi_quirks() -> None:
         ],
     }
     found = read_network_file(json.dumps(netjson).encode())
-    assert (found.format, found.notes) == ("netjson", ("repeated links merged: 1",))
+    assert (found.format, found.notes) == (
+        "netjson",
+        ("attributes of links left out: cost", "repeated links merged: 1"),
+    )
     assert (found.topology.nodes[0].name, found.topology.nodes[0].x) == ("gw", 1)
     graphml = b"""<?xml version="1.0" encoding="ISO-8859-1"?>
         <graphml xmlns="http://graphml.graphdrawing.org/xmlns"><key attr.name="Label" id="d0" for="node"/>
@@ -283,7 +286,7 @@ HOSTILE: list[tuple[bytes, str, str]] = [
     (b"graph [ node [ id 1 ]\n node [ id 1 ] ]", "x, line 2", "differ"),
     (b"graph [ node [ id " + b"1" * 5000 + b" ] ]", "x, line 1", "40 characters"),
     (b"0.0 12.5 3.5 8.0 14.2\n", "x, line 1", "two ids"),
-    (b"*Vertices 2\n*Matrix\n0 1\n1 0\n", "x, line 2", "*Edges"),
+    (b"*Vertices 2\n*Events\nTI 1\n", "x, line 2", "*Edges"),
     (b"a b\nThis is prose, is it not\n", "x, line 2", "two ids"),
     (b"nothing\nhere\n", "x, line 1", "GraphML"),
     (b'a "b\n', "x, line 1", "double quotes"),

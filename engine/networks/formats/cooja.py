@@ -6,9 +6,9 @@ Links follow from the range of a unit disk, or are listed with the share of fram
 from typing import Any
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.attributes import number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
-from engine.networks.formats.table import is_number
 from engine.networks.formats.xml_reader import elements, local_name
 
 _AXES = ("x", "y", "z")
@@ -55,9 +55,11 @@ def _position(mote: Any, texts: dict[str, str], where: str) -> list[float]:
 
 def _number(text: str | None, where: str) -> float:
     cell = (text or "").strip()
-    if not is_number(cell):
+    if number_in(cell) is None:
         raise ScenarioError(where, cell[:60], "metres, such as 12.5", "not a number")
     return float(cell)
 
 
-COOJA = Format("cooja", "Cooja simulation (.csc)", lambda content: content.root == "simconf", _read)
+COOJA = Format(
+    "cooja", "Cooja simulation (.csc)", lambda content: content.root == "simconf", _read, extensions=(".csc",)
+)

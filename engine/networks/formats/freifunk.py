@@ -16,7 +16,7 @@ _MADE_UP = re.compile(r"ic-\d+", re.ASCII)
 
 def _recognises(content: Content) -> bool:
     tree = content.json
-    if not isinstance(tree, dict):
+    if not isinstance(tree, dict) or "kind" in tree:
         return False
     nodes, links = tree.get("nodes"), tree.get("links")
     if isinstance(nodes, dict):
@@ -45,11 +45,11 @@ def _read(content: Content) -> NetworkFile:
         made_up += found
         return found
 
-    found = read_graph(content, "freifunk", draft, in_degrees=True, is_left_out=is_made_up)
+    found = read_graph(content, "freifunk", draft, is_map_data=True, is_left_out=is_made_up)
     if not made_up:
         return found
     note = f"{made_up} links to made-up nodes (ic-…) that join separate segments were left out"
     return replace(found, notes=(note, *found.notes))
 
 
-FREIFUNK = Format("freifunk", "Freifunk map data", _recognises, _read)
+FREIFUNK = Format("freifunk", "Freifunk map data", _recognises, _read, extensions=(".json",))

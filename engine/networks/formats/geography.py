@@ -1,12 +1,19 @@
 """Latitude and longitude in network files: where they stand, and how they become a flat drawing."""
 
 import math
+import re
 from collections.abc import Mapping, Sequence
+from itertools import pairwise
 from typing import Any, TypeAlias
+
+from engine.documents.limits import MAX_COORDINATE
 
 LATITUDE = ("latitude", "lat")
 LONGITUDE = ("longitude", "lon", "lng", "long")
 EARTH_M = 6_371_009.0
+DEGREE_M = EARTH_M * math.pi / 180
+POLAR = 75
+"""Degrees of latitude beyond which places around a pole are drawn as seen from above it."""
 CELLS_PER_NODE = 4
 LEAST_SHARE = 0.25
 """Of the places, those with a cell of their own where a true map can be read."""
@@ -14,37 +21,69 @@ LEAST_SHARE = 0.25
 Place: TypeAlias = tuple[float, float]
 """Latitude and longitude in degrees."""
 
+_DEGREES = re.compile(r"\s*+([+-]?[\d.,]{1,40}+(?:e[+-]?\d{1,3})?)\s*+°?\s*+([NESW]?)\s*+", re.IGNORECASE)
+
 
 def place_in(fields: Mapping[str, Any]) -> Place | None:
     """The place in these fields, whatever they call it; None: none that is one. Many programs write 0, 0 for unknown."""
     found = {key.lower(): value for key, value in fields.items()}
     latitude = next((found[key] for key in LATITUDE if key in found), None)
     longitude = next((found[key] for key in LONGITUDE if key in found), None)
-    place = _degrees(latitude, 90), _degrees(longitude, 180)
-    return (place[0], place[1]) if None not in place and place != (0, 0) else None  # type: ignore[return-value]
+    north, east = _degrees(latitude, "NS"), _degrees(longitude, "EW")
+    if north is None or east is None or (north, east) == (0, 0):
+        return None
+    # Maps of the Pacific count longitudes from 0 to 360.
+    return (north, east - 360 if east > 180 else east) if abs(north) <= 90 and -180 <= east <= 360 else None
 
 
-def _degrees(value: object, most: float) -> float | None:
+def _degrees(value: object, sides: str) -> float | None:
+    """A number, or text such as `48.1`, `48,1°` or `16.8 S`; `sides`: the letters for plus and minus."""
     if isinstance(value, str):
+        found = _DEGREES.fullmatch(value)
+        if found is None or found[2].upper() not in sides:
+            return None
         try:
-            value = float(value)
+            number = float(found[1].replace(",", "."))
         except ValueError:
             return None
-    if isinstance(value, bool) or not isinstance(value, int | float) or not abs(value) <= most:
+        return -abs(number) if found[2].upper() == sides[1] else number
+    if isinstance(value, bool) or not isinstance(value, int | float) or not abs(value) <= 360:
         return None
     return float(value)
 
 
 def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
-    """Metres from the middle of the places, to the east and to the south."""
-    latitudes, longitudes = zip(*places, strict=True)
+    """Metres from the middle of the places, to the east and to the south.
+
+    Places that span more than half the globe are drawn smaller, to fit into the limit of coordinates.
+    """
+    latitudes = [latitude for latitude, _ in places]
+    longitudes = _without_date_line([longitude for _, longitude in places])
+    if max(longitudes) - min(longitudes) > 90 and (min(latitudes) > POLAR or max(latitudes) < -POLAR):
+        return [_from_pole(place) for place in places]
     middle = (min(latitudes) + max(latitudes)) / 2, (min(longitudes) + max(longitudes)) / 2
-    degree = EARTH_M * math.pi / 180
     shrink = math.cos(math.radians(middle[0]))
-    return [
-        (round((lon - middle[1]) * degree * shrink, 1), round((middle[0] - lat) * degree, 1))
-        for lat, lon in places
+    points = [
+        ((lon - middle[1]) * DEGREE_M * shrink, (middle[0] - lat) * DEGREE_M)
+        for lat, lon in zip(latitudes, longitudes, strict=True)
     ]
+    scale = MAX_COORDINATE / max(MAX_COORDINATE, *(abs(value) for point in points for value in point))
+    return [(round(x * scale, 1), round(y * scale, 1)) for x, y in points]
+
+
+def _without_date_line(longitudes: list[float]) -> list[float]:
+    """Counts on past 180 where the places lie closer together across the date line than across Greenwich."""
+    ordered = sorted(longitudes)
+    gap, west = max(((b - a, b) for a, b in pairwise(ordered)), default=(0.0, 0.0))
+    if gap <= 180:
+        return longitudes
+    return [longitude + 360 if longitude < west else longitude for longitude in longitudes]
+
+
+def _from_pole(place: Place) -> tuple[float, float]:
+    """The azimuthal equidistant projection around the nearer pole, where meridians meet."""
+    radius, angle = (90 - abs(place[0])) * DEGREE_M, math.radians(place[1])
+    return round(radius * math.sin(angle), 1), round(math.copysign(radius, place[0]) * math.cos(angle), 1)
 
 
 def is_legible(points: Sequence[tuple[float, float]]) -> bool:

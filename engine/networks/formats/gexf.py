@@ -2,47 +2,65 @@
 
 from typing import Any
 
+from engine.networks.formats.attributes import Unused, point_in, position_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
-from engine.networks.formats.table import is_number
 from engine.networks.formats.xml_reader import elements, local_name
+
+_TIMES = ("start", "end", "timestamp", "timestamps", "intervals")
 
 
 def _read(content: Content) -> NetworkFile:
-    """Directions, weights and times are ignored."""
-    draft = Draft()
-    titles: dict[str, str] = {}
+    draft, unused = Draft(), Unused()
+    titles: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # each class counts its ids anew
     edges: list[tuple[str, str | None, str | None]] = []
     for tag, element in elements(content, "gexf", "GEXF"):
-        if tag == "attribute":
-            titles[element.get("id", "")] = element.get("title", "").lower()
-        elif tag == "node":
-            _read_node(draft, element, titles, f"{content.name}, node {len(draft.ids) + 1:,}")
-            element.clear()
-        elif tag == "edge":
-            edges.append(
-                (f"{content.name}, edge {len(edges) + 1:,}", element.get("source"), element.get("target"))
-            )
+        if tag == "attributes":
+            names = {part.get("id", ""): part.get("title", "").lower() for part in element}
+            titles.setdefault(element.get("class", "node"), {}).update(names)
+        elif tag == "graph":
+            unused.is_directed |= element.get("defaultedgetype") == "directed"
+        elif tag in titles:
+            values = _values(element, titles[tag])
+            if any(key in element.attrib for key in _TIMES) or _child(element, "spells") is not None:
+                unused.part("the times at which nodes and links exist")
+            if tag == "node":
+                _read_node(draft, element, values, f"{content.name}, node {len(draft.ids) + 1:,}", unused)
+            else:
+                where = f"{content.name}, edge {len(edges) + 1:,}"
+                edges.append((where, element.get("source"), element.get("target")))
+                unused.is_directed |= element.get("type") == "directed"
+                unused.link({"weight": element.get("weight", 1), **values}, ("networkx_key",))
             element.clear()
     for where, source, target in edges:
         draft.link(draft.end(source, f"{where}, source"), draft.end(target, f"{where}, target"), where)
+    draft.notes += unused.notes()
     return draft.finish("gexf", content.name)
 
 
-def _read_node(draft: Draft, node: Any, titles: dict[str, str], where: str) -> None:
+def _child(element: Any, tag: str) -> Any:
+    return next((part for part in element if local_name(part.tag) == tag), None)
+
+
+def _values(element: Any, titles: dict[str, str]) -> dict[str, str]:
+    """The attributes of a node or edge, by their titles."""
     values: dict[str, str] = {}
-    position: list[float] = []
-    for part in node.iter():
-        tag = local_name(part.tag)
-        if tag == "attvalue":
+    for part in element.iter():
+        if local_name(part.tag) == "attvalue":
             key = part.get("for", part.get("id", ""))
             values[titles.get(key, key)] = part.get("value", "")
-        elif tag == "position":
-            x, y = part.get("x", ""), part.get("y", "")
-            if is_number(x) and is_number(y):
-                position = [float(x), -float(y)]  # in Gephi y grows upwards
-    draft.node(node.get("id"), where, node.get("label"), position, place_in(values))
+    return values
 
 
-GEXF = Format("gexf", "GEXF (Gephi)", lambda content: content.root == "gexf", _read)
+def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unused: Unused) -> None:
+    drawn = _child(node, "position")
+    position, used = position_in(values)
+    if drawn is not None and (point := point_in(dict(drawn.attrib))):
+        position, used = [point[0], -point[1]], ()  # in Gephi y grows upwards
+    place = place_in(values)
+    draft.node(node.get("id"), where, node.get("label"), position, place)
+    unused.node(values, used, has_place=place is not None)
+
+
+GEXF = Format("gexf", "GEXF (Gephi)", lambda content: content.root == "gexf", _read, extensions=(".gexf",))

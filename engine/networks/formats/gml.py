@@ -9,17 +9,20 @@ from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_ID
+from engine.networks.formats.attributes import POSITIONS, Unused, number_in, position_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.network import Network
 
 _START = re.compile(
-    r"\A(?:\s*#[^\n]*\n|\s*(?:Creator|Version|comment)\b[^\n]*\n)*\s*graph\s*\[", re.IGNORECASE
+    r'(?>(?:\s*+(?:#[^\n]*+|(?:Creator|Version|comment)\b(?:\s*+"[^"]*+"|[^\n]*+)))*)\s*+graph\s*+\[',
+    re.IGNORECASE,
 )
 _TOKEN = re.compile(
     r'(?P<blank>\s+|\#[^\n]*)|(?P<open>\[)|(?P<close>\])|(?P<text>"[^"]*")'
-    r"|(?P<number>[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?(?![\w.]))|(?P<word>[A-Za-z_][\w.]*)",
+    r"|NP\.FLOAT\d\d\((?P<numpy>[^()\s]{1,40})\)"  # NetworkX writes NumPy's numbers so
+    r"|(?P<number>[+-]?(?:\d++(?:\.\d*+)?|\.\d++)(?:[eE][+-]?\d++)?(?![\w.]))|(?P<word>[A-Za-z_][\w.]*|[+-]INF)",
     re.ASCII,
 )
 Entry = tuple[str, Any, int]
@@ -27,10 +30,13 @@ Entry = tuple[str, Any, int]
 
 
 def _read(content: Content) -> NetworkFile:
-    """Edge directions are ignored."""
     what = content.name
     top = _parse(content.text, what)
-    graph = next((value for key, value, _ in top if key == "graph" and isinstance(value, list)), [])
+    graphs = [value for key, value, _ in top if key == "graph" and isinstance(value, list)]
+    graph = graphs[0] if graphs else []
+    unused = Unused(is_directed=any(key == "directed" and value == 1 for key, value, _ in graph))
+    if len(graphs) > 1:
+        unused.part("all graphs but the first")
     nodes = [(_fields(v, what, line), line) for k, v, line in graph if k == "node"]
     edges = [(_fields(v, what, line), line) for k, v, line in graph if k == "edge"]
     labels = [node.get("label") for node, _ in nodes]
@@ -44,9 +50,10 @@ def _read(content: Content) -> NetworkFile:
         own = draft.id_of(node.get("id"), where)
         if own in ids:
             raise ScenarioError(where, own, "ids that differ", "id given twice")
-        position = _spot(node)
+        (position, used), place = _position(node), place_in(node)
+        unused.node(node, ("id", "label", "name", *used), has_place=place is not None)
         name = node.get("name") if isinstance(node.get("name"), str) else node.get("label")
-        ids[own] = draft.node(node["label"] if by_label else own, where, name, position, place_in(node))
+        ids[own] = draft.node(node["label"] if by_label else own, where, name, position, place)
     for edge, line in edges:
         where = f"{what}, line {line}"
         ends = []
@@ -58,21 +65,30 @@ def _read(content: Content) -> NetworkFile:
         if all(isinstance(q, int | float) and 0 <= q <= 1 for q in tq):
             quality = (float(tq[0] or 0), float(tq[1] or 0))
         draft.link(ends[0], ends[1], where, quality)
+        unused.link(edge, ("source", "target", "id", "key", *(("tq", "tqback") if quality else ())))
+    draft.notes += unused.notes()
     return draft.finish("gml", what)
 
 
-def _spot(node: dict[str, Any]) -> tuple[Any, ...]:
-    """x and y, in the node itself or in its graphics."""
-    graphics = node.get("graphics")
-    inner = {k: v for k, v, _ in graphics} if isinstance(graphics, list) else {}
-    x, y = node.get("x", inner.get("x")), node.get("y", inner.get("y"))
-    return (x, y) if isinstance(x, int | float) and isinstance(y, int | float) else ()
+def _position(node: dict[str, Any]) -> tuple[list[float], tuple[str, ...]]:
+    """In the node itself or in its graphics; with the attributes that gave it."""
+    position, used = position_in(node)
+    if position or not isinstance(node.get("graphics"), dict):
+        return position, used
+    position, _ = position_in(node["graphics"])
+    return position, ("graphics",) if position else ()
 
 
 def _fields(value: Any, what: str, line: int) -> dict[str, Any]:
+    """A block as a dictionary. NetworkX writes a position as `pos 1 pos 2`."""
     if not isinstance(value, list):
         raise ScenarioError(f"{what}, line {line}", value, "a [ … ] block", "not a block")
-    return {key: inner for key, inner, _ in value}
+    found: dict[str, list[Any]] = {}
+    for key, inner, at in value:
+        found.setdefault(key, []).append(_fields(inner, what, at) if isinstance(inner, list) else inner)
+    return {
+        key: values if len(values) > 1 and key in POSITIONS else values[-1] for key, values in found.items()
+    }
 
 
 def _parse(text: str, what: str) -> list[Entry]:
@@ -103,6 +119,9 @@ def _parse(text: str, what: str) -> list[Entry]:
             inner: list[Entry] = []
             stack[-1].append((key[0], inner, key[1]))
             stack.append(inner)
+            key = None
+        elif key is not None and kind == "numpy":
+            stack[-1].append((key[0], number_in(found[kind]), key[1]))
             key = None
         elif key is not None and kind in ("number", "text", "word"):
             stack[-1].append((key[0], _value(token, kind, where), key[1]))
@@ -149,4 +168,8 @@ def _gml_number(value: float) -> str:
     return text if "e" not in text or "." in text else text.replace("e", ".0e")
 
 
-GML = Format("gml", "GML", lambda content: _START.match(content.text) is not None, _read, _write)
+def _recognises(content: Content) -> bool:
+    return not content.is_xml and _START.match(content.text) is not None
+
+
+GML = Format("gml", "GML", _recognises, _read, _write, (".gml",))

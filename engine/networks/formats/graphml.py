@@ -1,9 +1,10 @@
-"""GraphML: nodes and edges of the first graph, with names, places and qualities where keys say so."""
+"""GraphML: nodes and edges, with names, positions, places and qualities where keys say so; also as yEd writes it."""
 
 from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.attributes import Unused, position_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
@@ -12,23 +13,34 @@ from engine.networks.formats.yed import is_folder, label_and_middle
 from engine.networks.network import Network
 
 _NAMES = ("name", "label", "d_name")
+_WITH_DEFAULTS = ("x", "y", "tq", "tq_back")
 
 
 def _read(content: Content) -> NetworkFile:
-    """Edge directions are ignored."""
     what = content.name
-    draft = Draft()
+    draft, unused = Draft(), Unused()
     keys: dict[str, str] = {}
     edges: list[tuple[str, dict[str, str]]] = []
     folders: list[tuple[str, str | None]] = []
     counts = {"node": 0, "edge": 0}
+    defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
     for tag, element in elements(content, "graphml", "GraphML"):
         if tag == "key":
-            keys[element.get("id", "")] = element.get("attr.name", element.get("id", "")).lower()
+            name = element.get("attr.name", element.get("yfiles.type", element.get("id", ""))).lower()
+            keys[element.get("id", "")] = name
+            for part in element:
+                if local_name(part.tag) == "default" and name in _WITH_DEFAULTS:
+                    defaults.get(element.get("for"), {})[name] = (part.text or "").strip()
+        elif tag == "graph":
+            unused.is_directed |= element.get("edgedefault") == "directed"
+        elif tag == "hyperedge":
+            unused.part("hyperedges")
+        elif tag == "graphml" and sum(local_name(part.tag) == "graph" for part in element) > 1:
+            draft.notes.append("the graphs of the file were joined into one network")
         elif tag in counts:
             counts[tag] += 1
             where = f"{what}, {tag} {counts[tag]:,}"
-            values = {
+            values = defaults[tag] | {
                 keys.get(d.get("key", ""), d.get("key", "")): (d.text or "").strip()
                 for d in element
                 if local_name(d.tag) == "data"
@@ -37,10 +49,12 @@ def _read(content: Content) -> NetworkFile:
                 if is_folder(element):
                     folders.append((where, element.get("id")))
                 else:
-                    _read_node(draft, element, values, where)
+                    _read_node(draft, element, values, where, unused)
             else:
                 ends = {k: element.get(k, "") for k in ("source", "target")}
                 edges.append((where, {**values, **ends}))
+                unused.is_directed |= element.get("directed") == "true"
+                unused.link(values, ("tq", "tq_back", "id", "key", "edgegraphics"))
             element.clear()
     linked = {values[end] for _, values in edges for end in ("source", "target")}
     for where, folder in folders:
@@ -57,15 +71,19 @@ def _read(content: Content) -> NetworkFile:
                     where, values.get("tq"), "transmit qualities from 0 to 1", "not a quality"
                 )
         draft.link(a, b, where, (quality[0], quality[1]) if quality is not None else None)
+    draft.notes += unused.notes()
     return draft.finish("graphml", what)
 
 
-def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str) -> None:
-    label, position = label_and_middle(node)
+def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unused: Unused) -> None:
+    label, middle = label_and_middle(node)
     name = next((values[k] for k in _NAMES if values.get(k)), label)
-    if values.get("x") and values.get("y"):
+    (position, used), place = position_in(values), place_in(values)
+    if not position and values.get("x") and values.get("y"):
         position = [_number(values[axis], where, axis) for axis in "xy"]
-    draft.node(node.get("id"), where, name, position, place_in(values))
+    draft.node(node.get("id"), where, name, position or middle, place)
+    given = {key: value for key, value in values.items() if value}
+    unused.node(given, (*_NAMES, *used), has_place=place is not None)
 
 
 def _number(text: str, where: str, field: str) -> float:
@@ -102,4 +120,9 @@ def _write(network: Network) -> str:
     return "\n".join([*lines, "</graph>", "</graphml>", ""])
 
 
-GRAPHML = Format("graphml", "GraphML", lambda content: content.is_xml, _read, _write)
+def _recognises(content: Content) -> bool:
+    """XML that no other format claims; the reader refuses any root but <graphml>, and names it."""
+    return content.is_xml and content.root not in ("gexf", "simconf")
+
+
+GRAPHML = Format("graphml", "GraphML", _recognises, _read, _write, (".graphml",))

@@ -1,19 +1,21 @@
-"""JSON with a list of nodes and a list of links: what its formats have in common."""
+"""JSON with nodes and links: what its formats have in common."""
 
 from collections.abc import Callable
 from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import listed
+from engine.networks.formats.attributes import Unused
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.geography import Place, place_in
+from engine.networks.formats.json_nodes import add_nodes, fields_of, plain_id
+from engine.networks.formats.json_shapes import graph_in
 
 _SHAPE = (
     'an object with "nodes" and "links" (each link with "source" and "target"), or a scenario or topology'
 )
-_INNER = ("properties", "nodeinfo")
-"""Objects inside a node or link that hold more of its fields."""
+_ENDS = (("source", "from"), ("target", "to"))
+_USED = ("source", "target", "from", "to", "id", "key", "source_tq", "target_tq")
 
 
 def read_graph(
@@ -21,94 +23,86 @@ def read_graph(
     kind: str,
     draft: Draft,
     *,
-    in_degrees: bool = False,
+    is_map_data: bool = False,
     is_left_out: Callable[[Any], bool] = lambda _: False,
 ) -> NetworkFile:
-    """The network in the file; in_degrees: x and y are latitude and longitude. Raises ScenarioError."""
-    tree = content.json
-    if isinstance(tree, dict) and isinstance(tree.get("batadv"), dict):  # graph.json of Freifunk communities
-        tree = tree["batadv"]
-    if not isinstance(tree, dict):
-        raise ScenarioError(content.name, tree, _SHAPE, "no network in this JSON")
-    nodes, links = tree.get("nodes"), tree.get("links", tree.get("edges"))
-    if isinstance(nodes, dict):  # by their ids
-        nodes = [{"id": key, **node} for key, node in nodes.items() if isinstance(node, dict)]
-    if links is None and isinstance(nodes, list) and any(map(_place, nodes)):
-        links = []
-    if not isinstance(nodes, list) or not isinstance(links, list):
-        found = "fields " + listed([str(k)[:40] for k in tree]) if tree else "{}"
-        raise ScenarioError(content.name, found, _SHAPE, "no network in this JSON")
-    for i, node in enumerate(nodes):
-        if in_degrees and isinstance(node, dict) and "x" in node:
-            node = {("lat", "lon")["xy".index(key)] if key in ("x", "y") else key: node[key] for key in node}
-        _add_node(draft, node, f"{content.name}, nodes[{i}]")
-    for k, link in enumerate(links):
-        if not is_left_out(link):
-            _add_link(draft, link, f"{content.name}, links[{k}]")
-    return draft.finish(kind, content.name)
+    """The network in the file. Raises ScenarioError.
+
+    is_map_data: as Freifunk has it. x and y are latitude and longitude, and the routers' statistics get no note.
+    """
+    tree, what = content.json, content.name
+    graph = graph_in(tree)
+    if graph is None:
+        raise _no_network(content)
+    unused = Unused(is_directed=graph.is_directed, parts=dict.fromkeys(graph.others))
+    has_ids = add_nodes(draft, graph, what, unused, in_degrees=is_map_data)
+    has_positions = graph.links is None and any(node.x is not None for node in draft.nodes.values())
+    if graph.links is None and not has_positions and not draft.places:
+        raise _no_network(content)
+    entries = ((f"{what}, links[{k}]", entry) for k, entry in enumerate(graph.links or ()))
+    links = [(where, _link(entry, where)) for where, entry in entries if not is_left_out(entry)]
+    numbers = {end for _, link in links for end in (link["source"], link["target"]) if type(end) is int}
+    by_index = graph.by_index or _count_places(numbers, draft, has_ids=has_ids)
+    if by_index and has_ids and not graph.by_index and not is_map_data:
+        draft.notes.append("the numbers in links were read as places in the list of nodes, from 0")
+    indexed = tuple(draft.ids) if by_index else None
+    for where, link in links:
+        if link["source"] is None or link["target"] is None:
+            draft.without_end += 1
+            continue
+        a, b = (_end(draft, link[end], indexed, f"{where}.{end}") for end in ("source", "target"))
+        quality = _qualities(link, where)
+        draft.link(a, b, where, quality)
+        unused.link(link, (*_USED, "tq", "bidirect") if quality else _USED)
+    if not is_map_data:
+        draft.notes += unused.notes()
+    return draft.finish(kind, what, positions_only=has_positions)
 
 
-def _add_node(draft: Draft, node: Any, where: str) -> None:
-    """An id, or an object with one and perhaps a name, addresses and a position."""
-    if isinstance(node, str | int) and not isinstance(node, bool):
-        draft.node(node, where)
-        return
-    if not isinstance(node, dict):
-        raise ScenarioError(where, node, 'an object with an "id"', "not a node")
-    fields = _with_inner(node)
-    name = next((fields[k] for k in ("name", "label", "hostname") if isinstance(fields.get(k), str)), None)
-    position = [fields[axis] for axis in "xy" if fields.get(axis) is not None]
-    if len(position) < 2:
-        position = []
-    found = fields.get("id", fields.get("node_id"))
-    own = draft.node(found, where if position else f"{where}.id", name, position, _place(node))
-    addresses = fields.get("local_addresses")
-    for address in addresses if isinstance(addresses, list) else ():
-        if isinstance(address, str):
-            draft.addresses.setdefault(address, own)
+def _no_network(content: Content) -> ScenarioError:
+    found = content.json
+    if isinstance(found, dict):
+        found = "fields " + listed([str(key)[:40] for key in found]) if found else "{}"
+    return ScenarioError(content.name, found, _SHAPE, "no network in this JSON")
 
 
-def _place(node: Any) -> Place | None:
-    """Latitude and longitude, which may be in an object of their own."""
-    if not isinstance(node, dict):
-        return None
-    fields = _with_inner(node)
-    for key in ("location", "position", "geo"):
-        inner = fields.get(key)
-        if isinstance(inner, list) and len(inner) == 2:
-            inner = {"lat": inner[0], "lon": inner[1]}
-        if isinstance(inner, dict) and (place := place_in(inner)):
-            return place
-    return place_in(fields)
+def _link(entry: Any, where: str) -> dict[str, Any]:
+    """The fields of a link, with `source` and `target`. It is an object, or two ids and perhaps its attributes."""
+    if isinstance(entry, list) and len(entry) in (2, 3):
+        more = entry[2] if len(entry) == 3 else {}
+        entry = {
+            **(more if isinstance(more, dict) else {"weight": more}),
+            "source": entry[0],
+            "target": entry[1],
+        }
+    if not isinstance(entry, dict):
+        raise ScenarioError(where, entry, 'an object with "source" and "target"', "not a link")
+    fields = fields_of(entry)
+    for name, other_name in _ENDS:
+        end = fields.get(name, fields.get(other_name))
+        if isinstance(end, dict):  # D3 replaces the ends by their nodes
+            end = next((end[key] for key in ("id", "index", "name") if key in end), end)
+        fields[name] = plain_id(end)
+    return fields
 
 
-def _add_link(draft: Draft, link: Any, where: str) -> None:
-    """Two ids, or an object with `source` and `target` and perhaps transmit qualities."""
-    if isinstance(link, list) and len(link) == 2:
-        link = {"source": link[0], "target": link[1]}
-    if not isinstance(link, dict):
-        raise ScenarioError(where, link, 'an object with "source" and "target"', "not a link")
-    ends = [link.get("source", link.get("from")), link.get("target", link.get("to"))]
-    if None in ends:
-        draft.without_end += 1
-        return
-    a, b = (_end(draft, end, f"{where}.{name}") for end, name in zip(ends, ("source", "target"), strict=True))
-    draft.link(a, b, where, _qualities(_with_inner(link), where))
+def _count_places(numbers: set[int], draft: Draft, *, has_ids: bool) -> bool:
+    """Whether the numbers in links are places in the list of nodes, as in D3, and not ids. That holds for all or none."""
+    if not numbers or not draft.ids:
+        return False
+    are_places = all(0 <= number < len(draft.ids) for number in numbers)
+    if all(str(number) in draft.nodes for number in numbers):
+        return are_places and not has_ids
+    return are_places or not any(node.lstrip("-").isdecimal() for node in draft.ids)
 
 
-def _end(draft: Draft, raw: Any, where: str) -> str:
-    """An id, or the place of a node in the list where ids are no such numbers."""
-    if isinstance(raw, int) and str(raw) not in draft.nodes and 0 <= raw < len(draft.ids):
-        return draft.ids[raw]
-    return draft.end(raw, where)
-
-
-def _with_inner(found: dict[str, Any]) -> dict[str, Any]:
-    fields: dict[str, Any] = {}
-    for key in _INNER:
-        if isinstance(inner := found.get(key), dict):
-            fields |= inner
-    return fields | found
+def _end(draft: Draft, raw: Any, indexed: tuple[str, ...] | None, where: str) -> str:
+    if indexed is None or type(raw) is not int:
+        return draft.end(raw, where)
+    if not 0 <= raw < len(indexed):
+        allowed = f"an id, or a place in the list of nodes from 0 to {len(indexed) - 1:,}"
+        raise ScenarioError(where, raw, allowed, "no such node")
+    return indexed[raw]
 
 
 def _qualities(fields: dict[str, Any], where: str) -> tuple[float, float] | None:

@@ -1,11 +1,23 @@
-"""NetJSON NetworkGraph, and other JSON with a list of nodes and a list of links."""
+"""NetJSON NetworkGraph, and other graphs in JSON: NetworkX (node-link, adjacency, tree), D3 and Cytoscape.
+
+Links name their ends by id, or by the place in the list of nodes. A position is `x` and `y`, `pos` or `position`.
+"""
 
 import json
 
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
+from engine.networks.formats.freifunk import FREIFUNK
 from engine.networks.formats.json_graph import read_graph
+from engine.networks.formats.topology_json import TOPOLOGY_JSON
+from engine.networks.formats.zigbee2mqtt import ZIGBEE2MQTT
 from engine.networks.network import Network
+
+
+def _recognises(content: Content) -> bool:
+    """JSON that no other format claims; the reader says so if it holds no graph."""
+    others = (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT)
+    return content.json is not None and not any(form.recognises(content) for form in others)
 
 
 def _read(content: Content) -> NetworkFile:
@@ -29,4 +41,4 @@ def _write(network: Network) -> str:
     return json.dumps({**head, "nodes": nodes, "links": links}, ensure_ascii=False, indent=1) + "\n"
 
 
-NETJSON = Format("netjson", "NetJSON NetworkGraph", lambda content: content.json is not None, _read, _write)
+NETJSON = Format("netjson", "NetJSON NetworkGraph", _recognises, _read, _write, (".json", ".cyjs"))

@@ -1,50 +1,99 @@
 """Topologies of OTNS, the OpenThread Network Simulator, in YAML: nodes with `pos: [x, y, z]`, and perhaps a `radio-range`.
 
-OTNS counts in units of 0.1 m.
+OTNS counts in units of 0.1 m. Where nodes have ranges of their own, two are linked if each reaches the other.
 """
 
+import math
 import re
 from typing import Any
 
 from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_COORDINATE, MAX_LINKS
+from engine.networks.formats.attributes import Unused, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
-from engine.networks.formats.yaml_subset import parse_yaml
+from engine.networks.network import linked_within
 
 UNITS_PER_M = 10
-_START = re.compile(r"^nodes:\s*(#.*)?$", re.MULTILINE)
+DEFAULT_RANGE_M = 22.0
+"""`defaultRadioRange` of OTNS 2."""
+
+_NODES = re.compile(r"""^["']?nodes["']?[ \t]*+:""", re.MULTILINE)
+_POS = re.compile(r"""\bpos["']?[ \t]*+:""")
+_LINKS = re.compile(r"""^["']?(?:links|edges|connections)["']?[ \t]*+:""", re.MULTILINE)
+
+
+def _recognises(content: Content) -> bool:
+    if content.is_xml or content.text.lstrip().startswith(("{", "[")):
+        return False
+    return bool(_NODES.search(content.text) and _POS.search(content.text) and not _LINKS.search(content.text))
 
 
 def _read(content: Content) -> NetworkFile:
+    from engine.networks.formats.yaml_reader import parse_yaml  # PyYAML would slow down every start
+
     tree = parse_yaml(content.text, content.name)
     nodes = tree.get("nodes") if isinstance(tree, dict) else None
     if not isinstance(nodes, list):
         raise ScenarioError(
             f"{content.name}, nodes", nodes, "a list of nodes with `id` and `pos`", "no network in this YAML"
         )
-    draft = Draft()
+    draft, unused = Draft(), Unused()
+    network = tree["network"] if isinstance(tree.get("network"), dict) else {}
+    common = _range(network, f"{content.name}, network")
+    ranges: dict[str, float | None] = {}
     for i, node in enumerate(nodes):
         where = f"{content.name}, nodes[{i}]"
         if not isinstance(node, dict):
             raise ScenarioError(where, node, "an object with `id` and `pos`", "not a node")
-        draft.node(node.get("id", i + 1), where, node.get("name"), _position(node.get("pos"), where))
-    network = tree.get("network")
-    reach = network.get("radio-range") if isinstance(network, dict) else None
-    range_m = reach / UNITS_PER_M if isinstance(reach, int | float) and reach > 0 else None
-    draft.notes.append("a unit of OTNS was read as 0.1 m")
-    return draft.finish("otns", content.name, positions_only=True, range_m=range_m)
+        position = _position(node.get("pos"), where)
+        own = draft.node(node.get("id", i + 1), where, node.get("name"), position)
+        unused.node(dict.fromkeys(map(str, node)), ("id", "name", "pos", "radio-range"))
+        if position:
+            ranges[own] = _range(node, where) or common
+    for key, value in (*tree.items(), *network.items()):
+        if key not in ("nodes", "network", "radio-range") and value and value != [0, 0, 0]:
+            unused.part(str(key))
+    draft.notes += ["a unit of OTNS was read as 0.1 m", *unused.notes()]
+    if len(set(ranges.values())) > 1:
+        _link(draft, ranges, content.name)
+        return draft.finish("otns", content.name)
+    return draft.finish("otns", content.name, positions_only=True, range_m=next(iter(ranges.values()), None))
+
+
+def _link(draft: Draft, ranges: dict[str, float | None], what: str) -> None:
+    """Links by the range of each node."""
+    nodes = [draft.nodes[node] for node in ranges]
+    reach = [DEFAULT_RANGE_M if own is None else own for own in ranges.values()]
+    points = [(node.x or 0.0, node.y or 0.0, node.z or 0.0) for node in nodes]
+    x, y, z = zip(*points, strict=True)
+    # No link is longer than the second longest range.
+    for i, j in linked_within(x, y, sorted(reach)[-2], z, most=4 * MAX_LINKS):
+        if math.dist(points[i], points[j]) <= min(reach[i], reach[j]) + 1e-9:
+            draft.link(nodes[i].id, nodes[j].id, what)
+    draft.notes.append("the nodes' ranges differ: two nodes are linked if each reaches the other")
+    if None in ranges.values():
+        draft.notes.append(f"nodes without a range have that of OTNS, {DEFAULT_RANGE_M:g} m")
+
+
+def _range(fields: dict[Any, Any], where: str) -> float | None:
+    """In metres."""
+    given = fields.get("radio-range")
+    if given is None or given == 0:
+        return None
+    reach = number_in(given)
+    if reach is None or not 0.01 <= reach <= MAX_COORDINATE:
+        raise ScenarioError(f"{where}.radio-range", str(given)[:40], "a number, such as 220", "not a range")
+    return reach / UNITS_PER_M
 
 
 def _position(pos: Any, where: str) -> list[float]:
     if pos is None:
         return []
-    if (
-        not isinstance(pos, list)
-        or len(pos) not in (2, 3)
-        or not all(isinstance(v, int | float) for v in pos)
-    ):
+    numbers = [number_in(value) for value in pos] if isinstance(pos, list) else []
+    if len(numbers) not in (2, 3) or None in numbers:
         raise ScenarioError(f"{where}.pos", pos, "[x, y] or [x, y, z]", "not a position")
-    return [v / UNITS_PER_M for v in pos]
+    return [(number or 0) / UNITS_PER_M for number in numbers]
 
 
-OTNS = Format("otns", "OTNS topology (YAML)", lambda content: _START.search(content.text) is not None, _read)
+OTNS = Format("otns", "OTNS topology (YAML)", _recognises, _read, extensions=(".yaml", ".yml"))

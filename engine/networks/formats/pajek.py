@@ -1,39 +1,173 @@
-"""Pajek: after `*Vertices` a line a node: number, perhaps label, x and y. After `*Edges` or `*Arcs` a line a link.
+"""Pajek, `.net` and `.paj`: `*Vertices`, then `*Edges`, `*Arcs`, `*Edgeslist`, `*Arcslist` or `*Matrix`.
 
-In `*Edgeslist` and `*Arcslist` a line has a node and all nodes that it is linked to.
+A vertex has a number, which is its id, and perhaps a label, x and y; it need not be listed. All relations of a network
+become links. Of a project the first network is read.
 """
 
+import re
+from collections.abc import Iterator
+
 from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_NODES
+from engine.networks.formats.attributes import Unused, number_in, point_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
-from engine.networks.formats.table import is_number, rows_of
+from engine.networks.formats.pajek_sections import LISTS, PAIRS, Section, first_network, starts_with_heading
 
-_PAIRS, _LISTS = ("*edges", "*arcs"), ("*edgeslist", "*arcslist")
+_EXTENSIONS = (".net", ".paj", ".pajek")
+_SHAPES = ("ellipse", "box", "diamond", "triangle", "cross", "empty", "house", "man", "woman")
+
+_VERTICES = re.compile(r'^[ \t"]*+\*[ \t]*+vertices(?:[ \t,;:]*+\d|[ \t\r]*+$)', re.IGNORECASE | re.MULTILINE)
+_VERTEX = re.compile(r"""([^\s,;]++)[\s,;]*+(?:(["'])(.*?)\2(?![^\s,;])|(\S++))?(.*)""")
+_FIELD = re.compile(r'"[^"]*+"|[^\s,;"]++')
+_POS = re.compile(r'\spos\s++("[^"]*+"|\S++)')
 
 
 def _recognises(content: Content) -> bool:
-    return not content.is_xml and content.text.lstrip("\ufeff \t\r\n")[:9].lower() == "*vertices"
+    if content.is_xml or not _VERTICES.search(content.text):
+        return False
+    return content.extension in _EXTENSIONS or starts_with_heading(content)
 
 
 def _read(content: Content) -> NetworkFile:
-    """Directions and weights are ignored."""
-    draft, part = Draft(), ""
-    for _, where, row in rows_of(content):
-        if row[0].startswith("*"):
-            part = row[0].lower()
-            if part not in ("*vertices", *_PAIRS, *_LISTS):
-                raise ScenarioError(
-                    where, row[0], "*Vertices, *Edges, *Arcs, *Edgeslist or *Arcslist", "not read"
-                )
-        elif part == "*vertices":
-            placed = len(row) > 3 and is_number(row[2]) and is_number(row[3])
-            position = [float(cell) for cell in row[2:4]] if placed else []
-            draft.node(row[0], where, row[1] if len(row) > 1 else None, position)
+    unused, draft = Unused(), Draft()
+    vertices, *links = first_network(content, unused)
+    count, first_mode = _counts(vertices)
+    _add_vertices(draft, vertices, unused)
+    numbers = _numbers(draft, count)
+    for section in links:
+        unused.is_directed |= section.name.startswith("arcs") and bool(section.lines)
+        if section.name == "matrix":
+            pairs = _matrix(section, numbers, first_mode, unused)
         else:
-            ends = [draft.end(cell, where) for cell in (row[:2] if part in _PAIRS else row)]
-            for other in ends[1:]:
-                draft.link(ends[0], other, where)
+            pairs = _pairs(section, unused)
+        for where, *ends in pairs:
+            a, *others = (_end(draft, end, count, where) for end in ends)
+            for b in others:
+                draft.link(a, b, where)
+    for number in _numbers(draft, count):
+        if number not in draft.nodes:
+            draft.node(number, vertices.where)
+    if count and len(draft.nodes) > count:
+        draft.notes.append(f"*Vertices declares {count:,} nodes, but the file names {len(draft.nodes):,}")
+    if first_mode:
+        draft.notes.append("a two-mode network: the vertices of both modes became nodes")
+    relations = {section.rest.split()[0] for section in links if section.rest.startswith(":")}
+    if len(relations) > 1:
+        draft.notes.append(f"relations joined into one network: {len(relations):,}")
+    draft.notes += unused.notes()
     return draft.finish("pajek", content.name)
 
 
-PAJEK = Format("pajek", "Pajek", _recognises, _read)
+def _counts(vertices: Section) -> tuple[int, int]:
+    """How many vertices there are, and how many of them are in the first of two modes; 0 where it is not said."""
+    found = re.match(r"[\s,;:]*(?:(\d{1,18})(?:[\s,;]+(\d{1,18}))?\b|$)", vertices.rest, re.ASCII)
+    if found is None:
+        raise ScenarioError(vertices.where, vertices.rest[:40], "the number of vertices", "not a number")
+    count, first_mode = int(found[1] or 0), int(found[2] or 0)
+    if count > MAX_NODES:
+        raise ScenarioError(vertices.where, f"{count:,}", f"at most {MAX_NODES:,} nodes", "too many nodes")
+    return count, first_mode if first_mode < count else 0
+
+
+def _add_vertices(draft: Draft, vertices: Section, unused: Unused) -> None:
+    found = [(where, *_vertex(text, unused)) for where, text in vertices.lines]
+    # Programs write the same coordinates for all vertices where there are none.
+    positions = [tuple(position) for *_, position in found if position]
+    are_placed = len(positions) == 1 or len(set(positions)) > 1
+    for where, number, label, position in found:
+        if not _plain(number).isdecimal():
+            raise ScenarioError(where, number[:40], "a number, then perhaps a label, x and y", "not a vertex")
+        node = draft.node(_plain(number), where, label, position if are_placed else ())
+        draft.addresses.setdefault(label, node)
+
+
+def _vertex(text: str, unused: Unused) -> tuple[str, str, list[float]]:
+    """Number, label and position."""
+    found = _VERTEX.match(text)
+    assert found is not None  # no line begins with a blank or a separator
+    number, quote, quoted, word, rest = found.groups("")
+    words = _before_comment(rest.split())
+    label = quoted if quote else word
+    if not quote and all(part.isalpha() and part.istitle() for part in words):
+        return number, " ".join([label, *words]), []  # blanks in a label without quotes
+    numbers = [number_in(part.strip(",;").replace(",", ".")) for part in words[:3]]
+    position = point_in(numbers[:2])
+    more = words[(3 if len(point_in(numbers)) == 3 else 2) if position else 0 :]
+    if pos := _POS.search(rest):  # NetworkX adds attributes as pairs of words
+        position = point_in(pos[1].strip('"')) or position
+    if any(part not in _SHAPES for part in more) and not pos:
+        unused.of_nodes["colours, sizes, times or the like"] = None
+    return number, label, position
+
+
+def _before_comment(words: list[str]) -> list[str]:
+    return words[: next((k for k, word in enumerate(words) if word.startswith(("%", "#"))), None)]
+
+
+def _plain(number: str) -> str:
+    """`007` and `7.0` are the vertex 7."""
+    found = re.fullmatch(r"(\d++)(?:\.0*+)?", number)
+    return found[1].lstrip("0") or "0" if found else number.strip('"')
+
+
+def _numbers(draft: Draft, count: int) -> list[str]:
+    """The vertices so far, and as many unused numbers as are missing; by their numbers. Some programs count from 0."""
+    free = (str(k) for k in range(1, count + 1) if str(k) not in draft.nodes)
+    missing = [number for number, _ in zip(free, range(count - len(draft.nodes)), strict=False)]
+    return sorted([*draft.nodes, *missing], key=lambda number: (len(number), number))
+
+
+def _end(draft: Draft, word: str, count: int, where: str) -> str:
+    """A vertex by its number or, as some programs write it, by its label."""
+    number = _plain(word)
+    if number in draft.nodes:
+        return number
+    if number.isdecimal() and len(number) < 10 and int(number) <= count:
+        return draft.node(number, where)
+    if not number.isdecimal() and number not in draft.addresses:
+        raise ScenarioError(where, word[:40], "the number of a vertex", "not a vertex")
+    return draft.end(number, where)
+
+
+def _pairs(section: Section, unused: Unused) -> Iterator[list[str]]:
+    """[place, a vertex, the vertices that it is linked to] for each line."""
+    for where, text in section.lines:
+        words = _before_comment(_FIELD.findall(text))
+        if words and words[0].endswith(":"):
+            unused.of_links["relation"] = None
+            del words[0]
+        if len(words) < (2 if section.name in PAIRS else 1):
+            raise ScenarioError(where, text[:40], "the numbers of two vertices", "not a link")
+        if section.name in LISTS:
+            yield [where, *(word.removeprefix("-") for word in words)]  # a minus stands for a negative weight
+            continue
+        has_weight = len(words) > 2 and number_in(words[2]) is not None
+        unused.link({"weight": words[2]} if has_weight else {})
+        if len(words) > 2 + has_weight:
+            unused.of_links["colours, labels, times or the like"] = None
+        yield [where, *words[:2]]
+
+
+def _matrix(section: Section, numbers: list[str], first_mode: int, unused: Unused) -> Iterator[list[str]]:
+    """The same for each cell that is not 0. A row may go on in the next line."""
+    cells = [(where, word) for where, text in section.lines for word in _before_comment(_FIELD.findall(text))]
+    is_square = not first_mode or len(cells) == len(numbers) ** 2
+    rows, columns = (numbers, numbers) if is_square else (numbers[:first_mode], numbers[first_mode:])
+    if len(cells) != len(rows) * len(columns):
+        allowed = f"{len(rows):,} rows of {len(columns):,} numbers"
+        raise ScenarioError(section.where, f"{len(cells):,} numbers", allowed, "a matrix of the wrong size")
+    for k, (where, word) in enumerate(cells):
+        if (weight := number_in(word)) is None:
+            raise ScenarioError(where, word[:40], "a number; 0 where there is no link", "not a number")
+        row, column = divmod(k, len(columns))
+        if not weight:
+            continue
+        unused.link({"weight": weight})
+        is_mutual = is_square and bool(number_in(cells[column * len(columns) + row][1]))
+        unused.is_directed |= is_square and not is_mutual
+        if not is_mutual or row <= column:
+            yield [where, rows[row], columns[column]]
+
+
+PAJEK = Format("pajek", "Pajek", _recognises, _read, extensions=_EXTENSIONS)

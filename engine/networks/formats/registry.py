@@ -2,13 +2,16 @@
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
+from engine.networks.formats.commented_json import COMMENTED_JSON
 from engine.networks.formats.cooja import COOJA
+from engine.networks.formats.dot import DOT
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.edge_list import EDGE_LIST
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.freifunk import FREIFUNK
 from engine.networks.formats.gexf import GEXF
 from engine.networks.formats.gml import GML
+from engine.networks.formats.graph6 import GRAPH6
 from engine.networks.formats.graphml import GRAPHML
 from engine.networks.formats.netjson import NETJSON
 from engine.networks.formats.otns import OTNS
@@ -16,6 +19,7 @@ from engine.networks.formats.pajek import PAJEK
 from engine.networks.formats.positions import POSITIONS
 from engine.networks.formats.topology_json import TOPOLOGY_JSON
 from engine.networks.formats.unread import refuse_unread
+from engine.networks.formats.zigbee2mqtt import ZIGBEE2MQTT
 from engine.networks.network import Network
 
 FORMATS: tuple[Format, ...] = (
@@ -25,8 +29,12 @@ FORMATS: tuple[Format, ...] = (
     GRAPHML,
     GML,
     FREIFUNK,
+    ZIGBEE2MQTT,
     NETJSON,
+    COMMENTED_JSON,
     PAJEK,
+    DOT,
+    GRAPH6,
     OTNS,
     POSITIONS,
     EDGE_LIST,

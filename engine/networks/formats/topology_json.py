@@ -32,4 +32,4 @@ def _write(network: Network) -> str:
     return "{\n" + ",\n".join(parts) + "\n}\n"
 
 
-TOPOLOGY_JSON = Format("json", "JSON (a scenario or its topology)", _recognises, _read, _write)
+TOPOLOGY_JSON = Format("json", "JSON (a scenario or its topology)", _recognises, _read, _write, (".json",))

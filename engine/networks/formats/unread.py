@@ -1,10 +1,10 @@
 """Formats that are not read, so that the answer can name them."""
 
 import re
-from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import Content
+from engine.networks.formats.otns import OTNS
 
 _ROOTS = {
     "kml": "KML, a map",
@@ -18,18 +18,32 @@ _ROOTS = {
     "gxl": "GXL",
     "graph": "XGMML",
 }
-_STARTS = [
-    (re.compile(r"\s*(strict\s+)?(di)?graph\b[^\[{]*\{", re.IGNORECASE), "a Graphviz file (DOT)"),
-    (re.compile(r"\s*nodedef>", re.IGNORECASE), "GDF"),
-    (re.compile(r"\s*dl\s+n\s*=", re.IGNORECASE), "a UCINET file (DL)"),
-    (re.compile(r"%%MatrixMarket"), "a Matrix Market file"),
-    (re.compile(r"\s*\[General\]"), "a configuration of OMNeT++"),
-    (
-        re.compile(r"(.*\n){0,200}\s*network\s+\w+(\s+extends\s+\S+)?\s*\{"),
-        "a network description of OMNeT++ (NED)",
-    ),
-    (re.compile(r"(.*\n){0,200}.*\[\s*new Simulator\s*\]"), "a script for ns-2"),
-]
+_COMMENTS = r"(?>(?:\s*+(?:#|//|%%)[^\n]*+)*)\s*+"
+_MERMAID = r"(?:(?:graph|flowchart)[ \t]++(?:TB|TD|BT|RL|LR)\b|flowchart[ \t]*+$|(?:sequence|class|state|er)Diagram\b)"
+_STARTS = {
+    "GDF": r"(?i)\s*+nodedef>",
+    "a UCINET file (DL)": r"(?i)\s*+dl[\s,]++n[rcm]?\s*+=",
+    "a Netdraw file (VNA)": r"(?i)\s*+\*(?:node|tie) data",
+    "a Matrix Market file": r"%%MatrixMarket",
+    "a configuration of OMNeT++": _COMMENTS + r"\[(?:General|Config \w++)\]",
+    "a Mermaid diagram": rf"(?m)(?:\s*+---\n(?s:.*?)\n---)?{_COMMENTS}(?:```mermaid|{_MERMAID})",
+    "a PlantUML diagram": _COMMENTS + r"@start(?:uml|dot)",
+    "a DIMACS file": r"(?m)(?>(?:\s*+c(?:[ \t][^\n]*+)?$)*)\s*+p[ \t]++[a-z]++[ \t]++\d++[ \t]++\d++[ \t]*+$",
+    "a LEDA graph": _COMMENTS + r"LEDA\.GRAPH",
+    "a Tulip file (TLP)": r"\s*+\(tlp\b",
+    "a TSPLIB file": r"(?>(?:[A-Z_]++ ?:[^\n]*+\n)+)\s*+(?:NODE_COORD|EDGE_WEIGHT)_SECTION",
+    "a topology of BRITE": r"Topology: \( ?\d++ Nodes",
+}
+"""How each format begins."""
+_LINES = {
+    "a network description of OMNeT++ (NED)": r"(?m)^[ \t]*+network\s++\w++(?:\s++extends\s++\S++)?\s*+\{",
+    "a script for ns-2": r"\[\s*+new Simulator\s*+\]",
+}
+"""What stands somewhere near the beginning."""
+_YAML = re.compile(_COMMENTS + r"(?:%YAML|(?:---\s++)?(?:- )?[A-Za-z_][\w.-]*+:\s)")
+_YAML_BLOCK = re.compile(r"(?m)^(?:[\w.-]++:[ \t]*+\n(?: *+- | ++[\w.-]++:\s)|- [\w.-]++:\s)")
+_TGF_DIVIDER = re.compile(r"(?m)^#[ \t]*+$")
+_SAMPLE = 20_000
 
 
 def refuse_unread(content: Content, allowed: str) -> None:
@@ -42,7 +56,36 @@ def refuse_unread(content: Content, allowed: str) -> None:
 def _name(content: Content) -> str | None:
     if content.is_xml:
         return _ROOTS.get(content.root.lower())
-    tree: Any = content.json
-    if isinstance(tree, dict):
-        return "GeoJSON, a map" if tree.get("type") in ("FeatureCollection", "Feature") else None
-    return next((name for start, name in _STARTS if start.match(content.text[:20_000])), None)
+    start = content.text[:_SAMPLE]
+    if name := next((name for name, form in _STARTS.items() if re.match(form, start)), None):
+        return name
+    if start.lstrip().startswith("{"):
+        is_map = (
+            re.search(r'"type"\s*+:\s*+"Feature(?:Collection)?"', start) and '"nodes"' not in content.text
+        )
+        return "GeoJSON, a map" if is_map else None
+    if name := next((name for name, form in _LINES.items() if re.search(form, start)), None):
+        return name
+    if _is_other_yaml(content, start):
+        return "YAML, but no topology of OTNS"
+    return "a file in the Trivial Graph Format (TGF)" if _is_tgf(content) else None
+
+
+def _is_other_yaml(content: Content, start: str) -> bool:
+    """Lines such as `a: b c` alone may be an adjacency list, so it takes the extension or a nested block."""
+    if not _YAML.match(start) or OTNS.recognises(content):
+        return False
+    return content.extension in OTNS.extensions or _YAML_BLOCK.search(start) is not None
+
+
+def _is_tgf(content: Content) -> bool:
+    """Nodes, each once; a line with only `#`; then links between those nodes."""
+    above, *below = _TGF_DIVIDER.split(content.text, maxsplit=1)
+    if not below:
+        return content.extension == ".tgf"
+    nodes = [line.split()[0] for line in above.splitlines() if line.strip()]
+    links = [line.split() for line in below[0].splitlines() if line.strip()]
+    known = set(nodes)
+    if not links or len(known) < max(2, len(nodes)) or any(node.startswith("#") for node in known):
+        return content.extension == ".tgf"
+    return all(len(link) > 1 and known.issuperset(link[:2]) for link in links)

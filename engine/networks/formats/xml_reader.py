@@ -4,6 +4,7 @@ Parsed with defusedxml: entities, external ones above all, are refused; no bomb 
 """
 
 import io
+import re
 from collections.abc import Iterator
 from typing import Any
 from xml.etree.ElementTree import ParseError
@@ -15,16 +16,22 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH
 from engine.networks.formats.format import Content
 
+_OWN_ENCODING = re.compile(rb"""<\?xml[^>]{0,60}encoding=["'](?!utf|us-ascii|ascii)""", re.IGNORECASE)
+
 
 def elements(content: Content, root: str, title: str) -> Iterator[tuple[str, Any]]:
     """(local tag, element) at each end tag, after the root was recognised; `title`: what files with this root are called.
 
     Raises: ScenarioError
     """
-    data, what = content.data, content.name
+    what = content.name
+    # Editors save a file in another encoding and leave "UTF-8" in its first line, so only other declarations count.
+    source = (
+        io.BytesIO(content.data) if _OWN_ENCODING.match(content.data) else io.StringIO(content.text.lstrip())
+    )
     depth = 0
     try:
-        for event, element in iterparse(io.BytesIO(data), events=("start", "end")):
+        for event, element in iterparse(source, events=("start", "end")):
             if event == "end":
                 depth -= 1
                 yield local_name(element.tag), element
@@ -44,7 +51,7 @@ def elements(content: Content, root: str, title: str) -> Iterator[tuple[str, Any
         line, column = e.position
         where = f"{what}, line {line}, column {column + 1}"
         raise ScenarioError(
-            where, _line(data, line, column), f"well-formed XML ({e.msg})", "not XML"
+            where, _line(source.getvalue(), line, column), f"well-formed XML ({e.msg})", "not XML"
         ) from None
     except DefusedXmlException as e:
         raise ScenarioError(
@@ -54,8 +61,8 @@ def elements(content: Content, root: str, title: str) -> Iterator[tuple[str, Any
         raise ScenarioError(what, str(e)[:80], "XML in UTF-8", "unreadable XML") from None
 
 
-def _line(data: bytes, line: int, column: int) -> str:
-    lines = data.splitlines()
+def _line(data: bytes | str, line: int, column: int) -> str:
+    lines = (data.encode() if isinstance(data, str) else data).splitlines()
     text = lines[line - 1].decode("utf-8", "replace") if line <= len(lines) else ""
     return text[max(0, column - 20) : column + 20].strip()
 

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from engine.networks.formats.table import is_number
+from engine.networks.formats.attributes import number_in
 from engine.networks.formats.xml_reader import local_name
 
 _LABELS = ("NodeLabel", "Label.Text")
@@ -20,7 +20,7 @@ def label_and_middle(node: Any) -> tuple[str | None, list[float]]:
         elif tag in _SHAPES and not middle:
             sizes = {key.lower(): value for key, value in part.attrib.items()}
             numbers = [sizes.get(key, "") for key in ("x", "y", "width", "height")]
-            if all(map(is_number, numbers)):
+            if None not in map(number_in, numbers):
                 x, y, width, height = map(float, numbers)
                 middle = [x + width / 2, y + height / 2]
     return label, middle

@@ -1,0 +1,31 @@
+"""Any of the graph formats in JSON, below lines of comment: `// …`, `# …` or `/* … */`."""
+
+import re
+from dataclasses import replace
+
+from engine.networks.formats.draft import NetworkFile
+from engine.networks.formats.format import Content, Format
+from engine.networks.formats.freifunk import FREIFUNK
+from engine.networks.formats.netjson import NETJSON
+from engine.networks.formats.topology_json import TOPOLOGY_JSON
+from engine.networks.formats.zigbee2mqtt import ZIGBEE2MQTT
+
+_COMMENTS = re.compile(r'(?>(?:\s*+(?://[^\n]*+|#[^\n]*+|/\*(?s:.*?)\*/))+)\s*+(?=(?:\[\s*+)?\{\s*+")')
+
+
+def _recognises(content: Content) -> bool:
+    return not content.is_xml and _COMMENTS.match(content.text) is not None
+
+
+def _read(content: Content) -> NetworkFile:
+    comments = _COMMENTS.match(content.text)
+    above = comments[0] if comments else ""
+    # The line breaks move behind the first bracket, so that errors name the right line.
+    bracket, rest = content.text[len(above)], content.text[len(above) + 1 :]
+    plain = Content((bracket + "\n" * above.count("\n") + rest).encode(), content.name, content.max_size)
+    form = next((form for form in (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT) if form.recognises(plain)), NETJSON)
+    found = form.read(plain)
+    return replace(found, notes=("the comment above the JSON was left out", *found.notes)) if above else found
+
+
+COMMENTED_JSON = Format("jsonc", "JSON below a comment", _recognises, _read, extensions=(".jsonc",))

@@ -1,0 +1,114 @@
+"""The nodes of a graph in JSON: their ids, names, positions and places."""
+
+import math
+from typing import Any
+
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_ID
+from engine.networks.formats.attributes import POSITIONS, Unused, point_in, position_in
+from engine.networks.formats.draft import Draft
+from engine.networks.formats.geography import Place, place_in
+from engine.networks.formats.json_shapes import JsonGraph
+
+_INNER = ("properties", "nodeinfo", "data", "attributes", "metadata")
+"""Objects inside a node or link that hold more of its fields."""
+_IDS = ("id", "node_id", "key", "Id", "ID")
+_NAMES = ("name", "label", "hostname")
+_PLACES = ("location", "position", "geo")
+_TOWN = 0.2
+"""Degrees: pairs that lie so close together, far from 0, are latitude and longitude."""
+
+
+def fields_of(entry: dict[str, Any]) -> dict[str, Any]:
+    """The fields of a node or link, with those of the objects inside it."""
+    fields: dict[str, Any] = {}
+    inner = [key for key in _INNER if isinstance(entry.get(key), dict)]
+    for key in inner:
+        fields |= entry[key]
+    return fields | {key: value for key, value in entry.items() if key not in inner}
+
+
+def plain_id(raw: Any) -> Any:
+    """NetworkX has nodes of any type: 2.0 is the node 2, and [0, 1] is "(0, 1)" as in its other formats."""
+    if isinstance(raw, float):
+        return int(raw) if raw.is_integer() else str(raw)
+    return str(_as_tuple(raw)) if isinstance(raw, list) and raw else raw
+
+
+def _as_tuple(raw: Any) -> Any:
+    return tuple(map(_as_tuple, raw)) if isinstance(raw, list) else raw
+
+
+def add_nodes(draft: Draft, graph: JsonGraph, what: str, unused: Unused, *, in_degrees: bool) -> bool:
+    """Adds the nodes, and says whether the file gives them ids. Raises ScenarioError.
+
+    Without ids, nodes are called by their names where all differ, else by their places in the list.
+    in_degrees: x and y are latitude and longitude.
+    """
+    nodes = [_fields(entry, f"{what}, nodes[{i}]", in_degrees) for i, entry in enumerate(graph.nodes)]
+    has_ids = any(key in node for node in nodes for key in _IDS)
+    ids = [plain_id(_first(node, _IDS if has_ids else _NAMES)) for node in nodes]
+    if not has_ids and not _are_ids(ids) and (graph.links or any(nodes)):
+        ids = list(range(len(nodes)))
+    pairs_are_places = in_degrees or _are_in_one_town([node.get("position") for node in nodes])
+    if pairs_are_places and not in_degrees:
+        draft.notes.append('"position" was read as latitude and longitude; write "x" and "y" for metres')
+    for i, (raw, node) in enumerate(zip(ids, nodes, strict=True)):
+        place, source = _place(node, pairs_are_places)
+        keys = [key for key in ("x", "y", *POSITIONS) if key != "position" or not pairs_are_places]
+        position, used = position_in({key: node.get(key) for key in keys})
+        if not position and node.get("x") is not None and node.get("y") is not None:
+            position = [node["x"], node["y"]]  # the draft says what is wrong with them
+        name = next((node[key] for key in _NAMES if isinstance(node.get(key), str)), None)
+        field = ".id" if isinstance(graph.nodes[i], dict) and not position else ""
+        own = draft.node(raw, f"{what}, nodes[{i}]{field}", name, position, place)
+        addresses = node.get("local_addresses")
+        for address in addresses if isinstance(addresses, list) else ():
+            if isinstance(address, str):
+                draft.addresses.setdefault(address, own)
+        if "value" in node and str(plain_id(node["value"])) == own:  # Cytoscape data of NetworkX
+            used = (*used, "value")
+        unused.node(node, (*_IDS, *_NAMES, "local_addresses", source, *used), has_place=place is not None)
+    return has_ids
+
+
+def _fields(entry: Any, where: str, in_degrees: bool) -> dict[str, Any]:
+    if isinstance(entry, str | int) and not isinstance(entry, bool):
+        return {"id": entry}
+    if not isinstance(entry, dict):
+        raise ScenarioError(where, entry, 'an object with an "id"', "not a node")
+    if in_degrees and "x" in entry:
+        entry = {{"x": "lat", "y": "lon"}.get(key, key): value for key, value in entry.items()}
+    return fields_of(entry)
+
+
+def _first(node: dict[str, Any], keys: tuple[str, ...]) -> Any:
+    return next((node[key] for key in keys if key in node), None)
+
+
+def _are_ids(names: list[Any]) -> bool:
+    texts = {str(name) for name in names if isinstance(name, str | int) and not isinstance(name, bool)}
+    return len(texts - {"*"}) == len(names) and all(0 < len(t) <= MAX_ID and t.isprintable() for t in texts)
+
+
+def _are_in_one_town(values: list[Any]) -> bool:
+    places = [_pair_as_place(value) for value in values if value is not None]
+    if len(set(places)) < 2 or places[0] is None or min(map(abs, places[0])) <= 1:
+        return False
+    return all(place is not None and math.dist(place, places[0]) < _TOWN for place in places)
+
+
+def _pair_as_place(value: Any) -> Place | None:
+    pair = point_in(value) if isinstance(value, list) else []
+    return place_in({"lat": pair[0], "lon": pair[1]}) if len(pair) == 2 else None
+
+
+def _place(node: dict[str, Any], pairs_are_places: bool) -> tuple[Place | None, str]:
+    """Latitude and longitude, and the field that holds both, if one does."""
+    for key in _PLACES:
+        inner = node.get(key)
+        if isinstance(inner, dict) and (place := place_in(inner)):
+            return place, key
+        if (key != "position" or pairs_are_places) and (place := _pair_as_place(inner)):
+            return place, key
+    return place_in(node), ""
