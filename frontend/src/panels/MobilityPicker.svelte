@@ -14,6 +14,8 @@
   import ChoiceList from './ChoiceList.svelte'
   import ErrorMessage from './ErrorMessage.svelte'
   import FileDrop from './FileDrop.svelte'
+  import FileFormat from './FileFormat.svelte'
+  import FileNotes from './FileNotes.svelte'
   import NumberField from './NumberField.svelte'
   import SchemaForm from './SchemaForm.svelte'
   import StartRun from './StartRun.svelte'
@@ -96,12 +98,20 @@
   {#if recorded}
     <FileDrop
       id="movements"
-      formats="BonnMotion (.movements), ns-2 (setdest), or Cooja’s plugin Mobility"
+      formats="BonnMotion (.movements), ns-2 (setdest), Cooja’s plugin Mobility, or a table of time, id, x, y"
       onfile={(chosen) => void file.read(chosen)}
     />
+    {#if file.problem}<ErrorMessage problem={file.problem} />{/if}
+    {#await api.formats() then formats}
+      {#if file.reading}<FileFormat
+          reading={file.reading}
+          formats={formats.filter(({ moves }) => moves)}
+        />{/if}
+    {/await}
     {#if file.movements}
       {const { facts } = $derived(file.movements)}
       <p><b>{file.name}</b>: {plural(facts.nodes, 'node')} for {plural(Math.round(file.lasts), 'second')}.</p>
+      <FileNotes notes={file.movements.notes} />
       {#if file.fits}
         <label class="check">
           <input type="checkbox" bind:checked={file.keepsNetwork} />
@@ -112,7 +122,6 @@
         <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={file.range} />
       {/if}
     {/if}
-    {#if file.problem}<ErrorMessage problem={file.problem} />{/if}
   {:else if fields.length}
     {#if elsewhere}
       <p class="help">

@@ -12,6 +12,7 @@
   import { ui } from '../openPanels.svelte'
   import type { CatalogueEntry, Problem } from '../wire/messages.gen'
   import FileDrop from './FileDrop.svelte'
+  import FileFormat from './FileFormat.svelte'
   import NetworkPreview from './NetworkPreview.svelte'
   import NumberField from './NumberField.svelte'
   import SchemaForm from './SchemaForm.svelte'
@@ -199,16 +200,19 @@
   {#await api.formats() then formats}
     <FileDrop
       id="file"
-      formats={upload.network ? '' : formats.map(({ title }) => title).join(', ')}
+      formats={upload.file ? '' : formats.map(({ title }) => title).join(', ')}
       onfile={(file) => void read(file)}
     />
   {/await}
   {#if upload.busy}<p class="mute">Reading {upload.file}…</p>{/if}
-  {#if upload.problem}
+  {#if upload.problem || upload.network}
     <div class="answer">
-      <b>{upload.file} cannot be opened</b>
-      <ErrorMessage problem={upload.problem} />
-      <p class="mute">Your current run goes on.</p>
+      <b>{upload.file}{upload.problem ? ' cannot be opened' : ''}</b>
+      {#if upload.problem}<ErrorMessage problem={upload.problem} />{/if}
+      {#await api.formats() then formats}
+        {#if upload.reading}<FileFormat reading={upload.reading} {formats} />{/if}
+      {/await}
+      {#if upload.problem}<p class="mute">Your current run goes on.</p>{/if}
     </div>
   {/if}
   {#if upload.network}
@@ -250,5 +254,8 @@
     display: grid;
     margin-top: 12px;
     gap: 8px;
+  }
+  .answer > b {
+    overflow-wrap: anywhere;
   }
 </style>

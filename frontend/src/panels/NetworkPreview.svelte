@@ -1,6 +1,6 @@
 <!-- A network from a file before its run: a picture, facts, notes, and who subscribes and publishes. -->
 <script lang="ts">
-  import { count, plural, capitalise } from '../format'
+  import { count, plural } from '../format'
   import { checkNumber, RADIO_RANGE } from '../numberRange'
   import { asMeasured } from '../run/measured'
   import { movesUntil } from '../run/mobility'
@@ -10,6 +10,7 @@
   import { TRAFFIC_S } from '../run/scenario'
   import type { Scenario } from '../run/scenario'
   import type { UploadedNetwork } from '../wire/messages.gen'
+  import FileNotes from './FileNotes.svelte'
   import NetworkPicture from './NetworkPicture.svelte'
   import NumberField from './NumberField.svelte'
   import { submit } from '../forms'
@@ -72,7 +73,6 @@
     if (!invalid) onstart(scenario)
   })}
 >
-  <b>{name}</b>
   <div class="picture" role="img" aria-label="The network"><NetworkPicture network={picture} /></div>
   <p data-testid="network-facts">
     {plural(nodes, 'node')}, {plural(links.length / 2, 'link')}, mean degree {degree}{#if !again}, {network
@@ -82,11 +82,7 @@
       Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
     {/if}
   </p>
-  {#if network.notes.length}
-    <ul class="help" aria-label="Notes on this file">
-      {#each network.notes as note (note)}<li>{capitalise(note)}.</li>{/each}
-    </ul>
-  {/if}
+  <FileNotes notes={network.notes} />
   <div class="fields">
     {#if offered !== null}
       <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={range} />
@@ -120,9 +116,6 @@
     display: grid;
     gap: 10px;
   }
-  b {
-    overflow-wrap: anywhere;
-  }
   .picture {
     position: relative;
     height: 200px;
@@ -130,12 +123,6 @@
     border: 1px solid var(--line);
     border-radius: var(--r2);
     overflow: hidden;
-  }
-  ul {
-    display: grid;
-    gap: 3px;
-    padding-left: 16px;
-    list-style: disc;
   }
   .fields {
     display: grid;

@@ -22,6 +22,7 @@ import {
 } from './url'
 import type { Address } from './url'
 import { CLOSE } from '../wire/messages.gen'
+import { FileReading } from './fileReading.svelte'
 import type { Created, NewSession, Problem, Protocol, UploadedNetwork } from '../wire/messages.gen'
 
 const FIRST_VISIT = 'first-visit'
@@ -321,13 +322,22 @@ export function withChange(
 
 /** Reads networks from files. */
 class Upload {
-  busy = $state(false)
-  problem = $state.raw<Problem | null>(null)
   file = $state('')
-  network = $state.raw<UploadedNetwork | null>(null)
+  /** Of a network file. */
+  reading = $state.raw<FileReading | null>(null)
+  busy = $state(false)
+  private scenarioProblem = $state.raw<Problem | null>(null)
+
+  get problem(): Problem | null {
+    return this.scenarioProblem ?? this.reading?.problem ?? null
+  }
+
+  get network(): UploadedNetwork | null {
+    return this.reading?.network ?? null
+  }
 
   clear(): void {
-    this.problem = this.network = null
+    this.scenarioProblem = this.reading = null
     this.file = ''
   }
 
@@ -341,9 +351,12 @@ class Upload {
       if (scenario) {
         await opening.begin(scenario)
         this.clear()
-      } else this.network = await api.upload(file)
+      } else {
+        this.reading = new FileReading((choice) => api.upload(file, choice))
+        await this.reading.read()
+      }
     } catch (error) {
-      this.problem = asProblem(error)
+      this.scenarioProblem = asProblem(error)
     } finally {
       this.busy = false
     }

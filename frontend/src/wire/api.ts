@@ -9,6 +9,8 @@ import type {
   Created,
   Example,
   Figures,
+  FileErrorBody,
+  FilePreview,
   Health,
   Lesson,
   LessonTitle,
@@ -35,6 +37,8 @@ export class ApiError extends Error {
   constructor(
     readonly status: number,
     readonly problem: Problem,
+    /** Of a file that was refused. */
+    readonly preview: FilePreview | null = null,
   ) {
     super(problem.message)
   }
@@ -54,7 +58,7 @@ const unreachable: Problem = {
   message: 'the server does not answer. Your run is saved; try again in a moment',
 }
 
-function isProblem(value: unknown): value is { error: Problem } {
+function isProblem(value: unknown): value is { error: Problem } & Partial<FileErrorBody> {
   const error = typeof value === 'object' && value !== null && 'error' in value ? value.error : null
   return (
     typeof error === 'object' && error !== null && 'message' in error && typeof error.message === 'string'
@@ -70,7 +74,7 @@ async function request(path: string, options: RequestInit = {}): Promise<Respons
   }
   if (response.ok) return response
   const body: unknown = await response.json().catch(() => null)
-  if (isProblem(body)) throw new ApiError(response.status, body.error)
+  if (isProblem(body)) throw new ApiError(response.status, body.error, body.preview)
   const message = `the server could not do this (error ${response.status})`
   throw new ApiError(response.status, { path, value: '', allowed: '', message })
 }
@@ -159,6 +163,12 @@ export async function pinnedPage(address: string, version: string, nodes: number
 export const isLoopback = (hostname: string): boolean =>
   /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(hostname)
 
+/** What a user says about a file. Empty: the server recognises it. */
+export interface FileChoice {
+  format: string
+  columns: string[]
+}
+
 export const api = {
   health: () => json<Health>('/api/health'),
   protocols: () => once<Protocol[]>('/api/protocols'),
@@ -221,12 +231,15 @@ export const api = {
   shorten: (fragment: string) => json<ShortLink>('/api/links', post({ fragment })),
   stored: (hash: string) => json<StoredLink>(`/api/links/${part(hash)}`),
   /** Reads a network file; its name helps to detect the format. */
-  upload: (file: File) =>
-    json<UploadedNetwork>(`/api/networks?filename=${part(file.name)}`, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/octet-stream' },
-      body: file,
-    }),
+  upload: (file: File, { format, columns }: FileChoice = { format: '', columns: [] }) =>
+    json<UploadedNetwork>(
+      `/api/networks?filename=${part(file.name)}&format=${part(format)}&columns=${part(columns.join(','))}`,
+      {
+        method: 'POST',
+        headers: { 'Content-Type': 'application/octet-stream' },
+        body: file,
+      },
+    ),
   /** Reads a file of recorded movements: of these nodes, else of a network of its own. */
   movements: (file: MovementFile) => json<UploadedNetwork>('/api/mobility', post(file)),
 }

@@ -1,0 +1,56 @@
+import type { Locator, Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { expect, openCondition, openMesh, openNetworks } from './page.ts'
+
+test.use({ expectedErrors: [/422/] })
+
+/** BonnMotion that fits with three numbers a place (9 s in all) and with four (50 s). */
+const BOTH_SIZES = '0 10 20 1 5 30 4 2 50 9 60 3\n'
+
+async function openFile(page: Page, name: string, text: string): Promise<Locator> {
+  await openMesh(page)
+  await openNetworks(page)
+  await page.getByRole('button', { name: 'Open a file' }).click()
+  await page.getByTestId('file').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
+  return page.getByRole('dialog', { name: 'Choose a network' })
+}
+
+test('an unclear file shows its first lines, and a choice of the format settles it', async ({ page }) => {
+  const panel = await openFile(page, 'walk.movements', BOTH_SIZES)
+  await expect(panel).toContainText('walk.movements cannot be opened')
+  await expect(panel.getByRole('region', { name: 'First lines of the file' })).toHaveText(BOTH_SIZES)
+  const candidates = panel.getByRole('group', { name: 'Formats that fit' })
+  await expect(candidates.getByRole('button')).toHaveCount(2)
+  await candidates.getByRole('button', { name: /with heights/ }).click()
+  await expect(panel).toContainText('Its nodes move for 50 seconds')
+  await expect(panel.getByRole('alert')).toHaveCount(0)
+  await panel.getByRole('combobox', { name: 'Format' }).selectOption('bonnmotion')
+  await expect(panel).toContainText('Its nodes move for 9 seconds')
+  await panel.getByRole('combobox', { name: 'Format' }).selectOption('gml')
+  await expect(panel.getByRole('alert')).toBeVisible()
+  await expect(panel.getByRole('button', { name: 'Start' })).toHaveCount(0)
+})
+
+test('the columns of a table can be named', async ({ page }) => {
+  const panel = await openFile(page, 'hof.csv', 'Ost;Ding;Nord\n0;barn;0\n10;well;0\n10;gate;10\n')
+  await panel.getByText('Say which column is which').click()
+  for (const [k, role] of ['x', 'id', 'y'].entries())
+    await panel.getByRole('combobox', { name: `Column ${k + 1}` }).selectOption(role)
+  await panel.getByRole('button', { name: 'Read with these columns' }).click()
+  await expect(panel.getByRole('spinbutton', { name: 'Radio range' })).toBeVisible()
+  await panel.getByRole('button', { name: 'Start' }).click()
+  await page.waitForFunction(() => window.ringcast.live && window.ringcast.nodes().includes('barn'))
+  expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['barn', 'well', 'gate'])
+})
+
+test('recorded paths arrive in any encoding, with notes and the same choice', async ({ page }) => {
+  await openMesh(page)
+  const panel = await openCondition(page, 'Movement')
+  await panel.getByRole('button', { name: /Recorded paths/ }).click()
+  const buffer = Buffer.from(`\ufeff${BOTH_SIZES}`, 'utf16le')
+  await page.getByTestId('movements').setInputFiles({ name: 'walk.txt', mimeType: 'text/plain', buffer })
+  await expect(panel.getByRole('alert')).toContainText('Ambiguous')
+  await panel.getByRole('button', { name: /with heights/ }).click()
+  await expect(panel).toContainText('1 node for 50 seconds')
+  await expect(panel.getByRole('list', { name: 'Notes on this file' })).toContainText('Heights were left out')
+})
