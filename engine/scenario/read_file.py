@@ -165,13 +165,14 @@ def _fitting(forms: list[FileFormat], content: Content) -> list[FileFormat]:
 
 
 def _unrecognised(content: Content, is_tree: bool) -> ScenarioError:
+    doubt = None if is_tree else weigh(content).doubt
     if content.columns:
         allowed = "source and target; x and y; latitude and longitude; or time, id, x and y"
         return ScenarioError("columns", ",".join(content.columns), allowed, "these columns make no network")
     suggested = [
         form for form in all_formats() if content.extension in form.extensions and not form.has_columns
     ]
-    if not is_tree and (doubt := weigh(content).doubt):
+    if doubt:
         return doubt
     names = [form.name for form in suggested]
     start = content.text.strip()[:40]

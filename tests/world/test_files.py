@@ -215,6 +215,12 @@ def test_edge_lists_with_comments_weights_quotes_and_lonely_nodes() -> None:
     assert [node.id for node in headed.nodes] == ["1", "2", "3"]
 
 
+@pytest.mark.parametrize("encoding", ["latin-1", "utf-16", "utf-8-sig"])
+def test_an_edge_list_is_read_in_the_encodings_of_windows(encoding: str) -> None:
+    found = read_network_file("a ä\r\nä ö\r\n".encode(encoding))
+    assert found.topology.links == (("a", "ä"), ("ä", "ö"))
+
+
 def test_positions_come_with_the_offer_of_a_range_that_joins_them() -> None:
     rows = [f"m{k};{k * 4.0};{(k % 2) * 3.0}" for k in range(9)]
     found = read_network_file("\n".join(["id;x_m;y_m", *rows]).encode(), "motes.csv")
@@ -260,8 +266,8 @@ HOSTILE: list[tuple[bytes, str, str]] = [
     (b"\x89PNG\r\n\x1a\n\x00", "x, byte 0", "UTF-8"),
     (b"\x1f\x8b\x08\x00abc", "x", "unpacked"),
     (b"PK\x03\x04abc", "x", "unpacked"),
-    ("a b\nä ö\n".encode("latin-1"), "x, byte 4", "UTF-8"),
-    ("a b\n".encode("utf-16"), "x, byte 0", "UTF-8"),
+    (b"a b\n\x81 \x8d\n", "x, byte 4", "UTF-8"),
+    ("a b\n".encode("utf-16")[:-1], "x, byte 8", "UTF-8"),
     (b"x" * 50_000_000, "x", "5,000,000"),
     (XML + BOMB + b'<graphml><graph><node id="&b;"/></graph></graphml>', "x", "without entities"),
     (XML + b'<!DOCTYPE l [<!ENTITY a SYSTEM "file:///etc/hostname">]><graphml>&a;</graphml>', "x", "without entities"),

@@ -31,8 +31,7 @@ PACKED = {
 COLUMNS = ("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target", "time", "-")
 """What a column of a table may be; "-" leaves it out."""
 
-_JSON = re.compile(r"\{|\[(?![A-Z(])")  # `[General]` begins a configuration, `[(1, 2)]` is Python
-_LEADING_COMMENTS = re.compile(r"(?:\s*+(?:(?://|#).*+|/\*(?s:.*?)\*/))++")
+_JSON = re.compile(r"\s*(\{|\[(?![A-Z(]))")  # `[General]` begins a configuration, `[(1, 2)]` is Python
 _COMMENT = re.compile(rb"<!--.*?-->", re.DOTALL)
 _ROOT = re.compile(rb"<(?:[A-Za-z_][\w.-]*:)?([A-Za-z_][\w.-]*)")
 
@@ -160,12 +159,9 @@ class Content:
     @cached_property
     def json(self) -> Any:
         """The JSON data; None where it is none. Raises ScenarioError for broken JSON."""
-        if self.is_xml:
+        if self.is_xml or not _JSON.match(self.text):
             return None
-        text = self.text
-        if found := _LEADING_COMMENTS.match(text):  # its lines stay, for the places in errors
-            text = "\n" * found[0].count("\n") + text[found.end() :]
-        return parse_json(text, self.name, self.max_size) if _JSON.match(text.lstrip()) else None
+        return parse_json(self.text, self.name, self.max_size)
 
     @property
     def _start(self) -> bytes:

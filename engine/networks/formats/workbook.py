@@ -74,7 +74,7 @@ def _texts(sheets: list[Any], name: str, max_size: int) -> dict[str, str]:
                 if size > max_size:
                     allowed = f"at most {max_size:,} characters in all sheets"
                     raise ScenarioError(name, f"more than {max_size:,} characters", allowed, "too big")
-            writer.writerow(cells if any(cells) else ())
+            writer.writerow([*cells, ""] if any(cells) else ())  # a tab in every row: blanks divide nothing
         if out.getvalue().strip():
             texts["".join(c for c in sheet.title[:40] if c.isprintable())] = out.getvalue()
     return texts

@@ -48,7 +48,8 @@ def matrix_in(table: Table) -> Matrix | None:
         by_name = {row[0]: row[1:] for row in body}
         has_corner = len(top) == len(left) or number_in(top[0]) is None
         if has_corner and (found := _square(names, [by_name[name] for name in names])):
-            return found
+            may_be_links = names in (["0", "1"], ["0", "1", "2"])  # what pandas calls columns without titles
+            return found if found.has_empty_diagonal or found.is_binary or not may_be_links else None
     if not table.titles and (found := _square([], rows)):
         return found
     if len(set(top)) == len(top) > 2 and (found := _square(top, body)):

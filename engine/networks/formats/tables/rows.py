@@ -67,10 +67,11 @@ def rows_in(content: Content) -> Rows:
         lines = [line if _is_comment(line) else _unwrapped(line) for line in lines]
     elif not declared and (drawn := _by_arrows(lines)):
         return Rows(drawn, "->")
-    with_data = _cut_data(lines)
     said = [line.strip(BLANK) for line in lines if line.strip() and not _is_comment(line)][:SAMPLE]
+    said = [line[: found.end()] if (found := _DATA.search(line)) else line for line in said]
+    with_data = _cut_data(lines)
     divider = declared[1] if declared else _divider(said)
-    if divider == "," and not declared and _has_decimal_commas(said):
+    if divider in (",", BLANK) and not declared and _has_decimal_commas(said):
         lines, divider = [re.sub(r"(?<=\d),(?=\d)", ".", line) for line in lines], BLANK
     if divider in (BLANK, '"'):
         return Rows(_by_blanks(content, lines, with_data), BLANK)
@@ -78,7 +79,7 @@ def rows_in(content: Content) -> Rows:
 
 
 def _check_lengths(content: Content, lines: list[str]) -> None:
-    """Only the rows of a matrix or an adjacency list are long, and there are several of them."""
+    """Rows of a matrix or an adjacency list may be long; a text of one endless line is no table."""
     if len(lines) > 3:
         return
     for number, line in enumerate(lines, 1):
@@ -140,8 +141,9 @@ def _divider(lines: list[str]) -> str:
         if True not in has_mark[:20]:
             continue
         start, count = has_mark.index(True), sum(has_mark)
+        cells = {cell.strip() for line in bare if mark in line for cell in line.split(mark)}
         others = sum(
-            len(line.split()) > 1 for line, has in zip(bare[start:], has_mark[start:], strict=True) if not has
+            len(line.split()) > 1 and mark not in line and line not in cells for line in bare[start:]
         )
         if count > max(others, most) and (count > 1 or start == 0):
             best, most = mark, count
@@ -154,7 +156,7 @@ def _divider(lines: list[str]) -> str:
 
 def _has_decimal_commas(lines: list[str]) -> bool:
     """Whether the lines are like `barn 10,5 20,5`."""
-    return all(
+    return any("," in line for line in lines) and all(
         all(_DECIMAL.fullmatch(word) for word in words if "," in word)
         and (len(words) > 2 or (len(words) == 2 and all(number_in(word) is not None for word in words)))
         for words in (line.split() for line in lines if "," in line)

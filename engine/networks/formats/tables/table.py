@@ -108,7 +108,12 @@ def _without_margins(rows: list[Row]) -> list[Row]:
     """Without the columns at the left and the right that are empty in all rows."""
     filled = {k for row in rows if not row.is_comment for k, cell in enumerate(row.cells) if cell} or {0}
     left, right = min(filled), max(filled) + 1
-    return [row if row.is_comment else Row(row.line, row.cells[left:right]) for row in rows]
+    return [
+        Row(row.line, row.cells[:right] + [cell for cell in row.cells[right:] if cell], True)
+        if row.is_comment
+        else Row(row.line, row.cells[left:right])
+        for row in rows
+    ]
 
 
 def _find_titles(table: Table, rows: list[Row]) -> None:
@@ -128,7 +133,15 @@ def _find_titles(table: Table, rows: list[Row]) -> None:
         if len(cells) == len(said[0].cells) and _are_known_titles(cells, said, table.divider, is_first=False):
             _take_titles(table, cells, [], said)
             return
+    if (
+        said[0].cells == ["0", "1"] and len(said) > 2 and _has_index(table, 2, said[1:])
+    ):  # pandas, with blanks
+        _take_titles(table, said[0].cells, [], said[1:])
+        return
     for k, row in enumerate(said[:4]):
+        if k and all(number_in(cell) is not None for other in said[k:] for cell in other.cells[1:2] or [""]):
+            _take_titles(table, [], said[:k], said[k:])
+            return
         if _are_other_titles(row.cells, said[k + 1 :]):
             _take_titles(table, row.cells, said[:k], said[k + 1 :])
             return
@@ -165,7 +178,12 @@ def _are_known_titles(cells: list[str], below: list[Row], divider: str, is_first
         return is_first and len(cells) == 2
     if stem := stem_of(cells[at[0]]):  # and node1 and node2
         is_data = any(row[column].lower().startswith(stem) for row in complete for column in at)
-        return is_first and not is_data
+        return (
+            is_first
+            and not is_data
+            and len(complete[0]) == len(cells)
+            and bool(cells[0] or len(complete) > 2)
+        )
     if divider == BLANK and any(len(row) < len(cells) for row in rows[:2]):  # a sentence with "from" and "to"
         return False
     is_usual = [cells[column].lower() for column in at] == ["source", "target"]
@@ -197,14 +215,20 @@ def _is_caption(cells: list[str], divider: str) -> bool:
     return len(cells) > 2 and not is_number(cells[2]) if divider == BLANK else not any(cells[1:])
 
 
+def _has_index(table: Table, width: int, rows: list[Row]) -> bool:
+    """R and pandas count the rows in a column without a title."""
+    counts = [row.cells[0] for row in rows if len(row.cells) == width + 1]
+    are_counted = any(counts == [str(k + start) for k in range(len(rows))] for start in (0, 1))
+    return table.divider == BLANK and bool(rows) and are_counted
+
+
 def _take_titles(table: Table, cells: list[str], captions: Sequence[Row], rows: list[Row]) -> None:
     titles = _with_units(cells, table.divider)
-    is_counted = all(row.cells[0] == str(k) or row.cells[0] == str(k + 1) for k, row in enumerate(rows))
-    if table.divider == BLANK and rows and is_counted and all(len(r.cells) == len(titles) + 1 for r in rows):
-        titles = ["", *titles]  # R and pandas print no title above their index
+    if titles and _has_index(table, len(titles), rows):
+        titles = ["", *titles]
     table.titles, table.columns = titles, columns_of(titles)
     table.rows = [row for row in rows if row.cells != cells]
-    _note(table, "lines above the titles left out", captions)
+    _note(table, "lines above the table left out", captions)
     _note(table, "repeated titles left out", [row for row in rows if row.cells == cells])
 
 

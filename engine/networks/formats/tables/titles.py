@@ -78,10 +78,11 @@ def columns_of(titles: Sequence[str]) -> dict[str, int]:
     for pair in _ENDS[:3]:  # `Start` and `End` beside `Source` and `Target` are times
         if set(pair) <= set(words) and not columns:
             columns = {"source": words.index(pair[0]), "target": words.index(pair[1])}
+    is_pair = sum(re.fullmatch(r"[a-z]+\d+", word) is not None for word in words) <= 2  # more are nodes
     for column, word in enumerate(words):
         if word in _WORDS:
             columns.setdefault(_WORDS[word], column)
-        elif end := _NUMBERED_END.fullmatch(word):
+        elif is_pair and (end := _NUMBERED_END.fullmatch(word)):
             columns.setdefault("source" if end[2] in "1a" else "target", column)
     ids = sorted((_IDS.index(word), column) for column, word in enumerate(words) if word in _IDS)
     return columns | {name: column for name, (_, column) in zip(("id", "name"), ids, strict=False)}
