@@ -49,3 +49,12 @@ it('is a document with a title', () => {
     /^<svg .* viewBox="0 0 20 10"><title>A &lt; B<\/title>/,
   )
 })
+
+it('writes no character that XML forbids', () => {
+  const text = 'a\u0000b\u001b\uffff\ud83d 👩\u200d🔬'
+  const ctx = new SvgContext(20, 10)
+  ctx.fillText(text, 0, 0)
+  const svg = ctx.finish(text)
+  expect(svg).toContain('<title>a b    👩\u200d🔬</title>')
+  expect(svg).toContain('>a b    👩\u200d🔬</text>')
+})

@@ -3,6 +3,7 @@
  * ignores bitmaps; `paint.ts` and the painters of nodes and names draw shapes and text instead of bitmaps
  * where a context `isVector`.
  */
+import { validXml } from '../xml'
 import { outlineOf } from './paint'
 import { n } from './shapes'
 
@@ -47,7 +48,10 @@ const BASELINES: Partial<Record<CanvasTextBaseline, string>> = {
 }
 
 const escaped = (text: string): string =>
-  text.replace(/[&<>"]/g, (c) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[c] ?? c)
+  validXml(text).replace(
+    /[&<>"]/g,
+    (c) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[c] ?? c,
+  )
 
 export class SvgContext implements Partial<Style> {
   readonly isVector = true

@@ -1,4 +1,5 @@
 /** A chart as a file: SVG with its title, or PNG of it at twice the size. */
+import { validXml } from '../../xml'
 import type { ChartTheme } from './style'
 
 const SVG = 'http://www.w3.org/2000/svg'
@@ -39,7 +40,7 @@ export function asSvg(inner: SVGSVGElement, title: string, caption: string, them
   set(paper, { width: w, height: h, fill: theme.color.paper })
   set(inner, { x: PAD, y: y + PAD })
   outer.append(inner)
-  return new XMLSerializer().serializeToString(outer)
+  return validXml(new XMLSerializer().serializeToString(outer))
 }
 
 function set(node: Element, attributes: Record<string, string | number>): void {
