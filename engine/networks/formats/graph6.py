@@ -4,6 +4,7 @@ NetworkX reads them, so the page without a server cannot.
 """
 
 import re
+from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_LINKS, MAX_NODES
@@ -70,7 +71,9 @@ def _read(content: Content) -> NetworkFile:
         allowed = "the file as GraphML or an edge list; or the installed Ringcast, which reads it"
         problem = "this is graph6 or sparse6, which the page without a server does not read"
         raise ScenarioError(content.name, "graph6", allowed, problem) from None
-    data = first[line.start("sparse") :].encode()
+    data: Any = first[
+        line.start("sparse") :
+    ].encode()  # the stubs of NetworkX ask for str, its code for bytes
     graph = nx.from_sparse6_bytes(data) if line["sparse"] else nx.from_graph6_bytes(data)
     draft = Draft()
     for node in graph:

@@ -41,6 +41,7 @@ def read_graph(
         raise _no_network(content)
     entries = ((f"{what}, links[{k}]", entry) for k, entry in enumerate(graph.links or ()))
     links = [(where, _link(entry, where)) for where, entry in entries if not is_left_out(entry)]
+    _unquote_places(links, draft)
     numbers = {end for _, link in links for end in (link["source"], link["target"]) if type(end) is int}
     by_index = graph.by_index or _count_places(numbers, draft, has_ids=has_ids)
     if by_index and has_ids and not graph.by_index and not is_map_data:
@@ -84,6 +85,15 @@ def _link(entry: Any, where: str) -> dict[str, Any]:
             end = next((end[key] for key in ("id", "index", "name") if key in end), end)
         fields[name] = plain_id(end)
     return fields
+
+
+def _unquote_places(links: list[tuple[str, dict[str, Any]]], draft: Draft) -> None:
+    """Turns "0" into 0 where every end is such a place in the list of nodes, and none is an id."""
+    places = {str(k): k for k in range(len(draft.ids)) if str(k) not in draft.nodes}
+    ends = [(link, end) for _, link in links for end in ("source", "target")]
+    if all(isinstance(link[end], str) and link[end] in places for link, end in ends):
+        for link, end in ends:
+            link[end] = places[link[end]]
 
 
 def _count_places(numbers: set[int], draft: Draft, *, has_ids: bool) -> bool:

@@ -48,6 +48,8 @@ def add_nodes(draft: Draft, graph: JsonGraph, what: str, unused: Unused, *, in_d
     nodes = [_fields(entry, f"{what}, nodes[{i}]", in_degrees) for i, entry in enumerate(graph.nodes)]
     has_ids = any(key in node for node in nodes for key in _IDS)
     ids = [plain_id(_first(node, _IDS if has_ids else _NAMES)) for node in nodes]
+    if not has_ids:
+        ids = [name.strip() if isinstance(name, str) else name for name in ids]
     if not has_ids and not _are_ids(ids) and (graph.links or any(nodes)):
         ids = list(range(len(nodes)))
     pairs_are_places = in_degrees or _are_in_one_town([node.get("position") for node in nodes])
@@ -62,6 +64,8 @@ def add_nodes(draft: Draft, graph: JsonGraph, what: str, unused: Unused, *, in_d
         name = next((node[key] for key in _NAMES if isinstance(node.get(key), str)), None)
         field = ".id" if isinstance(graph.nodes[i], dict) and not position else ""
         own = draft.node(raw, f"{what}, nodes[{i}]{field}", name, position, place)
+        if not has_ids and name is not None:  # links may still use a name that cannot be the id
+            draft.addresses.setdefault(name, own)
         addresses = node.get("local_addresses")
         for address in addresses if isinstance(addresses, list) else ():
             if isinstance(address, str):

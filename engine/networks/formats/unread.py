@@ -27,6 +27,7 @@ _STARTS = {
     "a Matrix Market file": r"%%MatrixMarket",
     "a configuration of OMNeT++": _COMMENTS + r"\[(?:General|Config \w++)\]",
     "a Mermaid diagram": rf"(?m)(?:\s*+---\n(?s:.*?)\n---)?{_COMMENTS}(?:```mermaid|{_MERMAID})",
+    "a block of Markdown (remove the lines with ```)": r"\s*+```",
     "a PlantUML diagram": _COMMENTS + r"@start(?:uml|dot)",
     "a DIMACS file": r"(?m)(?>(?:\s*+c(?:[ \t][^\n]*+)?$)*)\s*+p[ \t]++[a-z]++[ \t]++\d++[ \t]++\d++[ \t]*+$",
     "a LEDA graph": _COMMENTS + r"LEDA\.GRAPH",

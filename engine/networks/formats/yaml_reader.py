@@ -69,7 +69,7 @@ def _check(text: str, what: str) -> None:
     around = [_Value()]
     total = 0
     for event in yaml.parse(text, _loader()):
-        where = f"{what}, line {event.start_mark.line + 1}"
+        where = f"{what}, line {event.start_mark.line + 1 if event.start_mark else 1}"
         if isinstance(event, yaml.CollectionEndEvent):
             _add(around.pop(), around[-1], anchors)
             continue
