@@ -5,7 +5,6 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
-from engine.core.declare import NONE
 from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries, rounds
 from engine.run.run import Run

@@ -42,7 +42,9 @@ class Serving:
 
     def __init__(self, server: Server, port: int, settings: Settings) -> None:
         self.server, self.port, self.settings = server, port, settings
-        self.http = httpx2.Client(base_url=f"http://127.0.0.1:{port}", timeout=PATIENCE_S)
+        # Both would end an idle connection after 5 s, and a request in that moment is lost.
+        limits = httpx2.Limits(keepalive_expiry=1.0)
+        self.http = httpx2.Client(base_url=f"http://127.0.0.1:{port}", timeout=PATIENCE_S, limits=limits)
 
     @property
     def sessions(self) -> Any:
