@@ -304,3 +304,10 @@ def test_places_anywhere_on_earth_fit_into_a_document():
         rng = random.Random(seed)
         places = [(rng.uniform(-90, 90), rng.uniform(-180, 180)) for _ in range(rng.randint(1, 20))]
         assert max(abs(value) for point in flat(places) for value in point) <= MAX_COORDINATE
+
+
+def test_neighbours_keep_their_distance_among_places_on_all_continents():
+    found = read("id,lat,lon\na,60,10\nb,60,10.002\nc,-33,151\nd,40,-74\ne,-34,-58\n")
+    a, b, *_ = ((node.x, node.y, node.z) for node in found.topology.nodes)
+    assert math.dist(a, b) == pytest.approx(111.2, abs=0.3)
+    assert type(found.topology).model_validate(found.topology.model_dump()) == found.topology

@@ -9,7 +9,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import Text
 from engine.documents.limits import MAX_COORDINATE, MAX_ID, MAX_LINKS, MAX_NODES
 from engine.networks.explicit import Explicit, NodeSpec
-from engine.networks.formats.geography import Place, flat, is_legible
+from engine.networks.formats.geography import Place, flat, is_legible, on_globe
 from engine.networks.formats.range_offer import offered_range
 
 _ID = Text(MAX_ID, 1, printable=True)
@@ -158,6 +158,11 @@ class Draft:
     def _place_on_map(self, in_metres: bool) -> None:
         """Draw nodes at their latitude and longitude, north at the top, where such a map can be read."""
         if not self.places:
+            return
+        if in_metres and (globe := on_globe(list(self.places.values()))):
+            for node, point in zip(self.places, globe, strict=True):
+                self.nodes[node] = self.nodes[node].model_copy(update=dict(zip("xyz", point, strict=True)))
+            self.notes.append("the places are too far apart for a flat map: they stand on a globe")
             return
         points = flat(list(self.places.values()))
         few = len(self.places) < max(2, len(self.nodes) / 4)

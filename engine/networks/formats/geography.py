@@ -71,6 +71,27 @@ def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
     return [(round(x * scale, 1), round(y * scale, 1)) for x, y in points]
 
 
+def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]] | None:
+    """Metres from the centre of the Earth: east, south and up at the first place; None: a flat map is true enough.
+
+    No flat map keeps the distances between neighbours on several continents; straight lines in space do.
+    """
+    latitudes = [latitude for latitude, _ in places]
+    longitudes = _without_date_line([longitude for _, longitude in places])
+    if max(max(latitudes) - min(latitudes), max(longitudes) - min(longitudes)) <= 45:
+        return None
+    tilt = math.radians(latitudes[0])
+    points = []
+    for latitude, longitude in places:
+        north, east = math.radians(latitude), math.radians(longitude - places[0][1])
+        outward, upward = math.cos(north) * math.cos(east), math.sin(north)
+        x = math.cos(north) * math.sin(east)
+        y = outward * math.sin(tilt) - upward * math.cos(tilt)
+        z = outward * math.cos(tilt) + upward * math.sin(tilt)
+        points.append((round(x * EARTH_M, 1), round(y * EARTH_M, 1), round(z * EARTH_M, 1)))
+    return points
+
+
 def _without_date_line(longitudes: list[float]) -> list[float]:
     """Counts on past 180 where the places lie closer together across the date line than across Greenwich."""
     ordered = sorted(longitudes)

@@ -4,7 +4,7 @@ import math
 from collections.abc import Sequence
 
 from engine.core.errors import ScenarioError
-from engine.documents.limits import MAX_LINKS
+from engine.documents.limits import MAX_COORDINATE, MAX_LINKS
 from engine.networks.explicit import NodeSpec
 from engine.networks.network import linked_within
 from engine.networks.random_networks import is_connected
@@ -20,6 +20,8 @@ def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
     reason = (
         "a fifth more than the shortest that joins all nodes" if joined else "longer ones give too many links"
     )
+    if offer > MAX_COORDINATE:
+        offer, reason = MAX_COORDINATE, "the longest that is allowed"
     return offer, f"positions only: links follow from a range, {offer:g} m to begin with ({reason})"
 
 
