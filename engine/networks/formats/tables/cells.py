@@ -17,9 +17,12 @@ _WITH_UNIT = re.compile(r"(.*[\d.])\s?([a-z]+)")
 _ANGLE = re.compile(
     r"([NSEW]?) ?([+-]?[\d.,]+) ?(?:[°º]|deg)? ?(?:([\d.,]+) ?['′] ?)?(?:([\d.,]+) ?(?:\"|″|'') ?)?([NSEW]?)"
 )
+_PLAIN = str.maketrans(",\u2212－．０１２３４５６７８９", ".--.0123456789")
 _INTEGER = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
 _TUPLE = re.compile(r"\(-?\d+(, ?-?\d+)+\)")
-_SYNTAX = re.compile(r"[=<>{}\[\];$`|→←↔]|\w\(|^[*(/!]|[:,!?]$|: |\w{4}\.$|^\W+$|^\d\d:\d\d(:\d\d\S*)?$")
+_SYNTAX = re.compile(
+    r"[=<>{}\[\];$`|→←↔]|\w\(|^[*(!]|^/[/*]|[:,!?]$|: |\w{4}\.$|^\W+$|^\d\d:\d\d:\d\d(\.\d+)?$"
+)
 
 
 def is_number(cell: str) -> bool:
@@ -31,7 +34,7 @@ def number_in(cell: str) -> float | None:
     """The number, also with a decimal comma or groups of digits; None where there is none."""
     if len(cell) > 60:
         return None
-    plain = cell.replace("\u2212", "-").replace(",", ".")
+    plain = cell.translate(_PLAIN)
     if is_number(plain):
         return float(plain)
     found = _GROUPED.fullmatch(cell)

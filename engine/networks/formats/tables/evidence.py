@@ -6,6 +6,7 @@ readings have some, both fit, and the caller compares them. Where none has, `dou
 """
 
 import re
+from collections import Counter
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
@@ -87,7 +88,7 @@ def _by_shape(table: Table, is_edge_list: bool) -> Evidence:
             size > 2 and is_plain and (size > 3 or matrix.has_empty_diagonal or matrix.is_binary)
         ):
             return Evidence(("matrix",))
-        if size > 1 and (matrix.has_empty_diagonal or (size > 2 and is_plain)):
+        if size > 2 and (matrix.has_empty_diagonal or is_plain):
             found.append("matrix")
     if table.titles:
         return _with_other_titles(table)
@@ -127,7 +128,13 @@ def _with_other_titles(table: Table) -> Evidence:
     ends = [{ids[pair[k]] for pair in pairs} for k in (0, 1)]
     are_ids = all(is_name(node) and (node.isdigit() or number_in(node) is None) for node in ids.values())
     has_loops = any(ids[a] == ids[b] for a, b in pairs)
-    if are_ids and not has_loops and 3 * len(ends[0] & ends[1]) >= max(1, min(map(len, ends))):
+    is_matrix = len(table.titles) > start + 2 and ends[0] | ends[1] <= {"0", "1"}
+    if (
+        are_ids
+        and not has_loops
+        and not is_matrix
+        and 3 * len(ends[0] & ends[1]) >= max(1, min(map(len, ends)))
+    ):
         return Evidence(("edgelist",))
     allowed = f"{_TITLES} or id, latitude, longitude; or --columns"
     return Evidence((), UnclearFormat(table.name, titles, allowed, "unknown titles", ("edgelist", "csv")))
@@ -151,15 +158,30 @@ def _are_lists(table: Table) -> bool:
 def _odd_row(table: Table) -> UnclearFormat | None:
     """The first row that is not two ids and perhaps one or two numbers, or what NetworkX writes in braces."""
     start = first_end(table)
+    names = _names(table, start)
     for row in table.rows:
         ends, more = row.cells[start : start + 2], [cell for cell in row.cells[start + 2 :] if cell]
-        are_ids = all(is_name(end) for end in ends if end) and (all(ends[1:]) or not more) and bool(ends[0])
+        are_ids = all(end in names for end in ends if end) and (all(ends[1:]) or not more) and bool(ends[0])
         is_caption = not any(ends[1:]) and BLANK in ends[0] and table.divider != BLANK
         are_weights = more == [DATA] or (len(more) <= 2 and all(number_in(cell) is not None for cell in more))
         if not are_ids or is_caption or not are_weights or ends[1:] == [DATA]:
             allowed = f"two ids, then perhaps a weight; or a first line with {_TITLES}; or --format"
             return _doubt(table, row, allowed, "no network format recognised: not a line of an edge list")
     return None
+
+
+def _names(table: Table, start: int) -> set[str]:
+    """The cells that may be ids. A few odd ones, such as `gw(1)`, count if they are linked to nodes that recur."""
+    pairs = [row.cells[start : start + 2] for row in table.rows]
+    counts = Counter(cell for pair in pairs for cell in pair if cell)
+    names = set(filter(is_name, counts))
+    odd = counts.keys() - names
+    if not odd or 4 * len(odd) > len(counts):
+        return names
+    linked = {
+        cell for pair in pairs if any(other in names and counts[other] > 1 for other in pair) for cell in pair
+    }
+    return names | {cell for cell in odd & linked if re.fullmatch(r"\w[^\s]*[^\s:;]", cell)}
 
 
 def _places_or_links(table: Table) -> tuple[bool, bool]:
@@ -174,7 +196,9 @@ def _places_or_links(table: Table) -> tuple[bool, bool]:
     firsts = [number_in(row[0]) for row in rows]
     if None in firsts:  # names beside numbers
         if columns is not None and not any(firsts) and all(is_name(row[0]) for row in rows):
-            return True, False
+            return True, len(set(seconds)) == 1 < len(rows) and _are_digits(
+                rows, 1
+            )  # or a star around a sink
         return False, all(row[1].isdigit() for row in rows) or any(firsts)
     values = {value for value in (*firsts, *seconds) if value is not None}
     if not all(value >= 0 and value.is_integer() for value in values):
@@ -203,8 +227,9 @@ def _whole_numbers(
     if len(rows) > 2 and len(rows[0]) > 2 and ids <= {"0", "1"}:  # a matrix that is not square, or movements
         return False, False
     starts = {row[0]: row[1] for row in reversed(rows)}
-    if all(len(row) == 4 for row in rows) and len(starts) < len(rows) and set(starts.values()) == {"0"}:
-        return False, False  # each node at time 0, then later
+    begin_together = set(starts.values()) == {"0"} or len(set(starts.values())) == 1 < len(starts)
+    if all(len(row) == 4 for row in rows) and len(starts) < len(rows) and begin_together:
+        return False, False  # each node at the first time, then later
     if columns is None or len(rows) < 2:
         return False, True
     if columns[0] != "id":
@@ -227,10 +252,14 @@ def _odd_words(table: Table) -> UnclearFormat | None:
     cells = [cell for pair in pairs for cell in pair]
     others = set(cells[2:])
     allowed = f"a first line with {_TITLES}; or --format edgelist"
-    are_words = all(len(cell) > 1 and not any(c.isdigit() for c in cell) for cell in cells)
+    are_words = all(len(cell) > 1 and not any(c.isdigit() for c in cell) for cell in cells[::2])
     is_code = 2 * sum(_KEYWORDS.fullmatch(pair[0]) is not None for pair in pairs) > len(pairs)
     is_loose = len(set(cells)) == len(cells) and len(table.rows) > 1 and table.divider != "->"
-    if is_code or (are_words and is_loose and all(len(row.cells) <= 2 for row in rows)):
+    if (
+        is_code
+        or _has_keyword([row.cells[start:] for row in rows])
+        or (are_words and is_loose and all(len(row.cells) <= 2 for row in rows))
+    ):
         return _doubt(
             table, rows[0], allowed, "no network format recognised: words, perhaps not links", "edgelist"
         )
@@ -239,3 +268,15 @@ def _odd_words(table: Table) -> UnclearFormat | None:
     if may_be_titles and is_apart and table.divider in ",;\t|":
         return _doubt(table, rows[0], allowed, "titles or a link", "edgelist")
     return None
+
+
+def _has_keyword(rows: list[list[str]]) -> bool:
+    """Whether one word stands in all rows and the third column is no weight: `link 1 2`, `1 to 2`, `Gateway Sensor 1`."""
+    if len(rows) < 2 or not all(len(row) > 2 and row[2].isdigit() for row in rows):
+        return False
+    first, second, third = ({row[k] for row in rows} for k in range(3))
+    is_word = [len(cells) == 1 and next(iter(cells)).isalpha() for cells in (first, second)]
+    if all(is_word):
+        return len(third) > 1
+    others = second if is_word[0] else first
+    return any(is_word) and 2 * len(others & third) >= len(others) and len(third) > 1

@@ -42,13 +42,13 @@ def matrix_in(table: Table) -> Matrix | None:
     if not rows:
         return None
     top, body = rows[0], rows[1:]
-    left = [row[0] for row in body]
-    if body and len(set(left)) == len(left) and sorted(left) in (sorted(top[1:]), sorted(top)):
+    left, above = [row[0].casefold() for row in body], [cell.casefold() for cell in top]
+    if len(set(left)) == len(left) > 1 and sorted(left) in (sorted(above[1:]), sorted(above)):
         names = top[-len(left) :]
-        by_name = {row[0]: row[1:] for row in body}
+        by_name = {row[0].casefold(): row[1:] for row in body}
         has_corner = len(top) == len(left) or number_in(top[0]) is None
-        if has_corner and (found := _square(names, [by_name[name] for name in names])):
-            may_be_links = names in (["0", "1"], ["0", "1", "2"])  # what pandas calls columns without titles
+        if has_corner and (found := _square(names, [by_name[name.casefold()] for name in names])):
+            may_be_links = len(names) <= 3 and all(name.isdigit() for name in names)  # pandas counts columns
             return found if found.has_empty_diagonal or found.is_binary or not may_be_links else None
     if not table.titles and (found := _square([], rows)):
         return found

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 from weakref import WeakKeyDictionary
 
 from engine.core.errors import ScenarioError
@@ -95,6 +96,7 @@ def _read(content: Content) -> Table:
         _find_titles(table, rows)
         _sort_out_comments(table, rows)
         _cut_end(table)
+        _refuse_second_table(table)
     if content.columns:
         width = max((len(row.cells) for row in table.rows), default=0)
         if len(content.columns) > width:
@@ -113,6 +115,7 @@ def _without_margins(rows: list[Row]) -> list[Row]:
         if row.is_comment
         else Row(row.line, row.cells[left:right])
         for row in rows
+        if any(row.cells)
     ]
 
 
@@ -262,10 +265,10 @@ def _cut_end(table: Table) -> None:
     cut: list[Row] = []
     while len(table.rows) > 1 and len(cut) < 5:
         cells = table.rows[-1].cells
-        first, *others = [cell for cell in cells if cell] or [""]
+        first, *others = [cell for cell in cells if cell.strip()] or [""]
         is_total = (
             TOTAL.fullmatch(first) is not None
-            and all(number_in(cell) is not None or cell.startswith("=") for cell in others)
+            and all(number_in(cell.split()[0]) is not None or cell.startswith("=") for cell in others)
             and not any(first in row.cells for row in table.rows[:-1])
         )
         is_remark = bool(table.titles) and not others and first.count(BLANK) >= (1 if len(cells) == 1 else 3)
@@ -273,6 +276,15 @@ def _cut_end(table: Table) -> None:
             break
         cut.insert(0, table.rows.pop())
     _note(table, "totals or remarks below the table left out", cut)
+
+
+def _refuse_second_table(table: Table) -> None:
+    """Raises ScenarioError for other titles after an empty line."""
+    for above, row in pairwise(table.rows if table.columns else ()):
+        if row.line > above.line + 1 and "id" in (found := columns_of(row.cells)) and len(found) > 1:
+            raise ScenarioError(
+                table.where(row), ", ".join(row.cells)[:60], "one table a file", "a second table"
+            )
 
 
 def _note(table: Table, what: str, rows: Sequence[Row]) -> None:
