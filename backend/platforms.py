@@ -17,11 +17,12 @@ def cores() -> int:
 
 
 def use_utf8_output() -> None:
-    """Let standard output and error write what they do on Linux. Into a pipe or file, Windows would write cp1252."""
-    if sys.platform == "win32":
-        for stream in (sys.stdout, sys.stderr):
-            if isinstance(stream, io.TextIOWrapper) and not stream.isatty():
-                stream.reconfigure(encoding="utf-8", errors=stream.errors, newline="\n")
+    """Let standard output and error write UTF-8: also into a pipe or file on Windows, and in an ASCII locale."""
+    for stream in (sys.stdout, sys.stderr):
+        if not isinstance(stream, io.TextIOWrapper):
+            continue
+        if (sys.platform == "win32" and not stream.isatty()) or stream.encoding.lower() == "ascii":
+            stream.reconfigure(encoding="utf-8", errors=stream.errors, newline="\n")
 
 
 def spark_problem() -> str | None:

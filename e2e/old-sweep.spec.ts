@@ -14,7 +14,8 @@ test.describe('a newcomer', () => {
     await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
     await ownServer.restart()
     // The first example, which the page asks for at its start, comes after the sweep's run.
-    const { promise: opened, resolve: release } = Promise.withResolvers<void>()
+    let release: (() => void) | undefined
+    const opened = new Promise<void>((done) => (release = done))
     await page.route('**/api/sessions', async (route) => {
       if (route.request().postData()?.includes('first-visit')) await opened
       await route.continue()
@@ -24,7 +25,7 @@ test.describe('a newcomer', () => {
     await live(page)
     const session = await page.evaluate(() => window.ringcast.session)
     const example = page.waitForResponse('**/api/sessions')
-    release()
+    release?.()
     await (await example).finished()
     await expect(page.getByRole('button', { name: 'Skip introduction' })).toBeHidden()
     expect(await page.evaluate(() => window.ringcast.session)).toBe(session)

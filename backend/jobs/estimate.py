@@ -17,7 +17,7 @@ from backend.platforms import cores
 from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from engine.sweeps import Sweep
+from engine.sweeps import Sweep, checks
 from engine.sweeps.metrics import ROUTE_METRICS, metrics_of
 from engine.sweeps.rows import disk_bytes
 
@@ -140,7 +140,7 @@ def _run_s(sample: Sample, method: str) -> float:
 def _warnings(
     sweep: Sweep, master: str, seconds: float | None, interpreted: list[str], failed: int
 ) -> list[str]:
-    warnings = []
+    warnings = [f"{text[:1].upper()}{text[1:].removesuffix('.')}." for text in checks.warnings(sweep)]
     if failed:
         warnings.append(
             f"{failed} of {len(sample_runs(sweep))} runs tried could not be played: see which rows fail."

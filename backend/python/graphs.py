@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from backend.python.labels import Labels, builtin
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
+from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
 from engine.run import views
 from engine.run.simulation import Simulation
@@ -42,7 +43,7 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
         if node_id in by_id:
             allowed = f"labels that differ as text, as after {RELABEL}"
             raise ScenarioError(path, f"{by_id[node_id]!r} and {label!r}", allowed, "two nodes have one id")
-        if not (node_id.strip() and node_id.isprintable() and len(node_id) <= MAX_ID and node_id != "*"):
+        if not (node_id.strip() and is_printable(node_id) and len(node_id) <= MAX_ID and node_id != "*"):
             allowed = f'labels of 1 to {MAX_ID} printable characters other than "*", as after {RELABEL}'
             raise ScenarioError(path, node_id, allowed, "this label cannot be the id of a node")
         by_id[node_id] = label

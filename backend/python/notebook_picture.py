@@ -81,4 +81,4 @@ def _text(kind: str, x: int, y: int, text: str, most: int = MOST_CHARACTERS) -> 
 
 def _safe(text: str) -> str:
     """XML has no way to write control characters."""
-    return escape("".join(c if c.isprintable() else " " for c in text))
+    return escape("".join(c if is_printable(c) else " " for c in text))

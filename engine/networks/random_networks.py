@@ -11,7 +11,7 @@ from pydantic import Field, model_validator
 
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
-from engine.documents.field_types import Boolean, FieldType, Metres, NodeCount, Number, invalid
+from engine.documents.field_types import Boolean, FieldType, Metres, NodeCount, Number, invalid, is_printable
 from engine.documents.limits import most_links, most_nodes, reason
 from engine.documents.variant import Preset
 from engine.networks.layout import lay_out
@@ -31,7 +31,7 @@ class _GroupName(FieldType):
         return "up to 50 printable characters, the last of them no digit, such as b"
 
     def check(self, value: object) -> object:
-        if not isinstance(value, str) or not value.strip() or not value.isprintable() or len(value) > 50:
+        if not isinstance(value, str) or not value.strip() or not is_printable(value) or len(value) > 50:
             raise invalid("not a name of a group", self.allowed())
         if value[-1].isdigit():
             raise invalid("ids of different groups could be equal", self.allowed())

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from pydantic_core import PydanticCustomError
 
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Text
+from engine.documents.field_types import Text, is_printable
 from engine.documents.limits import MAX_COORDINATE, MAX_ID, MAX_LINKS, MAX_NODES
 from engine.networks.explicit import Explicit, NodeSpec
 from engine.networks.formats.geography import Place, flat, is_legible, on_globe
@@ -66,7 +66,7 @@ class Draft:
         coordinates = [_coordinate(value, where) for value in position]
         is_name = isinstance(name, str | int) and not isinstance(name, bool)
         label = " ".join(str(name).split())[:200] if is_name else ""
-        shown = label if label and label.isprintable() and label != node else None
+        shown = label if label and is_printable(label) and label != node else None
         x, y, z = (*coordinates, None, None, None)[:3]
         self.ids.append(node)
         self.nodes[node] = NodeSpec.model_construct(id=node, name=shown, x=x, y=y, z=z)

@@ -4,6 +4,7 @@ import math
 from typing import Any
 
 from engine.core.errors import ScenarioError
+from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
 from engine.networks.formats.attributes import POSITIONS, Unused, point_in, position_in
 from engine.networks.formats.draft import Draft
@@ -92,7 +93,7 @@ def _first(node: dict[str, Any], keys: tuple[str, ...]) -> Any:
 
 def _are_ids(names: list[Any]) -> bool:
     texts = {str(name) for name in names if isinstance(name, str | int) and not isinstance(name, bool)}
-    return len(texts - {"*"}) == len(names) and all(0 < len(t) <= MAX_ID and t.isprintable() for t in texts)
+    return len(texts - {"*"}) == len(names) and all(0 < len(t) <= MAX_ID and is_printable(t) for t in texts)
 
 
 def _are_in_one_town(values: list[Any]) -> bool:
