@@ -8,13 +8,12 @@ from weakref import WeakKeyDictionary
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.cells import TOTAL, degrees_in, from_cell, is_number, metres_in, number_in
+from engine.networks.formats.tables.cells import TOTAL, from_cell, number_in
+from engine.networks.formats.tables.header import are_known_titles, are_other_titles, is_caption, with_units
 from engine.networks.formats.tables.rows import BLANK, DATA, OUR_EDGE_LIST, Row, rows_in
-from engine.networks.formats.tables.titles import columns_of, stem_of
+from engine.networks.formats.tables.titles import columns_of
 
 MOST_CAPTIONS = 20
-_PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
-_SYNTAX = re.compile(r"[*=<>{}$]")
 
 
 @dataclass
@@ -124,7 +123,7 @@ def _find_titles(table: Table, rows: list[Row]) -> None:
     said = table.rows
     for k, row in enumerate(said[:MOST_CAPTIONS]):
         below = [other for other in rows[: 10 * MOST_CAPTIONS] if other.line > row.line] or said[k + 1 :]
-        if _are_known_titles(_with_units(row.cells, table.divider), below, table.divider, is_first=k == 0):
+        if are_known_titles(with_units(row.cells, table.divider), below, table.divider, is_first=k == 0):
             _take_titles(table, row.cells, said[:k], said[k + 1 :])
             return
     above = [row for row in rows if row.line < said[0].line]
@@ -133,7 +132,7 @@ def _find_titles(table: Table, rows: list[Row]) -> None:
         cells = [first.lstrip("#%/ "), *others]
         if len(cells) == 1 or (not cells[0] and len(cells) > len(said[0].cells)):
             cells = " ".join(cells).split()
-        if len(cells) == len(said[0].cells) and _are_known_titles(cells, said, table.divider, is_first=False):
+        if len(cells) == len(said[0].cells) and are_known_titles(cells, said, table.divider, is_first=False):
             _take_titles(table, cells, [], said)
             return
     if (
@@ -145,77 +144,11 @@ def _find_titles(table: Table, rows: list[Row]) -> None:
         if k and all(number_in(cell) is not None for other in said[k:] for cell in other.cells[1:2] or [""]):
             _take_titles(table, [], said[:k], said[k:])
             return
-        if _are_other_titles(row.cells, said[k + 1 :]):
+        if are_other_titles(row.cells, said[k + 1 :]):
             _take_titles(table, row.cells, said[:k], said[k + 1 :])
             return
-        if not _is_caption(row.cells, table.divider):
+        if not is_caption(row.cells, table.divider):
             return
-
-
-def _with_units(cells: list[str], divider: str) -> list[str]:
-    """Blanks do not part `x` from `(m)`."""
-    titles: list[str] = []
-    for cell in cells:
-        if divider == BLANK and titles and re.fullmatch(r"[(\[][^\d]*[)\]]", cell):
-            titles[-1] += BLANK + cell
-        else:
-            titles.append(cell)
-    return titles
-
-
-def _are_known_titles(cells: list[str], below: list[Row], divider: str, is_first: bool) -> bool:
-    """Whether these words name the two ends of links or the two axes, and the next rows agree."""
-    columns = columns_of(cells)
-    pair = next((pair for pair in _PAIRS if set(pair) <= set(columns)), None)
-    if pair is None or any(_SYNTAX.search(cell) or cell.count("(") != cell.count(")") for cell in cells):
-        return False
-    at = [columns[name] for name in pair]
-    rows = [
-        row.cells for row in below[:50] if row.cells != cells and not re.fullmatch(r"\W+", row.cells[0][:2])
-    ]
-    complete = [row for row in rows if len(row) > max(at)]
-    if pair != _PAIRS[0]:  # nodes may be called x and y
-        is_placed = any(all(_is_measure(row[column]) for column in at) for row in complete)
-        return is_placed or (is_first and (pair != _PAIRS[1] or "id" in columns))
-    if not complete:
-        return is_first and len(cells) == 2
-    if stem := stem_of(cells[at[0]]):  # and node1 and node2
-        is_data = any(row[column].lower().startswith(stem) for row in complete for column in at)
-        return (
-            is_first
-            and not is_data
-            and len(complete[0]) == len(cells)
-            and bool(cells[0] or len(complete) > 2)
-        )
-    if divider == BLANK and any(len(row) < len(cells) for row in rows[:2]):  # a sentence with "from" and "to"
-        return False
-    is_usual = [cells[column].lower() for column in at] == ["source", "target"]
-    return is_usual or not any(cells[column] in row for row in complete for column in at)
-
-
-def _is_measure(cell: str) -> bool:
-    return metres_in(cell) is not None or degrees_in(cell) is not None
-
-
-def _are_other_titles(cells: list[str], below: list[Row]) -> bool:
-    """Words above a column of numbers, or anything beside the empty title of pandas' index."""
-    rows = [row.cells for row in below if not TOTAL.fullmatch(row.cells[0])]
-    if not rows or len(cells) < 2 or len(rows[0]) != len(cells) or any(map(_SYNTAX.search, cells)):
-        return False
-    if not cells[0]:
-        return all(cells[1:]) and all(row[0] for row in rows)
-    if any(number_in(cell) is not None for cell in cells) or any(set(cells) & set(row) for row in rows):
-        return False
-    return any(
-        all(len(row) > column and number_in(row[column]) is not None for row in rows)
-        for column in range(min(len(cells), 3))
-    )
-
-
-def _is_caption(cells: list[str], divider: str) -> bool:
-    if any(map(_SYNTAX.search, cells)):
-        return False
-    return len(cells) > 2 and not is_number(cells[2]) if divider == BLANK else not any(cells[1:])
 
 
 def _has_index(table: Table, width: int, rows: list[Row]) -> bool:
@@ -226,7 +159,7 @@ def _has_index(table: Table, width: int, rows: list[Row]) -> bool:
 
 
 def _take_titles(table: Table, cells: list[str], captions: Sequence[Row], rows: list[Row]) -> None:
-    titles = _with_units(cells, table.divider)
+    titles = with_units(cells, table.divider)
     if titles and _has_index(table, len(titles), rows):
         titles = ["", *titles]
     table.titles, table.columns = titles, columns_of(titles)
@@ -239,7 +172,7 @@ def _sort_out_comments(table: Table, rows: list[Row]) -> None:
     """Below titles a complete row such as `#1,10,5` is no comment. Other comments that look like rows get a note."""
     width = len(table.titles or table.rows[0].cells)
     kept = {row.line for row in table.rows}
-    start = next((row.line for row in rows if _with_units(row.cells, table.divider) == table.titles), None)
+    start = next((row.line for row in rows if with_units(row.cells, table.divider) == table.titles), None)
     start = min(kept, default=0) if start is None else start
     alike = [row for row in rows if row.is_comment and len(row.cells) == width and row.cells[0].strip("#%/")]
     nodes = [row for row in alike if table.titles and row.line > start and re.match(r"#\S", row.cells[0])]
