@@ -142,8 +142,4 @@ def test_graph6_and_sparse6_come_back(write, name):
     for count in (*range(1, 34), *range(58, 66)):
         graph = nx.gnp_random_graph(count, 0.2, seed=count)
         assert_equal(read_network_file(write(graph), "x"), graph)
-        bare = write(graph, header=False)
-        if not bare.startswith(
-            (b"[", b"{")
-        ):  # with 28 or 60 nodes it begins as JSON does, and needs its header
-            assert_equal(read_network_file(bare, name), graph)
+        assert_equal(read_network_file(write(graph, header=False), name), graph)

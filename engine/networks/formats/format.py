@@ -31,6 +31,7 @@ PACKED = {
 COLUMNS = ("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target", "time", "-")
 """What a column of a table may be; "-" leaves it out."""
 
+_BEGIN_LIKE_JSON = (".g6", ".graph6")  # with 28 or 60 nodes
 _JSON = re.compile(r"\s*(\{|\[(?![A-Z(]))")  # `[General]` begins a configuration, `[(1, 2)]` is Python
 _COMMENT = re.compile(rb"<!--.*?-->", re.DOTALL)
 _ROOT = re.compile(rb"<(?:[A-Za-z_][\w.-]*:)?([A-Za-z_][\w.-]*)")
@@ -159,7 +160,7 @@ class Content:
     @cached_property
     def json(self) -> Any:
         """The JSON data; None where it is none. Raises ScenarioError for broken JSON."""
-        if self.is_xml or not _JSON.match(self.text):
+        if self.is_xml or self.extension in _BEGIN_LIKE_JSON or not _JSON.match(self.text):
             return None
         return parse_json(self.text, self.name, self.max_size)
 
