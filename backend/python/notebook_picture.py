@@ -4,6 +4,7 @@ from html import escape
 
 from backend import picture
 from backend.python.played import Played
+from engine.documents.field_types import is_printable
 
 MOST_NODES = 3_000
 MOST_LABELS = 60
