@@ -14,10 +14,28 @@ class Problem(BaseModel):
     message: str = Field(description="what is wrong, in a sentence")
 
 
+class FilePreview(BaseModel):
+    """The beginning of a file, and the formats that fit it."""
+
+    first_lines: list[str] = Field(description="shortened; none if the file is no text")
+    first_rows: list[list[str]] = Field(
+        description="the same as the cells of a table; none if it is no table"
+    )
+    columns: list[str] = Field(description="what the titles say that each column is, or `-`")
+    candidates: list[str] = Field(
+        description="names from GET /api/formats; of a file that was read, its format"
+    )
+
+
 class ErrorBody(BaseModel):
     """Body of every error response."""
 
     error: Problem
+    preview: FilePreview | None = Field(
+        default=None,
+        exclude_if=lambda preview: preview is None,
+        description="only for a file that cannot be read",
+    )
 
 
 class Refusal(Exception):

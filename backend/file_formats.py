@@ -6,7 +6,7 @@ from itertools import islice
 
 from pydantic import BaseModel, Field
 
-from backend.errors import ErrorBody, Problem
+from backend.errors import ErrorBody, FilePreview, Problem
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
@@ -29,31 +29,13 @@ class NetworkFormat(BaseModel):
     moves: bool = Field(description="a format of movements")
 
 
-class FilePreview(BaseModel):
-    """The beginning of a file, and the formats that fit it."""
-
-    first_lines: list[str] = Field(description="shortened; none if the file is no text")
-    first_rows: list[list[str]] = Field(
-        description="the same as the cells of a table; none if it is no table"
-    )
-    candidates: list[str] = Field(
-        description="names from GET /api/formats; of a file that was read, its format"
-    )
-
-
-class FileErrorBody(ErrorBody):
-    """Body of the error response to a file that cannot be read."""
-
-    preview: FilePreview | None = Field(default=None, description="missing if the request itself is wrong")
-
-
 class RefusedFile(Exception):
     """A file cannot be read; `body` is the answer."""
 
     def __init__(self, error: ScenarioError, data: bytes, filename: str, max_size: int) -> None:
         super().__init__(str(error))
         candidates = list(error.candidates) if isinstance(error, UnclearFormat) else []
-        self.body = FileErrorBody(
+        self.body = ErrorBody(
             error=Problem(**error.as_dict()), preview=preview(data, filename, max_size, candidates)
         )
 
@@ -77,22 +59,18 @@ def listed() -> list[NetworkFormat]:
 
 def preview(data: bytes, filename: str, max_size: int, candidates: list[str]) -> FilePreview:
     """As much of the beginning of a file as can be shown."""
-    found = FilePreview(first_lines=[], first_rows=[], candidates=candidates)
+    found = FilePreview(first_lines=[], first_rows=[], columns=[], candidates=candidates)
     with suppress(ScenarioError):
         content = Content(data, shown_name(filename), max_size)
         lines = islice(io.StringIO(content.text, newline=None), LINES)
         found.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]
-        found.first_rows = _first_rows(content)
+        if not content.is_xml and not content.text.lstrip().startswith("{"):
+            table = table_of(content.sample)
+            rows = [table.titles] * bool(table.titles) + [row.cells for row in table.rows[:ROWS]]
+            found.first_rows = [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]
+            roles = {column: name for name, column in table.columns.items()}
+            found.columns = [roles.get(k, "-") for k in range(max(map(len, found.first_rows), default=0))]
     return found
-
-
-def _first_rows(content: Content) -> list[list[str]]:
-    """The titles and the rows below them, as the reader of tables divides them. Raises ScenarioError."""
-    if content.is_xml or content.text.lstrip().startswith("{"):
-        return []
-    table = table_of(content.sample)
-    rows = [table.titles] * bool(table.titles) + [row.cells for row in table.rows[:ROWS]]
-    return [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]
 
 
 def _shortened(text: str, length: int) -> str:

@@ -19,6 +19,7 @@ test('an unclear file shows its first lines, and a choice of the format settles 
   const panel = await openFile(page, 'walk.movements', BOTH_SIZES)
   await expect(panel).toContainText('walk.movements cannot be opened')
   await expect(panel.getByRole('region', { name: 'First lines of the file' })).toHaveText(BOTH_SIZES)
+  await expect(panel.getByRole('alert')).toContainText('Allowed: one of the formats below')
   const candidates = panel.getByRole('group', { name: 'Formats that fit' })
   await expect(candidates.getByRole('button')).toHaveCount(2)
   await candidates.getByRole('button', { name: /with heights/ }).click()

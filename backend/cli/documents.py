@@ -71,7 +71,7 @@ def _topology(args: argparse.Namespace) -> int:
     from engine.networks.formats.registry import write_network
 
     if "list" in (args.to, args.format):
-        _list_formats()
+        list_formats()
         return 0
     if args.network is None:
         raise ScenarioError("NAME_OR_FILE", "nothing", "a built-in network or a file", "no network given")
@@ -97,7 +97,8 @@ def _topology(args: argparse.Namespace) -> int:
     return 0
 
 
-def _list_formats() -> None:
+def list_formats() -> None:
+    """Print the name of each format, whether it can be written, and its title."""
     from backend import file_formats
 
     formats = file_formats.listed()

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from contextlib import ExitStack
 from typing import Any, NamedTuple
 
-from backend.cli.documents import COLUMNS_HELP, column_names
+from backend.cli.documents import COLUMNS_HELP, column_names, list_formats
 from backend.cli.files import open_output, read_file
 from backend.cli.networks import find_network, print_notes
 from backend.memory import available_bytes
@@ -67,7 +67,7 @@ def add_to(commands: Any) -> None:
         "--format",
         action="append",
         default=[],
-        help="the format of the --topology or --mobility file, from `ringcast topology --to list`; once for each",
+        help="the format of the --topology or --mobility file, once for each; `--format list` prints all formats",
     )
     run.add_argument(
         "--columns", action="append", type=column_names, default=[], metavar="A,B,…", help=COLUMNS_HELP
@@ -98,6 +98,9 @@ def add_to(commands: Any) -> None:
 
 
 def _run(args: argparse.Namespace) -> int:
+    if "list" in args.format:
+        list_formats()
+        return 0
     if args.trace == "-" and args.report == "-":
         allowed = "a file for one of them: --report F or --trace F.jsonl"
         raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")

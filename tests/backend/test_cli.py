@@ -216,6 +216,7 @@ def test_topology_tells_facts_or_writes_the_network(call: Call, tmp_path: Path) 
 def test_topology_lists_the_formats(call: Call, argv: list[str]) -> None:
     code, out, _ = call("topology", *argv)
     assert code == 0
+    assert call("run", "--format", "list")[1] == out
     assert re.search(r"^graphml +read, write +GraphML", out, re.MULTILINE)
     assert re.search(r"^cooja-movements +read +Cooja", out, re.MULTILINE)
 

@@ -5,6 +5,7 @@ import gzip
 
 import pytest
 
+import ringcast
 from tests.backend.test_http import refused
 
 BOTH_SIZES = b"0 10 20 1 5 30 40 2 9 50 60 3\n"
@@ -80,6 +81,8 @@ def test_the_columns_of_a_table_can_be_named(server):
     assert (
         "longitude" in refused(server.http.post("/api/networks?columns=x,id,w", content=data), 422)["allowed"]
     )
+    titled = movements(server, b"time,speed,node,x,y\n0,1,a,1,2\n").json()
+    assert titled["preview"]["columns"] == ["time", "-", "id", "x", "y"]
     walk = movements(server, b"a,0,1,2\na,5,3,4\n", columns=["id", "time", "x", "y"]).json()
     assert walk["mobility"]["paths"] == {"a": [[0, 1, 2], [5, 3, 4]]}
 
@@ -90,3 +93,9 @@ def test_the_format_of_a_network_file_can_be_named(server):
     assert {"bonnmotion", "bonnmotion-3d"} <= set(response.json()["preview"]["candidates"])
     found = server.http.post("/api/networks?format=bonnmotion-3d", content=BOTH_SIZES).json()
     assert found["mobility"]["paths"]["0"][1] == [5, 30, 40]
+
+
+def test_python_shows_the_notes_of_a_file_as_warnings(tmp_path):
+    (tmp_path / "links.txt").write_text("a b\nb c\nc a\nc c\n")
+    with pytest.warns(UserWarning, match="links.txt: links from a node to itself left out: 1"):
+        ringcast.run(topology=tmp_path / "links.txt", protocol="flooding", duration_s=1, engine="interpreted")

@@ -36,12 +36,6 @@ from engine.scenario.scenario import load_scenario
 
 router = APIRouter(prefix="/api", tags=["catalogue"])
 Name = Annotated[str, Path(max_length=100)]
-FILE_REFUSALS = refusals(413, 429) | {
-    422: {
-        "model": file_formats.FileErrorBody,
-        "description": "The file cannot be read, or its format is unclear.",
-    }
-}
 
 
 @router.get("/health")
@@ -82,7 +76,7 @@ async def formats() -> list[file_formats.NetworkFormat]:
 
 @router.post(
     "/networks",
-    responses=FILE_REFUSALS,
+    responses=refusals(413, 429),
     openapi_extra={
         "requestBody": {
             "required": True,
@@ -115,7 +109,7 @@ async def read_network(
     )
 
 
-@router.post("/mobility", responses=FILE_REFUSALS)
+@router.post("/mobility", responses=refusals(413, 429))
 async def read_movements(server: Server, request: Request, file: MovementFile) -> networks.UploadedNetwork:
     """Read a movement file: how nodes move, and the network that they form at first."""
     server.rates.take(request)

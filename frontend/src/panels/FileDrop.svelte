@@ -3,7 +3,7 @@
   import Icon from './Icon.svelte'
 
   interface Props {
-    /** What kinds of files. */
+    /** What kinds of files; without them the field takes one line. */
     formats: string
     /** For tests. */
     id: string
@@ -17,6 +17,7 @@
 </script>
 
 <label
+  class={{ small: !formats }}
   ondragover={(e) => e.preventDefault()}
   ondrop={(e) => {
     e.preventDefault()
@@ -40,6 +41,12 @@
     justify-items: center;
     text-align: center;
     cursor: pointer;
+  }
+  .small {
+    display: flex;
+    justify-content: center;
+    align-items: center;
+    padding: 8px 16px;
   }
   label:hover,
   label:focus-within {

@@ -1,5 +1,6 @@
 <!-- A file's first lines beside the choice of its format, and for a table which column is which. -->
 <script lang="ts">
+  import { capitalise } from '../format'
   import type { FileReading } from '../run/fileReading.svelte'
   import type { NetworkFormat } from '../wire/messages.gen'
 
@@ -36,8 +37,9 @@
   ])
   /** A refused file may be a table whose titles are unknown. */
   const isTable = $derived(rows.length > 0 && (format ? format.has_columns : !reading.network))
-  const width = $derived(Math.max(0, ...rows.map((row) => row.length)))
-  let columns = $derived(Array.from({ length: width }, (_, k) => reading.choice.columns[k] ?? '-'))
+  let columns = $derived(
+    (reading.preview?.columns ?? []).map((byTitle, k) => reading.choice.columns[k] ?? byTitle),
+  )
 
   const choose = (name: string): void => void reading.read({ format: name, columns: [] })
 
@@ -58,7 +60,7 @@
       <div class="candidates" role="group" aria-label="Formats that fit">
         <span>Read it as</span>
         {#each candidates as { name, title } (name)}
-          <button type="button" class="outline" onclick={() => choose(name)}>{title}</button>
+          <button type="button" class="outline" onclick={() => choose(name)}>{capitalise(title)}</button>
         {/each}
       </div>
     {/if}
@@ -119,6 +121,10 @@
     align-items: center;
     gap: 6px;
   }
+  .candidates span {
+    width: 100%;
+    font-weight: 550;
+  }
   .candidates button {
     height: auto;
     min-height: 34px;
@@ -128,7 +134,7 @@
   pre {
     margin: 0;
     padding: 7px 11px;
-    max-height: 7.5em;
+    max-height: 7.2em;
     overflow: auto;
     contain: inline-size;
     font: var(--t0) / 1.5 var(--mono);

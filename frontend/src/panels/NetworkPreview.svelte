@@ -124,6 +124,12 @@
     border-radius: var(--r2);
     overflow: hidden;
   }
+  /* In sight, however long the notes are. */
+  .solid {
+    position: sticky;
+    bottom: 0;
+    box-shadow: 0 6px 0 10px var(--panel);
+  }
   .fields {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(110px, 1fr));

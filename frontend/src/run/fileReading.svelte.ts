@@ -28,7 +28,17 @@ export class FileReading {
       if (question !== this.asked) return
       this.network = null
       this.preview = (error instanceof ApiError && error.preview) || this.preview
-      this.problem = asProblem(error)
+      this.problem = withoutOptions(asProblem(error))
     }
   }
+}
+
+/** The engine's remedies name options of the command line; the page has fields for them. */
+function withoutOptions(problem: Problem): Problem {
+  const allowed = problem.allowed.startsWith('--format ')
+    ? 'one of the formats below'
+    : problem.allowed
+        .replace(/--format list names all/, 'the list below has all formats')
+        .replace(/--format or --columns|--format|--columns/g, 'a choice below')
+  return { ...problem, allowed }
 }

@@ -7,9 +7,9 @@ import type {
   CatalogueEntry,
   Caution,
   Created,
+  ErrorBody,
   Example,
   Figures,
-  FileErrorBody,
   FilePreview,
   Health,
   Lesson,
@@ -58,7 +58,7 @@ const unreachable: Problem = {
   message: 'the server does not answer. Your run is saved; try again in a moment',
 }
 
-function isProblem(value: unknown): value is { error: Problem } & Partial<FileErrorBody> {
+function isProblem(value: unknown): value is ErrorBody {
   const error = typeof value === 'object' && value !== null && 'error' in value ? value.error : null
   return (
     typeof error === 'object' && error !== null && 'message' in error && typeof error.message === 'string'

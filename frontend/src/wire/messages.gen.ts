@@ -259,6 +259,8 @@ export interface Drawing {
 /** Body of every error response. */
 export interface ErrorBody {
   error: Problem;
+  /** only for a file that cannot be read */
+  preview: FilePreview | null;
 }
 
 /** Something asked for was refused. */
@@ -323,19 +325,14 @@ export interface Figures {
   healings: HealingFigures[];
 }
 
-/** Body of the error response to a file that cannot be read. */
-export interface FileErrorBody {
-  error: Problem;
-  /** missing if the request itself is wrong */
-  preview: FilePreview | null;
-}
-
 /** The beginning of a file, and the formats that fit it. */
 export interface FilePreview {
   /** shortened; none if the file is no text */
   first_lines: string[];
   /** the same as the cells of a table; none if it is no table */
   first_rows: string[][];
+  /** what the titles say that each column is, or `-` */
+  columns: string[];
   /** names from GET /api/formats; of a file that was read, its format */
   candidates: string[];
 }
