@@ -7,6 +7,7 @@ from typing import Any
 
 from backend.cli.files import read_file
 from engine.core.errors import ScenarioError
+from engine.documents.json_reader import text_of
 from engine.documents.limits import MAX_DOCUMENT
 
 COLUMNS_HELP = (
@@ -110,7 +111,7 @@ def list_formats() -> None:
 def _unlink(args: argparse.Namespace) -> int:
     from backend.http import share_links
 
-    text = read_file("-", MAX_DOCUMENT).decode("utf-8", "replace") if args.fragment == "-" else args.fragment
+    text = text_of(read_file("-", MAX_DOCUMENT), "standard input") if args.fragment == "-" else args.fragment
     link = share_links.unlink(text.strip())
     _dump(link.scenario)
     if link.note is not None:

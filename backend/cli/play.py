@@ -19,6 +19,7 @@ from backend.terminal import clear_progress, gigabytes, is_terminal, seconds, sh
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
+from engine.documents.text import decoded
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.mobility.formats.registry import read_movements
 from engine.run.report import run_report
@@ -123,6 +124,7 @@ def _run(args: argparse.Namespace) -> int:
         report = files.enter_context(open_output(args.report))
         json.dump(run_report(run), report, indent=2, ensure_ascii=False)
         report.write("\n")
+        print_notes([f"warning: {warning}" for warning in run.warnings()])
     return 0
 
 
@@ -170,7 +172,10 @@ def _scenario(name: str | None, network: Source | None) -> Scenario:
         )
     scenario = None
     if name is not None:
-        scenario = load_scenario(read_file(name, MAX_DOCUMENT), "standard input" if name == "-" else name)
+        what = "standard input" if name == "-" else name
+        text, note = decoded(read_file(name, MAX_DOCUMENT), what, MAX_DOCUMENT)
+        print_notes([note] if note else [])
+        scenario = load_scenario(text, what)
     if network is None:
         assert scenario is not None
         return scenario

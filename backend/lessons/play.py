@@ -34,6 +34,7 @@ OTHER = Result(state="other run", value=0, text="")
 _PLACEHOLDER = re.compile(r"\{(?:(\d+): *)?([^{}]+)\}")
 _NUMBER = re.compile(r"\d[\d,]*(?:\.\d+)?")
 T = TypeVar("T")
+_PART = re.compile(r"""[^\s=]+=(?:"[^"]*"|'[^']*'|“[^”]*”)(?!\S)|\S+""")
 
 
 class Judged(NamedTuple):
@@ -126,12 +127,14 @@ class Player:
 
     def _command(self, text: Text) -> tuple[Text, float, dict[str, Any]]:
         """`publish t=2 node=a channel=news`: a scenario's event; t counts from the start of the step."""
-        do, *rest = text.text.split()
+        do, *rest = _PART.findall(text.text)
         fields: dict[str, Any] = {"do": do}
         for part in rest:
             name, sign, value = part.partition("=")
             if not sign:
-                raise self.file.error(text.line, f"no value in {part}", "NAME=VALUE without blanks")
+                raise self.file.error(
+                    text.line, f"no value in {part}", 'NAME=VALUE, or NAME="VALUE with blanks"'
+                )
             fields[name] = _value(name, value)
         t = fields.pop("t", 0.0)
         if not isinstance(t, int | float):
@@ -297,6 +300,8 @@ def merged(document: Any, changes: Any) -> Any:
 
 def _value(field: str, value: str) -> Any:
     """The value of a command's field."""
+    if len(value) > 1 and value[0] + value[-1] in ('""', "''", "“”"):
+        value = value[1:-1]
     if field in ("link", "nodes"):
         return value.split(",")
     if field in ("node", "to", "id", "channel", "data"):  # ids may look like numbers

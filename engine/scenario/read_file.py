@@ -200,10 +200,10 @@ def _agreed(forms: list[FileFormat], content: Content) -> OpenedFile:
 
 
 def _meaning(opened: OpenedFile) -> object:
-    """What two readings must share: nodes and links, in any order."""
+    """What two readings must share: nodes and links, in any order, and movements."""
     topology = opened.network.topology
     nodes = {(node.id, node.x, node.y, node.z) for node in topology.nodes}
-    return nodes, set(map(frozenset, topology.links)), topology.range_m
+    return nodes, set(map(frozenset, topology.links)), topology.range_m, opened.mobility
 
 
 def _size(opened: OpenedFile) -> str:

@@ -422,3 +422,14 @@ def test_a_closed_pipe_ends_the_command_quietly(tmp_path: Path) -> None:
 
 def test_errors_of_the_engine_are_one_line_even_with_line_breaks_in_them() -> None:
     assert "\n" not in str(ScenarioError("a", "x\ny", "b"))
+
+
+def test_run_prints_the_warnings_of_its_report_and_the_encoding(tmp_path, capsys):
+    late = {"t": 100, "do": "fail-node", "node": "0"}
+    document = {"version": 1, "name": "Köln", "topology": {"kind": "line", "n": 2}, "events": [late]}
+    text = json.dumps({**document, "protocol": {"name": "flooding"}, "duration_s": 1}, ensure_ascii=False)
+    (tmp_path / "late.json").write_text(text, "cp1252")
+    assert main(["run", str(tmp_path / "late.json")]) == 0
+    out, errors = capsys.readouterr()
+    (warning,) = json.loads(out)["warnings"]
+    assert (f"warning: {warning}" in errors, "Windows-1252" in errors) == (True, True)

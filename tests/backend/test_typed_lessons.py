@@ -71,3 +71,11 @@ def test_other_words_with_a_colon_are_text(line):
 def test_a_misspelt_word_is_refused(line, meant):
     with pytest.raises(ScenarioError, match=f"allowed: {meant}"):
         LessonFile("x.md", LESSON + line)
+
+
+@pytest.mark.parametrize("name", ['"heavy rain"', "'heavy rain'", "“heavy rain”"])
+def test_a_value_may_stand_in_quotes(name, tmp_path, capsys):
+    text = LESSON.replace('"rain"', '"heavy rain"').replace("channel=rain", f"channel={name}")
+    (tmp_path / "x.md").write_text(text, "utf-8")
+    assert main(["lesson", str(tmp_path / "x.md")]) == 0
+    assert "That needed 2 messages." in capsys.readouterr().out
