@@ -28,6 +28,7 @@ def placed(found):
     return [(node.id, node.x, node.y) for node in found.topology.nodes]
 
 
+NETWORKX = "#write.py\n# GMT Fri Mar  1 12:00:00 2024\n# \n"
 PATH = [
     "sender,receiver\n1,2\n2,3\n",
     "left,right\n1,2\n2,3\n",
@@ -61,6 +62,13 @@ PATH = [
     "gain 1 2 -60.5\ngain 2 1 -61.0\ngain 2 3 -70.0\ngain 1 3 -120\nnoise 3 -105.0 4.0\n",
     ",1,2,3\n1,0,1,0\n2,1,0,1\n3,0,1,0\n",
     ";1;2;3\n3;;x;\n1;;x;\n2;x;;x\n",
+    "source,target\n1,2\n2,3\nTotal links,2\n",
+    "1 2\n2 3\n2 links\n",
+    "node,parent\n1,-\n2,1\n3,2\n",
+    "source,target\n1,2\n2,3\n3,N/A\n1,-\n",
+    "source target\n------ ------\n1 2\n2 3\n======\n",
+    " src | dst\n-----+-----\n 1 | 2\n 2 | 3\n(2 rows)\n",
+    "+-----+-----+\n| src | dst |\n+-----+-----+\n| 1 | 2 |\n| 2 | 3 |\n+-----+-----+\n",
     "1: 2\n2: 1, 3\n3: 2\n",
     "1 1\n2 {}\n2 1\n3 {}\n3 0\n",
 ]
@@ -83,6 +91,17 @@ def test_the_same_path_in_many_spellings(text):
         ("source,target\n1.1,1.10\n1.10,2.0\n", "1.10~2.0 1.1~1.10"),
         ("02:11:22:33:44:00 02:11:22:33:44:01\n", "02:11:22:33:44:00~02:11:22:33:44:01"),
         ("a b\nb c\nb gw(1)\n", "a~b b~c b~gw(1)"),
+        ("1 2\n2 sensor\n", "1~2 2~sensor"),
+        ("a,b\nb,c\n", "a~b b~c"),
+        ("gw,s1\ngw,s2\n", "gw~s1 gw~s2"),
+        ('from,to\n"Lee, Ann",Bob\n', "Bob~Lee, Ann"),
+        ("source,target\n//srv/a,//srv/b\n//srv/b,c\n", "//srv/a~//srv/b //srv/b~c"),
+        ("0 1 inf\n1 0 2\ninf 2 0\n", "0~1 1~2"),
+        ("[[0 1 0]\n [1 0 1]\n [0 1 0]]\n", "0~1 1~2"),
+        (",x,y,z\nx,0,1,0\ny,1,0,1\nz,0,1,0\n", "x~y y~z"),
+        (f"{NETWORKX}New York 1\nBoston {{}}\nBoston 0\n", "Boston~New York"),
+        (f"{NETWORKX}(0, 0),(0, 1)\n(0, 1)\n", "(0, 0)~(0, 1)"),
+        (f"{NETWORKX}0 2\n1\n2\n", "0~2"),
         ("sink 1\n1 2\n", "1~2 1~sink"),
         (",A,B\na,0,１\nb,1,0\n", "A~B"),
         ("(0, 0) (0, 1) {}\n", "(0, 0)~(0, 1)"),
@@ -103,6 +122,10 @@ def test_links(text, expected):
         "id,x_km,y (cm)\n1,0.0105,0\n2,0.02,500\n",
         "id,x,y\n1,10.5 m,0 m\n2,20m,5m\n3,,\n",
         "id x (m) y (m)\n1 10,5 0\n2 20 5\n",
+        *(
+            f"id;x;y\n1;10,5;0\n2;20;5\n{word};30,5;5\n"
+            for word in ("Gesamtergebnis", "Totale", "Mittelwert")
+        ),
         "# id x y\n1 10.5 0\n2 20 5\n",
         "#,X,Y\n1,10.5,0\n2,20,5\n",
     ],
@@ -151,6 +174,21 @@ def test_notes_name_every_line_and_column_that_is_left_out():
         ("1.0 2.0\n2.0 3.0\n", ("edgelist", "csv")),
         ("0 0\n10 0\n20 0\n10 10\n", ("edgelist", "csv")),
         (",a,b,c,note\na,0,1,0,x\nb,1,0,1,y\nc,0,1,0,z\n", ("edgelist", "csv")),
+        ("Sensor,Gateway\nS1,G1\nS2,G1\nS3,G2\n", ("edgelist",)),
+        ("Sensor Gateway\nS1 G1\nS2 G1\nS3 G2\n", ("edgelist",)),
+        ("送信元,宛先\nA,B\nB,C\n", ("edgelist",)),
+        ("item,shop\nmilk,aldi\neggs,aldi\nbread,baker\n", ("edgelist",)),
+        ('node,neighbours\na,"b,c"\nb,"a,c"\n', ("edgelist",)),
+        ("source,target\na,b\nb,c\nExported by Bob, 2024-03-01\n", ("edgelist",)),
+        ("source,target\na,b\nc,NULL\n", ("edgelist",)),
+        ("source,target\na,b;c\nb,c\n", ("edgelist",)),
+        ("source,target\na,b c\nb,c\n", ("edgelist",)),
+        ("from,to\na,\"['b', 'c']\"\n", ("edgelist",)),
+        ("12 40\n55 71\n80 23\n", ("edgelist", "csv")),
+        ("5 4\n1 2\n2 3\n3 4\n1 3\n", ("edgelist",)),
+        ("10.0.0.2 printer\n10.0.0.1 gateway\n", ("edgelist",)),
+        ("x,y,z\n0,1,0\n1,0,1\n0,1,0\n", ("csv", "matrix")),
+        (f"{NETWORKX}New York Boston\nBoston\n", ("adjlist",)),
         ("apples 3\npears 5\n", ("edgelist",)),
         ("link 1 2\nlink 2 3\n", ("edgelist",)),
         ("1 to 2\n2 to 3\n", ("edgelist",)),
@@ -170,6 +208,7 @@ def test_the_format_the_columns_or_the_extension_settle_it():
     text = "0 1 3\n1 2 4\n2 5\n"
     assert links(read(text, format="edgelist")) == links(read(text, "x.edges")) == "0~1 1~2 2~5"
     assert links(read(text, format="adjlist")) == links(read(text, "x.ADJLIST")) == "0~1 0~3 1~2 1~4 2~5"
+    assert links(read("from,to\nEU,NA\n", format="edgelist")) == "EU~NA"
     assert links(read("wifi,a,b\nvpn,b,c\n", columns=["-", "source", "target"])) == "a~b b~c"
     assert placed(read("p,q,r\n1,2,a\n3,4,b\n", columns=["y", "x", "id"])) == [("a", 2, 1), ("b", 4, 3)]
     assert placed(read("0 0\n10 0\n20 0\n", format="csv"))[2] == ("2", 20, 0)
@@ -218,6 +257,7 @@ def test_written_ids_stay_text_in_a_spreadsheet_and_read_back(form):
         "2",
         "007",
         "Total",
+        "//3",
     )
     places = tuple(map(float, range(len(ids))))
     network = Network(ids, ids, places, places, ((0, 1), (1, 8)), range_m=1.0)

@@ -32,7 +32,8 @@ COLUMNS = ("id", "name", "x", "y", "z", "latitude", "longitude", "source", "targ
 """What a column of a table may be; "-" leaves it out."""
 
 _BEGIN_LIKE_JSON = (".g6", ".graph6")  # with 28 or 60 nodes
-_JSON = re.compile(r"\s*(\{|\[(?![A-Z(]))")  # `[General]` begins a configuration, `[(1, 2)]` is Python
+# `[General]` begins a configuration, `[(1, 2)]` is Python, `[[0 1]` is NumPy.
+_JSON = re.compile(r"\s*(\{|\[(?![A-Z(]|\[ *[\d.]+ +\d))")
 _COMMENT = re.compile(rb"<!--.*?-->", re.DOTALL)
 _ROOT = re.compile(rb"<(?:[A-Za-z_][\w.-]*:)?([A-Za-z_][\w.-]*)")
 

@@ -5,7 +5,7 @@ import re
 from engine.core.errors import ScenarioError
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.rows import DATA, Row
+from engine.networks.formats.tables.rows import BLANK, DATA, Row
 from engine.networks.formats.tables.table import Table, table_of
 
 
@@ -23,13 +23,17 @@ def lists_in(table: Table) -> list[Row]:
 
 def blocks_in(table: Table) -> list[Row] | None:
     """The same for `a 2`, `b {}`, `c {}`; None where the numbers do not count the lines after them."""
-    rows, k = [], 0
-    while k < len(table.rows):
-        line, cells, _ = table.rows[k]
+    rows, k, lines = [], 0, table.rows
+    if table.divider == BLANK and any(row.cells[-1] == DATA for row in lines):  # names may have blanks
+        lines = [
+            Row(line, [BLANK.join(cells[:-1]), cells[-1]] if cells[1:] else cells) for line, cells, _ in lines
+        ]
+    while k < len(lines):
+        line, cells, _ = lines[k]
         if len(cells) != 2 or not re.fullmatch(r"[0-9]{1,6}", cells[1]):
             return None
         count = int(cells[1])
-        block = [row.cells for row in table.rows[k + 1 : k + 1 + count]]
+        block = [row.cells for row in lines[k + 1 : k + 1 + count]]
         if len(block) < count or any(row[1:] not in ([], [DATA]) for row in block):
             return None
         rows.append(Row(line, [cells[0], *(row[0] for row in block)]))

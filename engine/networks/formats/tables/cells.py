@@ -3,11 +3,23 @@
 import json
 import re
 
+COUNTED = "(?:links|edges|nodes|rows|records|entries|connections|devices|sensors)"
+"""A pattern for what the line below a table counts."""
+
 TOTAL = re.compile(
-    r"(?:(?:grand |sub ?)?totals?|sum|summe|gesamt|insgesamt|average|mean|count|合計)(?: ?[:(].*)?",
+    rf"(?:(?:grand |sub ?)?totals?|(?:total |number of |total number of ){COUNTED}|total (?:result|général|general)"
+    r"|sum|average|avg|mean|median|count|(?:gesamt|zwischen)?summe|(?:gesamt|teil)?ergebnis|gesamt|insgesamt|anzahl"
+    r"|mittelwert|durchschnitt|totale(?: complessivo| generale)?|(?:eind)?totaal|totalt|somme|somma|suma|summa"
+    r"|moyenne|promedio|gemiddelde|razem|celkem|toplam|итого|всего|合計|総計|小計|合计|总计|平均|합계)(?: ?[:(].*)?",
     re.IGNORECASE,
 )
 """What the first cell of a row of totals says."""
+
+NO_VALUE = ("n/a", "#n/a", "n.a.", "-", "--", "–", "—", "?", "(none)", "(null)", "<na>", "\\n")
+"""What stands in a cell that has no value and is nobody's name, in lower case."""
+
+NO_ENTRY = ("-", "inf", "+inf", "-inf", "infinity", "∞", "nan")
+"""What a matrix has where there is no link, besides 0."""
 
 METRES = {"m": 1.0, "km": 1000.0, "cm": 0.01, "mm": 0.001, "ft": 0.3048, "feet": 0.3048}
 
@@ -81,7 +93,7 @@ def _is_changed_by_spreadsheets(text: str) -> bool:
 def as_cell(text: str) -> str:
     """An id in a CSV file. An apostrophe keeps a spreadsheet from taking it for a formula or a number."""
     text = "'" + text if _is_changed_by_spreadsheets(text) else text
-    return text if _is_plain(text) else '"' + text.replace('"', '""') + '"'
+    return text if _is_plain(text) and not text.startswith("//") else '"' + text.replace('"', '""') + '"'
 
 
 def from_cell(cell: str) -> str:

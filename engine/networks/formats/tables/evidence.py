@@ -12,8 +12,9 @@ from weakref import WeakKeyDictionary
 
 from engine.networks.formats.format import Content, UnclearFormat
 from engine.networks.formats.tables.adjacency import blocks_in, lists_in
-from engine.networks.formats.tables.cells import is_name, number_in
-from engine.networks.formats.tables.links import first_end
+from engine.networks.formats.tables.cells import NO_VALUE, is_name, number_in
+from engine.networks.formats.tables.ends import odd_end
+from engine.networks.formats.tables.links import begins_with_counts, first_end
 from engine.networks.formats.tables.matrix import matrix_in
 from engine.networks.formats.tables.numbers import places_or_links
 from engine.networks.formats.tables.rows import BLANK, DATA, Row
@@ -24,6 +25,7 @@ LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
 LIST_EXTENSIONS = (".adjlist",)
 
 _TITLES = "titles such as source, target or id, x, y"
+_WORD = re.compile(r"\D{2,}")
 _NETWORKX = re.compile(r"#.*\n# GMT ")
 _NO_TABLES = re.compile(r"\.(py|js|ts|c|h|cc|cpp|java|go|rs|sh|sql|log|md|rst|ini|cfg|conf|toml|ya?ml)")
 _KEYWORDS = re.compile(
@@ -54,10 +56,13 @@ def weigh(content: Content) -> Evidence:
     if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
         return Evidence()
     table = table_of(content)
-    if table.has("source", "target") or (table.is_ours and not content.columns):
+    if table.has("source", "target") if content.columns else table.is_ours:
         return Evidence(("edgelist",))
+    if table.has("source", "target"):
+        return _or_matrix(table, _links(table, table.columns["source"], table.columns["target"]))
     if table.has("x", "y") or table.has("latitude", "longitude"):
-        return Evidence(() if _moves(table) else ("csv",))
+        places = Evidence(() if _moves(table) else ("csv",))
+        return places if content.columns else _or_matrix(table, places)
     if content.columns or not table.rows or _NO_TABLES.fullmatch(content.extension):
         return Evidence()
     if not any(any(row.cells[1:]) or ": " in row.cells[0] for row in table.rows):  # a list of words
@@ -65,11 +70,37 @@ def weigh(content: Content) -> Evidence:
     if all(is_tossim(row.cells) for row in table.rows):
         return Evidence(("tossim",))
     is_networkx = _NETWORKX.match(content.text) is not None
-    if blocks_in(table) and (is_networkx or any(row.cells[1:] == [DATA] for row in table.rows)):
+    has_data = any(row.cells[-1] == DATA for row in table.rows)
+    blocks = blocks_in(table)
+    if blocks and (has_data or (is_networkx and len(blocks) == len(table.rows))):
         return Evidence(("multiline-adjlist",))
     if is_networkx or content.extension in LIST_EXTENSIONS:
-        return Evidence(("adjlist",))
+        return _lists(table, is_networkx)
     return _by_shape(table, is_edge_list=content.extension in LINK_EXTENSIONS)
+
+
+def _links(table: Table, source: int, target: int) -> Evidence:
+    doubt = odd_end(table, (source, target))
+    return Evidence(() if doubt else ("edgelist",), doubt)
+
+
+def _or_matrix(table: Table, by_titles: Evidence) -> Evidence:
+    """The nodes of a matrix may be called x and y. An empty corner settles it."""
+    matrix = matrix_in(table)
+    if matrix is None or not matrix.names:
+        return by_titles
+    return Evidence((*by_titles.fits, "matrix") if table.titles[0] else ("matrix",))
+
+
+def _lists(table: Table, is_networkx: bool) -> Evidence:
+    """NetworkX gives each node a line of its own. Where one has none, names were cut apart."""
+    rows = lists_in(table)
+    nodes = {row.cells[0] for row in rows}
+    for row in rows:
+        if DATA in row.cells or (is_networkx and not nodes.issuperset(row.cells)):
+            allowed = "a line for each node, and a delimiter that is in no name; or --format adjlist"
+            return Evidence((), _doubt(table, row, allowed, "neighbours or parts of names", "adjlist"))
+    return Evidence(("adjlist",))
 
 
 def _moves(table: Table) -> bool:
@@ -97,11 +128,16 @@ def _by_shape(table: Table, is_edge_list: bool) -> Evidence:
         if len({len(row.cells) for row in table.rows}) > 2:
             return Evidence(tuple(found))
     doubt = _odd_row(table)
+    if doubt is None and begins_with_counts(table):
+        allowed = "the file without this line if it counts the nodes and links; else --format edgelist"
+        doubt = _doubt(table, table.rows[0], allowed, "counts or a link", "edgelist")
+        return Evidence((), doubt)
+    start = first_end(table)
     if doubt is None and is_edge_list:
-        return Evidence(("edgelist",))
+        return _links(table, start, start + 1)
     are_places, are_links = places_or_links(table)
     if doubt is None and are_links:
-        doubt = _odd_words(table)
+        doubt = _odd_words(table) or odd_end(table, (start, start + 1))
         found[:0] = [] if doubt else ["edgelist"]
     elif doubt is None:
         allowed = f"{_TITLES}; or --format or --columns"
@@ -118,8 +154,11 @@ def _doubt(table: Table, row: Row, allowed: str, problem: str, *candidates: str)
 def _with_other_titles(table: Table) -> Evidence:
     """Under titles that mean nothing to us, two columns are links if they have the same nodes."""
     start, titles = first_end(table), ", ".join(table.titles)[:60]
+    if _is_tree(table):
+        return _links(table, 0, 1)
     if table.columns.get("id") == 0 and "target" not in table.columns:
         allowed = "the file with the links, or columns with x and y in metres, or latitude and longitude"
+        allowed += "; or --columns source,target"
         return Evidence(
             (), UnclearFormat(table.name, titles, allowed, "a table of nodes without links or positions")
         )
@@ -135,9 +174,18 @@ def _with_other_titles(table: Table) -> Evidence:
         and not is_matrix
         and 3 * len(ends[0] & ends[1]) >= max(1, min(map(len, ends)))
     ):
-        return Evidence(("edgelist",))
+        return _links(table, start, start + 1)
     allowed = f"{_TITLES} or id, latitude, longitude; or --columns"
     return Evidence((), UnclearFormat(table.name, titles, allowed, "unknown titles", ("edgelist", "csv")))
+
+
+def _is_tree(table: Table) -> bool:
+    """Whether the columns are nodes and their parents, and each parent has a row: a root's 0 or -1 has none."""
+    if table.columns.get("id") != 0 or table.title(1).lower() != "parent":
+        return False
+    parents = {cell for row in table.rows for cell in row.cells[1:2] if cell and cell.lower() not in NO_VALUE}
+    is_complete = all(len(row.cells) == len(table.titles) for row in table.rows)
+    return is_complete and bool(parents) and parents <= {row.cells[0] for row in table.rows}
 
 
 def _are_lists(table: Table) -> bool:
@@ -190,24 +238,33 @@ def _odd_words(table: Table) -> UnclearFormat | None:
     rows = [row for row in table.rows if any(row.cells[1:])]
     pairs = [row.cells[start : start + 2] for row in rows]
     cells = [cell for pair in pairs for cell in pair]
-    others = set(cells[2:])
     allowed = f"a first line with {_TITLES}; or --format edgelist"
-    are_words = all(len(cell) > 1 and not any(c.isdigit() for c in cell) for cell in cells[::2])
+    are_words = any(all(map(_WORD.fullmatch, cells[k::2])) for k in (0, 1))
     is_code = 2 * sum(_KEYWORDS.fullmatch(pair[0]) is not None for pair in pairs) > len(pairs)
     is_loose = len(set(cells)) == len(cells) and len(table.rows) > 1 and table.divider != "->"
     if (
         is_code
+        or ["127.0.0.1", "localhost"] in pairs
         or _has_keyword([row.cells[start:] for row in rows])
         or (are_words and is_loose and all(len(row.cells) <= 2 for row in rows))
     ):
         return _doubt(
             table, rows[0], allowed, "no network format recognised: words, perhaps not links", "edgelist"
         )
-    may_be_titles = pairs[0] == ["0", "1"] or all(re.fullmatch(r"\D{3,}", cell) for cell in pairs[0])
-    is_apart = not others & set(pairs[0]) and len(pairs) > 2 and len(others) <= len(pairs)
-    if may_be_titles and is_apart and table.divider in ",;\t|":
-        return _doubt(table, rows[0], allowed, "titles or a link", "edgelist")
+    if _may_be_titles(pairs, table.divider):
+        return _doubt(table, rows[0], f"{allowed}, if it is a link", "titles or a link", "edgelist")
     return None
+
+
+def _may_be_titles(pairs: list[list[str]], divider: str) -> bool:
+    """Whether the first row has words that never recur. Without a spreadsheet's separator some others must be no words."""
+    first, others = pairs[0], {cell for pair in pairs[1:] for cell in pair}
+    if not others or not others.isdisjoint(first) or divider == "->":
+        return False
+    if first == ["0", "1"]:  # pandas counts its columns
+        return divider != BLANK and len(pairs) > 2 and len(others) <= len(pairs)
+    is_unlike = not all(_WORD.fullmatch(cell) for cell in others)
+    return all(map(_WORD.fullmatch, first)) and (divider != BLANK or is_unlike)
 
 
 def _has_keyword(rows: list[list[str]]) -> bool:

@@ -2,7 +2,7 @@
 
 import re
 
-from engine.networks.formats.tables.cells import TOTAL, degrees_in, is_number, metres_in, number_in
+from engine.networks.formats.tables.cells import NO_ENTRY, TOTAL, degrees_in, is_number, metres_in, number_in
 from engine.networks.formats.tables.rows import BLANK, Row
 from engine.networks.formats.tables.titles import columns_of, stem_of
 
@@ -71,6 +71,6 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
 
 
 def is_caption(cells: list[str], divider: str) -> bool:
-    if any(map(_SYNTAX.search, cells)):
+    if any(map(_SYNTAX.search, cells)) or all(is_number(cell) or cell.lower() in NO_ENTRY for cell in cells):
         return False
     return len(cells) > 2 and not is_number(cells[2]) if divider == BLANK else not any(cells[1:])

@@ -3,10 +3,12 @@
 Titles such as Source and Target say which columns have the two ids.
 """
 
+import re
+
 from engine.core.errors import ScenarioError
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.cells import as_field, number_in
+from engine.networks.formats.tables.cells import NO_VALUE, as_field, number_in
 from engine.networks.formats.tables.rows import DATA, OUR_EDGE_LIST
 from engine.networks.formats.tables.table import Table, table_of
 from engine.networks.network import Network
@@ -39,6 +41,11 @@ def read_links(content: Content) -> NetworkFile:
         start = first_end(table)
         ends = [row.cells[start : start + 2] for row in table.rows]
         draft.notes += _untitled_notes(table, start)
+    if not table.is_ours and (
+        marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}
+    ):
+        ends = [[cell for cell in cells if cell not in marks] for cells in ends]
+        draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
     ids = table.ids(cell for cells in ends for cell in cells)
     for row, cells in zip(table.rows, ends, strict=True):
         where = table.where(row)
@@ -57,12 +64,25 @@ def _untitled_notes(table: Table, start: int) -> list[str]:
     notes = []
     if extra := sum(any(row.cells[2:]) for row in table.rows):
         notes.append(f"weights were left out ({extra:,} lines)")
-    if len(table.rows) > 3 and not table.is_ours:
-        first, *others = table.rows
-        counts = [str(len({cell for row in others for cell in row.cells[:2]})), str(len(others))]
-        if first.cells in (counts, counts[:1]):
-            notes.append(f"line {first.line} was read as ids; delete it if it counts the nodes and links")
+    if begins_with_counts(table):
+        notes.append(f"line {table.rows[0].line} was read as ids; delete it if it counts the nodes and links")
     return notes
+
+
+def begins_with_counts(table: Table) -> bool:
+    """Whether the first row may say how many nodes and links follow. Some of the nodes may have no link."""
+    if len(table.rows) < 3 or table.is_ours or table.titles:
+        return False
+    first, *others = (row.cells for row in table.rows)
+    if len(first) > 2 or not all(re.fullmatch(r"[0-9]{1,9}", cell) for cell in first):
+        return False
+    nodes = {cell for row in others for cell in row[:2]}
+    if len(first) == 1:
+        return int(first[0]) in (len(nodes), len(others)) and all(len(row) > 1 for row in others)
+    largest = max((number_in(node) or 0 for node in nodes), default=0)
+    return int(first[1]) == len(others) and (
+        int(first[0]) == len(nodes) or int(first[0]) >= max(len(nodes), largest)
+    )
 
 
 def write_links(network: Network) -> str:

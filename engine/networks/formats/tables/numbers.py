@@ -55,7 +55,7 @@ def _whole_numbers(
         return False, True
     if columns[0] != "id":
         is_grid = has_loops and all(node.endswith(("0", "5")) for node in ids) and len(ids) > 1
-        is_scattered = len(rows) > 3 and len(ids) > 1.7 * len(rows)
+        is_scattered = len(ids) > 1.7 * len(rows)
         return not is_dense and (is_grid or is_scattered), True
     known = set(firsts)
     are_metres = len(set(seconds)) > 1 and 2 * sum(second in known for second in seconds) < len(rows)

@@ -22,7 +22,7 @@ DATA = "{}"
 BLANK = " "
 MAX_LINE = 10_000
 
-_COMMENT = re.compile(r"(?:#+|%+|//)(?=\s|$)|[%]|//|#[/!-]")
+_COMMENT = re.compile(r"(?:#+|%+|//)(?=\s|$)|[%]|#[/!-]")
 _SEP = re.compile(r'"?sep=(.)"?[,;\t]*', re.IGNORECASE)
 _DATA = re.compile(r"[\s,;|]\{(?:['\"]|\}$)")
 _ENCLOSED = re.compile(r'"[^"]*"|\([^()]*\)')
@@ -30,6 +30,9 @@ _PAIR = re.compile(r"[(\[][^()\[\],]*,[^()\[\]]*[)\]],?")
 _ARROW = re.compile(r"<?[-=]{1,3}>|<-{1,3}|-{2,3}|[→←↔⇒⇔⟶—–]|\s-\s|(?<=^\w)-(?=\w$)|(?<=\d)-(?=\d+$)")
 _WEIGHT = re.compile(r"(.*\S)(?:: ?[\d.]+| \d*\.\d+)|(\d+) \d+")
 _SPECIAL = re.compile(r'[",;#(]')
+_RULE = re.compile(r"(?=.*[-=_~*─━═]{2})[-=_~*+|:,;\s\u2500-\u257f]+")
+_TUPLE = re.compile(r"(?<![^,])\(-?\d+(?:, ?-?\d+)+\)(?![^,])")
+_ARRAY = re.compile(r"\s*\[(?:\[[-+\d.e\s]+\]\s*)+\]\s*")
 _DECIMAL = re.compile(r"[+-]?\d+,\d+°?")
 _FIELD = re.compile(
     r'\s*(?:(?P<quoted>"(?:[^"\\]|\\.)*")|(?P<plain>\([^()"]*\)|[^\s,;"][^\s,;"]*))?\s*(?P<divider>[,;]?)'
@@ -56,12 +59,15 @@ def rows_in(content: Content) -> Rows:
     lines = content.text.split("\n")
     if content.text.lstrip().startswith("[("):  # print(graph.edges)
         lines = re.sub(r"\), *(?=\()", ")\n", content.text.strip()[1:].removesuffix("]")).split("\n")
+    elif _ARRAY.fullmatch(content.text):  # print(array), which wraps long rows
+        lines = [_in_one_line(row.replace("[", "")) for row in content.text.split("]")]
     declared = _SEP.fullmatch(lines[0].rstrip(BLANK))
     if declared:
         lines[0] = ""
     _check_lengths(content, lines)
     if content.text.startswith(OUR_EDGE_LIST):
         return Rows(_by_blanks(content, lines, set()), BLANK)
+    lines = ["" if _RULE.fullmatch(line) else line for line in lines]
     said = [line.strip() for line in lines if line.strip() and not _is_comment(line)]
     if said and not declared and all(map(_PAIR.fullmatch, said)):
         lines = [line if _is_comment(line) else _unwrapped(line) for line in lines]
@@ -166,6 +172,8 @@ def _has_decimal_commas(lines: list[str]) -> bool:
 def _by_divider(content: Content, lines: list[str], divider: str, with_data: set[int]) -> list[Row]:
     # A quote in a comment opens nothing.
     lines = [line.replace('"', "") if _COMMENT.match(line.lstrip()) else line for line in lines]
+    if divider == ",":  # NetworkX writes the node (0, 1) without quotes
+        lines = [line if '"' in line else _TUPLE.sub(r'"\g<0>"', line) for line in lines]
     try:
         return _csv_rows(content, lines, divider, with_data, None)
     except ScenarioError:  # some programs write \" for a quote, and people a blank after one

@@ -8,12 +8,14 @@ from weakref import WeakKeyDictionary
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.cells import TOTAL, from_cell, number_in
+from engine.networks.formats.tables.cells import COUNTED, TOTAL, from_cell, number_in
 from engine.networks.formats.tables.header import are_known_titles, are_other_titles, is_caption, with_units
 from engine.networks.formats.tables.rows import BLANK, DATA, OUR_EDGE_LIST, Row, rows_in
 from engine.networks.formats.tables.titles import columns_of
 
 MOST_CAPTIONS = 20
+
+_COUNT = re.compile(rf"\(?\d+ {COUNTED}\)?", re.IGNORECASE)
 
 
 @dataclass
@@ -169,13 +171,15 @@ def _take_titles(table: Table, cells: list[str], captions: Sequence[Row], rows: 
 
 
 def _sort_out_comments(table: Table, rows: list[Row]) -> None:
-    """Below titles a complete row such as `#1,10,5` is no comment. Other comments that look like rows get a note."""
+    """Below titles a complete row such as `#1,10,5` or `//a,b` is no comment. Other comments like rows get a note."""
     width = len(table.titles or table.rows[0].cells)
     kept = {row.line for row in table.rows}
     start = next((row.line for row in rows if with_units(row.cells, table.divider) == table.titles), None)
     start = min(kept, default=0) if start is None else start
     alike = [row for row in rows if row.is_comment and len(row.cells) == width and row.cells[0].strip("#%/")]
-    nodes = [row for row in alike if table.titles and row.line > start and re.match(r"#\S", row.cells[0])]
+    nodes = [
+        row for row in alike if table.titles and row.line > start and re.match(r"(#|//)\S", row.cells[0])
+    ]
     table.rows = sorted([*table.rows, *nodes], key=lambda row: row.line)
     taken = {row.line for row in nodes}
     others = [
@@ -205,7 +209,10 @@ def _cut_end(table: Table) -> None:
             and not any(first in row.cells for row in table.rows[:-1])
         )
         is_remark = bool(table.titles) and not others and first.count(BLANK) >= (1 if len(cells) == 1 else 3)
-        if not (is_total or is_remark):
+        is_count = _COUNT.fullmatch(BLANK.join([first, *others])) is not None and not any(
+            cells[-1] in row.cells for row in table.rows[:-1]
+        )
+        if not (is_total or is_remark or is_count):
             break
         cut.insert(0, table.rows.pop())
     _note(table, "totals or remarks below the table left out", cut)
