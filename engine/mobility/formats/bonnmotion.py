@@ -10,6 +10,7 @@ import re
 from itertools import pairwise
 
 from engine.core.errors import ScenarioError
+from engine.mobility.formats.comments import titles_against
 from engine.mobility.formats.draft import Draft, Stop, number
 from engine.mobility.formats.format import Format, lines_of
 from engine.networks.formats.format import Content, UnclearFormat
@@ -17,6 +18,7 @@ from engine.networks.formats.tables.cells import is_number
 
 FLAT, HIGH = 3, 4
 """Numbers a place."""
+ORDER = ("time", "x", "y")
 _HEADER = re.compile(r"^[ \t]*#[ \t]*3D[ \t\r]*$", re.MULTILINE | re.IGNORECASE)
 
 
@@ -60,12 +62,14 @@ def _are_paths(content: Content, lines: list[list[float]], size: int) -> bool:
 
 
 def _recognises(content: Content) -> bool:
-    return any(is_number(fields[0]) for _, fields in lines_of(content)[:1])
+    return not titles_against(content, ORDER) and any(
+        is_number(fields[0]) for _, fields in lines_of(content)[:1]
+    )
 
 
 def _is_certain(content: Content) -> bool:
     """Raises UnclearFormat if both sizes fit equally well: the nodes begin at the same places, but move differently."""
-    lines = _numbers(content)
+    lines = [] if titles_against(content, ORDER) else _numbers(content)
     sizes = [size for size in _sizes(content, lines) if _are_paths(content, lines, size)]
     if len(sizes) == 2:
         allowed = "--format bonnmotion for time, x, y; or --format bonnmotion-3d for time, x, y, z"

@@ -9,20 +9,39 @@ Source: org.contikios.cooja.plugins.Mobility. Deviation: the plugin starts the f
 from itertools import pairwise
 
 from engine.core.errors import ScenarioError
+from engine.mobility.formats.comments import titles_against
 from engine.mobility.formats.draft import Draft, Stop, number
 from engine.mobility.formats.format import Format, lines_of
-from engine.networks.formats.format import Content
+from engine.networks.formats.format import Content, UnclearFormat
 from engine.networks.formats.tables.cells import is_number
+from engine.networks.formats.tables.table import table_of
 
 FIELDS = (4, 5)
 """Some files add a height, which the plugin ignores."""
+ORDER = ("id", "time", "x", "y")
 
 
 def _recognises(content: Content) -> bool:
+    if titles_against(content, ORDER):
+        return False
     return any(len(fields) in FIELDS and fields[0].isdigit() for _, fields in lines_of(content)[:1])
 
 
 def _is_certain(content: Content) -> bool:
+    """Titles that say otherwise make the file a table. Raises UnclearFormat if they do not stand where a table has them."""
+    if not _has_motes(content):
+        return False
+    titles = titles_against(content, ORDER)
+    if titles and not table_of(content).titles:
+        allowed = f"the titles alone in the line above the numbers; --columns; or --format {COOJA.choice} for {COOJA.title}"
+        problem = "ambiguous: the numbers fit Cooja, but the titles do not"
+        raise UnclearFormat(
+            content.name, " ".join(titles)[:60], allowed, problem, (COOJA.choice, "movement-table")
+        )
+    return not titles
+
+
+def _has_motes(content: Content) -> bool:
     """Some mote comes again later, and the times do not look like the second ends of links."""
     lines = [fields for _, fields in lines_of(content)]
     if not all(

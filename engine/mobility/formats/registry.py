@@ -53,7 +53,7 @@ def _candidates(content: Content) -> list[Format]:
     found = certain or [form for form in FORMATS if form.recognises(content)]
     found = [form for form in found if content.extension in form.extensions] or found
     if not found:
-        allowed = ", ".join(form.title for form in FORMATS)
+        allowed = ", ".join(form.title for form in FORMATS) + "; --columns names the columns of a table"
         start = content.text.strip()[:40]
         raise UnclearFormat(f"{content.name}, line 1", start, allowed, "no movements recognised")
     return found if certain else found[:1]

@@ -10,11 +10,11 @@ from engine.core.errors import ScenarioError
 from engine.mobility.formats.cooja import COOJA
 from engine.mobility.formats.draft import Draft, Stop
 from engine.mobility.formats.format import Format
-from engine.mobility.formats.times import seconds_in
+from engine.mobility.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.format import SAMPLE, Content
 from engine.networks.formats.geography import flat
-from engine.networks.formats.tables import positions
 from engine.networks.formats.tables.cells import is_name, number_in
+from engine.networks.formats.tables.positions import places_in, positions_in, with_degrees, with_row_of_units
 from engine.networks.formats.tables.table import Table, table_of
 
 UNTITLED = {"time": 0, "id": 1, "x": 2, "y": 3}
@@ -24,13 +24,18 @@ def _columns(content: Content, table: Table) -> dict[str, int] | None:
     """Where time, id and the place are; None if the table does not say."""
     if not table.titles and not content.columns:
         return UNTITLED if content.is_chosen or _are_snapshots(table) else None
-    if not table.has("time") or not (table.has("x", "y") or table.has("latitude", "longitude")):
+    time = table.columns.get("time") if content.columns else time_column(table.titles)
+    if time is None or not (table.has("x", "y") or table.has("latitude", "longitude")):
         return None
     place = ("x", "y") if table.has("x", "y") else ("latitude", "longitude")
-    columns = {name: table.columns[name] for name in ("time", *place)}
+    columns = {"time": time} | {name: table.columns[name] for name in place}
+    date = date_column(table.titles)
+    if date is not None and date not in table.columns.values():
+        columns["date"] = date
     ids = [table.columns[name] for name in ("id", "name") if table.has(name)]
     if not ids and not content.columns:  # such as `vehicle` or `bus_id`
-        others = [k for k, title in enumerate(table.titles) if title and k not in table.columns.values()]
+        taken = {*table.columns.values(), *columns.values()}
+        others = [k for k, title in enumerate(table.titles) if title and k not in taken]
         ids = others if len(others) == 1 else [k for k in others if table.titles[k].lower().endswith("id")]
     return columns | {"id": ids[0]} if ids else None
 
@@ -79,7 +84,7 @@ def _is_certain(content: Content) -> bool:
 
 
 def _read(content: Content, draft: Draft) -> None:
-    table = table_of(content)
+    table = with_row_of_units(table_of(content))
     columns = _columns(content, table)
     if columns is None or not table.rows:
         found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
@@ -92,7 +97,7 @@ def _read(content: Content, draft: Draft) -> None:
     ids = table.ids(cells)
     wheres = [table.where(row) for row in table.rows]
     nodes = draft.named([ids[cell] for cell in cells], wheres)
-    times = seconds_in(table, columns["time"], draft.notes)
+    times = seconds_in(table, columns, nodes, draft.notes)
     places = _places(content, table, columns, draft.notes)
     for k in sorted(places, key=times.__getitem__):
         if nodes[k] not in draft.stops and times[k] > 0:
@@ -108,20 +113,12 @@ def _places(
 ) -> dict[int, tuple[float, float]]:
     """x and y in metres by the index of the row, for all rows that have a place."""
     if "x" in columns and not content.columns:
-        columns = positions._with_degrees(table, columns, bool(table.titles), notes)
-    rows = dict(enumerate(table.rows))
-    if "x" not in columns:
-        places = {k: place for k, row in rows.items() if (place := positions._place(table, row, columns))}
-        notes.append("latitude and longitude became metres from the middle of all places")
-        return dict(zip(places, flat(list(places.values())), strict=True)) if places else {}
-    axes = columns["x"], columns["y"]
-    positions._check_decimal_marks(table, [(row, row.cells[axis]) for row in table.rows for axis in axes])
-    x, y = ((axis, positions._scale(table, axis)) for axis in axes)
-    return {
-        k: (positions._metres(table, row, *x), positions._metres(table, row, *y))
-        for k, row in rows.items()
-        if not all(row.cells[axis].lower() in positions._UNKNOWN for axis in axes)
-    }
+        columns = with_degrees(table, columns, bool(table.titles), notes)
+    if "x" in columns:
+        return {k: (at[0], at[1]) for k, at in enumerate(positions_in(table, columns)) if at}
+    places = {k: place for k, place in enumerate(places_in(table, columns)) if place}
+    notes.append("latitude and longitude became metres from the middle of all places")
+    return dict(zip(places, flat(list(places.values())), strict=True)) if places else {}
 
 
 TABLE = Format(

@@ -4,20 +4,44 @@ Without titles the numbers say what a column is: `12.5 3.1` is a place, as ns-3 
 place. There are no links, so the reader offers a range.
 """
 
+import math
 import re
+from dataclasses import replace
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, UnclearFormat
 from engine.networks.formats.geography import Place
-from engine.networks.formats.tables.cells import METRES, as_cell, degrees_in, metres_in
+from engine.networks.formats.tables.cells import METRES, as_cell, degrees_in, metres_in, number_in
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
 from engine.networks.formats.tables.titles import word_and_unit
 from engine.networks.network import Network
 
 _AXES = ("x", "y", "z")
-_DEGREES = {"latitude": 90, "longitude": 180}
+_DEGREES = {"latitude": (-90, 90), "longitude": (-180, 360)}  # maps of the Pacific count to 360
+_LENGTHS = {
+    **METRES,
+    **{
+        prefix + word: metres
+        for prefix, metres in (("", 1.0), ("kilo", 1000.0), ("centi", 0.01), ("milli", 0.001))
+        for word in ("meter", "meters", "metre", "metres")
+    },
+    **dict.fromkeys(("in", "inch", "inches"), 0.0254),
+    **dict.fromkeys(("yd", "yds", "yard", "yards"), 0.9144),
+    **dict.fromkeys(("mi", "mile", "miles"), 1609.344),
+    "dm": 0.1,
+    "foot": 0.3048,
+    "nmi": 1852.0,
+}
+_ANGLES = {
+    **dict.fromkeys(("deg", "degree", "degrees", "°", "º", "dd", "dms", "grad", "dezimalgrad"), 1.0),
+    **dict.fromkeys(("rad", "radian", "radians"), 180 / math.pi),
+}
+_REMARKS = re.compile(
+    r"\b(?:decimal|dec|wgs ?84|gps|utm(?: ?\d\d?[a-z]?)?|local|north|east|up|asl|[nexyz])\b"
+)
+"""What titles say in brackets beside a unit, and what changes no number."""
 _UNKNOWN = ("", "-", "na", "n/a", "nan", "null", "none")
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
@@ -41,22 +65,65 @@ def untitled_columns(table: Table) -> tuple[str, ...] | None:
 
 def read_positions(content: Content) -> NetworkFile:
     """Nodes in metres, and the offer of a range."""
-    table = table_of(content)
+    table = with_row_of_units(table_of(content))
     draft = Draft(notes=list(table.notes))
     columns = _columns(content, table, draft.notes)
     rows = [(row, table.cells(row, columns)) for row in table.rows]
     ids = table.ids(cells["id"] for _, cells in rows if "id" in cells)
-    scales = {axis: _scale(table, columns[axis]) for axis in _AXES if axis in columns}
-    _check_decimal_marks(table, [(row, cells[axis]) for row, cells in rows for axis in scales])
+    positions = positions_in(table, columns) if "x" in columns else [[] for _ in rows]
+    places = [None for _ in rows] if "x" in columns else places_in(table, columns)
     for number, (row, cells) in enumerate(rows):
         node = ids[cells["id"]] if "id" in cells else str(number)
-        is_placed = bool(scales) and not all(cells[axis].lower() in _UNKNOWN for axis in "xy")
-        axes = [axis for axis in scales if is_placed and (axis != "z" or cells["z"])]
-        position = [_metres(table, row, columns[axis], scales[axis]) for axis in axes]
-        place = None if scales else _place(table, row, columns)
-        draft.node(node, table.where(row), cells.get("name"), position, place)
+        draft.node(node, table.where(row), cells.get("name"), positions[number], places[number])
     draft.notes += table.left_out(columns.values())
     return draft.finish("csv", content.name, positions_only=True)
+
+
+def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
+    """For each row x, y and perhaps z in metres; nothing where it has no place. Raises ScenarioError."""
+    scales = {axis: _scale(table, columns[axis], _LENGTHS) for axis in _AXES if axis in columns}
+    _check_decimal_marks(table, [(row, row.cells[columns[axis]]) for row in table.rows for axis in scales])
+    positions = []
+    for row in table.rows:
+        is_placed = not all(row.cells[columns[axis]].lower() in _UNKNOWN for axis in "xy")
+        axes = [axis for axis in scales if is_placed and (axis != "z" or row.cells[columns["z"]])]
+        positions.append([_metres(table, row, columns[axis], scales[axis]) for axis in axes])
+    return positions
+
+
+def places_in(table: Table, columns: dict[str, int]) -> list[Place | None]:
+    """For each row latitude and longitude in degrees; None where it has no place. Raises ScenarioError."""
+    scales = {name: _scale(table, columns[name], _ANGLES) for name in _DEGREES}
+    return [_place(table, row, columns, scales) for row in table.rows]
+
+
+def with_row_of_units(table: Table) -> Table:
+    """The table with a first row such as `,km,km` as a part of its titles."""
+    pair = ("x", "y") if table.has("x", "y") else tuple(_DEGREES)
+    if len(table.rows) < 2 or not table.has(*pair) or len(table.rows[0].cells) != len(table.titles):
+        return table
+    units = [cell.strip("()[]") for cell in table.rows[0].cells]
+    at = [table.columns[name] for name in pair]
+    if not all(k < len(units) and units[k].lower() in _LENGTHS | _ANGLES for k in at):
+        return table
+    titles = [
+        f"{title} ({unit})" if unit.strip("-") else title
+        for title, unit in zip(table.titles, units, strict=True)
+    ]
+    return replace(table, titles=titles, rows=table.rows[1:])
+
+
+def is_in_metres(title: str) -> bool:
+    """Whether the title of an axis names no other unit."""
+    return _LENGTHS.get(_unit(title) or "m") == 1
+
+
+def _unit(title: str) -> str:
+    """`yd` for `x (yd)` and `x_yd`; empty where the title names no unit."""
+    if unit := word_and_unit(title)[1]:
+        return _REMARKS.sub("", unit.replace("_", " ")).strip(" ,;.")
+    *before, last = re.split(r"[\s_./-]+", title.lower())
+    return last if before and last in _LENGTHS | _ANGLES else ""
 
 
 def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]:
@@ -72,7 +139,7 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
         known = {name: k for k, name in enumerate(names)}
         notes.append(f"no titles: the columns were read as {', '.join(names)}")
     if "x" in known and "y" in known and not content.columns:
-        known = _with_degrees(table, known, is_told, notes)
+        known = with_degrees(table, known, is_told, notes)
     place = _AXES if "x" in known and "y" in known else tuple(_DEGREES)
     columns = {name: column for name, column in known.items() if name in ("id", "name", *place)}
     if "id" not in columns and "name" in columns:
@@ -87,19 +154,19 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
     return columns
 
 
-def _with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: list[str]) -> dict[str, int]:
+def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: list[str]) -> dict[str, int]:
     """The columns, with longitude and latitude for x and y where those are degrees, as maps export them."""
     x, y = known["x"], known["y"]
-    unit = word_and_unit(table.title(x))[1] if is_titled else ""
+    unit = _unit(table.title(x)) if is_titled else ""
     rows = [row.cells for row in table.rows if len(row.cells) > max(x, y)]
     xs, ys = ([v for row in rows if (v := degrees_in(row[column])) is not None] for column in (x, y))
-    if unit in METRES or not xs or not ys:
+    if (unit and unit not in _ANGLES) or not xs or not ys:
         return known
     far_x, far_y = max(map(abs, xs)), max(map(abs, ys))
     if max(far_x, far_y) > 180 or min(far_x, far_y) > 90:
         return known
     extent = max(max(xs) - min(xs), max(ys) - min(ys))
-    is_marked = unit == "deg" or any("°" in row[x] for row in rows)
+    is_marked = unit in _ANGLES or any("°" in row[x] for row in rows)
     # All nodes within a hand's breadth, yet metres from the origin: that is a site on a map.
     if not is_marked and not (0 < extent < 0.5 and max(far_x, far_y) > max(1.0, 20 * extent)):
         if is_titled and max(far_x, far_y) > 1 and any(re.search(r"[.,]\d{4}", row[x]) for row in rows):
@@ -119,10 +186,15 @@ def _with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: l
     return {"longitude": east, "latitude": north} | others
 
 
-def _scale(table: Table, column: int) -> float:
-    """The metres in the unit that the title names."""
-    unit = word_and_unit(table.title(column))[1]
-    return METRES.get(unit, 1.0)
+def _scale(table: Table, column: int, units: dict[str, float]) -> float:
+    """The metres or degrees in the unit that the title names. Raises ScenarioError for one that is not among these."""
+    unit = _unit(table.titles[column]) if column < len(table.titles) else ""
+    if unit and unit not in units:
+        known = "m, km, cm, mm, in, ft, yd or mi" if units is _LENGTHS else "deg or rad"
+        raise ScenarioError(
+            table.name, table.title(column), f"a title with {known}, or with no unit", "unknown unit"
+        )
+    return units.get(unit, 1.0)
 
 
 def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
@@ -144,19 +216,21 @@ def _metres(table: Table, row: Row, column: int, scale: float) -> float:
     return metres
 
 
-def _place(table: Table, row: Row, columns: dict[str, int]) -> Place | None:
+def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, float]) -> Place | None:
     """None where the row gives none. Many programs write 0, 0 for unknown."""
     angles = []
-    for name, most in _DEGREES.items():
+    for name, (least, most) in _DEGREES.items():
         cell = row.cells[columns[name]]
         if cell.lower() in _UNKNOWN:
             return None
-        angle = degrees_in(cell)
-        if angle is None or abs(angle) > most:
+        angle = degrees_in(cell) if scales[name] == 1 else number_in(cell)
+        if angle is None or not least <= angle * scales[name] <= most:
             where = f"{table.where(row)}, {table.title(columns[name])}"
-            raise ScenarioError(where, cell[:60], f"degrees within ±{most}, such as 48.1", f"not a {name}")
-        angles.append(angle)
-    return (angles[0], angles[1]) if any(angles) else None
+            allowed = f"degrees from {least} to {most}, such as 48.1"
+            raise ScenarioError(where, cell[:60], allowed, f"not a {name}")
+        angles.append(angle * scales[name])
+    north, east = angles
+    return (north, east - 360 if east > 180 else east) if any(angles) else None
 
 
 def write_positions(network: Network) -> str:

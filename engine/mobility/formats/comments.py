@@ -1,0 +1,38 @@
+"""Titles in a comment above lines of numbers. They count for more than the order that a format expects."""
+
+from collections.abc import Sequence
+
+from engine.mobility.formats.times import is_in_seconds, time_column
+from engine.networks.formats.format import SAMPLE, Content
+from engine.networks.formats.tables.header import with_units
+from engine.networks.formats.tables.positions import is_in_metres
+from engine.networks.formats.tables.rows import BLANK
+from engine.networks.formats.tables.titles import columns_of
+
+
+def titles_against(content: Content, order: Sequence[str]) -> list[str]:
+    """The titles above the first line, if they deny that its columns have this order, in seconds and metres."""
+    comments: list[list[str]] = []
+    for line in content.text.split("\n", SAMPLE)[:SAMPLE]:
+        fields, _, comment = line.partition("#")
+        if width := len(fields.split()):
+            return next((titles for titles in comments if len(titles) == width and _deny(titles, order)), [])
+        comments.append(
+            with_units(comment[:200].rpartition(":")[2].lstrip("#").replace(",", BLANK).split(), BLANK)
+        )
+    return []
+
+
+def _deny(titles: list[str], order: Sequence[str]) -> bool:
+    columns = columns_of(titles)
+    if (time := time_column(titles)) is not None:
+        columns["time"] = time
+    if "latitude" in columns and "longitude" in columns:
+        return True
+    if "x" not in columns or "y" not in columns or (time is None and "id" not in columns):
+        return False
+    return (
+        any(columns.get(name, k) != k for k, name in enumerate(order))
+        or not all(is_in_metres(titles[columns[axis]]) for axis in "xy")
+        or (time is not None and not is_in_seconds(titles[time]))
+    )
