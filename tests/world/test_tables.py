@@ -313,3 +313,8 @@ def test_the_manual_has_every_format_under_a_name_of_its_own():
     names = [form.name for form in all_formats()]
     assert len(set(names)) == len(names)
     assert [name for name in names if f"\n| `{name}` |" not in manual] == []
+
+
+def test_a_first_link_from_0_to_1_with_a_weight_is_no_row_of_pandas_titles():
+    file = open_file(b"0,1,1\n2,4,1\n2,6,1\n3,4,1\n3,6,1\n", "links.csv")
+    assert ("0", "1") in file.network.topology.links

@@ -251,18 +251,19 @@ def _odd_words(table: Table) -> UnclearFormat | None:
         return _doubt(
             table, rows[0], allowed, "no network format recognised: words, perhaps not links", "edgelist"
         )
-    if _may_be_titles(pairs, table.divider):
+    if _may_be_titles(pairs, rows[0].cells[start + 2 :], table.divider):
         return _doubt(table, rows[0], f"{allowed}, if it is a link", "titles or a link", "edgelist")
     return None
 
 
-def _may_be_titles(pairs: list[list[str]], divider: str) -> bool:
+def _may_be_titles(pairs: list[list[str]], rest_of_first: list[str], divider: str) -> bool:
     """Whether the first row has words that never recur. Without a spreadsheet's separator some others must be no words."""
     first, others = pairs[0], {cell for pair in pairs[1:] for cell in pair}
     if not others or not others.isdisjoint(first) or divider == "->":
         return False
     if first == ["0", "1"]:  # pandas counts its columns
-        return divider != BLANK and len(pairs) > 2 and len(others) <= len(pairs)
+        counts_on = rest_of_first[:1] in ([], ["2"])
+        return counts_on and divider != BLANK and len(pairs) > 2 and len(others) <= len(pairs)
     is_unlike = not all(_WORD.fullmatch(cell) for cell in others)
     return all(map(_WORD.fullmatch, first)) and (divider != BLANK or is_unlike)
 
