@@ -13,9 +13,9 @@ from backend.cli import main
 from backend.http.precompile import COMMAND, Precompiler
 
 
-def test_what_is_compiled_is_there_afterwards(capsys: pytest.CaptureFixture[str]) -> None:
-    assert main(["compile", "flooding", "token-ring"]) == 0
-    capsys.readouterr()
+def test_what_is_compiled_is_there_afterwards() -> None:
+    # Not in this process, which may hold code whose folder has left the cache since.
+    subprocess.run([*COMMAND, "flooding", "token-ring"], check=True, capture_output=True)
     # Another process finds it.
     again = subprocess.run([*COMMAND, "token-ring", "flooding"], check=True, capture_output=True, text=True)
     assert again.stdout == "token-ring: already compiled\nflooding: already compiled\n"
