@@ -99,9 +99,8 @@ def main(argv: Sequence[str] | None = None) -> int:
     use_utf8_output()
     # Runs hold many objects for long, so frequent collections only cost time.
     gc.set_threshold(100_000, 20, 20)
-    os.environ["PYTHONSAFEPATH"] = (
-        "1"  # child processes do not import a user's engine.py from the working folder
-    )
+    # Child processes must not import a user's engine.py from the working folder.
+    os.environ["PYTHONSAFEPATH"] = "1"
     if hasattr(signal, "SIGPIPE") and argv[:1] != ["serve"]:
         # `ringcast run … | head` ends silently. A server must survive viewers that disconnect.
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
@@ -121,7 +120,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         sys.stdout.flush()
         return code
     except PluginError as error:
-        return _bug(error) if os.environ.get("RINGCAST_TRACEBACK") else _user_mistake(str(error))
+        return _bug(error)  # which names the plug-in, or shows the traceback
     except (ScenarioError, MissingExtra) as error:
         return _user_mistake(str(error))
     except Refusal as refusal:

@@ -7,7 +7,7 @@ from engine.core.errors import ProtocolBug
 from engine.core.port import Port
 
 LARGEST = (1 << 63) - 1
-MAX_IN_FLIGHT = 1_000  # for each node, and for a hundred more
+MAX_IN_FLIGHT = 1_000  # messages per node; the limit counts 100 more nodes, so small networks have room
 
 
 class CheckedPort(Port):

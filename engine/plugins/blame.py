@@ -38,10 +38,10 @@ def while_loading(error: BaseException, path: str) -> PluginError:
 def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
     """For an exception from a run of a plug-in. Compiled code has no traceback, but its errors name the rule."""
     assert spec.origin is not None
-    named = re.findall(r"`(\w+)`", str(error))
-    rule = next((f for f in own_functions(spec) if f.__name__ in named), None)
     if mistake := in_any(error, [spec]):
         return mistake
+    named = re.findall(r"`(\w+)`", str(error))
+    rule = next((f for f in own_functions(spec) if f.__name__ in named), None)
     remedy = "Change that rule, or a function that it calls. Unless the index is negative, such as NONE,"
     remedy += " the interpreted engine names the line"
     return _explained(error, places.of(spec.origin, rule), remedy if rule else "")
