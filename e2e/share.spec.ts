@@ -108,7 +108,7 @@ test('others on the network can open the links, and copy them without a clipboar
   server,
 }) => {
   const lan = server.lanUrl
-  // A server on loopback has no address for others. tests/backend/test_addresses.py tests how it finds one.
+  // A server on loopback has no address for others. tests/backend/http/test_addresses.py tests how it finds one.
   const health = (await (await page.request.get('/api/health')).json()) as object
   await page.route('/api/health', (route) => route.fulfill({ json: { ...health, lan_url: lan } }))
   await openMesh(page, server.url)

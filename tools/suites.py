@@ -122,43 +122,34 @@ _SVELTE_CHECK = ("--tsconfig", "frontend/tsconfig.json", "--fail-on-warnings")
 _PRETTIER_CACHE = ("--cache", "--cache-strategy", "content", "--cache-location", CACHE / "prettier")
 _TWO_REPORTS = ("--reporter=default", "--reporter=json")
 _VITEST, _PLAYWRIGHT = REPORTS / "unit.json", REPORTS / "e2e.json"
-_SERVER, _SPARK, _CHECK, _LONG = "tests/backend", "tests/spark", "tests/check", "tests/long"
+_SERVER, _SPARK, _CHECK, _LONG = "tests/backend", "tests/spark_batch", "tests/engine/check", "tests/long"
 _RELEASED = "tests/released"
 _COMPILED = [
-    "tests/engine/test_add_link.py",
-    "tests/engine/test_batch.py",
-    "tests/engine/test_compiled.py",
-    "tests/engine/test_compiled_cache.py",
-    "tests/engine/test_engines_agree.py",
-    "tests/engine/test_hops.py",
-    "tests/engine/test_kernels.py",
-    "tests/engine/test_many_moving.py",
-    "tests/engine/test_moving.py",
-    "tests/engine/test_moving_clients.py",
-    "tests/engine/test_spine.py",
-    "tests/engine/test_worst_start.py",
-    "tests/engine/test_state_view.py",
-    "tests/backend/test_compile.py",
+    "tests/engine/compiled",
+    "tests/engine/commands/test_add_link.py",
+    "tests/engine/run/test_batch.py",
+    "tests/engine/kernels/test_kernels.py",
+    "tests/engine/mobility/test_moving.py",
+    "tests/engine/mobility/test_moving_clients.py",
+    "tests/engine/protocols/test_spine.py",
+    "tests/engine/run/test_worst_start.py",
+    "tests/backend/cli/test_compile.py",
 ]
-_RESEARCH = [
-    "tests/backend/test_bench.py",
-    "tests/backend/test_studies.py",
-    *sorted(str(path.relative_to(ROOT)) for path in ROOT.glob("tests/backend/test_figures*.py")),
-]
+_RESEARCH = ["tests/backend/research"]
 _LONGEST_FIRST = ["compiled", "pytest", "server", "spark", "quick"]
 
 _QUICK = [
-    "tests/engine/test_event_queue.py",
-    "tests/engine/test_locality.py",
-    "tests/engine/test_minimal.py",
-    "tests/engine/test_neighbourhood.py",
+    "tests/engine/core/test_event_queue.py",
+    "tests/engine/protocols/test_locality.py",
+    "tests/engine/run/test_minimal.py",
+    "tests/engine/layers/test_neighbourhood.py",
     "tests/engine/test_registry.py",
-    "tests/engine/test_rng.py",
-    "tests/engine/test_worked_examples.py",
-    "tests/world/test_scenario.py",
-    "tests/world/test_share.py",
-    "tests/backend/test_addresses.py",
-    "tests/backend/test_http.py",
+    "tests/engine/core/test_rng.py",
+    "tests/engine/protocols/test_worked_examples.py",
+    "tests/engine/scenario/test_scenario.py",
+    "tests/engine/scenario/test_share.py",
+    "tests/backend/http/test_addresses.py",
+    "tests/backend/http/test_http.py",
     "tests/backend/test_protocols.py",
     "tests/backend/test_settings.py",
     "tests/backend/test_store.py",

@@ -13,8 +13,8 @@ from backend.live.snapshots import Snapshots
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
+from tests.backend.live.test_past import ask, play_to, shown
 from tests.backend.support import Serving, Viewer, kind, scenario
-from tests.backend.test_past import ask, play_to, shown
 
 FLOODING = {"protocol": {"name": "flooding", "params": {}}}
 SLOW = {"radio": {"kind": "ideal", "delay_s": 0.2, "loss": 0.1}}

@@ -3,7 +3,7 @@
 import pytest
 
 from engine.registry import PROTOCOLS
-from tests.check.promises import check_choices, check_defaults
+from tests.engine.check.promises import check_choices, check_defaults
 
 
 @pytest.mark.parametrize("name", PROTOCOLS)

@@ -1,0 +1,101 @@
+"""Saying what a file is: the parameters `format` and `columns` of the API, and the preview in its answers."""
+
+import base64
+import gzip
+
+import pytest
+
+import ringcast
+from tests.backend.http.test_http import refused
+
+BOTH_SIZES = b"0 10 20 1 5 30 40 2 9 50 60 3\n"
+JUMP = "# Hütte\r\n0 0 0 0\r\n1 0 20 0\r\n1 40 400 0\r\n"
+
+
+def movements(server, data, **fields):
+    return server.http.post("/api/mobility", json={"base64": base64.b64encode(data).decode(), **fields})
+
+
+def test_formats_have_names_that_differ(server):
+    listed = server.http.get("/api/formats").json()
+    formats = {form["name"]: form for form in listed}
+    assert len(formats) == len(listed)
+    assert (formats["cooja"]["moves"], formats["cooja-movements"]["moves"]) == (False, True)
+    assert formats["bonnmotion"]["extensions"] == [".movements"]
+
+
+@pytest.mark.parametrize(
+    "data",
+    [JUMP.encode("utf-16"), JUMP.encode("cp1252"), JUMP.encode("utf-8-sig"), gzip.compress(JUMP.encode())],
+)
+def test_a_movement_file_arrives_as_bytes(server, data):
+    found = movements(server, data, nodes=["a", "b"]).json()
+    assert found["mobility"]["paths"]["b"] == [[0, 20, 0], [40, 400, 0]]
+    assert (found["format"], found["preview"]["candidates"]) == ("cooja", ["cooja-movements"])
+    assert found["preview"]["first_lines"] == JUMP.splitlines()
+
+
+@pytest.mark.parametrize("body", [{}, {"text": "0 0 0", "base64": "MCAwIDA="}, {"base64": "a"}])
+def test_a_movement_file_is_text_or_base64(server, body):
+    refused(server.http.post("/api/mobility", json=body), 422)
+
+
+def test_an_unclear_file_is_refused_with_candidates_and_first_lines(server):
+    response = movements(server, BOTH_SIZES)
+    assert "ambiguous" in refused(response, 422)["message"]
+    preview = response.json()["preview"]
+    assert preview["candidates"] == ["bonnmotion", "bonnmotion-3d"]
+    assert preview["first_lines"] == [BOTH_SIZES.decode().strip()]
+    assert movements(server, BOTH_SIZES, format="bonnmotion-3d").json()["mobility"]["paths"]["0"][1] == [
+        5,
+        30,
+        40,
+    ]
+    assert "bonnmotion" in refused(movements(server, BOTH_SIZES, format="bonmotion"), 422)["allowed"]
+
+
+def test_a_preview_is_short_and_printable(server):
+    response = server.http.post(
+        "/api/networks", content=("Dear all,\u202e " + "so on " * 99 + "\n").encode() * 50
+    )
+    lines = response.json()["preview"]["first_lines"]
+    assert (len(lines), len(lines[0])) == (8, 201)
+    assert lines[0].isprintable()
+    assert (
+        server.http.post("/api/networks", content=b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR").json()["preview"][
+            "first_lines"
+        ]
+        == []
+    )
+
+
+def test_the_columns_of_a_table_can_be_named(server):
+    data = b"Ost;Ding;Nord\n0;barn;0\n10;well;5\n"
+    response = server.http.post("/api/networks", content=data)
+    assert response.json()["preview"]["first_rows"][:2] == [["Ost", "Ding", "Nord"], ["0", "barn", "0"]]
+    found = server.http.post("/api/networks?columns=x,id,y", content=data).json()
+    assert [(node["id"], node["x"], node["y"]) for node in found["topology"]["nodes"]] == [
+        ("barn", 0, 0),
+        ("well", 10, 5),
+    ]
+    assert (
+        "longitude" in refused(server.http.post("/api/networks?columns=x,id,w", content=data), 422)["allowed"]
+    )
+    titled = movements(server, b"time,speed,node,x,y\n0,1,a,1,2\n").json()
+    assert titled["preview"]["columns"] == ["time", "-", "id", "x", "y"]
+    walk = movements(server, b"a,0,1,2\na,5,3,4\n", columns=["id", "time", "x", "y"]).json()
+    assert walk["mobility"]["paths"] == {"a": [[0, 1, 2], [5, 3, 4]]}
+
+
+def test_the_format_of_a_network_file_can_be_named(server):
+    response = server.http.post("/api/networks", content=BOTH_SIZES)
+    refused(response, 422)
+    assert {"bonnmotion", "bonnmotion-3d"} <= set(response.json()["preview"]["candidates"])
+    found = server.http.post("/api/networks?format=bonnmotion-3d", content=BOTH_SIZES).json()
+    assert found["mobility"]["paths"]["0"][1] == [5, 30, 40]
+
+
+def test_python_shows_the_notes_of_a_file_as_warnings(tmp_path):
+    (tmp_path / "links.txt").write_text("a b\nb c\nc a\nc c\n")
+    with pytest.warns(UserWarning, match="links.txt: links from a node to itself left out: 1"):
+        ringcast.run(topology=tmp_path / "links.txt", protocol="flooding", duration_s=1, engine="interpreted")

@@ -1,0 +1,100 @@
+"""What chats show for a short link."""
+
+import io
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+from PIL import Image
+
+from backend.http import preview
+from engine import ENGINE_VERSION
+from engine.scenario import share_link
+from engine.scenario.scenario import load_scenario
+from tests.backend.http.test_http import refused
+from tests.backend.support import Serving, scenario
+
+
+@pytest.fixture
+def with_page(own_server: Callable[..., Serving], tmp_path: Path) -> Serving:
+    """A server with a page."""
+    return own_server(dist=page(tmp_path))
+
+
+def page(folder: Path) -> Path:
+    """A built page that says nothing."""
+    dist = folder / "dist"
+    dist.mkdir()
+    (dist / "index.html").write_text("<!doctype html><head><title>Ringcast</title></head>")
+    return dist
+
+
+def short(server: Serving, question: str = "", **changes: Any) -> str:
+    """The path of a short link to a moment."""
+    run = load_scenario(scenario(**changes))
+    shared = share_link.Shared(run, ENGINE_VERSION, "0" * 16, 20.0, 3.0, question)
+    answer = server.http.post("/api/links", json={"fragment": share_link.encode(shared)})
+    return str(answer.json()["path"])
+
+
+def test_the_page_of_a_short_link_says_what_it_leads_to(with_page: Serving) -> None:
+    path = short(with_page, 'Why "late"? <b>')
+    answer = with_page.http.get(path)
+    assert answer.headers["content-type"].startswith("text/html")
+    head = answer.text.partition("</head>")[0]
+    assert '<meta property="og:title" content="Why &quot;late&quot;? &lt;b&gt;" />' in head
+    address = f"http://127.0.0.1:{with_page.port}{path}/preview.png"
+    assert f'<meta property="og:image" content="{address}" />' in head
+    picture = with_page.http.get(address)
+    assert picture.headers["content-type"] == "image/png"
+    image = Image.open(io.BytesIO(picture.content))
+    assert image.size == (preview.WIDTH, preview.HEIGHT)
+
+
+def test_opening_short_links_again_and_again_costs_little(
+    own_server: Callable[..., Serving], tmp_path: Path
+) -> None:
+    server = own_server(dist=page(tmp_path), create_rate=0.001, create_burst=3)
+    first, second = short(server, "one"), short(server, "two")
+    for _ in range(3):
+        assert "og:title" in server.http.get(first).text  # read once
+    answer = server.http.get(second)
+    assert answer.status_code == 200
+    assert "og:title" not in answer.text
+
+
+def test_a_subscriber_is_filled_and_a_failed_node_is_marked() -> None:
+    events = [
+        {"t": 1, "do": "subscribe", "node": "4", "channel": "c"},
+        {"t": 2, "do": "fail-node", "node": "2"},
+        {"t": 30, "do": "fail-node", "node": "3"},
+    ]
+    shared = share_link.Shared(load_scenario(scenario(events=events)), ENGINE_VERSION, None, 20.0)
+    drawn = preview.picture(shared)
+    assert drawn is not None
+    image = Image.open(io.BytesIO(drawn)).convert("RGB")
+    # Five nodes in a line from margin to margin.
+    width = preview.WIDTH - 2 * preview.MARGIN
+    colours = [image.getpixel((preview.MARGIN + k * width // 4, preview.HEIGHT // 2)) for k in range(5)]
+    paper, ink, wrong = (
+        tuple(bytes.fromhex(colour[1:])) for colour in (preview.PAPER, preview.INK, preview.WRONG)
+    )
+    assert colours == [paper, paper, wrong, paper, ink]
+
+
+def test_without_a_small_network_or_a_known_link_there_is_no_picture(with_page: Serving) -> None:
+    large = short(with_page, topology={"kind": "line", "n": 1_001}, protocol={"name": "psvr"}, events=[])
+    for path in (large, "/s/unknown"):
+        assert with_page.http.get(path).status_code == 200
+        refused(with_page.http.get(f"{path}/preview.png"), 404)
+    assert "og:title" not in with_page.http.get("/s/unknown").text
+
+
+def test_few_pictures_are_kept(with_page: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(preview, "MOST_KEPT", 2)
+    paths = [short(with_page, seed=seed) for seed in (41, 42, 43)]
+    for path in [*paths, paths[0]]:
+        assert with_page.http.get(f"{path}/preview.png").status_code == 200
+    kept = with_page.server.state.previews
+    assert [f"/s/{name}" for name in kept] == [paths[2], paths[0]]

@@ -1,0 +1,159 @@
+"""Sweeps of another engine version stay readable, and get no runs of this one."""
+
+import csv
+import io
+import json
+import shutil
+import sys
+from pathlib import Path
+
+import pyarrow.parquet as pq
+import pytest
+
+from backend.jobs import folders, results, worker_process
+from backend.jobs.table import Entry, Table
+from backend.store import Store
+from engine import ENGINE_VERSION
+from engine.core.errors import ScenarioError
+from engine.sweeps import Folder
+from spark_batch.chunks import to_table, write
+from spark_batch.job import Job
+from tests import known_rows
+from tests.backend.jobs.test_sweeps import SCRIPT, job, until
+from tests.backend.support import serving, settings_for
+from tests.spark_batch.test_command import ringcast
+
+ID = "5220bb464c5ff1a1"
+RELEASED = Path(__file__).parents[1] / "released/2.0.1/data/sweeps" / ID
+OLD = "2.0.1 or older"
+
+
+@pytest.fixture
+def old(tmp_path, monkeypatch):
+    """A sweep that 2.0.1 played, in a server's data folder."""
+    monkeypatch.setattr(worker_process, "command_of", lambda master: [sys.executable, str(SCRIPT)])
+    return Folder(shutil.copytree(RELEASED, tmp_path / "data/sweeps" / ID))
+
+
+def interrupt(folder):
+    (folder.path / "_done").unlink()
+    folder.chunk(3).unlink()
+
+
+def files(folder):
+    return {path: path.read_bytes() for path in folder.path.rglob("*") if path.is_file()}
+
+
+def engines(server, id):
+    """The versions that all answers and exports of a sweep name."""
+
+    def get(part):
+        return server.http.get(f"/api/sweeps/{id}{part}")
+
+    rows = [get(part).json() for part in ("", "/summary", "/runs/0")]
+    rows += pq.read_table(io.BytesIO(get("/rows.parquet").content)).to_pylist()
+    for part in ("/rows.csv", "/summary.csv"):
+        rows += csv.DictReader(io.StringIO(get(part).text))
+    return {row["engine"] for row in rows}
+
+
+def resume(folder):
+    return ringcast("sweep", str(folder.path / "sweep.json"), "--out", str(folder.path), "--resume")
+
+
+def test_the_same_document_becomes_a_new_sweep_beside_the_old_one(old, tmp_path):
+    before, document = files(old), old.sweep().plain
+    with serving(settings_for(tmp_path)) as server:
+        made = server.http.post("/api/sweeps", json=document)
+        assert made.status_code == 201
+        new = until(server, made.json()["id"], "done", outdated=False)["id"]
+        assert (engines(server, ID), engines(server, new)) == ({OLD}, {ENGINE_VERSION})
+        assert job(server, ID)["outdated"]
+    assert files(old) == before
+    assert {entry.id for entry in folders.recover(old.path.parent, set())} == {ID, new}
+    with serving(settings_for(tmp_path)) as server:
+        assert server.http.delete(f"/api/sweeps/{ID}").status_code == 200
+        again = server.http.post("/api/sweeps", json=document)
+        assert (again.status_code, again.json()["id"]) == (200, new)
+    folders.remove(old.path.parent, new)
+    assert not list(old.path.parent.glob(f"*{ID}*"))
+
+
+@pytest.mark.parametrize("state", ["running", "queued", "cancelled"])
+def test_an_upgraded_server_does_not_continue_a_sweep(old, own_server, tmp_path, state):
+    interrupt(old)
+    before, store = files(old), Store(tmp_path / "data")
+    Table(store).save(Entry(ID, "tiny", state, 0.0, 0.0, runs=6, points=2, done=4))
+    store.close()
+    server = own_server()
+    refusal = server.http.post(f"/api/sweeps/{ID}/resume")
+    assert refusal.status_code == 409
+    assert "as a new sweep" in refusal.json()["error"]["allowed"]
+    assert job(server, ID)["state"] == "cancelled"
+    assert files(old) == before
+
+
+@pytest.mark.parametrize("engine", [OLD, "9.0.0"])
+def test_resume_refuses_the_runs_of_another_engine(old, engine):
+    interrupt(old)
+    if engine != OLD:
+        old.write("versions.json", json.dumps({"format": 2, "engine": engine}).encode())
+    before, done = files(old), resume(old)
+    assert done.returncode == 2
+    assert all(words in done.stderr for words in (engine, ENGINE_VERSION, "a new folder"))
+    with pytest.raises(ScenarioError, match=engine):
+        Job(None, old, "refused before Spark is needed").play()
+    assert files(old) == before
+
+
+def test_resume_of_a_complete_sweep_names_its_engine(old):
+    before, done = files(old), resume(old)
+    assert (done.returncode, done.stdout) == (0, f"6 runs of 2 points: {old.path}\n")
+    assert OLD in done.stderr
+    assert files(old) == before
+
+
+def test_a_folder_without_results_is_taken_over(tmp_path):
+    shutil.copy(RELEASED / "sweep.json", tmp_path)
+    Folder(tmp_path).begin()
+    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 2, "engine": ENGINE_VERSION}
+
+
+@pytest.mark.parametrize(
+    ("text", "says"),
+    [(b"", "damaged"), (b"\xff", "damaged"), (b'{"format": 2}', "damaged"), (b'{"format": 3}', "newer")],
+)
+def test_unreadable_versions_are_an_error(old, text, says):
+    old.write("versions.json", text)
+    with pytest.raises(ScenarioError, match=says):
+        old.begin()
+
+
+@pytest.mark.parametrize("summarised", [True, False])
+def test_old_rows_open_when_the_default_metrics_have_changed(old, monkeypatch, summarised):
+    monkeypatch.setattr("engine.sweeps.metrics.default_metrics", lambda *_, **__: ["messages", "healed_s"])
+    if not summarised:
+        old.summary.unlink()
+    metrics = results.run(old.path.parent, ID, 0).metrics
+    assert (metrics["messages"], "duplicates" in metrics) == (1958, summarised)
+    assert b"".join(results.export_rows(old.path.parent, ID, "csv")).count(b"\n") == 7
+
+
+def test_an_old_summary_counts_unhealed_runs(old):
+    psvr, shen = (p["metrics"] for p in json.loads(folders.read_summary(old.path.parent, ID))["points"])
+    assert (psvr["stabilised_s.pubsub"]["unhealed"], shen["stabilised_s.ring"]["unhealed"]) == (3, 0)
+
+
+def test_an_old_summary_gets_the_right_worst_runs(tmp_path):
+    folder = Folder(tmp_path / "known")
+    write(to_table(known_rows.SWEEP, known_rows.ROWS).drop_columns("engine"), folder.chunk(0))
+    folder.write("sweep.json", json.dumps(known_rows.DOCUMENT).encode())
+    wrong = dict.fromkeys((*results.STATISTICS, "q", "median_run"), None) | {"worst_run": known_rows.HIGHEST}
+    metrics = dict.fromkeys(("delivery_of_published", "delivery_of_routed", "received", "healed_s"), wrong)
+    point = {"point": 0, "values": known_rows.SWEEP.shown(0), "metrics": metrics}
+    folder.write("summary.json", json.dumps({"points": [point]}).encode())
+    served = json.loads(folders.read_summary(tmp_path, "known"))["points"][0]["metrics"]
+    exported = csv.DictReader(io.StringIO(b"".join(results.export_summary(tmp_path, "known")).decode()))
+    for metric, row in zip(metrics, exported, strict=True):
+        for found in (row, served[metric]):
+            assert (int(found["worst_run"]), int(found["unhealed"])) == known_rows.expected(0, metric)

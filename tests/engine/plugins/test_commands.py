@@ -1,0 +1,74 @@
+"""`ringcast new`, `--plugin` and entry points, in processes of their own."""
+
+import json
+import os
+from pathlib import Path
+
+import pytest
+
+from engine.scenario.share_link import decode
+from tests.engine.plugins.support import DELIVER, GRID, SOURCE, ringcast, written
+
+
+@pytest.fixture
+def folder(tmp_path):
+    (tmp_path / "grid.json").write_text(json.dumps(GRID))
+    return tmp_path
+
+
+def test_new_writes_a_protocol_that_passes_and_replaces_nothing(folder):
+    assert ringcast(folder, "new", "gossip").returncode == 0
+    assert (
+        "gossip passes 3 of 3"
+        in ringcast(folder, "check", "gossip", "--plugin", "gossip.py", "--cases", 3).stdout
+    )
+    assert "gossip: Each node remembers" in ringcast(folder, "protocols", "--plugin", "gossip.py").stdout
+    (folder / "gossip.py").write_text("mine")
+    for name, words in (
+        ("gossip", "exists already"),
+        ("psvr", "taken"),
+        ("engine", "taken"),
+        ("../x", "letters"),
+    ):
+        done = ringcast(folder, "new", name)
+        assert (done.returncode, words in done.stderr) == (2, True)
+    assert {path.name for path in folder.iterdir()} == {"gossip.py", "grid.json"}
+    assert (folder / "gossip.py").read_text() == "mine"
+
+
+def test_only_the_flag_loads_a_file(folder):
+    written(folder, name="my-flood.py")
+    report = json.loads(ringcast(folder, "run", "grid.json", "--plugin", "my-flood.py").stdout)
+    link = ringcast(folder, "link", "grid.json", "--plugin", "my-flood.py").stdout
+    assert (list(report["publications"][0]["delivered"]), decode(link).digest) == (["8"], report["digest"])
+    assert "unknown protocol" in ringcast(folder, "run", "grid.json").stderr
+    assert "needs the plug-in my-flood.py" in ringcast(folder, "unlink", link).stderr
+
+
+def test_a_mistake_is_one_line_and_not_ours(folder):
+    done = ringcast(folder, "run", "grid.json", "--plugin", written(folder, DELIVER, "print(hops)"))
+    expected = "mine.py:30: NameError: name 'hops' is not defined. Define or import that name, or correct its spelling."
+    assert (done.returncode, done.stderr) == (2, f"ringcast: {expected}\n")
+
+
+def test_the_guide_of_an_earlier_version_is_checked_by_its_stabilises(folder):
+    source = (Path(__file__).parents[1] / "released/2.0.1/guide_protocol.py.txt").read_text("utf-8")
+    (folder / "mine.py").write_text(source.replace('"token-ring"', '"my-token"'), "utf-8")
+    done = ringcast(folder, "check", "my-token", "--plugin", "mine.py", "--cases", 10)
+    assert (done.returncode, "corruption    ok" in done.stdout) == (0, True), done.stderr
+
+
+def test_an_installed_package_offers_its_protocols_and_a_broken_one_hinders_nothing(folder):
+    site = folder / "site"
+    (site / "floods-1.dist-info").mkdir(parents=True)
+    (site / "floods-1.dist-info/METADATA").write_text("Name: floods\nVersion: 1\n")
+    entries = "[ringcast.protocols]\na = floods:PROTOCOL\nb = others\nbroken = missing:PROTOCOL\n"
+    (site / "floods-1.dist-info/entry_points.txt").write_text(entries)
+    (site / "floods.py").write_text(SOURCE)
+    (site / "others.py").write_text(SOURCE.replace("my-flood", "other"))
+    env = os.environ | {"PYTHONPATH": str(site)}
+    done = ringcast(folder, "protocols", "--json", env=env)
+    assert [p["name"] for p in json.loads(done.stdout)][-2:] == ["my-flood", "other"]
+    assert "the plug-in broken = missing:PROTOCOL is left out" in done.stderr
+    report = json.loads(ringcast(folder, "run", "grid.json", env=env).stdout)
+    assert list(report["publications"][0]["delivered"]) == ["8"]

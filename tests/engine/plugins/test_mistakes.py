@@ -1,0 +1,153 @@
+"""A mistake in a plug-in names its file, its line and a remedy."""
+
+import pickle
+
+import pytest
+
+from engine.check.failure import Kind
+from engine.check.search import Checker
+from engine.core.errors import PluginError, ScenarioError
+from engine.registry import register
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.plugins.support import DELIVER, GRID, written
+
+pytestmark = pytest.mark.usefixtures("own_registry")
+SEND, SEEN, RULES = (
+    "net.broadcast(v, m)",
+    'Annotated[Table[int], "256"]',
+    "on={Publish: on_publish, Pub: on_pub}",
+)
+MISTAKES = [
+    # What is changed, into what, a part of the line that is to be named, and words of the message.
+    ("v, j, m):  # node v gets", "v, j, m)  # node v gets", "def on_pub(", "SyntaxError"),
+    ("    k = m.pub", "  k = m.pub", "if st.flood", "IndentationError"),
+    ("NONE, SUBS", "NOTHING, SUBS", "from ringcast", "cannot import name 'NOTHING'"),
+    ("class Flood", "import helper\nclass Flood", "import helper", "A plug-in is one file"),
+    ("class Flood", "raise SystemExit(3)\nclass Flood", "raise SystemExit", "only declares"),
+    ("Pub: on_pub}", "Pub: onpub}", "FLOOD =", "NameError"),
+    ("state=Flood", "states=Flood", "FLOOD =", "states"),
+    ("(SUBSCRIPTIONS, FLOOD)", "(FLOOD)", "PROTOCOL =", "with a comma"),
+    ("(SUBSCRIPTIONS, FLOOD)", "(FLOOD,)", "PROTOCOL =", "Put SUBSCRIPTIONS first"),
+    ("(SUBSCRIPTIONS, FLOOD)", "(SUBSCRIPTIONS, FLOOD, FLOOD)", "FLOOD =", "'flood' is taken"),
+    ("PROTOCOL = ProtocolSpec", "ProtocolSpec", "ProtocolSpec(", "it defines no protocol"),
+    ('"my-flood"', '"psvr"', "PROTOCOL =", 'such as "my-psvr"'),
+    ('"my-flood"', '"my flood"', "PROTOCOL =", "cannot be the name"),
+    ('"my-flood"', "7", "PROTOCOL =", "cannot be the name"),
+    ("Publish: on_publish, ", "", "PROTOCOL =", "Publish has no rules"),
+    (RULES, "on=[on_publish, on_pub]", "FLOOD =", "not a dictionary"),
+    (RULES, "on={on_pub: Pub}", "FLOOD =", "not a NamedTuple"),
+    (RULES, RULES + ', every={on_pub: "tick_s"}', "def on_pub(", "(st, net, v)"),
+    (RULES, RULES + ", every={(lambda st, net, v: None): 1.0}", "FLOOD =", "Period("),
+    (
+        "def on_publish(st, net, v, j, m)",
+        "def on_publish(st, net, v, m)",
+        "def on_publish",
+        "(st, net, v, j, m)",
+    ),
+    ("class Pub(NamedTuple)", "class Pub", "class Pub", "not a NamedTuple"),
+    ("channel: int", "channel: str", "class Pub", "neither int nor float"),
+    ("channel: int", "channel: float", "channel: float", "no whole number"),
+    (SEEN, "set", "class Flood", "neither int nor float"),
+    (SEEN, "Table[int]", "seen:", "does not fit its axes"),
+    (SEEN, "Annotated[Table[int], 256]", "seen:", 'a number such as "16"'),
+    ("% 256", "% 256 + 300", "if st.flood", "IndexError"),
+    ("if st.flood.seen", "if st.flood.sen", "if st.flood", "AttributeError"),
+    (DELIVER, "net.deliver(v, m)", "net.deliver(", "TypeError"),
+    (DELIVER, "net.deliver(v, m.channel, m)", "net.deliver(", "whole numbers"),
+    (DELIVER, "net.deliver(v, m.publication + 50, m.channel)", "net.deliver(", "no channel 51"),
+    (SEND, "net.broadcast(v, 'hello')", "net.broadcast(", "is no message"),
+    (SEND, "net.broadcast(v, Pub(m.channel, net.now()))", "net.broadcast(", "publication of Pub is 1.0"),
+    (SEND, "net.broadcast(v + 99, m)", "net.broadcast(", "IndexError"),
+    (SEND, "net.unicast(v, 7, m)", "net.unicast(", "slot 7"),
+    (SEND, "net.unicast(v, -2, m)", "net.unicast(", "no slot -2"),
+    (SEND, "net.send(v, m)", "net.send(", "Give it a field `to`"),
+    ("if st.flood.seen[v][k] != m.publication", "if True", "net.broadcast(", "messages multiply"),
+    ("if st.flood.seen", "if st.my_flood.seen", "if st.my_flood", "env, par, subscriptions, flood"),
+    (SEND, "m.channel = 3", "m.channel = 3", "messages cannot be changed"),
+]
+
+
+def failure(file, engine="interpreted"):
+    def play():
+        register(file)
+        run = Run(load_scenario(GRID), engine=engine)
+        run.advance(3)
+        return run.digest
+
+    with pytest.raises(PluginError) as caught:
+        play()
+    return caught.value
+
+
+@pytest.mark.parametrize(("right", "wrong", "line", "words"), MISTAKES, ids=[m[1] or m[0] for m in MISTAKES])
+def test_it_names_file_line_and_remedy(tmp_path, right, wrong, line, words):
+    file = written(tmp_path, right, wrong)
+    error = failure(file)
+    name, number = error.path.split(":")
+    assert name == "mine.py"
+    assert line in file.read_text("utf-8").splitlines()[int(number) - 1], error
+    assert words in str(error)
+    assert error.allowed
+    assert str(tmp_path) not in str(error)
+
+
+@pytest.mark.parametrize(
+    ("first", "statement", "remedy"),
+    [
+        ("import random", "random.random()", "net.uniform(v)"),
+        ("from random import random as dice", "dice()", "net.uniform(v)"),
+        ("import random; dice = random.Random(1)", "dice.random()", "net.uniform(v)"),
+        ("import numpy as np", "np.random.rand()", "net.uniform(v)"),
+        ("", "import random", "net.uniform(v)"),
+        ("from time import time", "time()", "net.now()"),
+        ("SEEN = set()", "SEEN.add(k)", "layer's state"),
+        ("SEEN = [[0]]", "SEEN[0][0] += 1", "layer's state"),
+        ("COUNT = 0", "global COUNT", "layer's state"),
+    ],
+)
+def test_a_rule_that_would_differ_from_run_to_run_is_refused(tmp_path, first, statement, remedy):
+    file = written(tmp_path, DELIVER, statement)
+    file.write_text(f"{file.read_text()}{first}\n")
+    error = failure(file)
+    assert (error.path, remedy in error.allowed) == ("mine.py:30", True)
+
+
+def test_a_table_that_rules_only_read_is_no_mistake(tmp_path):
+    file = written(tmp_path, "% 256", "% SIZES[0]")
+    file.write_text(f"{file.read_text()}import random\nSIZES = [256]\n")
+    assert [spec.name for spec in register(file)] == ["my-flood"]
+
+
+def test_an_error_comes_back_from_another_process(tmp_path):
+    for error in (failure(written(tmp_path, DELIVER, "1 // 0")), ScenarioError("loss", 1.5, "0 to 1")):
+        copy = pickle.loads(pickle.dumps(error))  # noqa: S301
+        assert (type(copy), str(copy), copy.as_dict()) == (type(error), str(error), error.as_dict())
+
+
+def test_compiled_code_checks_indices_and_names_the_rule(tmp_path):
+    error = failure(written(tmp_path, "% 256", "% 256 + 255 * v"), "compiled")
+    assert (error.path, "index out of range, in `on_pub` of node 1" in error.problem) == ("mine.py:25", True)
+
+
+def test_the_checker_shrinks_a_rule_that_raises(tmp_path):
+    register(written(tmp_path, DELIVER, "1 // 0"))
+    checker = Checker("my-flood")
+    found = checker.shrink(checker.search(range(5)))
+    assert (found.failure.kind, len(found.case.nodes)) == (Kind.RAISES, 2)
+    assert "mine.py:30: ZeroDivisionError" in found.sentence()
+
+
+def test_the_checker_tells_a_rule_that_reads_another_node_from_one_that_raises(tmp_path):
+    register(written(tmp_path, "if st.flood.seen[v]", "if st.flood.seen[0]"))
+    assert Checker("my-flood").search(range(5)).failure.kind is Kind.NOT_LOCAL
+
+
+@pytest.mark.parametrize(
+    ("data", "words"), [(None, "no such file"), (b"x = '\xe9'\n", "UTF-8"), (b"x = 1\0", "null bytes")]
+)
+def test_a_file_that_is_no_source_is_refused(tmp_path, data, words):
+    if data:
+        (tmp_path / "mine.py").write_bytes(data)
+    with pytest.raises(ScenarioError, match=words):
+        register(tmp_path / "mine.py")

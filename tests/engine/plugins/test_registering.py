@@ -1,0 +1,158 @@
+"""Plug-ins from files and from Python: they play in both engines, and their source is part of what they give."""
+
+import runpy
+from dataclasses import replace
+
+import networkx as nx
+import pytest
+
+from engine.check.search import Checker
+from engine.compiled import subset
+from engine.core.errors import PluginError, ScenarioError
+from engine.core.promises import Promise
+from engine.registry import BUILT_IN, digest_of, protocol, register
+from engine.run import sharing, views
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from engine.scenario.share_link import decode, encode
+from engine.sweeps import Folder, load_sweep, sweep_id
+from tests.engine.plugins.support import DELIVER, GRID, SOURCE, written
+
+pytestmark = pytest.mark.usefixtures("own_registry")
+SWEEP = {"version": 1, "base": GRID, "repetitions": 2}
+
+
+def played(document=GRID, engine="interpreted"):
+    run = Run(load_scenario(document), engine=engine)
+    run.advance(document["duration_s"])
+    return run
+
+
+def test_a_first_protocol_has_35_lines_and_one_import():
+    assert len(SOURCE.splitlines()) <= 35
+    assert SOURCE.count("import ") == 1
+
+
+def test_it_floods_alike_in_both_engines_although_its_file_is_gone(tmp_path):
+    file = written(tmp_path)
+    register(file)
+    file.unlink()
+    runs = [played(engine=engine) for engine in ("interpreted", "compiled")]
+    assert [run.engine for run in runs] == ["interpreted", "compiled"]
+    assert runs[0].digest == runs[1].digest
+    for run in runs:
+        (p,) = run.publications
+        hops = nx.shortest_path_length(nx.grid_2d_graph(3, 3), (0, 0), (2, 2))
+        assert ({v: h for v, (_, h) in p.delivered.items()}, p.messages, p.duplicates) == ({8: hops}, 9, 0)
+
+
+def test_it_keeps_the_promises_that_follow_from_stabilises(tmp_path):
+    register(written(tmp_path))
+    checker = Checker("my-flood")
+    assert checker.search(range(30)) is None
+    assert checker.passed.keys() == set(Promise) - {Promise.BURST, Promise.CHURN}
+    register(written(tmp_path, ", stabilises=True", ""))
+    assert Checker("my-flood").promises == (Promise.QUIET,)
+
+
+def test_a_file_gives_each_protocol_that_it_defines_and_none_that_it_imports(tmp_path):
+    file = written(tmp_path)
+    more = 'from engine.protocols.psvr import PSVR\nSAME = PROTOCOL\nTWO = ProtocolSpec("two", layers=PROTOCOL.layers)\n'
+    file.write_text(SOURCE + more)
+    assert [spec.name for spec in register(file)] == ["my-flood", "two"]
+
+
+@pytest.mark.parametrize("name", BUILT_IN)
+def test_a_built_in_protocol_plays_alike_as_a_plug_in(name):
+    register(replace(BUILT_IN[name], name="copy"))
+    events = GRID["events"] if BUILT_IN[name].services else []
+    own, copy = (played({**GRID, "events": events, "protocol": {"name": x}}) for x in (name, "copy"))
+    assert own.digest == copy.digest
+
+
+@pytest.mark.parametrize("data", [SOURCE.replace("\n", "\r\n").encode(), b"\xef\xbb\xbf" + SOURCE.encode()])
+def test_line_ends_and_a_byte_order_mark_do_not_change_the_hash(tmp_path, data):
+    (plain,) = register(written(tmp_path))
+    (tmp_path / "windows.py").write_bytes(data)
+    assert register(tmp_path / "windows.py")[0].origin.digest == plain.origin.digest
+
+
+@pytest.mark.parametrize("as_file", [True, False])
+@pytest.mark.parametrize("change", [("% 256", "% 128"), ('"256"', '"512"')])
+def test_another_source_is_another_sweep_and_other_compiled_code(tmp_path, as_file, change):
+    def identity(file):
+        register(file if as_file else runpy.run_path(str(file), run_name="cell")["PROTOCOL"])
+        return digest_of("my-flood"), sweep_id(load_sweep(SWEEP)), subset.loaded_code(protocol("my-flood"))
+
+    first = identity(written(tmp_path))
+    assert identity(written(tmp_path, name="copy.py")) == first
+    assert set(identity(written(tmp_path, *change, name="changed.py"))).isdisjoint(first)
+
+
+def test_a_sweep_is_never_continued_with_another_source_but_stays_readable(tmp_path):
+    register(written(tmp_path))
+    sweep, folder = load_sweep(SWEEP), Folder(tmp_path / "out")
+    folder.claim(sweep)
+    register(written(tmp_path, "% 256", "% 128"))
+    for resume in (lambda: folder.claim(load_sweep(sweep.plain)), folder.begin):
+        with pytest.raises(ScenarioError, match="the plug-in my-flood has changed"):
+            resume()
+    assert (folder.sweep_id(), folder.sweep().metrics) == (sweep_id(sweep), sweep.metrics)
+
+
+def test_a_snapshot_of_another_source_is_not_resumed(tmp_path):
+    register(written(tmp_path))
+    saved = played().snapshot()
+    assert Run.can_resume(saved)
+    register(written(tmp_path, "% 256", "% 128"))
+    assert not Run.can_resume(saved)
+
+
+def test_a_link_names_the_plug_ins_of_compared_runs_too(tmp_path):
+    (spec,) = register(written(tmp_path))
+    document = {**GRID, "protocol": {"name": "psvr"}, "compare": [{"protocol": GRID["protocol"]}]}
+    link = decode(encode(sharing.shared(load_scenario(document))))
+    assert link.plugins == {"my-flood": ("mine.py", spec.origin.digest)}
+    assert sharing.differences(link) is None
+    register(written(tmp_path, "% 256", "% 128"))
+    assert "another version of the plug-in mine.py" in sharing.differences(link)
+
+
+def test_the_inspector_shows_a_table_that_the_layer_declares(tmp_path):
+    register(written(tmp_path))
+    run = played()
+    assert [fact[:2] for fact in views.facts(run.simulation, run.protocol.layers[-1], 4)] == [
+        ("seen", "[1] 1")
+    ]
+
+
+def test_a_run_does_not_go_on_after_a_rule_has_raised(tmp_path):
+    register(written(tmp_path, DELIVER, "1 // 0"))
+    run = Run(load_scenario(GRID))
+    for _ in range(2):
+        with pytest.raises(PluginError, match=r"mine\.py:30: ZeroDivisionError"):
+            run.advance(3)
+
+
+def test_timers_parameters_and_layers_without_state_need_few_words(tmp_path):
+    (tmp_path / "ping.py").write_text(
+        """from ringcast.declare import *
+class Count(NamedTuple):
+    heard: Column[int]
+    last: Column[float]
+class Ping(NamedTuple):
+    sender: int
+def ping(st, net, v):
+    net.broadcast(v, Ping(v))
+def on_ping(st, net, v, j, m):
+    st.count.heard[v] += 1
+    st.count.last[v] = net.now()
+PING = Layer("ping", every={ping: "ping_s"}, params=(Period("ping_s", 0.5),))
+P = ProtocolSpec("ping", layers=(PING, Layer("count", state=Count, on={Ping: on_ping})))
+"""
+    )
+    register(tmp_path / "ping.py")
+    document = {**GRID, "topology": {"kind": "line", "n": 2}, "protocol": {"name": "ping"}, "events": []}
+    runs = [played(document, engine) for engine in ("interpreted", "compiled")]
+    assert runs[0].digest == runs[1].digest
+    assert sum(runs[0].simulation.sim.st.count.heard) == pytest.approx(2 * 3 / 0.5, abs=2)

@@ -1,0 +1,43 @@
+"""docs/your-own-protocol.md shows the file that runs."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from backend.cli.new import TEMPLATE
+from engine.protocols import token_ring
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+GUIDE = (Path(__file__).parents[3] / "docs" / "your-own-protocol.md").read_text("utf-8")
+SOURCE = Path(token_ring.__file__).read_text("utf-8")
+
+
+def block(language: str) -> str:
+    """The guide's first block of code in this language."""
+    found = re.search(rf"```{language}\n(.*?)```", GUIDE, re.DOTALL)
+    assert found is not None
+    return found[1]
+
+
+def test_it_includes_both_files_word_for_word() -> None:
+    assert re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL) == [TEMPLATE.read_text("utf-8"), SOURCE]
+
+
+def test_the_file_is_short() -> None:
+    assert len(SOURCE.splitlines()) < 80
+
+
+def test_its_scenario_heals() -> None:
+    run = Run(load_scenario(block("json")))
+    run.advance(20.0)
+    assert sum(run.samples[-1][1]) > 500
+    run.advance(run.scenario.duration_s)
+    assert run.samples[-1][1] == (0, 0, 0, 0)
+    assert run.since[3] == pytest.approx(max(t for t in run.since if t is not None))
+
+
+@pytest.mark.parametrize("path", sorted(set(re.findall(r"\]\(\.\./([^)]+)\)", GUIDE))))
+def test_its_links_lead_somewhere(path: str) -> None:
+    assert (Path(__file__).parents[3] / path).is_file()

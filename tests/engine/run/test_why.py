@@ -1,0 +1,116 @@
+"""Why somebody missed a publication: each sentence is compared with another replay of the run."""
+
+from collections import Counter
+
+from backend import examples
+from engine.core.errors import ScenarioError
+from engine.run.run import Run
+from engine.run.why.answer import Answer, why
+from engine.run.why.origin import Start, entries, in_words, origin
+from engine.scenario.scenario import load_scenario
+from tests.engine.random_scenarios import case
+from tests.engine.run.why_facts import Facts
+from tests.engine.support import play, publish, scenario, subscribe
+
+CASES = range(500, 800)
+KINDS = {"lost", "apart", "unknown", "not-passed-on", "not-sent", "not-delivered"}
+
+
+def answers(run: Run, most: int = 3) -> list[Answer]:
+    """Those for its first publications that somebody should get."""
+    return [why(again(run), p, run.now) for p in [p for p in run.publications if p.expected][:most]]
+
+
+def again(run: Run, *kept: tuple[float, bytes]) -> Start:
+    """Plays the run again from the latest of these snapshots, or from the start."""
+
+    def start(t: float) -> Run:
+        before = [data for when, data in kept if when <= t]
+        return Run(run.scenario, trace="none", judged=False, saved=before[-1] if before else None)
+
+    return start
+
+
+def played(number: int) -> Run | None:
+    """The run of a random scenario; None if one of its commands cannot take effect."""
+    try:
+        run = Run(load_scenario(case(number)[0]))
+        run.advance(run.scenario.duration_s)
+    except ScenarioError:
+        return None
+    return run
+
+
+def test_every_sentence_is_true() -> None:
+    kinds: Counter[str] = Counter()
+    for run in filter(None, map(played, CASES)):
+        for answer in answers(run):
+            facts = Facts(answer, again(run))
+            facts.check_hops()
+            assert answer.reasons.keys() == answer.publication.missing()
+            for v, reason in answer.reasons.items():
+                facts.check(v, reason)
+                kinds[reason.kind] += 1
+        if kinds.keys() >= KINDS:
+            break
+    assert kinds.keys() >= KINDS
+
+
+def test_a_flood_is_not_explained_by_tables() -> None:
+    events = [subscribe("4"), publish("0", 10.0), {"t": 10.005, "do": "fail-node", "node": "2"}]
+    run = play(scenario({"kind": "line", "n": 5}, events, 11.0) | {"protocol": {"name": "psvr2"}})
+    (answer,) = answers(run)
+    assert answer.reasons[4].text == "1 flooded it, but no copy got that far."
+    Facts(answer, again(run)).check(4, answer.reasons[4])
+    assert [k for k in range(len(answer.story.hops)) if answer.decided_by(k)] == [0, 1]
+
+
+def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:
+    line = {"kind": "line", "n": 4}
+    run = play(scenario(line, [subscribe("3"), publish("0", 30.0)], 31.0, params={"root": "0"}))
+    (answer,) = answers(run)
+    hops = answer.story.hops
+    assert [(hop.node, hop.to, hop.parent) for hop in hops] == [(0, 1, -1), (1, 2, 0), (2, 3, 1)]
+    assert [hop.outcome for hop in hops] == ["passed-on", "passed-on", "delivered"]
+    for k in range(3):
+        entry = answer.decided_by(k)
+        assert entry is not None
+        look, key = entry
+        assert look.entries[key].cells[:2] == (k, 3)
+        read = entries(run.protocol.layer("pubsub"), 0, look.t)
+        found = origin(again(run), read, look.node, key, look.t)
+        assert [(m.name, m.sender, m.receiver) for m in found.messages] == [
+            ("SUB", v + 1, v) for v in range(k, 3)
+        ]
+        assert 30.0 - 3.3 < found.messages[-1].sent < found.t < 30.0
+        begun = ". 3 had begun it, on" if k < 2 else ", sent on"
+        text = f"{k + 1} told this, by SUB{begun} a timer that runs every 3 s."
+        assert in_words(found, run.network.names) == text
+
+
+def test_old_numbers_and_a_tree_in_a_circle() -> None:
+    """Freifunk's mesh in Leipzig, 8 s after a router with many others behind it has failed. No message is lost."""
+    psvr = {"name": "psvr", "params": {"number_s": 0.5, "lease_s": 3, "forget_s": 8}}
+    document = {**examples.scenario("first-visit"), "protocol": psvr}
+    run, kept = Run(load_scenario(document)), []
+    index = run.network.names.index
+    for t, name in ((62.0, "R22"), (80.0, "R202")):
+        run.advance(t)
+        run.command({"do": "fail-node", "node": run.network.ids[index(name)]})
+        kept.append((run.now, run.kept()))
+    for t in range(81, 91):
+        run.advance(t)
+        kept.append((run.now, run.kept()))
+    p = run.publications[-1]
+    start = again(run, *kept)
+    answer = why(start, p, run.now)
+    assert {
+        run.network.names[v]: f"{reason.title} {reason.text}" for v, reason in answer.reasons.items()
+    } == {
+        "R174": "R174 had a new number. The message went to its old number, 131, which was R164 by then.",
+        "R34": "R34 was cut off. R2 and R53 each took the other for the way to the root.",
+    }
+    facts = Facts(answer, start)
+    facts.check_hops()
+    for v, reason in answer.reasons.items():
+        facts.check(v, reason)

@@ -1,0 +1,72 @@
+"""How long a run takes is measured once the code is there: chunks are cut by it, and the estimate is told from it."""
+
+import json
+import subprocess
+import sys
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from engine.sweeps import Sweep
+from spark_batch import calibration
+from tests.spark_batch.support import BASE, sweep
+
+
+def _tried(monkeypatch: pytest.MonkeyPatch, *takes: float) -> tuple[calibration.Calibration, list[int]]:
+    """The trial, by a clock of its own, of runs that take this long, the last from then on; and which were played."""
+    now, played = 0.0, list[int]()
+
+    class Player:
+        def __init__(self, of: Sweep) -> None:
+            assert of.runs == 48
+
+        def row(self, run: int) -> None:
+            nonlocal now
+            now += takes[min(len(played), len(takes) - 1)]
+            played.append(run)
+
+    monkeypatch.setattr(calibration, "Player", Player)
+    monkeypatch.setattr(calibration, "load_code", lambda of, on_compile: of)
+    monkeypatch.setattr(calibration, "time", SimpleNamespace(perf_counter=lambda: now))
+    return calibration.calibrate(sweep()), played
+
+
+def test_what_is_loaded_once_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
+    found, played = _tried(monkeypatch, 9.0, 0.01)
+    assert found.mean == pytest.approx(0.01)
+    assert sorted(set(played)) == calibration.spread_out(48, 9)
+    first, behind = calibration.plan_for(sweep(repetitions=100_000), found.mean, 2).chunk(20)
+    assert (behind - first) * found.mean == pytest.approx(calibration.CHUNK_S)
+
+
+def test_long_runs_are_tried_once_or_twice(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert _tried(monkeypatch, 5.0) == (calibration.Calibration((5.0,)), [0, 0])
+    assert _tried(monkeypatch, 60.0) == (calibration.Calibration((60.0,)), [0])
+
+
+CODE = """
+import json, sys
+from numba.core.dispatcher import Dispatcher
+from spark_batch.worker_state import load_code, parse_sweep
+from spark_batch.play import Player
+
+of = load_code(parse_sweep(sys.stdin.read()))
+compiled = []
+compile = Dispatcher.compile
+Dispatcher.compile = lambda self, sig: (compiled.append(self.py_func.__name__), compile(self, sig))[1]
+print(json.dumps([Player(of).row(0)["error"], compiled]))
+"""
+
+
+@pytest.mark.parametrize("method", ["compiled", "routes"])
+def test_a_process_that_is_warm_compiles_and_loads_nothing_more(method: str) -> None:
+    more: dict[str, Any] = {"method": method}
+    if method == "routes":
+        more["base"] = {**BASE, "events": [e for e in BASE["events"] if e["do"] != "fail-node"]}
+        more |= {"axes": [], "compare": None}
+    of = sweep(**more)
+    done = subprocess.run(
+        [sys.executable, "-c", CODE], input=json.dumps(of.plain), check=True, capture_output=True, text=True
+    )
+    assert json.loads(done.stdout) == [None, []]

@@ -1,0 +1,101 @@
+"""Spark Connect: the same command, another address."""
+
+import json
+import os
+import socket
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from spark_batch.java import java_home, java_options, spark_home
+from tests.spark_batch.support import command, folder, plain_loop, rows, sweep
+
+SERVER = "org.apache.spark.sql.connect.service.SparkConnectServer"
+
+
+@pytest.fixture
+def server(tmp_path: Path) -> Iterator[str]:
+    """A Connect server on two cores; it answers once its port is open."""
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        port = probe.getsockname()[1]
+    command = [str(spark_home() / "bin" / "spark-class"), "org.apache.spark.deploy.SparkSubmit"]
+    command += [
+        "--master",
+        "local[2]",
+        "--driver-java-options",
+        java_options(),
+        "--conf",
+        f"spark.connect.grpc.binding.port={port}",
+    ]
+    command += ["--conf", "spark.connect.grpc.binding.address=127.0.0.1", "--conf", "spark.ui.enabled=false"]
+    command += ["--class", SERVER, "spark-internal"]
+    env = {name: value for name, value in os.environ.items() if name not in ("SPARK_HOME", "SPARK_REMOTE")}
+    env |= {"JAVA_HOME": str(java_home()), "SPARK_LOCAL_IP": "127.0.0.1", "PYSPARK_PYTHON": sys.executable}
+    process = subprocess.Popen(
+        command,
+        env=env,
+        cwd=tmp_path,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+    )
+    assert process.stdout is not None
+    said = []
+    for line in process.stdout:
+        said.append(line)
+        if "Spark Connect server started" in line:
+            break
+    else:
+        raise AssertionError("".join(said))
+    with (tmp_path / "server.log").open("w") as log:
+        drain = subprocess.Popen(["cat"], stdin=process.stdout, stdout=log)
+        yield f"sc://127.0.0.1:{port}"
+        process.terminate()
+        process.wait()
+        process.stdout.close()
+        drain.wait()
+
+
+def test_connect_gives_the_same_rows(server: str, tmp_path: Path) -> None:
+    of = sweep(repetitions=3)
+    out = folder(tmp_path / "out", of)
+    result = subprocess.run(
+        [*command(out), "--master", server], check=False, capture_output=True, text=True, timeout=900
+    )
+    assert result.returncode == 0, result.stderr
+    assert rows(out) == plain_loop(of)
+    summary = out.read_summary()
+    assert summary is not None
+    assert (summary["runs_done"], len(summary["points"])) == (of.runs, of.points)
+
+
+OWN_SESSION = """
+import json, sys
+from pyspark.sql import SparkSession
+import ringcast
+
+spark = SparkSession.builder.remote(sys.argv[1]).getOrCreate()
+spark.addTag("mine")
+before = spark.conf.getAll
+try:
+    ringcast.sweep("sweep.json", spark=spark)
+except ringcast.ScenarioError as error:
+    refusal = error.problem
+rows = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark, out="out").collect()]
+json.dump([rows, refusal, spark.conf.getAll == before, list(spark.getTags())], sys.stdout)
+"""
+
+
+def test_a_users_connect_session_needs_a_folder_and_is_left_as_it_was(server: str, tmp_path: Path) -> None:
+    of = sweep(repetitions=1, method="interpreted")
+    (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
+    words = [sys.executable, "-c", OWN_SESSION, server]
+    result = subprocess.run(words, cwd=tmp_path, check=False, capture_output=True, text=True, timeout=900)
+    assert result.returncode == 0, result.stderr
+    refusal = "a cluster needs a folder for the results"
+    assert json.loads(result.stdout) == [plain_loop(of), refusal, True, ["mine"]]

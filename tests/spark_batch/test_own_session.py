@@ -1,0 +1,132 @@
+"""`ringcast.sweep` in a user's process: with a session of the user's, and without."""
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import networkx as nx
+import numpy as np
+import pytest
+
+import ringcast
+from spark_batch.java import java_home, java_options
+from tests.spark_batch.support import BASE, plain_loop, sweep
+
+SWEEP = sweep(repetitions=2, method="interpreted")
+WITH_OWN_SESSION = """
+import json, os, sys
+from pyspark.sql import SparkSession
+import ringcast
+
+spark = (
+    SparkSession.builder.master("local[2]").appName("mine")
+    .config("spark.driver.host", "127.0.0.1").config("spark.ui.enabled", "false")
+    .config("spark.driver.extraJavaOptions", sys.argv[1]).config("spark.sql.shuffle.partitions", "3")
+    .getOrCreate()
+)
+context = spark.sparkContext
+context.setJobGroup("my group", "my work")
+context.addJobTag("my-tag")
+context.setLocalProperty("spark.scheduler.pool", "my pool")
+PROPERTIES = ("spark.jobGroup.id", "spark.job.description", "spark.job.interruptOnCancel", "spark.scheduler.pool")
+
+def state():
+    return {
+        "conf": spark.conf.getAll,
+        "context": sorted(context.getConf().getAll()),
+        "properties": [context.getLocalProperty(name) for name in PROPERTIES],
+        "tags": [sorted(context.getJobTags()), sorted(spark.getTags())],
+        "views": spark.catalog.listTables(),
+        "environment": dict(os.environ),
+    }
+
+before = state()
+given = ringcast.sweep("sweep.json", spark=spark, out="out [1]")
+found = ringcast.sweep("sweep.json")
+after = state()
+result = {
+    "before": before, "after": after, "same": given.sparkSession is spark and found.sparkSession is spark,
+    "rows": [[row.asDict() for row in frame.collect()] for frame in (given, found)],
+}
+spark.stop()
+try:
+    ringcast.sweep("sweep.json", spark=spark)
+except ringcast.ScenarioError as error:
+    result["stopped"] = str(error)
+json.dump(result, sys.stdout)
+"""
+WITHOUT_SESSION = """
+import json, os, sys
+import ringcast
+
+before = dict(os.environ)
+rows = [row.asDict() for row in ringcast.sweep("sweep.json").collect()]
+json.dump({"rows": rows, "same environment": before == dict(os.environ)}, sys.stdout)
+"""
+
+
+def play(folder, script, *arguments, **env):
+    """Run a script in a folder whose engine.py the workers would import instead of ours."""
+    (folder / "engine.py").write_text("raise SystemExit('the wrong engine')")
+    (folder / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    command = [sys.executable, "-P", "-c", script, *arguments]
+    done = subprocess.run(
+        command, cwd=folder, env=os.environ | env, capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stderr[-3000:]
+    return json.loads(done.stdout)
+
+
+def test_a_users_session_plays_the_sweep_and_is_left_as_it_was(tmp_path):
+    env = {"JAVA_HOME": str(java_home()), "PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
+    result = play(tmp_path, WITH_OWN_SESSION, java_options(), **env)
+    assert result["rows"] == [plain_loop(SWEEP)] * 2
+    assert result["before"]["properties"][0] == "my group"
+    assert result["after"] == result["before"]
+    assert result["same"]
+    assert "this session has ended" in result["stopped"]
+    assert json.loads((tmp_path / "out [1]" / "summary.json").read_text())["runs_done"] == SWEEP.runs
+
+
+def test_without_a_session_a_local_one_starts(tmp_path):
+    assert play(tmp_path, WITHOUT_SESSION) == {"rows": plain_loop(SWEEP), "same environment": True}
+
+
+def test_graphs_and_labels_on_axes_give_the_runs_of_a_plain_loop(session, tmp_path):
+    graphs, nodes = [nx.grid_2d_graph(2, 3), nx.grid_2d_graph(3, 3)], [(0, 1), (1, 2)]
+
+    def fields(graph, node):
+        events = [
+            {"t": 1, "do": "subscribe", "node": node, "channel": "a"},
+            {"t": 9, "do": "publish", "node": (0, 0), "channel": "a"},
+        ]
+        return {"topology": graph, "protocol": "flooding", "duration_s": 10, "events": events}
+
+    axes = [{"path": "topology", "values": graphs}, {"path": "events.0.node", "values": nodes}]
+    frame = ringcast.sweep(
+        base=fields(graphs[0], nodes[0]),
+        axes=axes,
+        repetitions=np.int64(1),
+        method="interpreted",
+        spark=session.spark,
+        out=tmp_path,
+    )
+    rows = frame.collect()
+    assert [row["digest"] for row in rows] == [
+        ringcast.run(fields(g, v)).digest for g in graphs for v in nodes
+    ]
+    assert [row["hops_per_delivery"] for row in rows] == [1, 3, 1, 3]
+    assert [row["topology"] for row in rows] == ["graph 0"] * 2 + ["graph 1"] * 2
+    assert ringcast.read_sweep(tmp_path).rows["digest"].tolist() == [row["digest"] for row in rows]
+
+
+def test_mistakes_are_refused_before_anything_is_played(tmp_path: Path):
+    with pytest.raises(ringcast.ScenarioError, match="not a Spark session"):
+        ringcast.sweep(base=BASE, spark="local[2]")
+    with pytest.raises(ringcast.ScenarioError, match="density"):
+        ringcast.sweep("densty")
+    (tmp_path / "mine.txt").touch()
+    with pytest.raises(ringcast.ScenarioError, match="something else in it"):
+        ringcast.sweep(base=BASE, out=tmp_path)

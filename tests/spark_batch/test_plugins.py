@@ -1,0 +1,54 @@
+"""Plug-ins on Spark's workers, which have neither their files nor their modules."""
+
+import runpy
+
+import pytest
+
+from engine.registry import register
+from engine.sweeps import load_sweep
+from spark_batch import shipping
+from spark_batch.job import Job
+from tests.engine.plugins.support import DELIVER, GRID, written
+from tests.spark_batch.support import folder, plain_loop, rows
+
+pytestmark = pytest.mark.usefixtures("own_registry")
+SWEEP = {"version": 1, "base": GRID, "axes": [{"path": "topology.rows", "values": [3, 4]}], "repetitions": 2}
+
+
+def swept(session, out, **changes):
+    of = load_sweep(SWEEP | changes)
+    results = folder(out, of)
+    Job(session, results, "plug-in").play()
+    assert rows(results) == plain_loop(of)
+    return rows(results)
+
+
+def test_a_file_plays_compiled_and_a_changed_one_takes_its_place(session, tmp_path):
+    file = written(tmp_path)
+    register(file)
+    file.unlink()
+    found = swept(session, tmp_path / "first")
+    assert {(row["method"], row["delivery_ratio"]) for row in found} == {("compiled", 1.0)}
+
+    register(written(tmp_path, DELIVER, "print(hops)"))
+    found = swept(session, tmp_path / "second", method="interpreted")
+    assert {row["error"].partition(": NameError")[0] for row in found} == {"mine.py:30"}
+
+
+def test_a_protocol_of_a_notebook_travels_by_value(session, tmp_path):
+    file = written(tmp_path, '"""Each node passes', 'from __future__ import annotations\n"""Each node passes')
+    with pytest.MonkeyPatch.context() as patch:
+        patch.syspath_prepend(tmp_path)
+        register(__import__(file.stem).PROTOCOL)
+    found = swept(session, tmp_path / "module", method="interpreted")
+    assert {row["delivery_ratio"] for row in found} == {1.0}
+
+    register(
+        runpy.run_path(str(written(tmp_path, DELIVER, "pass", "cell.py")), run_name="__main__")["PROTOCOL"]
+    )
+    found = swept(session, tmp_path / "cell")
+    assert {(row["method"], row["delivery_ratio"]) for row in found} == {("compiled", 0.0)}
+
+
+def test_the_program_for_a_cluster_has_the_package_that_plug_ins_import():
+    assert (shipping.unpack(shipping.pack_sources()) / "ringcast" / "declare.py").is_file()

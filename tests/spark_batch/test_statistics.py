@@ -1,0 +1,38 @@
+"""Statistics of rows whose right answers are known."""
+
+import math
+
+import pyarrow.parquet as pq
+import pytest
+
+from engine import ENGINE_VERSION
+from engine.sweeps import Plan
+from spark_batch.chunks import to_table, write
+from spark_batch.statistics import by_point
+from spark_batch.summary import Summaries
+from tests.known_rows import NAMES, ROWS, SWEEP, expected
+from tests.spark_batch.support import folder
+
+
+def test_the_worst_and_the_unhealed_runs_of_every_metric(session, tmp_path):
+    out = folder(tmp_path, SWEEP)
+    write(to_table(SWEEP, ROWS), out.chunk(0))
+    Summaries(session, SWEEP, out, Plan.of(20, 20, 20, 1), "known").write_final(20, 4)
+    table, summary = pq.read_table(out.summary_table).to_pylist(), out.read_summary()
+    assert len(table) == 4 * len(NAMES)
+    for row in table:
+        point, metric = row["point"], row["metric"]
+        for found in (row, summary["points"][point]["metrics"][metric]):
+            assert (found["worst_run"], found["unhealed"]) == expected(point, metric), (point, metric)
+            assert (found["n"], found["mean"]) == (3, 3.0)
+        assert row["engine"] == summary["engine"] == ENGINE_VERSION
+
+
+def test_intervals_are_those_of_students_table(session):
+    table = {2: 12.7062, 20: 2.0930, 31: 2.0423, 34: 2.0345, 61: 2.0003, 121: 1.9799}
+    rows = [(run, n, None, float(run)) for n in (1, *table) for run in range(n)]
+    frame = session.spark.createDataFrame(rows, "run long, point long, error string, hops double")
+    single, *others = by_point(frame, ["hops"]).collect()
+    assert single.ci95_high is None
+    found = {row.n: (row.ci95_high - row.mean) * math.sqrt(row.n) / row.sd for row in others}
+    assert found == pytest.approx(table, abs=5e-5)
