@@ -25,6 +25,8 @@ nav:
       - Compared: comparison.md
       - Promises and the checker: checker.md
   - Measure:
+      - Side by side: side-by-side.md
+      - Stabilisation: stabilisation.md
       - sweeps.md
       - Notebook: notebooks/a-sweep.md
       - From PSVR to PSVR 2: psvr2.md
@@ -34,6 +36,7 @@ nav:
       - command-line.md
       - Scenario and report: reference.md
       - data.md
+      - traffic.md
       - faults.md
       - HTTP API and settings: api.md
       - WebSocket API: wire.md
