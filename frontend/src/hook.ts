@@ -8,7 +8,7 @@
  *     ringcast.timeX(83)             where the timeline shows a virtual time
  */
 import { FLAG, LINK } from './run/model'
-import { radioOf } from './run/radios'
+import { radioOf } from './setup/radios'
 import { run } from './run/run.svelte'
 
 type Place = { x: number; y: number }

@@ -4,7 +4,7 @@
  * Dragging on the lanes shows another moment of the run; dragging on the overview moves what the lanes show.
  */
 import type { Curves, Mark } from '../run/model'
-import type { DeliveryRatio } from '../run/deliveryRatio'
+import type { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { clock } from '../format'
 import { Camera } from './camera'
 import { Layer } from './layer'

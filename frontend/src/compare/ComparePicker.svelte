@@ -1,6 +1,6 @@
 <!-- Which protocol to play beside the present one. Other parameters and radios are chosen in their own forms. -->
 <script lang="ts">
-  import ErrorMessage from '../panels/ErrorMessage.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { api, asProblem } from '../wire/api'

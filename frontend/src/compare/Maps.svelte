@@ -1,7 +1,7 @@
 <!-- The maps of all compared runs, side by side; on an upright screen one above the other. What is done to one is done to all. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import NetworkPane from '../panels/NetworkPane.svelte'
+  import NetworkPane from '../stage/NetworkPane.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { comparison } from './comparison.svelte'

@@ -1,6 +1,6 @@
 <!-- Above the map of a compared run: what it is, and large, how many messages the publication took. -->
 <script lang="ts">
-  import Icon from '../panels/Icon.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { count } from '../format'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'

@@ -1,6 +1,6 @@
 /** The table that compares runs: its rows, which value is the best, and what follows from them in words. */
 import { capitalise, count, durationText, percentOf, plural } from '../format'
-import { eventTitle } from '../run/commands'
+import { eventTitle } from '../commands/commands'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Figures, HealingFigures } from '../wire/messages.gen'
 

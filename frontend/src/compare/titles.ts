@@ -1,6 +1,6 @@
 /** What compared runs are called: by their protocol, and where two have the same, by what else differs. */
 import { capitalise } from '../format'
-import { radioOf } from '../run/radios'
+import { radioOf } from '../setup/radios'
 import type { Scenario } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
 

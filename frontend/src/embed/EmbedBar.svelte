@@ -1,7 +1,7 @@
 <!-- In place of the top bar, when the page is inside another one. -->
 <script lang="ts">
-  import Icon from '../panels/Icon.svelte'
-  import { opening } from '../run/open.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { opening } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
   import { showsPanel } from './embedding'
 

@@ -1,6 +1,6 @@
 <!-- The <iframe> code of a moment, for slides and course pages. -->
 <script lang="ts">
-  import CopyField from '../panels/CopyField.svelte'
+  import CopyField from '../ui/CopyField.svelte'
   import { run } from '../run/run.svelte'
   import { pinnedPage } from '../wire/api'
   import type { SharedLink } from '../wire/messages.gen'

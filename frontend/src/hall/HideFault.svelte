@@ -1,8 +1,8 @@
 <!-- Hides a fault at what is selected, else at random: then the projector gives nothing away. -->
 <script lang="ts">
   import { LinkKind, linkKind } from '../canvas/tree'
-  import { act, alive, isClient, sample } from '../run/actions'
-  import { fits } from '../run/commands'
+  import { act, alive, isClient, sample } from '../commands/actions'
+  import { fits } from '../commands/commands'
   import { FLAG } from '../run/model'
   import { run } from '../run/run.svelte'
   import type { ScenarioEvent } from '../run/scenario'

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { momentText, plural } from '../format'
   import { ui } from '../openPanels.svelte'
-  import Icon from '../panels/Icon.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import { guess, placeName, selectedLinks, selectedPlace } from './places'
 

@@ -2,8 +2,8 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { notices } from '../notices.svelte'
-  import CopyField from '../panels/CopyField.svelte'
-  import Icon from '../panels/Icon.svelte'
+  import CopyField from '../ui/CopyField.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import { api, asProblem, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'

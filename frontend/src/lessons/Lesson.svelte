@@ -1,7 +1,7 @@
 <!-- A lesson: one step at a time. First a prediction, then the run, then what it showed. -->
 <script lang="ts">
   import { media } from '../media.svelte'
-  import Icon from '../panels/Icon.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import Challenge from './Challenge.svelte'
   import type { OpenLesson } from './lesson.svelte.js'

@@ -5,10 +5,10 @@
 import { notices } from '../notices.svelte'
 import { ui } from '../openPanels.svelte'
 import type { LessonAsked } from '../openPanels.svelte'
-import { opening } from '../run/open.svelte'
+import { opening } from '../shell/open.svelte'
 import { run } from '../run/run.svelte'
 import type { Scenario } from '../run/scenario'
-import { SPEEDS } from '../run/timeActions'
+import { SPEEDS } from '../playback/timeActions'
 import { api, asProblem } from '../wire/api'
 import type { Lesson, LessonStep, Result } from '../wire/messages.gen'
 

@@ -7,7 +7,7 @@
 
 import type { Glyph } from '../canvas/glyphs'
 import { DROP_REASONS } from '../wire/messages.gen'
-import type { Effect } from './commands'
+import type { Effect } from '../commands/commands'
 
 /** The network. A change has a new epoch. */
 export interface World {

@@ -1,5 +1,5 @@
 /** The parts of a scenario document that the page reads. The server validates it. */
-import type { CommandName } from './commands'
+import type { CommandName } from '../commands/commands'
 
 /** Which nodes: so many, a share of all, a list, or the beginning of their ids, such as "s*". */
 export type NodeChoice = number | string | { share: number } | string[]

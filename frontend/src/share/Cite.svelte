@@ -1,7 +1,7 @@
 <!-- What a paper needs to say about a run, and the files to play it again. -->
 <script lang="ts">
-  import ErrorMessage from '../panels/ErrorMessage.svelte'
-  import Icon from '../panels/Icon.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import { api, asProblem } from '../wire/api'
   import type { Problem, SharedLink } from '../wire/messages.gen'

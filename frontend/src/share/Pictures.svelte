@@ -1,7 +1,7 @@
 <!-- The map as a file: a picture, a drawing, or a short film. -->
 <script lang="ts">
-  import Icon from '../panels/Icon.svelte'
-  import { shownMaps } from '../panels/picture.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { shownMaps } from '../stage/picture.svelte'
   import { CLIP_S, clip } from './clip.svelte'
   import { asPng, asSvg } from './picture'
   import { save } from './files'

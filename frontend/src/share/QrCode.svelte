@@ -1,6 +1,6 @@
 <!-- An address as a large QR code, to be read from the back row. -->
 <script lang="ts">
-  import Icon from '../panels/Icon.svelte'
+  import Icon from '../ui/Icon.svelte'
   import { asPath, qrCode } from './qr'
 
   let { url, title, onleave }: { url: string; title: string; onleave: () => void } = $props()

@@ -1,7 +1,7 @@
 /** Records the map for some seconds, also while its panel is closed. */
 import { onTick } from '../animationLoop'
 import { notices } from '../notices.svelte'
-import { shownMaps } from '../panels/picture.svelte'
+import { shownMaps } from '../stage/picture.svelte'
 import { run } from '../run/run.svelte'
 import { save } from './files'
 import { draw, size } from './picture'

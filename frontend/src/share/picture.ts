@@ -3,7 +3,7 @@ import { SvgContext } from '../canvas/svg'
 import { readTheme } from '../canvas/theme'
 import { comparison } from '../compare/comparison.svelte'
 import { clock } from '../format'
-import { shownMaps } from '../panels/picture.svelte'
+import { shownMaps } from '../stage/picture.svelte'
 import { run } from '../run/run.svelte'
 
 const TITLE_PX = 44

@@ -1,6 +1,6 @@
 /** The scenario that a sweep varies: that of the run on the page or of a copied sweep, with what the form changes in it. */
 import { api } from '../wire/api'
-import { generatorsOf } from '../run/generators'
+import { generatorsOf } from '../setup/network/generators'
 import { run } from '../run/run.svelte'
 import { withoutDefaults } from '../run/scenario'
 import type { Scenario, Topology } from '../run/scenario'

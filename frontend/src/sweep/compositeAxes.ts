@@ -1,9 +1,9 @@
 /** Choices for the composite axes of a sweep: networks and radios. */
 import { count, plural } from '../format'
 import { checkNumber } from '../numberRange'
-import { generatorsOf } from '../run/generators'
-import type { Generator } from '../run/generators'
-import { presetsOf, radioModels, radioName, radioOf } from '../run/radios'
+import { generatorsOf } from '../setup/network/generators'
+import type { Generator } from '../setup/network/generators'
+import { presetsOf, radioModels, radioName, radioOf } from '../setup/radios'
 import type { Scenario, Topology } from '../run/scenario'
 import type { Schema } from '../wire/schema'
 import type { CatalogueEntry } from '../wire/messages.gen'

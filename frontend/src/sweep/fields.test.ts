@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { SCHEMA } from '../run/schemaFixture'
+import { SCHEMA } from '../setup/schemaFixture'
 import type { Schema } from '../wire/schema'
 import type { Param, Protocol } from '../wire/messages.gen'
 import { choicesOf, fieldsToVary, matchingFields, titleOfPath } from './fields'

@@ -1,7 +1,7 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
-import { eventTitle } from '../run/commands'
+import { eventTitle } from '../commands/commands'
 import { SEED } from '../numberRange'
-import { mobilityOf } from '../run/mobility'
+import { mobilityOf } from '../setup/mobility'
 import type { Scenario } from '../run/scenario'
 import { fieldsOf, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField } from '../wire/schema'

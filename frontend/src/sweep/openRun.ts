@@ -1,7 +1,7 @@
 /** Opens the run of a dot, shortly before its worst moment, and compares its digest. */
 import { asProblem } from '../wire/api'
 import { clock, capitalise } from '../format'
-import { opening } from '../run/open.svelte'
+import { opening } from '../shell/open.svelte'
 import { asScenario } from '../run/scenario'
 import type { SweepRun } from '../wire/messages.gen'
 import { sweepsApi } from './api'

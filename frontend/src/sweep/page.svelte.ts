@@ -1,5 +1,5 @@
 /** Whether the page shows a run or a sweep, by the path of the address. */
-import { readSweepPath } from '../run/url'
+import { readSweepPath } from '../shell/url'
 
 class SweepPage {
   /** `id` null: a new sweep; null: a run. */

@@ -3,7 +3,7 @@
   import type { Run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'
   import type { Why } from '../wire/messages.gen'
-  import Icon from '../panels/Icon.svelte'
+  import Icon from '../ui/Icon.svelte'
   import MessageDiagram from './MessageDiagram.svelte'
 
   interface Props {

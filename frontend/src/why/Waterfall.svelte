@@ -1,6 +1,6 @@
 <!-- A row a subscriber, a bar a hop: solid where it is a message of its own, pale where a row above has it too. -->
 <script lang="ts">
-  import GlyphIcon from '../panels/GlyphIcon.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
   import type { Why } from '../wire/messages.gen'
   import { barsOf, duration, missed, seconds, ticks } from './waterfall'
 

@@ -1,10 +1,10 @@
 <!-- How a publication reached its subscribers, and why some missed it: the answer of the server, with map and ring. -->
 <script lang="ts">
-  import GlyphIcon from '../panels/GlyphIcon.svelte'
-  import Icon from '../panels/Icon.svelte'
-  import Origin from '../panels/Origin.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Origin from '../inspector/Origin.svelte'
   import { momentText } from '../format'
-  import { latestFault } from '../run/history'
+  import { latestFault } from '../run/measures/history'
   import type { Run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'
   import type { Why, WhyEntry } from '../wire/messages.gen'

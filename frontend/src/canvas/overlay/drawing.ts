@@ -1,7 +1,7 @@
 /** What a structure that a protocol builds looks like. `overlays.ts` lists all; each gives its geometry only. */
 import type { Attachments } from '../../run/attachments'
 import type { State, World } from '../../run/model'
-import type { Summary } from '../../run/summary'
+import type { Summary } from '../../run/measures/summary'
 import type { Box } from '../camera'
 import type { Theme } from '../theme'
 import type { Point } from '../types'

@@ -1,7 +1,7 @@
 /** Paints the lanes of the layers: a flat line while correct, a hatched curve while wrong. */
 import { count, percentOf } from '../../format'
 import type { Curves } from '../../run/model'
-import type { DeliveryRatio, DeliveryCounts } from '../../run/deliveryRatio'
+import type { DeliveryRatio, DeliveryCounts } from '../../run/measures/deliveryRatio'
 import { fade, hatch, type Theme } from '../theme'
 import type { TimelineGeometry } from '../types'
 import { tickLabel, tickSeconds, type Window } from './geometry'

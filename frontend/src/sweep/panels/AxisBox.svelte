@@ -1,6 +1,6 @@
 <!-- An axis, with its values as text or as a list of choices. -->
 <script lang="ts">
-  import Icon from '../../panels/Icon.svelte'
+  import Icon from '../../ui/Icon.svelte'
   import { shortAxis, parseAxis, formatAxis } from '../axisText'
   import { lengthOf } from '../document'
   import type { PlainAxis } from '../document'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import Icon from '../../panels/Icon.svelte'
+  import Icon from '../../ui/Icon.svelte'
   import { CHARTS, fixedAxes, assignAxis, rolesOf } from '../results'
   import type { View } from '../results'
   import type { Result } from '../result.svelte'

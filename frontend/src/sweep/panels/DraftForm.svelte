@@ -1,8 +1,8 @@
 <script lang="ts">
   import { durationText, count, plural } from '../../format'
   import { run } from '../../run/run.svelte'
-  import NumberField from '../../panels/NumberField.svelte'
-  import ErrorMessage from '../../panels/ErrorMessage.svelte'
+  import NumberField from '../../ui/NumberField.svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { pathOf, plainAxes, pointsOf } from '../document'
   import type { Axis } from '../document'
   import { draft } from '../draft.svelte'

@@ -1,8 +1,8 @@
 <!-- Downloads of a sweep: results, chart and document. -->
 <script lang="ts">
   import { asProblem } from '../../wire/api'
-  import Icon from '../../panels/Icon.svelte'
-  import Popover from '../../panels/Popover.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import Popover from '../../ui/Popover.svelte'
   import { sweepsApi } from '../api'
   import { asPng, asSvg } from '../charts/export'
   import type { Result } from '../result.svelte'

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { rangeOf } from '../../numberRange'
   import type { SchemaField } from '../../wire/schema'
-  import Icon from '../../panels/Icon.svelte'
+  import Icon from '../../ui/Icon.svelte'
   import { valueText } from '../document'
   import { draft } from '../draft.svelte'
   import { isOption, matchingFields } from '../fields'

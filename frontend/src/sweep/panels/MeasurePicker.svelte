@@ -1,6 +1,6 @@
 <script lang="ts">
   import { capitalise } from '../../format'
-  import Icon from '../../panels/Icon.svelte'
+  import Icon from '../../ui/Icon.svelte'
   import { draft } from '../draft.svelte'
   import { measureOf, measuresOf } from '../measures'
 

@@ -1,7 +1,7 @@
 <!-- A sweep with its results, or why it cannot be shown. -->
 <script lang="ts">
   import './zones.css'
-  import ErrorMessage from '../../panels/ErrorMessage.svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { sweepPage } from '../page.svelte'
   import type { Result } from '../result.svelte'
   import Disconnected from './Disconnected.svelte'

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte'
   import { debounce } from '../../debounce'
   import { count, plural } from '../../format'
-  import NetworkPicture from '../../panels/NetworkPicture.svelte'
+  import NetworkPicture from '../../setup/network/NetworkPicture.svelte'
   import type { SweepNetwork } from '../../wire/messages.gen'
   import { formatShort } from '../measures'
   import type { Result } from '../result.svelte'

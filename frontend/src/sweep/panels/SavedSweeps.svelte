@@ -2,8 +2,8 @@
 <script lang="ts">
   import { asProblem } from '../../wire/api'
   import { count, plural } from '../../format'
-  import Icon from '../../panels/Icon.svelte'
-  import ErrorMessage from '../../panels/ErrorMessage.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import type { Job, Problem } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
   import { sweepPage } from '../page.svelte'

@@ -1,9 +1,9 @@
 <!-- Settings, progress and actions of a sweep. -->
 <script lang="ts">
   import { durationText, count, plural, capitalise } from '../../format'
-  import CopyField from '../../panels/CopyField.svelte'
-  import Icon from '../../panels/Icon.svelte'
-  import ErrorMessage from '../../panels/ErrorMessage.svelte'
+  import CopyField from '../../ui/CopyField.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { publicOrigin } from '../../wire/api'
   import { shortAxis } from '../axisText'
   import { isZip, plainAxes } from '../document'

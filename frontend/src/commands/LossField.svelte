@@ -1,0 +1,100 @@
+<!-- Sets how many messages are lost on a link or everywhere, for some time or for good. -->
+<script lang="ts">
+  import { act } from './actions'
+  import { run } from '../run/run.svelte'
+  import type { ScenarioEvent } from '../run/scenario'
+  import { submit } from '../forms'
+
+  let { link = null, ondone }: { link?: number | null; ondone?: () => void } = $props()
+  let percent = $state<number | null>(50)
+  /** On one link: which direction loses. */
+  let way = $state<'both' | 'there' | 'back'>('both')
+  /** Seconds; empty: for good. */
+  let lasts = $state<number | null>(10)
+  const ends = $derived(link === null ? null : [run.world.from[link] ?? 0, run.world.to[link] ?? 0])
+  const name = (v: number | undefined): string => run.world.names[v ?? -1] ?? ''
+  const valid = $derived(
+    typeof percent === 'number' &&
+      percent >= 0 &&
+      percent <= 100 &&
+      (lasts === null || (lasts > 0 && lasts <= 1e6)),
+  )
+
+  async function set(): Promise<void> {
+    if (!valid || percent === null) return
+    const loss = percent / 100
+    const what: ScenarioEvent =
+      lasts === null ? { do: 'set-loss', loss } : { do: 'loss-burst', loss, duration_s: lasts }
+    if (ends) {
+      const [a, b] = ends.map((v) => run.world.ids[v] ?? '') as [string, string]
+      what.link = way === 'back' ? [b, a] : [a, b]
+      if (way !== 'both') what.oneway = true
+    }
+    ondone?.()
+    await act(what)
+  }
+</script>
+
+<form class="loss" onsubmit={submit(set)}>
+  <label>
+    Lose
+    <input
+      class="input"
+      type="number"
+      min="0"
+      max="100"
+      step="any"
+      required
+      aria-label="Share of messages lost, in per cent"
+      bind:value={percent}
+    /> %
+  </label>
+  <label title="Empty: from now on">
+    for
+    <input
+      class="input"
+      type="number"
+      min="0"
+      step="any"
+      placeholder="ever"
+      aria-label="For how long, in seconds; empty: for ever"
+      bind:value={lasts}
+    /> s
+  </label>
+  {#if ends}
+    <select class="input" aria-label="Which direction" bind:value={way}>
+      <option value="both">both ways</option>
+      <option value="there">to {name(ends[1])}</option>
+      <option value="back">to {name(ends[0])}</option>
+    </select>
+  {/if}
+  <button class="outline" disabled={!valid}>Set</button>
+</form>
+
+<style>
+  .loss {
+    display: flex;
+    gap: 7px;
+    align-items: center;
+    white-space: nowrap;
+    flex-wrap: wrap;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 5px;
+  }
+  .input {
+    width: 48px;
+    height: 28px;
+    padding: 2px 4px 2px 6px;
+  }
+  select.input {
+    width: auto;
+    max-width: 130px;
+  }
+  .outline {
+    height: 28px;
+    padding: 0 10px;
+  }
+</style>

@@ -1,0 +1,147 @@
+<!-- A storm of faults drawn from a seed: how strong, how long, and again the same. -->
+<script lang="ts">
+  import { tick } from 'svelte'
+  import { act } from './actions'
+  import { api, asProblem } from '../wire/api'
+  import { SEED } from '../numberRange'
+  import { run } from '../run/run.svelte'
+  import { allValid, changed, checkField, fieldsOf, resolve, valuesOf } from '../wire/schema'
+  import type { SchemaField } from '../wire/schema'
+  import { INTENSITIES, expected, rates } from './storm'
+  import type { Intensity } from './storm'
+  import type { Problem } from '../wire/messages.gen'
+  import Icon from '../ui/Icon.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import SchemaForm from '../ui/SchemaForm.svelte'
+  import { submit } from '../forms'
+  import { capitalise } from '../format'
+
+  let { onstart }: { onstart: () => void } = $props()
+
+  let form = $state<HTMLElement>()
+  const ALWAYS: readonly string[] = ['t', 'duration_s', 'seed']
+  let fields = $state.raw<SchemaField[]>([])
+  let values = $state.raw<Record<string, unknown>>({})
+  let intensity = $state<Intensity | null>('rough')
+  let problem = $state.raw<Problem | null>(null)
+
+  void load()
+  async function load(): Promise<void> {
+    try {
+      fields = fieldsOf(resolve(await api.schema('event'), 'Storm')).filter(({ name }) => name !== 't')
+      values = valuesOf(fields, { duration_s: 20, seed: dice() })
+      choose('rough')
+      await tick()
+      form?.scrollIntoView({ block: 'nearest' })
+    } catch (error) {
+      problem = asProblem(error)
+    }
+  }
+
+  const dice = (): number => 1 + Math.floor(Math.random() * 999)
+  const rest = $derived(fields.filter(({ name }) => !ALWAYS.includes(name)))
+  const [duration, seed] = $derived(['duration_s', 'seed'].map((name) => fields.find((f) => f.name === name)))
+  const what = $derived(expected(values, Number(values['duration_s'] ?? 0)))
+  const invalid = $derived(!fields.length || !allValid(fields, values) || !what)
+
+  function choose(chosen: Intensity): void {
+    intensity = chosen
+    values = { ...values, ...rates(chosen, run.world.n, run.world.m, run.offers('subscribe')) }
+  }
+
+  async function start(): Promise<void> {
+    if (invalid) return
+    onstart()
+    await act({ do: 'storm', ...changed(fields, values) })
+  }
+
+  const number = (e: Event): number | null => {
+    const { valueAsNumber } = e.currentTarget as HTMLInputElement
+    return Number.isFinite(valueAsNumber) ? valueAsNumber : null
+  }
+</script>
+
+<form class="storm" bind:this={form} onsubmit={submit(start)}>
+  {#if problem}<ErrorMessage {problem} />{/if}
+  <div class="seg" role="group" aria-label="How strong">
+    {#each INTENSITIES as [name, title] (name)}
+      <button type="button" aria-pressed={intensity === name} onclick={() => choose(name)}>{title}</button>
+    {/each}
+  </div>
+  <div class="pair">
+    <label>
+      Seconds
+      <input
+        class="input"
+        type="number"
+        step="any"
+        value={values['duration_s']}
+        aria-invalid={duration && checkField(duration, values['duration_s']) !== null}
+        oninput={(e) => (values = { ...values, duration_s: number(e) })}
+      />
+    </label>
+    <label>
+      Seed
+      <input
+        class="input"
+        type="number"
+        min="0"
+        max={SEED.hi}
+        step="1"
+        value={values['seed']}
+        aria-invalid={seed && checkField(seed, values['seed']) !== null}
+        oninput={(e) => (values = { ...values, seed: number(e) })}
+      />
+    </label>
+    <button
+      type="button"
+      class="icon"
+      aria-label="Another seed"
+      title="Another seed"
+      onclick={() => (values = { ...values, seed: dice() })}
+    >
+      <Icon name="dice" />
+    </button>
+  </div>
+  <p class="help">
+    {what ? `${capitalise(what)}; all repaired by its end.` : 'Nothing would happen.'}
+  </p>
+  <details>
+    <summary>All rates</summary>
+    <SchemaForm
+      fields={rest}
+      bind:values={
+        () => values,
+        (changed) => {
+          values = changed
+          intensity = null
+        }
+      }
+      id="storm"
+    />
+  </details>
+  <button class="solid" disabled={invalid}>Start the storm</button>
+</form>
+
+<style>
+  .storm {
+    display: grid;
+    gap: 8px;
+    padding: 4px 0 6px;
+  }
+  .pair {
+    display: grid;
+    grid-template-columns: 1fr 1fr 34px;
+    gap: 8px;
+    align-items: end;
+  }
+  .pair label {
+    display: grid;
+    gap: 3px;
+    font-weight: 550;
+  }
+  summary {
+    cursor: pointer;
+    margin-bottom: 6px;
+  }
+</style>

@@ -1,0 +1,199 @@
+/** What a user can do to a node, a link and the whole network, by menus, buttons and keys. */
+import type { Glyph } from '../canvas/glyphs'
+import { momentText } from '../format'
+import { COMMANDS, fits } from './commands'
+import type { CommandName } from './commands'
+import { FLAG, LINK } from '../run/model'
+import { notices } from '../notices.svelte'
+import { run } from '../run/run.svelte'
+import type { ScenarioEvent } from '../run/scenario'
+import { ui } from '../openPanels.svelte'
+
+export interface Action {
+  label: string
+  /** Where there is little room. */
+  brief?: string
+  /** The key that does the same, as KeyboardEvent.key in lower case. */
+  key: string | null
+  glyph: Glyph
+  run: () => void
+}
+
+/**
+ * Sends a command and shows the error, if any. Resolves to whether it took effect. During a replay it waits for the
+ * present.
+ */
+export async function act(event: ScenarioEvent): Promise<boolean> {
+  const replaying = run.state?.replaying ?? null
+  if (replaying !== null && !run.looksBack)
+    notices.show(`This happens at ${momentText(replaying)}`, 'The run is being replayed up to there.')
+  const outcome = await run.command(event)
+  if (outcome.ok) notices.clearErrors()
+  else notices.showError(`Not possible: ${COMMANDS[event.do].title.toLowerCase()}`, outcome.problem)
+  return outcome.ok
+}
+
+export const alive = (v: number): boolean => ((run.model.state.flags[v] ?? 0) & FLAG.alive) !== 0
+
+/** Whether v is attached to a router. */
+export const isClient = (v: number): boolean => (run.model.state.home[v] ?? v) !== v
+
+/** Whether v subscribes to what commands are about now; by content, of others than the selected node: to anything. */
+export function subscribes(v: number, channel = run.defaultChannel()): boolean {
+  if (run.protocol?.by_content) {
+    if (run.inspect?.node === run.world.ids[v]) return run.inspect?.subscriptions.includes(channel) ?? false
+    return ((run.model.state.flags[v] ?? 0) & FLAG.subscriber) !== 0
+  }
+  const c = run.world.channels.indexOf(channel)
+  return c >= 0 && (((run.model.state.wants[v] ?? 0) >> c) & 1) === 1
+}
+
+/** Whether a command can be offered for a node or link in this state. */
+function available(name: CommandName, target: 'node' | 'link', state: Record<string, boolean>): boolean {
+  const { menu } = COMMANDS[name]
+  return (
+    menu?.target === target && (!menu.when || state[menu.when] === true) && fits({ do: name }, run.protocol)
+  )
+}
+
+function actionOf(name: CommandName, target: Pick<ScenarioEvent, 'node' | 'link'>): Action {
+  const { title, symbol, fields, menu } = COMMANDS[name]
+  const event: ScenarioEvent = { do: name, ...target, ...menu?.fields }
+  return {
+    label: title,
+    key: menu?.key ?? null,
+    glyph: symbol,
+    run: () => {
+      // What a node alone does not tell is pointed at: a place, a router, the other end of a link.
+      const unknown = fields.includes('x') || fields.includes('to') || (event.node && fields.includes('link'))
+      if (unknown) ui.place({ do: name, node: run.indexOf(event.node ?? '') })
+      else void act(fields.includes('channel') ? { ...event, ...run.topic() } : event)
+    },
+  }
+}
+
+const NAMES = Object.keys(COMMANDS) as CommandName[]
+
+/** Actions on a node, in the order of the menu. */
+export function nodeActions(v: number): Action[] {
+  const node = run.world.ids[v]
+  if (node === undefined) return []
+  const works = alive(v)
+  const state = {
+    works,
+    failed: !works,
+    subscribed: works && subscribes(v),
+    unsubscribed: works && !subscribes(v),
+    client: isClient(v),
+    router: !isClient(v),
+  }
+  return NAMES.filter((name) => available(name, 'node', state)).map((name) => actionOf(name, { node }))
+}
+
+/** Actions on a link. */
+export function linkActions(k: number): Action[] {
+  const { world } = run
+  const [a, b] = [world.ids[world.from[k] ?? 0], world.ids[world.to[k] ?? 0]]
+  if (a === undefined || b === undefined) return []
+  const byte = run.model.state.link[k] ?? 0
+  const [forth, back] = [(byte & LINK.forth) !== 0, (byte & LINK.back) !== 0]
+  const state = { works: forth || back, failed: !forth || !back }
+  const oneway = (from: string, to: string, brief: string): Action => ({
+    ...actionOf('fail-link', { link: [from, to] }),
+    label: `Cut ${run.name(from)} → ${run.name(to)}`,
+    brief,
+    key: null,
+    glyph: 'oneway',
+    run: () => void act({ do: 'fail-link', link: [from, to], oneway: true }),
+  })
+  return [
+    ...NAMES.filter((name) => available(name, 'link', state)).map((name) => actionOf(name, { link: [a, b] })),
+    ...(forth ? [oneway(a, b, 'Cut →')] : []),
+    ...(back ? [oneway(b, a, 'Cut ←')] : []),
+  ]
+}
+
+/** What the keys do to a selected node or link: "F" "switch off, or switch on". */
+export function keysFor(target: 'node' | 'link'): [key: string, what: string][] {
+  const found = new Map<string, string[]>()
+  for (const name of NAMES) {
+    const { menu, title } = COMMANDS[name]
+    if (menu?.target === target && fits({ do: name }, run.protocol))
+      found.set(menu.key, [...(found.get(menu.key) ?? []), title.toLowerCase()])
+  }
+  return [...found].map(([key, titles]) => [key.toUpperCase(), titles.join(', or ')])
+}
+
+/** Does what `key` means for the selection; false: nothing. */
+export function press(key: string): boolean {
+  const { selection } = run
+  if (!selection || !run.owner) return false
+  const actions = 'node' in selection ? nodeActions(selection.node) : linkActions(selection.link)
+  const action = actions.find((a) => a.key === key)
+  action?.run()
+  return action !== undefined
+}
+
+/** Some of the nodes or links, at random. The choice becomes part of the document, so it replays. */
+export function sample(nodes: number[], k: number): number[] {
+  const pool = [...nodes]
+  const chosen: number[] = []
+  while (chosen.length < k && pool.length)
+    chosen.push(...pool.splice(Math.floor(Math.random() * pool.length), 1))
+  return chosen
+}
+
+/** Nodes with applications that are up: the clients if there are any. */
+function everyAlive(): number[] {
+  const up = Array.from(run.world.ids.keys()).filter(alive)
+  return up.some(isClient) ? up.filter(isClient) : up
+}
+
+/** Sends many commands at once, so that they take effect together; stops at the first refusal. */
+async function actAll(events: ScenarioEvent[]): Promise<void> {
+  const atOnce = 40
+  for (let i = 0; i < events.length; i += atOnce) {
+    // oxlint-disable-next-line no-await-in-loop -- the server takes so many at once, then some more
+    const done = await Promise.all(events.slice(i, i + atOnce).map((event) => act(event)))
+    if (done.includes(false)) return
+  }
+}
+
+export async function subscribeSome(k: number, channel = run.defaultChannel()): Promise<void> {
+  const free = everyAlive().filter((v) => v !== run.world.root && !subscribes(v, channel))
+  if (!free.length) notices.show('Every node that is up subscribes already')
+  await actAll(
+    sample(free, k).map((v) => ({ do: 'subscribe', node: run.world.ids[v] ?? '', ...run.topic(channel) })),
+  )
+}
+
+export async function publishSome(channel = run.defaultChannel()): Promise<void> {
+  const up = everyAlive()
+  const others = up.filter((v) => !subscribes(v, channel))
+  const node = run.world.ids[sample(others.length ? others : up, 1)[0] ?? -1]
+  if (node === undefined) return notices.show('No node is up')
+  await act({ do: 'publish', node, ...run.topic(channel) })
+}
+
+/** Cuts the network in two: the half on the left against the half on the right. */
+export async function cutInTwo(): Promise<void> {
+  const { world } = run
+  const order = everyAlive().toSorted((a, b) => (world.x[a] ?? 0) - (world.x[b] ?? 0))
+  const nodes = order.slice(0, order.length >> 1).map((v) => world.ids[v] ?? '')
+  if (nodes.length) await act({ do: 'partition', nodes })
+  else notices.show('There is nothing to cut')
+}
+
+/** Brings back every failed node and link. */
+export async function restoreAll(): Promise<void> {
+  if (run.hunting) return notices.show('A fault is hidden', 'Find it first, or give up.')
+  const { world, state } = run.model
+  const bothWays = LINK.forth | LINK.back
+  const events: ScenarioEvent[] = world.ids.flatMap((node, v) =>
+    alive(v) || world.removed?.has(v) ? [] : [{ do: 'restore-node', node }],
+  )
+  // A link of a failed node is whole: what counts is the link itself.
+  if (state.link.some((byte) => (byte & bothWays) !== bothWays)) events.push({ do: 'restore-all' })
+  if (!events.length) notices.show('Nothing is broken')
+  await actAll(events)
+}

@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest'
+import type { Protocol } from '../wire/messages.gen'
+import { COMMANDS, effectOf, fits, marks, sentenceOf, eventTitle } from './commands'
+import type { ScenarioEvent } from '../run/scenario'
+
+const name = (id: string): string => id.toUpperCase()
+
+describe('a command', () => {
+  it.each<[ScenarioEvent, string, string]>([
+    [{ do: 'fail-node', node: 'a' }, 'A failed', 'A fails'],
+    [{ do: 'fail-node', nodes: 'b*' }, 'the group b* failed', 'the group b* fails'],
+    [{ do: 'restore-node', node: 'a' }, 'A worked again', 'A works again'],
+    [{ do: 'fail-link', link: ['a', 'b'] }, 'A – B failed', 'A – B fails'],
+    [{ do: 'fail-link', link: ['a', 'b'], oneway: true }, 'A → B failed', 'A → B fails'],
+    [{ do: 'corrupt', node: '*', layer: '*' }, 'every node was corrupted', 'every node is corrupted'],
+    [
+      { do: 'corrupt', node: 'a', layer: 'tree' },
+      'A was corrupted in its tree',
+      'A is corrupted in its tree',
+    ],
+    [
+      { do: 'corrupt', node: '*', layer: 'filters', field: 'held' },
+      'every node was corrupted in its filters, variable held',
+      'every node is corrupted in its filters, variable held',
+    ],
+    [{ do: 'set-loss', loss: 0.125 }, 'the loss was set to 12.5 %', 'the loss is set to 12.5 %'],
+    [
+      { do: 'set-loss', loss: 1, link: ['a', 'b'] },
+      'the loss on A – B was set to 100 %',
+      'the loss on A – B is set to 100 %',
+    ],
+    [{ do: 'subscribe', node: 'a', channel: 'x' }, 'A subscribed to x', 'A subscribes to x'],
+    [{ do: 'restore-all' }, 'every link worked again', 'every link works again'],
+  ])('%o is a sentence', (event, past, present) => {
+    const said = sentenceOf(event, name)
+    expect(`${said.subject} ${said.past}`).toBe(past)
+    expect(eventTitle(event, name)).toBe(present)
+  })
+
+  it('names only fields that it has', () => {
+    for (const { subject, present, past, fields } of Object.values(COMMANDS))
+      for (const [, field = ''] of `${subject} ${present} ${past}`.matchAll(/\{(\w+)\}/g))
+        expect(fields).toContain(field)
+  })
+
+  it('that ends all losses is a repair', () => {
+    expect(effectOf({ do: 'set-loss', loss: 0 })).toBe('repair')
+    expect(effectOf({ do: 'set-loss', loss: 0.1 })).toBe('fault')
+  })
+})
+
+describe('an event fits a protocol', () => {
+  const protocol = {
+    services: ['publish'],
+    layers: [{ name: 'token', title: 'Token', summary: '', fields: [{ name: 'value' }] }],
+    messages: [{ name: 'TOKEN' }],
+  } as unknown as Protocol
+
+  it.each<[ScenarioEvent, boolean]>([
+    [{ do: 'fail-node' }, true],
+    [{ do: 'publish' }, true],
+    [{ do: 'subscribe' }, false],
+    [{ do: 'corrupt', layer: '*' }, true],
+    [{ do: 'corrupt', layer: 'token' }, true],
+    [{ do: 'corrupt', layer: 'token', field: 'value' }, true],
+    [{ do: 'corrupt', layer: 'token', field: 'ns' }, false],
+    [{ do: 'corrupt', layer: 'pubsub' }, false],
+    [{ do: 'inject', message: 'TOKEN' }, true],
+    [{ do: 'inject', message: 'PUB' }, false],
+  ])('%j: %s', (event, is) => expect(fits(event, protocol)).toBe(is))
+})
+
+describe('marks', () => {
+  it('join what happens to many at the same moment', () => {
+    const events: ScenarioEvent[] = [
+      { t: 0, do: 'subscribe', node: 'a', channel: 'c' },
+      { t: 0, do: 'subscribe', node: 'b', channel: 'c' },
+      { t: 0, do: 'publish', node: 'b', channel: 'c' },
+      { t: 0, do: 'publish', node: 'a', channel: 'c' },
+      { t: 5, do: 'fail-node', node: 'a' },
+      { t: 9, do: 'fail-node', node: 'b' },
+    ]
+    const made = marks(events, name, (id) => 'ab'.indexOf(id), 6)
+    expect(made.map((m) => [m.t, m.symbol, m.effect, m.label, m.node])).toEqual([
+      [0, 'sub', 'change', '2 nodes subscribe', -1],
+      [0, 'pub', 'none', '2 nodes publish', -1],
+      [5, 'cross', 'fault', 'A fails', 0],
+    ])
+  })
+
+  it('of what lasts have an end', () => {
+    const events: ScenarioEvent[] = [
+      { do: 'storm', t: 5, duration_s: 20, seed: 7 },
+      { do: 'loss-burst', t: 30, duration_s: 4, loss: 0.5, nodes: ['a', 'b'] },
+      { do: 'corrupt', t: 40, nodes: { share: 0.2 }, layer: '*' },
+      { do: 'corrupt', t: 41, nodes: 's*', layer: 'tree' },
+      { do: 'corrupt', t: 42, node: '*', layer: '*' },
+    ]
+    expect(marks(events, name, () => -1).map(({ symbol, label, end }) => [symbol, label, end])).toEqual([
+      ['storm', 'a storm begins, for 20 s', 25],
+      ['loss', 'a burst of 50 % loss at A, B begins, for 4 s', 34],
+      ['corrupted', 'a group of 20 % is corrupted', undefined],
+      ['corrupted', 'the group s* is corrupted in its tree', undefined],
+      ['corrupted', 'every node is corrupted', undefined],
+    ])
+  })
+})

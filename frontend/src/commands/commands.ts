@@ -1,0 +1,158 @@
+/** Commands as the page shows them: everything follows from their declarations in engine/commands. */
+import type { Glyph } from '../canvas/glyphs'
+import { nameList } from '../format'
+import { COMMANDS as DECLARED } from '../wire/commands.gen'
+import type { Protocol } from '../wire/messages.gen'
+import type { Mark } from '../run/model'
+import type { NodeChoice, ScenarioEvent } from '../run/scenario'
+import { inWords } from './topics'
+
+export type CommandName = keyof typeof DECLARED
+
+/** What it does to the layers; change: they have something new to learn. */
+export type Effect = 'fault' | 'repair' | 'change' | 'none'
+
+export interface Declaration {
+  /** On buttons and in menus. */
+  title: string
+  /** A sentence: "A – B" "fails" or "failed", "links fail" after a number. See `fill`. */
+  subject: string
+  present: string
+  past: string
+  many: string
+  symbol: Glyph
+  effect: Effect
+  /** Whether the protocol must have a service of this name. */
+  service: boolean
+  fields: readonly string[]
+  menu: {
+    target: 'node' | 'link'
+    key: string
+    when: '' | 'works' | 'failed' | 'subscribed' | 'unsubscribed' | 'router' | 'client'
+    fields: Readonly<Record<string, unknown>>
+  } | null
+}
+
+export const COMMANDS: Readonly<Record<CommandName, Declaration>> = DECLARED
+
+/** Turns a node's id into its name. */
+type Name = (id: string) => string
+
+const percent = (x: number): string => `${Math.round(x * 1000) / 10} %`
+
+function nodesInWords(nodes: NodeChoice, name: Name): string {
+  if (Array.isArray(nodes)) return nameList(nodes.map(name))
+  if (typeof nodes === 'string') return `the group ${nodes}`
+  return `a group of ${typeof nodes === 'number' ? nodes : percent(nodes.share)}`
+}
+
+/** A field's value as a sentence has it; null: none, or all there are. */
+function valueOf(event: ScenarioEvent, field: string, name: Name): string | null {
+  const value = event[field as keyof ScenarioEvent]
+  if (value === undefined || value === null) return null
+  switch (field) {
+    case 'node':
+      return value === '*' ? 'every node' : name(String(value))
+    case 'to':
+      return name(String(value))
+    case 'nodes':
+      return event.nodes === undefined ? null : nodesInWords(event.nodes, name)
+    case 'link':
+      return (event.link ?? []).map(name).join(event.oneway ? ' → ' : ' – ')
+    case 'layer':
+      return value === '*' ? null : String(value)
+    case 'loss':
+    case 'share':
+      return percent(Number(value))
+    case 'content':
+      return inWords(event)
+    case 'duration_s':
+      return `${Number(value)} s`
+    default:
+      return String(value)
+  }
+}
+
+/** A template with the event's values for {field}; a part in [brackets] goes where one has none. */
+function fill(template: string, event: ScenarioEvent, name: Name): string {
+  const value = (field: string): string | null => valueOf(event, field, name)
+  return template
+    .replace(/\[(.*?)\]/g, (_, part: string) =>
+      [...part.matchAll(/\{(\w+)\}/g)].every(([, field = '']) => value(field) !== null) ? part : '',
+    )
+    .replace(/\{(\w+)\}/g, (_, field: string) => value(field) ?? '')
+}
+
+export interface Sentence {
+  subject: string
+  present: string
+  past: string
+}
+
+/** What an event does, as a sentence in two tenses. */
+export function sentenceOf(event: ScenarioEvent, name: Name): Sentence {
+  const { subject, present, past } = COMMANDS[event.do]
+  return {
+    subject: fill(subject, event, name),
+    present: fill(present, event, name),
+    past: fill(past, event, name),
+  }
+}
+
+/** "A – B fails" */
+export function eventTitle(event: ScenarioEvent, name: Name): string {
+  const { subject, present } = sentenceOf(event, name)
+  return `${subject} ${present}`
+}
+
+/** To lose nothing any more is a repair. */
+export const effectOf = (event: ScenarioEvent): Effect =>
+  event.loss === 0 ? 'repair' : COMMANDS[event.do].effect
+
+/** Whether an event means anything to this protocol: a service it offers, a layer and a message it has. */
+export function fits(event: ScenarioEvent, protocol: Protocol | null): boolean {
+  if (!protocol) return true
+  const { layer, field, message } = event
+  const found = protocol.layers.find((l) => l.name === layer)
+  return (
+    (!COMMANDS[event.do].service || protocol.services.some((service) => service === event.do)) &&
+    (layer === undefined || layer === '*' || found !== undefined) &&
+    (field === undefined || found?.fields.some((f) => f.name === field) === true) &&
+    (event.fault !== 'wrong-table' || protocol.has_table) &&
+    (message === undefined || protocol.messages.some((m) => m.name === message))
+  )
+}
+
+/** The marks of the time line, one for each moment and command: sixteen subscriptions at once are one. */
+export function marks(
+  events: readonly ScenarioEvent[],
+  name: Name,
+  index: (id: string) => number,
+  until = Infinity,
+): Mark[] {
+  const out: Mark[] = []
+  let size = 1
+  let latest: ScenarioEvent | null = null
+  for (const event of events) {
+    const t = event.t ?? 0
+    if (t > until) continue
+    const mark = out.at(-1)
+    if (mark && latest?.do === event.do && mark.t === t) {
+      size++
+      mark.label = `${size} ${COMMANDS[event.do].many}`
+      mark.node = -1
+      continue
+    }
+    size = 1
+    latest = event
+    out.push({
+      t,
+      symbol: COMMANDS[event.do].symbol,
+      effect: effectOf(event),
+      label: eventTitle(event, name),
+      node: event.node ? index(event.node) : -1,
+      ...(event.duration_s === undefined ? {} : { end: t + event.duration_s }),
+    })
+  }
+  return out
+}

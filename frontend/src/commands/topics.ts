@@ -1,0 +1,37 @@
+/** What subscriptions and publications are about: a channel, or attributes where the protocol knows them. */
+import type { ScenarioEvent } from '../run/scenario'
+
+type Values = NonNullable<ScenarioEvent['content']>[string]
+export type Topic = Pick<ScenarioEvent, 'channel' | 'content'>
+
+/** A topic in the words of the server: "room 3, temp 20 – 30"; of a channel just its name. */
+export function inWords({ channel, content = {} }: Topic): string {
+  const all = Object.entries(content)
+  const only = all.length === 1 && all[0]?.[0] === 'channel' ? String(all[0][1]) : undefined
+  return channel ?? only ?? all.map(([name, given]) => `${name} ${[given].flat().join(' – ')}`).join(', ')
+}
+
+const valueOf = (text: string): string | number => (Number.isFinite(Number(text)) ? Number(text) : text)
+
+/** Reads what a user typed: "news" is a channel, "room 3, temp 20 – 30" has two attributes. */
+export function parseTopic(text: string): Topic {
+  const content: Record<string, Values> = {}
+  for (const part of text.split(',')) {
+    const [, name, given] = /^\s*([^\s=:]+)\s*[\s=:]\s*(\S.*?)\s*$/.exec(part) ?? []
+    if (name === undefined || given === undefined) return { channel: text.trim() }
+    const values = given.split(/\s*–\s*|\s+-\s+|(?<=\d)-(?=\d)/).map(valueOf)
+    content[name] = values.length > 1 ? values : (values[0] ?? '')
+  }
+  return { content }
+}
+
+/** Topics to choose from: those in use and those of the document, for contents what is subscribed to first. */
+export function topicsOf(
+  channels: readonly string[],
+  events: readonly ScenarioEvent[],
+  byContent: boolean,
+): string[] {
+  const planned = events.filter((event) => event.channel ?? event.content)
+  const wanted = planned.filter((event) => byContent && event.do === 'subscribe')
+  return [...new Set([...wanted.map(inWords), ...channels, ...planned.map(inWords)])]
+}

@@ -1,0 +1,77 @@
+<!--
+  The one place for hints, questions and notices: the most urgent is shown, else what belongs here otherwise. A long
+  message grows upwards, so that the picture never moves.
+-->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import { embedding } from '../embed/embedding'
+  import { introduction } from '../introduction.svelte'
+  import { notices } from '../notices.svelte'
+  import { ui } from '../openPanels.svelte'
+  import { run } from '../run/run.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Introduction from './Introduction.svelte'
+  import NobodyListens from './NobodyListens.svelte'
+  import SharedMoment from '../share/SharedMoment.svelte'
+
+  let { children }: { children: Snippet } = $props()
+  const notice = $derived(notices.list.at(-1))
+</script>
+
+<div class="advice" role="status" aria-live="polite">
+  {#if ui.placing}
+    <p class="message dark">
+      <span>
+        {#if ui.placing.do === 'attach'}
+          Click the new router of <b>{run.world.names[ui.placing.node ?? -1]}</b>.
+        {:else if ui.placing.do === 'add-link'}
+          Click the node to link with <b>{run.world.names[ui.placing.node ?? -1]}</b>.
+        {:else if ui.placing.node !== null}
+          Click where <b>{run.world.names[ui.placing.node]}</b> should go.
+        {:else}
+          Click where the new node should be. It is linked to
+          {run.world.z ? 'all nodes in range' : 'the three nodes nearest to it'}.
+        {/if}
+      </span>
+      <button class="link" onclick={() => (ui.placing = null)}>Cancel</button>
+    </p>
+  {:else if notice}
+    <div class="message" data-testid="notice">
+      <div class="text">
+        <b>{notice.title}{notice.text && !/[.!?…:]$/.test(notice.title) ? '.' : ''}</b>
+        {notice.text}
+        {#if notice.problem}<ErrorMessage problem={notice.problem} />{/if}
+      </div>
+      {#if notice.action}
+        {const { label, run } = $derived(notice.action)}
+        <button
+          class="outline"
+          onclick={() => {
+            notices.dismiss(notice.id)
+            run()
+          }}
+        >
+          {label}
+        </button>
+      {/if}
+      <button class="icon" aria-label="Dismiss" onclick={() => notices.dismiss(notice.id)}>
+        <Icon name="close" small />
+      </button>
+    </div>
+  {/if}
+</div>
+{#if !ui.placing && !notice}
+  {#if introduction.chapter}<Introduction />
+  {:else if run.moment && (!embedding || run.moment.question)}<SharedMoment />
+  {:else}
+    {#if ui.lesson === null}<NobodyListens />{/if}
+    {#if !ui.offering}{@render children()}{/if}
+  {/if}
+{/if}
+
+<style>
+  .advice {
+    display: contents;
+  }
+</style>

@@ -1,0 +1,132 @@
+<!-- The network in three sentences. -->
+<script lang="ts">
+  import { clock, count, plural } from '../format'
+  import { ui } from '../openPanels.svelte'
+  import { publicationSentence, stateSentences } from './sentences'
+  import { run } from '../run/run.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import Term from './Term.svelte'
+
+  const summary = $derived(run.summary)
+  const kind = $derived({
+    node: run.offers('subscribe') && !summary?.clients ? 'router' : 'node',
+    tree: run.builds('tree'),
+    ring: run.builds('ring'),
+    stabilises: run.protocol?.stabilises ?? true,
+  })
+  const latest = $derived(run.publications.at(-1))
+  const sentences = $derived(
+    summary
+      ? [
+          ...(run.hunting ? [] : stateSentences(summary, kind)),
+          ...(latest && run.offers('publish') ? [publicationSentence(latest, summary.t)] : []),
+        ]
+      : [],
+  )
+  const parts = $derived(
+    !run.hunting && summary?.checked && summary.stopwatch.phase !== 'unjudged' && summary.parts.length > 1
+      ? summary.parts
+      : [],
+  )
+</script>
+
+<ul class="words">
+  {#each sentences as { glyph, text, term, more, verdict }, i (i)}
+    <li class={[verdict && 'verdict']}>
+      <GlyphIcon name={glyph} size={18} />
+      <div>
+        <b>
+          {text}{#if term}{' '}<Term {term} />.{/if}
+        </b>
+        {#if more}<span class="rest">{more}</span>{/if}
+        {#if latest && run.offers('publish') && i === sentences.length - 1}
+          <button class="link" onclick={() => (ui.why = latest.number)}>
+            {latest.done ? 'Its way' : 'Why?'}
+          </button>
+        {/if}
+      </div>
+    </li>
+  {/each}
+</ul>
+{#if parts.length}
+  <ul class="parts" aria-label="Parts of the network">
+    {#each parts.slice(0, 3) as part, p (p)}
+      <li>
+        <GlyphIcon name={part.since === null ? 'bad' : 'ok'} size={12} />
+        <b>{plural(part.size, 'node')}</b>
+        {#if part.since === null}{count(part.wrong)} wrong{:else}correct since {clock(part.since, 1)}{/if}
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  .words {
+    display: grid;
+    gap: 14px;
+  }
+  .words li {
+    display: grid;
+    grid-template-columns: 20px 1fr;
+    gap: 12px;
+    align-items: start;
+  }
+  .words li > :global(svg) {
+    margin-top: 3px;
+  }
+  b {
+    font-weight: 650;
+  }
+  .words b {
+    display: block;
+    font-size: 17px;
+    line-height: 1.28;
+    letter-spacing: -0.01em;
+    text-wrap: balance;
+  }
+  .verdict b {
+    color: var(--verdict);
+  }
+  .rest {
+    display: block;
+    color: var(--ink-2);
+    margin-top: 3px;
+    text-wrap: pretty;
+  }
+  .parts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px 14px;
+    margin-top: 10px;
+    font-size: var(--t0);
+  }
+  .parts li {
+    display: flex;
+    gap: 6px;
+    align-items: center;
+  }
+  @media (max-width: 640px) {
+    .parts {
+      flex: 1 0 100%;
+      margin-top: -8px;
+    }
+  }
+  @media (max-width: 1099px), (max-height: 760px) {
+    .words {
+      gap: 9px;
+    }
+    .words b {
+      font-size: var(--t2);
+    }
+  }
+  @media (max-width: 1099px), (max-height: 499px) {
+    .rest {
+      display: none;
+    }
+  }
+  @media (min-width: 641px) and (max-width: 1099px) and (min-height: 500px) {
+    .words {
+      grid-template-columns: repeat(auto-fit, minmax(200px, 1fr));
+    }
+  }
+</style>

@@ -1,0 +1,194 @@
+<!-- What was published and sent, in figures. -->
+<script lang="ts">
+  import { count, plural } from '../format'
+  import { run } from '../run/run.svelte'
+  import { lossReasons } from '../run/measures/losses'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+
+  const summary = $derived(run.summary)
+  const sent = $derived(Object.entries(run.state?.counts ?? {}))
+  const travel = $derived(run.state?.travel ?? {})
+  const most = $derived(Math.max(1, ...sent.map(([, n]) => n)))
+  const lost = $derived(
+    lossReasons
+      .map(({ reason, glyph, text }) => ({ n: run.state?.dropped[reason] ?? 0, glyph, text }))
+      .filter(({ n }) => n > 0),
+  )
+  const latest = $derived(run.publications.slice(-5).toReversed())
+
+  function hops(delivered: Record<string, { hops: number }>): string {
+    const all = Object.values(delivered).map((d) => d.hops)
+    if (!all.length) return ''
+    const mean = all.reduce((sum, h) => sum + h, 0) / all.length
+    return `, ${mean.toFixed(1)} hops to each`
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+<div class="counts scroll" role="group" aria-label="Messages" tabindex="0">
+  {#if run.offers('publish')}<section>
+      <h2>Publications</h2>
+      {#if latest.length}
+        <ul class="pubs">
+          {#each latest as p (p.number)}
+            {const got = $derived(Object.keys(p.delivered).length)}
+            <li>
+              <button
+                class={['pub', run.shownPublication === p.number && 'on']}
+                aria-pressed={run.shownPublication === p.number}
+                title="Show its path"
+                onclick={() => (run.shownPublication = run.shownPublication === p.number ? null : p.number)}
+              >
+                <GlyphIcon name="pub" size={13} />
+                <b>{p.id}</b>
+                <span class="who">{run.name(p.node)}</span>
+                <span class={['n', p.done && p.duplicates === 0 && 'ok']}>{got} of {p.expected.length}</span>
+                <span class="cost">{plural(p.messages, 'send')}{hops(p.delivered)}</span>
+                {#if p.duplicates}<span class="dup">{plural(p.duplicates, 'duplicate')}</span>{/if}
+              </button>
+            </li>
+          {/each}
+        </ul>
+      {:else}
+        <p class="mute">None yet. Select a node and press <kbd class="kbd">P</kbd>.</p>
+      {/if}
+    </section>{/if}
+
+  <section>
+    <h2>Messages sent</h2>
+    <ul class={['bars', Object.keys(travel).length && 'parts']}>
+      {#if Object.keys(travel).length}
+        <li class="mute">
+          <span></span>
+          <span title="Sent by the protocol">overlay</span>
+          <span title="Hops between routers">underlay</span>
+          <span title="Hops between clients and their routers">access</span>
+        </li>
+      {/if}
+      {#each sent as [name, n] (name)}
+        <li data-testid="sent">
+          <span class="mono">{name}</span>
+          {#if travel[name]}
+            <span class="n">{count(travel[name].overlay)}</span>
+            <span class="n">{count(travel[name].underlay)}</span>
+            <span class="n">{count(travel[name].access)}</span>
+          {:else}
+            <span class="bar"><i style:width="{Math.sqrt(n / most) * 100}%"></i></span>
+            <span class="n">{count(n)}</span>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+    {#if lost.length}
+      <ul class="lost" aria-label="Lost">
+        {#each lost as { n, glyph, text } (text)}
+          <li><GlyphIcon name={glyph} size={13} />{count(n)} {text}</li>
+        {/each}
+      </ul>
+    {/if}
+  </section>
+  {#if summary}
+    <section class="mute">
+      {plural(summary.links, 'link')}{#if run.offers('subscribe')}, {plural(
+          summary.subscribers,
+          'subscriber',
+        )}{/if}
+    </section>
+  {/if}
+</div>
+
+<style>
+  .counts {
+    min-height: 0;
+    padding-bottom: 12px;
+  }
+  h2 {
+    font-weight: 600;
+    margin-bottom: 6px;
+  }
+  .pub {
+    display: grid;
+    grid-template-columns: 16px auto 1fr auto;
+    gap: 7px;
+    align-items: center;
+    width: calc(100% + 12px);
+    margin: 0 -6px;
+    padding: 3px 6px;
+    text-align: left;
+  }
+  .pub:hover,
+  .pub.on {
+    background: var(--pub-soft);
+  }
+  .who {
+    color: var(--ink-2);
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .n {
+    font-weight: 600;
+    text-align: right;
+  }
+  .n.ok {
+    color: var(--legit);
+  }
+  .cost,
+  .dup {
+    grid-column: 2 / -1;
+    color: var(--ink-3);
+    font-size: var(--t0);
+    margin-top: -5px;
+  }
+  .dup {
+    color: var(--verdict);
+  }
+  .bars {
+    display: grid;
+    gap: 3px;
+  }
+  .bars li {
+    display: grid;
+    grid-template-columns: 86px 1fr 72px;
+    gap: 8px;
+    align-items: center;
+  }
+  .parts li {
+    grid-template-columns: 1fr repeat(3, 62px);
+    text-align: right;
+  }
+  .parts .mono {
+    text-align: left;
+  }
+  .bars .mono {
+    color: var(--ink-2);
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .bars .n {
+    font-weight: 400;
+  }
+  .bar {
+    height: 5px;
+    border-radius: 2px;
+    background: var(--sunk);
+  }
+  .bar i {
+    display: block;
+    height: 100%;
+    border-radius: 2px;
+    background: var(--ink-3);
+  }
+  .lost {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 12px;
+    margin-top: 6px;
+    font-size: var(--t0);
+  }
+  .lost li {
+    display: flex;
+    gap: 5px;
+    align-items: center;
+  }
+</style>

@@ -1,0 +1,183 @@
+/** The event log: lines as data, and what they say. */
+import type { Glyph } from '../canvas/glyphs'
+import { plural } from '../format'
+import type { Line, LossLine, Protocol, Publication } from '../wire/messages.gen'
+import { COMMANDS, eventTitle } from '../commands/commands'
+import { lossReasons } from '../run/measures/losses'
+import type { ScenarioEvent } from '../run/scenario'
+
+export interface CommandLine {
+  kind: 'command'
+  t: number
+  /** The node it is about, or -1. */
+  node: number
+  event: ScenarioEvent
+}
+
+export type LogLine = Line | CommandLine
+
+/** Single messages are many, and must not push out what was done and what came of it. */
+const MOST = { news: 400, messages: 300 }
+const MESSAGES: ReadonlySet<LogLine['kind']> = new Set(['send', 'receive', 'loss'])
+const isMessage = (line: LogLine): boolean => MESSAGES.has(line.kind)
+
+/** The commands of a document that took effect by `until`, as lines. What was published has a line of its own. */
+export function commandLines(
+  events: readonly ScenarioEvent[],
+  until: number,
+  names: { indexOf(id: string): number },
+): CommandLine[] {
+  return events
+    .filter((event) => (event.t ?? 0) <= until && event.do !== 'publish')
+    .map((event) => ({
+      kind: 'command',
+      t: event.t ?? 0,
+      node: names.indexOf(event.node ?? event.id ?? ''),
+      event,
+    }))
+}
+
+/** The log with these lines added, by time. */
+export function withLines(log: readonly LogLine[], fresh: readonly LogLine[]): LogLine[] {
+  const all = [...log, ...fresh.toSorted((a, b) => a.t - b.t)]
+  const kept = new Set([
+    ...all.filter(isMessage).slice(-MOST.messages),
+    ...all.filter((line) => !isMessage(line)).slice(-MOST.news),
+  ])
+  return all.filter((line) => kept.has(line))
+}
+
+/** It arrived, but the node has no use for it. */
+const isIgnored = (line: LossLine): boolean => lossReasons[line.reason]?.reason === 'filtered'
+
+/** What lines call nodes and layers. */
+export interface Names {
+  name(id: string): string
+  readonly world: { readonly names: readonly string[] }
+  readonly protocol: Protocol | null
+}
+
+export function textOf(line: LogLine, names: Names): string {
+  const node = (v: number): string => names.world.names[v] ?? ''
+  switch (line.kind) {
+    case 'command':
+      return eventTitle(line.event, (id) => names.name(id))
+    case 'send': {
+      const to = line.to >= 0 ? node(line.to) : line.over ? `its ${line.over} neighbours` : 'all neighbours'
+      const fields = Object.entries(line.fields).map(([name, value]) => `${name.replace('_', ' ')} ${value}`)
+      return `${line.message} to ${to}${fields.length ? `: ${fields.join(', ')}` : ''}`
+    }
+    case 'receive':
+      return `${line.message} from ${node(line.sender)}`
+    case 'loss':
+      return `${line.message} from ${node(line.sender)} to ${node(line.node)}: ${lossReasons[line.reason]?.text}`
+    case 'delivery':
+      return `${node(line.node)} gets ${line.publication}`
+    case 'layer': {
+      const title = names.protocol?.layers.find(({ name }) => name === line.layer)?.title ?? line.layer
+      if (line.wrong) return `${title}: ${plural(line.wrong, 'variable')} wrong`
+      return `${title}: all correct${line.seconds === null ? '' : ` after ${line.seconds.toFixed(1)} s`}`
+    }
+    case 'publication':
+      return `${node(line.node)} publishes ${line.publication} on ${line.channel} for ${plural(line.expected, 'node')}`
+    case 'completion': {
+      const twice = line.duplicates ? `, ${plural(line.duplicates, 'duplicate')}` : ''
+      const cost = `${plural(line.messages, 'message')}${twice}`
+      return `${line.publication} has reached all ${line.expected} after ${line.seconds.toFixed(2)} s, ${cost}`
+    }
+  }
+}
+
+/** Lines that belong together, under the one that sums them up. */
+export interface Entry {
+  key: string
+  line: LogLine
+  /** Instead of the line's own text. */
+  text?: string
+  cost?: string
+  lines: LogLine[]
+}
+
+/** More commands than this about one channel in a row are one entry. */
+const MANY = 3
+
+/** Folds the log, oldest first: a publication with its deliveries, and subscriptions in a row. */
+export function folded(lines: readonly LogLine[], publications: readonly Publication[]): Entry[] {
+  const entries: Entry[] = []
+  const byPublication = new Map<string, Entry>()
+  lines.forEach((line, i) => {
+    const before = entries.at(-1)
+    if ('publication' in line) {
+      let entry = byPublication.get(line.publication)
+      if (!entry) {
+        const known = publications.find(({ id }) => id === line.publication)
+        entry = { key: line.publication, line, lines: [], ...(known && outcome(known)) }
+        byPublication.set(line.publication, entry)
+        entries.push(entry)
+      }
+      entry.lines.push(line)
+    } else if (line.kind === 'command' && isLike(before?.line, line)) before?.lines.push(line)
+    else entries.push({ key: `${line.t}/${i}`, line, lines: [line] })
+  })
+  return entries.flatMap((entry) =>
+    entry.line.kind === 'command' && entry.lines.length <= MANY
+      ? entry.lines.map((line, i) => ({ key: `${entry.key}/${i}`, line, lines: [line] }))
+      : [entry],
+  )
+}
+
+const isLike = (a: LogLine | undefined, b: CommandLine): boolean =>
+  a?.kind === 'command' &&
+  a.event.do === b.event.do &&
+  b.event.channel !== undefined &&
+  a.event.channel === b.event.channel
+
+/** "p5 reached 12 of 14", "38 sends". */
+function outcome(p: Publication): Pick<Entry, 'text' | 'cost'> {
+  return {
+    text: `${p.id} reached ${Object.keys(p.delivered).length} of ${p.expected.length}`,
+    cost: plural(p.messages, 'send'),
+  }
+}
+
+export type Group = 'actions' | 'publications' | 'subscriptions' | 'losses' | 'layers' | 'structure'
+
+/** What a line is about, for the log's filter. */
+export function groupOf(line: LogLine, protocol: Protocol | null): Group {
+  switch (line.kind) {
+    case 'command':
+      return 'actions'
+    case 'loss':
+      return isIgnored(line) ? 'structure' : 'losses'
+    case 'layer':
+      return 'layers'
+    case 'send':
+    case 'receive': {
+      const shape = protocol?.messages.find(({ name }) => name === line.message)?.shape
+      return shape === 'publication'
+        ? 'publications'
+        : shape === 'subscription'
+          ? 'subscriptions'
+          : 'structure'
+    }
+    default:
+      return 'publications'
+  }
+}
+
+export function symbolOf(line: LogLine, protocol: Protocol | null): Glyph {
+  switch (line.kind) {
+    case 'command':
+      return COMMANDS[line.event.do].symbol
+    case 'loss':
+      return isIgnored(line) ? 'structure' : (lossReasons[line.reason]?.glyph ?? 'loss')
+    case 'layer':
+      return line.wrong ? 'bad' : 'ok'
+    case 'delivery':
+      return 'delivered'
+    default: {
+      const group = groupOf(line, protocol)
+      return group === 'publications' ? 'pub' : group === 'subscriptions' ? 'sub' : 'structure'
+    }
+  }
+}

@@ -1,0 +1,190 @@
+<!-- The other ways that the run has gone, below the overview: each leaves it where the two part. -->
+<script lang="ts">
+  import { momentText, plural } from '../format'
+  import { notices } from '../notices.svelte'
+  import { asEvent } from '../run/scenario'
+  import { eventTitle } from '../commands/commands'
+  import { run } from '../run/run.svelte'
+  import type { Branch, Difference } from '../wire/messages.gen'
+  import Popover from '../ui/Popover.svelte'
+
+  /** The overview's width in px, and the virtual seconds that it shows. */
+  let { overview }: { overview: { width: number; seconds: number } } = $props()
+  const width = $derived(overview.width)
+  const x = (t: number): number => (t / overview.seconds) * width
+
+  const ROW = 25
+  const MOST = 3
+  const shown = $derived(run.branches.others.slice(-MOST))
+
+  const titles = ({ events }: Difference): string[] =>
+    events.map((event) => eventTitle(asEvent(event), (id) => run.name(id)))
+
+  /** What a branch is called until somebody names it. */
+  function nameOf({ name, only_there, only_here, leaves }: Branch): string {
+    if (name) return name
+    const [there] = titles(only_there)
+    if (there) return there
+    const [here] = titles(only_here)
+    return here ? `Without “${here}”` : `As it went on from ${momentText(leaves)}`
+  }
+
+  function inWords(difference: Difference): string {
+    const more = difference.more ? `, and ${plural(difference.more, 'more command')}` : ''
+    return titles(difference).join(', ') + more || 'nothing'
+  }
+
+  const reached = ({ expected, reached: got }: Branch): string => (expected ? `${got} of ${expected}` : '')
+
+  async function switchTo(branch: Branch): Promise<void> {
+    const outcome = await run.switchTo(branch.id)
+    if (!outcome.ok) notices.showError('The run stays on this branch', outcome.problem)
+  }
+</script>
+
+{#if shown.length}
+  <ul class="branches" aria-label="Branches" style:height="{shown.length * ROW}px">
+    {#each shown as branch, row (branch.id)}
+      {const from = $derived(Math.min(x(branch.leaves), width - 20))}
+      {const to = $derived(Math.min(width - 4, Math.max(from + 16, x(branch.t))))}
+      {const y = $derived(row * ROW + 12)}
+      {const after = $derived(from < 260)}
+      <li>
+        <svg width={width + 6} height={shown.length * ROW + 12} aria-hidden="true">
+          <path d="M{from} 2C{from + 8} 2 {from + 4} {y + 10} {from + 14} {y + 10}H{to}" />
+          <circle cx={from} cy="2" r="3.5" />
+          <circle class="end" cx={to} cy={y + 10} r="3.5" />
+        </svg>
+        <div
+          class="name"
+          style:top="{y - 12}px"
+          style:left={after ? `${to + 10}px` : undefined}
+          style:right={after ? undefined : `${width - from + 4}px`}
+        >
+          <Popover
+            label="Branch {nameOf(branch)}"
+            side="above"
+            width={330}
+            align={after ? 'left' : 'right'}
+            buttonClass="branch"
+          >
+            {#snippet button()}<span class="text">{nameOf(branch)}</span>{#if reached(branch)}: {reached(
+                  branch,
+                )}{/if}{/snippet}
+            <div class="compare">
+              {#if run.owner}
+                <label class="field">
+                  <span class="label">Name</span><input
+                    class="input"
+                    maxlength="60"
+                    value={branch.name}
+                    placeholder={nameOf(branch)}
+                    onchange={(e) => run.rename(branch.id, e.currentTarget.value)}
+                  />
+                </label>
+              {/if}
+              <dl>
+                <dt>Parts at</dt>
+                <dd>{momentText(branch.leaves)}, and goes to {momentText(branch.t)}</dd>
+                <dt>Only there</dt>
+                <dd>{inWords(branch.only_there)}</dd>
+                <dt>Only here</dt>
+                <dd>{inWords(branch.only_here)}</dd>
+                {#if branch.expected}
+                  <dt>Its last message</dt>
+                  <dd>reached {reached(branch)}</dd>
+                {/if}
+              </dl>
+              {#if run.owner}
+                <div class="row">
+                  <button class="solid" onclick={() => void switchTo(branch)}>Go on with this branch</button>
+                  <button class="ghost" onclick={() => run.deleteBranch(branch.id)}>Delete</button>
+                </div>
+              {/if}
+            </div>
+          </Popover>
+        </div>
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  .branches {
+    position: relative;
+    margin: 0 var(--s4) 0 calc(20px + var(--label)); /* as the lanes */
+  }
+  svg {
+    position: absolute;
+    left: 0;
+    top: -12px;
+    overflow: visible;
+    pointer-events: none;
+  }
+  path {
+    fill: none;
+    stroke: var(--run-b);
+    stroke-width: 2;
+    stroke-dasharray: 6 4;
+  }
+  circle {
+    fill: var(--panel);
+    stroke: var(--run-b);
+    stroke-width: 2;
+  }
+  .end {
+    fill: var(--run-b);
+  }
+  .name {
+    position: absolute;
+    height: 24px;
+  }
+  .name :global(.branch) {
+    display: flex;
+    align-items: center;
+    height: 24px;
+    padding: 0 4px;
+    color: var(--run-b);
+    font-weight: 600;
+    font-size: var(--t0);
+    white-space: nowrap;
+  }
+  .name :global(.branch:hover) {
+    text-decoration: underline;
+  }
+  .text {
+    max-width: 240px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .compare {
+    display: grid;
+    gap: 12px;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: 4px 12px;
+  }
+  dt {
+    color: var(--ink-3);
+  }
+  dd {
+    margin: 0;
+  }
+  @media (max-width: 640px) {
+    .branches {
+      margin: 0 14px;
+    }
+    svg {
+      display: none;
+    }
+    .name {
+      left: 0 !important;
+      right: 0 !important;
+    }
+    .compare button {
+      height: 44px;
+    }
+  }
+</style>

@@ -1,0 +1,428 @@
+<!-- The playback buttons, and events and layers on one time axis. -->
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { SPEEDS, redo, undo, undoes, untilText } from './timeActions'
+  import { TimelineView } from '../canvas/timeline'
+  import type { TimelineGeometry } from '../canvas/types'
+  import { durationText, clock, count, plural, percentOf, times } from '../format'
+  import { onTick } from '../animationLoop'
+  import { exposeTimes } from '../hook'
+  import { media } from '../media.svelte'
+  import { ui } from '../openPanels.svelte'
+  import type { Mark } from '../run/model'
+  import { run } from '../run/run.svelte'
+  import { theme } from '../theme.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Branches from './Branches.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import JumpMenu from './JumpMenu.svelte'
+  import PastStrip from './PastStrip.svelte'
+
+  const UNDO = {
+    command: 'Back to the moment before the latest action (U)',
+    run: 'Back to the run before this one (U)',
+    nothing: 'Nothing to undo',
+  }
+
+  let host = $state.raw<HTMLElement>()
+  let face = $state.raw<HTMLElement>()
+  let view = $state.raw<TimelineView>()
+  let following = $state(true)
+  let geometry = $state.raw<TimelineGeometry>()
+  /** The scale of the overview. */
+  let overview = $state.raw({ width: 0, seconds: 1 })
+
+  const laneHeight = $derived(media.phone ? 25 : media.low ? 22 : 26)
+  const playing = $derived(run.state?.playing ?? false)
+  const ended = $derived(run.state?.ended ?? false)
+  const disabled = $derived(!run.owner || !run.live || run.state === null)
+  const why = $derived(
+    !run.welcomed
+      ? 'Not connected yet'
+      : !run.owner
+        ? 'Only the person who started this run can do that'
+        : !run.live
+          ? 'The server does not answer'
+          : 'This run has reached its longest time',
+  )
+  const slow = $derived(
+    run.state !== null &&
+      run.state.playing &&
+      run.state.achieved > 0 &&
+      run.state.achieved < run.state.speed * 0.8 &&
+      run.state.replaying === null,
+  )
+  const layers = $derived(run.lanes?.labels() ?? run.summary?.layers ?? [])
+  const delivers = $derived(run.offers('publish') && !run.lanes)
+  // While a network starts, commands are no faults to recover from.
+  const recovery = $derived(run.summary?.stopwatch.start && !run.lanes ? run.state?.recovery : null)
+
+  // Another height or number of lanes needs a new timeline.
+  $effect(() => {
+    if (!host) return
+    const { lanes } = run
+    const made = new TimelineView(host, {
+      laneHeight,
+      phone: media.phone,
+      delivery: delivers,
+      onMark: (mark) => {
+        if (mark.symbol === 'pub') ui.why = run.deliveryRatio.numberAt(mark.t)
+        if (ui.why !== null) return
+        if (mark.node >= 0) run.select({ node: mark.node })
+        if (run.owner) run.seek(mark.t)
+      },
+      onSeek: run.owner ? (t) => run.seek(t) : undefined,
+      onWindow: (_from, _to, follows) => (following = follows),
+      onOverview: (width, seconds) => (overview = { width, seconds }),
+    })
+    const stopViewing = run.addViewer({
+      history: () => {
+        made.setCurves(lanes?.curves ?? run.model.curves)
+        made.setDelivery(run.deliveryRatio)
+        geometry = made.geometry()
+      },
+      marks: () => made.setMarks(marks()),
+    })
+    geometry = made.geometry()
+    const stopTicking = onTick((now) => made.frame(now))
+    view = made
+    const { left } = host.getBoundingClientRect()
+    const stopExposing = exposeTimes((t) => left + made.xOf(t))
+    return () => {
+      stopExposing()
+      stopTicking()
+      stopViewing()
+      made.destroy()
+      view = undefined
+    }
+  })
+
+  /** What was done, and where compared runs first differ. */
+  const marks = (): Mark[] =>
+    run.difference ? [...run.marks, run.difference].toSorted((a, b) => a.t - b.t) : run.marks
+  $effect(() => view?.setMarks(marks()))
+  $effect(() => view?.setPresent(run.state?.present ?? null))
+  /** Branches may have gone further than this one. */
+  $effect(() => view?.setFurthest(Math.max(0, ...run.branches.others.map((branch) => branch.t))))
+
+  $effect(() => {
+    void theme.name
+    view?.setTheme()
+  })
+
+  onMount(() =>
+    onTick((now) => {
+      const text = clock(now)
+      if (face && face.textContent !== text) face.textContent = text
+    }),
+  )
+
+  /** How long a layer took to recover from the latest fault; if the fault did not reach it: since when it is correct. */
+  function took(layer: number, since: number): string {
+    const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
+    if (!seconds || typeof rounds !== 'number') return `${media.narrow ? '' : 'since '}${clock(since, 0)}`
+    if (media.narrow) return durationText(seconds)
+    return `${durationText(seconds)}, ${plural(rounds, 'round')}`
+  }
+
+  function wellSince(layer: number, since: number): string {
+    const seconds = recovery?.seconds[layer]
+    if (!recovery || !seconds) return `All correct since ${clock(since, 1)}`
+    const cause = recovery.t > 0 ? `the latest fault, at ${clock(recovery.t, 1)}` : 'the start'
+    return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}`
+  }
+
+  /** The offered speed that is nearest to the present one. */
+  const near = $derived(
+    SPEEDS.toSorted((a, b) => Math.abs(Math.log(a / speed)) - Math.abs(Math.log(b / speed)))[0] ?? 1,
+  )
+  const speed = $derived(run.state?.speed ?? 1)
+</script>
+
+<footer class="timeline" aria-label="Time line">
+  {#if run.looksBack}
+    <PastStrip />
+  {:else}
+    <div class="transport" role="toolbar" aria-label="Time">
+      <span class="now" bind:this={face} data-testid="clock">00:00.000</span>
+      <button
+        class="ghost"
+        aria-label="10 s back"
+        title={disabled ? why : 'Look at the past: 10 seconds back (J)'}
+        {disabled}
+        onclick={() => run.skip(-10)}
+      >
+        <Icon name="back" />10 s
+      </button>
+      <button
+        class="play"
+        aria-label={playing ? 'Pause' : 'Play'}
+        title={disabled || ended ? why : playing ? 'Pause (Space)' : 'Play (Space)'}
+        disabled={disabled || ended}
+        onclick={() => run.toggle()}
+      >
+        <Icon name={playing ? 'pause' : 'play'} />
+      </button>
+      <label class="quiet speed" title={disabled ? why : 'Simulated seconds per second'}>
+        <span class="aloud">Speed</span>
+        <select value={near} {disabled} onchange={(e) => run.speed(Number(e.currentTarget.value))}>
+          {#each SPEEDS as value (value)}<option {value}>{times(value)}</option>{/each}
+        </select>
+        <Icon name="chevron" small />
+      </label>
+      {#if slow}
+        <span class="help desk" title="This network is too large for the chosen speed">
+          reaches {times(run.state?.achieved ?? 0)}
+        </span>
+      {/if}
+      {#if !disabled}<span class="desk"><JumpMenu /></span>{/if}
+      {#if run.state?.until && (playing || run.state.until.what !== 'time')}
+        <span class="help" role="status">
+          {playing ? 'Plays until' : 'Paused:'}
+          {untilText(run.state.until)}
+        </span>
+      {/if}
+      <span class="sep desk"></span>
+      <button
+        class="ghost desk"
+        disabled={disabled || undoes() === null}
+        title={disabled ? why : UNDO[undoes() ?? 'nothing']}
+        onclick={() => void undo()}
+      >
+        <Icon name="undo" />Undo
+      </button>
+      {#if run.state?.redoable}
+        <button
+          class="ghost desk"
+          {disabled}
+          title="Back to where you undid it (Shift U)"
+          onclick={() => void redo()}
+        >
+          <Icon name="redo" />Redo
+        </button>
+      {/if}
+      <span class="grow"></span>
+      {#if !following}
+        <button class="ghost" onclick={() => view?.follow()}>Follow the run</button>
+      {/if}
+      {#if run.state}
+        <span class="mute facts desk">
+          {plural(run.state.events, 'event')}{#if run.state.viewers > 1}, {plural(
+              run.state.viewers,
+              'viewer',
+            )}{/if}{#if run.owner && run.state.followers}, {run.state.followers} follow your map{/if}
+        </span>
+        <span
+          class="mono mute facts wide"
+          title="Digest of all messages so far: the same digest means the same run"
+        >
+          {run.state.digest}
+        </span>
+      {/if}
+    </div>
+  {/if}
+  <div class="lanes" style:height="{geometry?.height ?? 0}px">
+    {#if geometry}
+      {#if geometry.events}
+        <span class="cap" style:top="{geometry.events.top}px" style:height="{geometry.events.height}px">
+          events
+        </span>
+      {/if}
+      <ul aria-label="Layers">
+        {#each layers as layer, i (layer.name)}
+          {const lane = $derived(geometry.layers[i])}
+          {#if lane}
+            <li
+              class={['lab', layer.sign === 'ok' && 'good']}
+              data-layer={layer.name}
+              style:top="{lane.top}px"
+              style:height="{lane.height}px"
+            >
+              <GlyphIcon name={layer.sign} size={15} />
+              <b>{layer.title}</b>
+              {#if layer.wrong > 0}
+                <span class="cnt">{count(layer.wrong)}</span>{#if !media.narrow}<span class="since">
+                    wrong
+                  </span>{/if}
+              {:else if layer.since !== null}
+                <span class="since" title={wellSince(i, layer.since)} data-testid="stabilised">
+                  {took(i, layer.since)}
+                </span>
+              {/if}
+            </li>
+          {/if}
+        {/each}
+      </ul>
+      {#if geometry.delivery}
+        <div
+          class="lab"
+          style:top="{geometry.delivery.top}px"
+          style:height="{geometry.delivery.height}px"
+          title="Share of subscribers that got the publications of the last minute"
+          data-testid="delivery"
+        >
+          <GlyphIcon name="delivered" size={15} />
+          <b>Delivery</b>
+          {#if typeof run.delivery === 'object'}
+            <span class="share">
+              {percentOf(run.delivery.reached, run.delivery.expected)}
+            </span>{#if !media.narrow}<span class="since">of {count(run.delivery.expected)}</span>{/if}
+          {:else}<span class="since">{run.delivery}</span>{/if}
+        </div>
+      {/if}
+      {#if geometry.overview}
+        <span class="cap" style:top="{geometry.overview.top}px" style:height="{geometry.overview.height}px">
+          whole run
+        </span>
+      {/if}
+    {/if}
+    <div class="plot" bind:this={host}></div>
+  </div>
+  {#if view && geometry}<Branches {overview} />{/if}
+</footer>
+
+<style>
+  .timeline {
+    background: var(--panel);
+    border-top: 1px solid var(--line);
+    position: relative;
+    z-index: 4;
+    /* A canvas keeps its old width until its next frame. */
+    overflow-x: clip;
+  }
+  .transport {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    height: 48px;
+    padding: 0 var(--s4);
+  }
+  .now {
+    font-size: var(--t3);
+    font-weight: 650;
+    letter-spacing: -0.01em;
+    min-width: 104px;
+    margin-right: 6px;
+  }
+  .play {
+    width: 36px;
+    height: 36px;
+    border-radius: 50%;
+    background: var(--ink);
+    color: var(--paper);
+    display: grid;
+    place-items: center;
+    margin: 0 4px;
+    flex: none;
+  }
+  .play:hover:enabled {
+    background: var(--ink-2);
+  }
+  .play:disabled {
+    background: var(--line-2);
+    color: var(--panel);
+  }
+  .speed {
+    height: 34px;
+    border-radius: var(--r1);
+    color: var(--ink-2);
+    font-weight: 500;
+  }
+  .speed:hover {
+    background: var(--sunk);
+  }
+  .facts {
+    white-space: nowrap;
+    margin-left: 12px;
+    font-size: var(--t0);
+  }
+  .lanes {
+    position: relative;
+    margin: 0 var(--s4) 8px 20px;
+  }
+  .cap,
+  .lab {
+    position: absolute;
+    left: 0;
+    width: var(--label);
+    padding-right: 14px;
+    display: flex;
+    align-items: center;
+    white-space: nowrap;
+  }
+  .cap {
+    justify-content: flex-end;
+    font-size: var(--t0);
+    color: var(--ink-3);
+    font-weight: 500;
+  }
+  .lab {
+    display: grid;
+    grid-template-columns: 20px 1fr auto auto;
+    gap: 6px;
+  }
+  .lab b {
+    font-weight: 550;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .cnt {
+    font-weight: 650;
+    color: var(--wrong-ink);
+  }
+  .share {
+    font-weight: 650;
+    color: var(--pub);
+  }
+  .since {
+    white-space: nowrap;
+    color: var(--ink-3);
+    font-size: var(--t0);
+  }
+  .good .since {
+    color: var(--legit);
+  }
+  .plot {
+    position: absolute;
+    left: var(--label);
+    right: 0;
+    top: 0;
+    bottom: 0;
+  }
+  @media (max-width: 1320px) {
+    .transport {
+      height: 44px;
+    }
+    .wide {
+      display: none;
+    }
+  }
+  @media (max-width: 640px) {
+    .transport {
+      height: 56px;
+      padding: 0 12px;
+    }
+    .play {
+      width: 44px;
+      height: 44px;
+    }
+    .now {
+      margin-left: auto;
+      margin-right: 0;
+      order: 9;
+      min-width: 0;
+    }
+    .desk,
+    .grow {
+      display: none;
+    }
+    .lanes {
+      margin: 0 16px 6px 14px;
+    }
+    .lab {
+      grid-template-columns: 18px 1fr auto;
+      gap: 4px;
+      padding-right: 8px;
+    }
+  }
+</style>

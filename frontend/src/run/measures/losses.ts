@@ -1,0 +1,20 @@
+/** Why messages were lost, as the page says it: "208 sent to a failed node". */
+import { LOSSES } from '../../canvas/glyphs'
+import type { Loss } from '../../canvas/glyphs'
+import { DROP_REASONS } from '../../wire/messages.gen'
+
+type Reason = (typeof DROP_REASONS)[number]
+
+const TEXT: Record<Reason, string> = {
+  loss: 'lost by chance',
+  'dead-link': 'sent over a failed link',
+  'dead-node': 'sent to a failed node',
+  filtered: 'overheard and ignored',
+  fading: 'too weak to be heard',
+  collision: 'lost in a collision',
+  busy: 'given up: channel busy',
+}
+
+export const lossReasons: readonly { reason: Reason; glyph: Loss; text: string }[] = DROP_REASONS.map(
+  (reason, k) => ({ reason, glyph: LOSSES[k] ?? 'loss', text: TEXT[reason] }),
+)

@@ -1,0 +1,123 @@
+/**
+ * Measures how long starting or healing takes.
+ *
+ * Gets commands and samples in the order of time. It starts with a command that causes something wrong, and stops
+ * when nothing is wrong. If something turns wrong again soon after, it continues from the same start: a fault may
+ * reach the layers one after the other.
+ *
+ * While nodes move, what is right changes all the time: then it measures nothing, until everybody stands still.
+ */
+import type { Effect } from '../../commands/commands'
+
+export interface Cause {
+  t: number
+  /** End of a command that lasts, such as a storm. */
+  end?: number | undefined
+  subject: string
+  past: string
+  effect: Effect
+  /** Everybody who moves walks on (true), or stops (false). */
+  moves?: boolean | undefined
+}
+
+export interface Reading {
+  /** unjudged: nodes move, or no layer of the protocol is judged. */
+  phase: 'growing' | 'healing' | 'legitimate' | 'unjudged'
+  /** The command that caused it; null: the start of the run, or not known. */
+  cause: Cause | null
+  /** Further causes since. */
+  more: number
+  start: number
+  /** When nothing was wrong any more; null: not yet. */
+  stop: number | null
+}
+
+/** How long one fault can go on to cause errors, virtual s. */
+const EFFECT_S = 10
+/** A command without a duration causes errors within this time or never, virtual s. */
+const PROMPT_S = 1
+
+export class Stopwatch {
+  private reading: Reading = { phase: 'growing', cause: null, more: 0, start: 0, stop: null }
+  /** Commands since it stopped, which may yet cause errors. */
+  private recentCauses: Cause[] = []
+
+  /** Since when everybody stands who would move on; null: nobody was stopped. */
+  private stoppedAt: number | null = null
+
+  /**
+   * `movesUntil`: when nodes have arrived that move from the start; Infinity: never.
+   * `judged`: whether samples say if anything is wrong.
+   */
+  constructor(
+    private movesUntil = 0,
+    private readonly judged = true,
+  ) {
+    if (movesUntil > 0 || !judged) this.reading = { ...this.reading, phase: 'unjudged' }
+  }
+
+  read(): Readonly<Reading> {
+    return this.reading
+  }
+
+  /** Adds a command. Commands at time 0 belong to the start. */
+  cause(cause: Cause): void {
+    if (!this.judged) return
+    if (cause.moves === true && this.stoppedAt !== null) return this.walkOn(cause)
+    if (this.reading.phase === 'unjudged') {
+      if (cause.moves === false) this.stop(cause)
+      return
+    }
+    // Publishing changes no variable, so it causes no errors.
+    if (cause.t <= 0 || cause.effect === 'none') return
+    const { reading } = this
+    if (reading.stop !== null) {
+      this.recentCauses.push(cause)
+      if (this.recentCauses.length > 64) this.recentCauses.shift()
+    } else if (reading.phase === 'healing') this.reading = { ...reading, more: reading.more + 1 }
+    else if (cause.effect === 'fault')
+      this.reading = { phase: 'healing', cause, more: 0, start: cause.t, stop: null }
+  }
+
+  private stop(cause: Cause): void {
+    this.reading = { phase: 'healing', cause, more: 0, start: cause.t, stop: null }
+    this.stoppedAt = cause.t
+  }
+
+  private walkOn(cause: Cause): void {
+    this.reading = { phase: 'unjudged', cause, more: 0, start: cause.t, stop: null }
+    this.movesUntil += cause.t - (this.stoppedAt ?? cause.t)
+    this.stoppedAt = null
+    this.recentCauses = []
+  }
+
+  /** Whether anything was wrong at t. */
+  sample(t: number, wrong: boolean): void {
+    if (this.reading.phase === 'unjudged') {
+      if (!this.judged || t < this.movesUntil) return
+      this.stop({ t: this.movesUntil, subject: 'everybody', past: 'arrived', effect: 'change' })
+      this.stoppedAt = null
+    }
+    const { reading, recentCauses } = this
+    if (wrong && reading.stop !== null) {
+      const recent = recentCauses.filter((cause) => t - cause.t < PROMPT_S)
+      const [cause, ...rest] = recent.length ? recent : recentCauses
+      if (cause) {
+        // A command that lasts may cause errors late: then count from the first error.
+        const start = t - cause.t < EFFECT_S ? cause.t : t
+        this.reading = { phase: 'healing', cause, more: rest.length, start, stop: null }
+      } else if (t - reading.stop < EFFECT_S)
+        this.reading = { ...reading, phase: reading.start ? 'healing' : 'growing', stop: null }
+      else this.reading = { phase: 'healing', cause: null, more: 0, start: t, stop: null }
+      this.recentCauses = []
+    } else if (!wrong && reading.stop === null) {
+      this.reading = { ...reading, phase: 'legitimate', stop: t }
+      this.recentCauses = []
+    } else if (!wrong && recentCauses.length) {
+      // Drop commands that have caused nothing in time.
+      this.recentCauses = recentCauses.filter(({ t: began, end }) =>
+        end === undefined ? t - began < PROMPT_S : t - end < EFFECT_S,
+      )
+    }
+  }
+}

@@ -1,0 +1,141 @@
+/** Summarises the model for the panels. */
+import type { Model } from '../../wire/frames'
+import { FLAG, LINK } from '../model'
+import type { Curves } from '../model'
+import type { Reading } from './stopwatch'
+
+export interface Part {
+  size: number
+  wrong: number
+  /** Since when nothing in this part is wrong; null: something is. */
+  since: number | null
+}
+
+/** Wrong variables of a layer, and since when there are none. */
+export interface LayerState {
+  wrong: number
+  since: number | null
+}
+
+/** Updated at most ten times a second. */
+export interface Summary {
+  t: number
+  alive: number
+  /** Living nodes that agree on the root with most of their part. */
+  joined: number
+  subscribers: number
+  /** Living nodes that are attached to a router or need a broker. */
+  clients: number
+  /** Links, failed or not, whose ends are in reach. */
+  links: number
+  wrong: number
+  /** Of these, the nodes whose neighbourhood or tree is wrong. */
+  lost: number
+  /** Working nodes that have learned since the latest fault what they lacked, and those that still lack it. */
+  learned: number
+  learning: number
+  /** Whether the layers have been checked yet. */
+  checked: boolean
+  layers: ({
+    name: string
+    title: string
+    /** Ticked only when all layers below are right, too. */
+    sign: 'ok' | 'bad' | 'learning' | 'unchecked'
+  } & LayerState)[]
+  /** Connected parts, largest first. */
+  parts: Part[]
+  ringLength: number
+  stopwatch: Reading
+  /** Rises with every change of the nodes' state. */
+  version: number
+}
+
+/**
+ * Summarises the model. Updates `since`: for each part, since when nothing in it is wrong. `layers`: if not as of the
+ * latest sample.
+ */
+export function summarise(
+  { state, curves, world }: Model,
+  declared: readonly { name: string; title: string }[],
+  since: (number | null)[],
+  stopwatch: Reading,
+  layers: readonly LayerState[] = latest(curves),
+): Summary {
+  const parts: Part[] = []
+  const roots: Map<number, number>[] = []
+  let [alive, wrong, lost, learned, learning, subscribers, clients, ringLength] = [0, 0, 0, 0, 0, 0, 0, 0]
+  const { healing } = state
+  for (let v = 0; v < world.n; v++) {
+    const flags = state.flags[v] ?? 0
+    if (!(flags & FLAG.alive)) continue
+    alive++
+    if (flags & FLAG.subscriber) subscribers++
+    if (state.home[v] !== v || state.broker[v] !== v) clients++
+    if (flags & FLAG.root && (state.part[v] ?? -1) <= 0) ringLength = state.ringLength[v] ?? 0
+    const is = flags & FLAG.anyWrong ? 1 : 0
+    wrong += is
+    if (flags & healing.place) lost++
+    else if (flags & healing.learned) learning++
+    else if ((healing.learnedAt[v] ?? -1) >= 0) learned++
+    const part = (parts[partOf(state.part[v])] ??= { size: 0, wrong: 0, since: null })
+    part.size++
+    const under = (roots[partOf(state.part[v])] ??= new Map<number, number>())
+    const root = state.root[v] ?? -1
+    under.set(root, (under.get(root) ?? 0) + 1)
+    part.wrong += is
+  }
+  // Who joins late, or looks at the past, has not seen it happen.
+  const healed = layers.map((layer) => layer.since ?? Infinity)
+  const rightSince = healed.length ? Math.min(state.t, Math.max(...healed)) : state.t
+  for (let p = 0; p < parts.length; p++) {
+    const part = (parts[p] ??= { size: 0, wrong: 0, since: null })
+    part.since = since[p] = part.wrong ? null : (since[p] ?? rightSince)
+  }
+  since.length = parts.length
+  const joined = roots.reduce((sum, under) => sum + agreeing(under, world.root), 0)
+  const wrongIn = (layer: number): number => layers[layer]?.wrong ?? 0
+  const titles = new Map(declared.map(({ name, title }) => [name, title]))
+  return {
+    t: state.t,
+    alive,
+    joined,
+    subscribers,
+    clients,
+    links: state.link.reduce((links, byte) => links + (byte & LINK.away ? 0 : 1), 0),
+    wrong,
+    lost,
+    learned,
+    learning,
+    checked: curves.size > 0,
+    layers: curves.layers.map((name, layer) => ({
+      name,
+      title: titles.get(name) ?? name,
+      wrong: wrongIn(layer),
+      since: layers[layer]?.since ?? null,
+      sign:
+        wrongIn(layer) > 0
+          ? healing.place & FLAG.wrong(layer)
+            ? 'bad'
+            : 'learning'
+          : curves.size === 0 || curves.layers.some((_, below) => below < layer && wrongIn(below) > 0)
+            ? 'unchecked'
+            : 'ok',
+    })),
+    parts,
+    ringLength,
+    stopwatch,
+    version: state.version,
+  }
+}
+
+const latest = ({ layers, wrong, since, size }: Curves): LayerState[] =>
+  layers.map((_, layer) => ({ wrong: wrong[layer]?.[size - 1] ?? 0, since: since[layer] ?? null }))
+
+/** Failed nodes have no part; where the protocol has no such column, all are in the first. */
+const partOf = (part: number | undefined): number => Math.max(0, part ?? 0)
+
+/** How many nodes of a part agree on its root: the designated one if it is there, else the most common. */
+function agreeing(under: ReadonlyMap<number, number>, dedicated: number): number {
+  const most = under.get(dedicated) ?? Math.max(0, ...under.values())
+  return most > 1 || under.size === 1 ? most : 0
+}

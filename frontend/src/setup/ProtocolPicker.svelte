@@ -1,0 +1,210 @@
+<!-- The form for the protocol and its parameters, built from their declaration. -->
+<script lang="ts">
+  import { api, asProblem } from '../wire/api'
+  import { debounce } from '../debounce'
+  import { plural, capitalise, warningText } from '../format'
+  import { SEED, checkNumber } from '../numberRange'
+
+  import { run } from '../run/run.svelte'
+
+  import type { Caution, Param, Problem, Protocol } from '../wire/messages.gen'
+  import Warning from '../ui/Warning.svelte'
+  import StartRun from './StartRun.svelte'
+  import NumberField from '../ui/NumberField.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import { submit } from '../forms'
+
+  let chosen = $state.raw<Protocol | null>(run.protocol)
+  /** Parameters changed in this form. */
+  let draft = $state<Record<string, unknown>>({})
+
+  let seed = $state<number | null>(run.scenario?.seed ?? 1)
+  let startRun = $state.raw<ReturnType<typeof StartRun>>()
+
+  const same = $derived(chosen?.name === run.protocol?.name)
+  const currentParams = $derived(same ? (run.scenario?.protocol.params ?? {}) : {})
+  const value = (p: Param): unknown => draft[p.name] ?? currentParams[p.name] ?? p.default
+  const integer = (p: Param): boolean => p.kind === 'int'
+  const bounds = (p: Param): { lo: number; hi: number } => ({ lo: p.lo, hi: p.hi })
+  const numeric = (p: Param): boolean => p.kind === 'int' || p.kind === 'float'
+
+  const invalid = $derived(
+    checkNumber(SEED, seed) !== null ||
+      (chosen?.params ?? []).some(
+        (p) => numeric(p) && checkNumber({ ...bounds(p), integer: integer(p) }, value(p) as number) !== null,
+      ),
+  )
+  const layers = $derived(
+    new Map<string, string>([
+      ['', ''],
+      ...(chosen?.layers ?? []).map((l): [string, string] => [l.name, l.title]),
+    ]),
+  )
+  const groups = $derived(
+    [...layers].map(([layer, title]) => ({
+      title,
+      params: (chosen?.params ?? []).filter((p) => p.layer === layer),
+    })),
+  )
+
+  /** Parameters that differ from their defaults. */
+  const params = $derived(
+    Object.fromEntries(
+      (chosen?.params ?? [])
+        .map((p) => [p.name, value(p), p.default] as const)
+        .filter(([, v, initial]) => v !== initial && v !== null && v !== '')
+        .map(([name, v]) => [name, v]),
+    ),
+  )
+
+  /** What the server says about these parameters: warnings, or an error. */
+  let cautions = $state.raw<Caution[]>([])
+  let clash = $state.raw<Problem | null>(null)
+  $effect(() => {
+    const [name, asked] = [chosen?.name, params]
+    if (!name || invalid) return
+    return debounce(async (signal) => {
+      try {
+        const answer = await api.cautions(name, asked)
+        if (!signal.aborted) [cautions, clash] = [answer, null]
+      } catch (error) {
+        if (!signal.aborted) [cautions, clash] = [[], asProblem(error)]
+      }
+    })
+  })
+  const about = (p: Param): Caution[] => cautions.filter((caution) => caution.params[0] === p.name)
+  const clashes = (p: Param): boolean => clash?.path === `protocol.params.${p.name}`
+  const general = $derived(cautions.filter(({ params: [first] }) => first === undefined))
+
+  function set(p: Param, v: unknown): void {
+    draft[p.name] = v
+  }
+
+  function start(): void {
+    if (!chosen || invalid) return
+    const change = { protocol: { name: chosen.name, params }, seed: seed ?? 1 }
+    void startRun?.start(change, { title: `New run with ${chosen.title}`, text: '' })
+  }
+</script>
+
+{#await api.protocols() then protocols}
+  <div class="field which">
+    <label for="protocol">Protocol</label>
+    <select
+      id="protocol"
+      class="input"
+      value={chosen?.name}
+      onchange={(e) => {
+        chosen = protocols.find((p) => p.name === e.currentTarget.value) ?? chosen
+        draft = {}
+      }}
+    >
+      {#each protocols as p (p.name)}<option value={p.name}>{p.title}</option>{/each}
+    </select>
+  </div>
+{:catch error}
+  <ErrorMessage problem={asProblem(error)} />
+{/await}
+
+{#if chosen}
+  <h2 class="heading">{chosen.title}</h2>
+  <p class="about">{chosen.summary}</p>
+  {#if chosen.source}<p class="help">{chosen.source}</p>{/if}
+  <form onsubmit={submit(start)}>
+    {#each groups as group (group.title)}
+      {#if group.params.length}
+        <fieldset>
+          {#if group.title}<legend>{group.title}</legend>{/if}
+          {#each group.params as p (p.name)}
+            {#if numeric(p)}
+              <NumberField
+                id="param-{p.name}"
+                label={p.title}
+                unit={[p.unit, p.symbol].filter(Boolean).join(', ')}
+                {...bounds(p)}
+                integer={integer(p)}
+                help="{p.help} {p.lo} to {p.hi}."
+                bind:value={() => value(p) as number, (v) => set(p, v)}
+              />
+            {:else}
+              <div class="field">
+                <label for="param-{p.name}">{p.title}</label>
+                {#if p.kind === 'choice'}
+                  <select
+                    id="param-{p.name}"
+                    class="input"
+                    value={String(value(p))}
+                    onchange={(e) => set(p, e.currentTarget.value)}
+                  >
+                    {#each p.choices as choice (choice.value)}<option value={choice.value}>
+                        {choice.value.replaceAll('-', ' ')}
+                      </option>{/each}
+                  </select>
+                  <span class="help">
+                    {capitalise(p.choices.find((c) => c.value === value(p))?.title ?? '')}. {p.help}
+                  </span>
+                {:else}
+                  <input
+                    id="param-{p.name}"
+                    class="input"
+                    list="nodes-for-{p.name}"
+                    value={String(value(p) ?? '')}
+                    placeholder="chosen automatically"
+                    autocomplete="off"
+                    onchange={(e) => set(p, e.currentTarget.value.trim())}
+                  />
+                  <datalist id="nodes-for-{p.name}">
+                    {#each run.world.ids.slice(0, 500) as id (id)}<option value={id}>
+                        {run.name(id)}
+                      </option>{/each}
+                  </datalist>
+                  <span class="help">{p.help}</span>
+                {/if}
+              </div>
+            {/if}
+            {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
+            {#each about(p) as caution (caution.text)}<Warning
+                text={warningText(caution.text, chosen.params)}
+              />{/each}
+          {/each}
+        </fieldset>
+      {/if}
+    {/each}
+    <fieldset>
+      <NumberField id="protocol-seed" label="Seed" {...SEED} help="Same seed, same run." bind:value={seed} />
+    </fieldset>
+    <StartRun
+      bind:this={startRun}
+      protocol={chosen}
+      disabled={invalid || clash !== null}
+      variant={{ protocol: { name: chosen.name, params } }}
+    >
+      {#each general as caution (caution.text)}<Warning
+          text={warningText(caution.text, chosen.params)}
+        />{/each}
+      <span class="help">The network stays the same: {plural(run.world.n, 'node')}.</span>
+    </StartRun>
+  </form>
+{/if}
+
+<style>
+  .which {
+    margin-bottom: 12px;
+  }
+  .about {
+    color: var(--ink-2);
+    margin: 2px 0 4px;
+  }
+  fieldset {
+    border: 0;
+    border-top: 1px solid var(--line);
+    padding: 12px 0 4px;
+    margin-top: 10px;
+    display: grid;
+    gap: 12px;
+  }
+  legend {
+    font-weight: 650;
+    padding: 0 8px 0 0;
+  }
+</style>

@@ -1,0 +1,187 @@
+<!-- What the messages travel through: presets, every setting, and what the protocol should change along with it. -->
+<script lang="ts">
+  import { api, asProblem } from '../wire/api'
+  import { debounce } from '../debounce'
+  import { plural } from '../format'
+
+  import { companions, presetOf, presetsOf, radioModels, radioName, radioOf } from './radios'
+  import type { Radio } from './radios'
+  import { run } from '../run/run.svelte'
+  import { allValid, changed, valuesOf } from '../wire/schema'
+  import type { Variant } from '../wire/schema'
+
+  import type { Problem } from '../wire/messages.gen'
+  import ChoiceList from '../ui/ChoiceList.svelte'
+  import StartRun from './StartRun.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import SchemaForm from '../ui/SchemaForm.svelte'
+  import { submit } from '../forms'
+
+  const before = radioOf(run.scenario)
+  const currentParams = run.scenario?.protocol.params ?? {}
+  let models = $state.raw<Variant[]>([])
+  let unavailable = $state.raw<Problem | null>(null)
+  let kind = $state(before.kind)
+  let values = $state.raw<Record<string, unknown>>({})
+  /** Parameters that the user does not want changed. */
+  let declined = $state<Record<string, boolean>>({})
+  /** Settings are shown; at first where no preset says it all. */
+  let settings = $state(false)
+
+  let startRun = $state.raw<ReturnType<typeof StartRun>>()
+
+  void load()
+  async function load(): Promise<void> {
+    try {
+      models = radioModels(await api.schema('scenario'))
+      take(before)
+      settings = preset === undefined
+    } catch (error) {
+      unavailable = asProblem(error)
+    }
+  }
+
+  const model = (name: string): Variant | undefined => models.find((m) => m.name === name)
+  const chosen = $derived(model(kind))
+  /** A radio as measured needs measurements. */
+  const offered = $derived(models.filter(({ schema }) => !schema.needs_quality || run.world.quality !== null))
+  const fields = $derived(chosen?.fields ?? [])
+  const invalid = $derived(!fields.length || !allValid(fields, values))
+  const radio = $derived<Radio>({ kind, ...changed(fields, values) })
+  const preset = $derived(presetOf(radio, models))
+  const along = $derived(companions(run.protocol, currentParams, model(before.kind), chosen))
+
+  /** What these settings amount to, in the server's words; and why they cannot be. */
+  let summary = $state('')
+  $effect(() => {
+    const asked = radio
+    if (invalid) return
+    return debounce(async (signal) => {
+      const answer = await api.radioSummary(asked).catch(() => '') // starting a run reports the error
+      if (!signal.aborted) summary = answer
+    })
+  })
+
+  function take({ kind: wanted, ...given }: Radio): void {
+    kind = wanted
+    values = valuesOf(model(wanted)?.fields ?? [], given)
+  }
+
+  const taken = $derived(along.filter(({ param }) => !declined[param.name]))
+  const protocol = $derived.by(() => {
+    const params: Record<string, unknown> = { ...currentParams }
+    for (const { param, to } of taken) {
+      if (to === param.default) delete params[param.name]
+      else params[param.name] = to
+    }
+    return { name: run.scenario?.protocol.name ?? 'psvr', params }
+  })
+
+  function start(): void {
+    if (invalid) return
+    const text = taken.length
+      ? `${plural(taken.length, 'parameter')} of ${run.protocol?.title ?? ''} changed with it.`
+      : ''
+    void startRun?.start({ radio, protocol }, { title: `New run on ${radioName(radio, models)}`, text })
+  }
+
+  const shown = (x: unknown): string => (typeof x === 'number' ? x.toLocaleString('en-GB') : String(x))
+</script>
+
+{#if unavailable}<ErrorMessage problem={unavailable} />{/if}
+{#if models.length}
+  <form class="stack" onsubmit={submit(start)}>
+    <ChoiceList
+      label="Presets"
+      choices={presetsOf(offered)}
+      chosen={preset?.title}
+      onchoose={(p) => take(p.radio)}
+    />
+    <details bind:open={settings}>
+      <summary>{plural(fields.length, 'setting')}</summary>
+      <div class="field">
+        <label for="radio-kind">Kind</label>
+        <select
+          id="radio-kind"
+          class="input"
+          value={kind}
+          onchange={(e) => take({ kind: e.currentTarget.value })}
+        >
+          {#each models as { name, title } (name)}<option value={name}>{title}</option>{/each}
+        </select>
+        <span class="help">{chosen?.about}</span>
+      </div>
+      <SchemaForm {fields} bind:values id="radio" />
+    </details>
+    {#if summary}<p class="help">{summary}</p>{/if}
+    {#if along.length}
+      <fieldset>
+        <legend>{run.protocol?.title} changes with it</legend>
+        <ul class="along">
+          {#each along as { param, from, to } (param.name)}
+            <li>
+              <label>
+                <input
+                  type="checkbox"
+                  checked={!declined[param.name]}
+                  onchange={(e) => (declined[param.name] = !e.currentTarget.checked)}
+                />
+                <span>{param.title}</span>
+                <span class="change"><s>{shown(from)}</s> {shown(to)} {param.unit}</span>
+              </label>
+            </li>
+          {/each}
+        </ul>
+      </fieldset>
+    {/if}
+    <StartRun bind:this={startRun} disabled={invalid} variant={{ radio, protocol }} />
+  </form>
+{:else if !unavailable}
+  <p class="mute">Loading…</p>
+{/if}
+
+<style>
+  summary {
+    cursor: pointer;
+    font-weight: 550;
+  }
+  details[open] > summary {
+    margin-bottom: 10px;
+  }
+  details .field {
+    margin-bottom: 12px;
+  }
+  fieldset {
+    border: 0;
+    border-top: 1px solid var(--line);
+    padding: 10px 0 0;
+  }
+  legend {
+    font-weight: 650;
+    padding: 0 8px 0 0;
+  }
+  .along {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 2px 18px;
+  }
+  .along label {
+    display: flex;
+    gap: 7px;
+    align-items: center;
+    min-height: 24px;
+  }
+  .change {
+    margin-left: auto;
+    white-space: nowrap;
+  }
+  s {
+    color: var(--ink-3);
+    margin-right: 3px;
+  }
+  @media (max-width: 640px) {
+    .along {
+      grid-template-columns: 1fr;
+    }
+  }
+</style>

@@ -1,0 +1,27 @@
+<script lang="ts">
+  import { SEED, checkNumber } from '../numberRange'
+  import { run } from '../run/run.svelte'
+  import NumberField from '../ui/NumberField.svelte'
+  import StartRun from './StartRun.svelte'
+  import { submit } from '../forms'
+
+  let seed = $state<number | null>((run.scenario?.seed ?? 1) + 1)
+  let startRun = $state.raw<ReturnType<typeof StartRun>>()
+  const invalid = $derived(checkNumber(SEED, seed) !== null)
+</script>
+
+<form
+  class="stack"
+  onsubmit={submit(() => {
+    if (seed !== null && !invalid) void startRun?.start({ seed })
+  })}
+>
+  <NumberField
+    id="seed"
+    label="Seed"
+    {...SEED}
+    help="The same seed gives the same run, on every machine."
+    bind:value={seed}
+  />
+  <StartRun bind:this={startRun} disabled={invalid} />
+</form>

@@ -1,0 +1,53 @@
+/** What a scenario says about nodes that move by themselves. */
+import type { World } from '../run/model'
+import type { Scenario } from '../run/scenario'
+
+export type Mobility = { kind: string } & Record<string, unknown>
+
+/** What may say how nodes move: a scenario, or a file that was read. */
+interface Moving {
+  mobility?: Record<string, unknown> | null
+}
+
+/** By node: seconds, x, y. */
+export type Paths = Record<string, [number, number, number][]>
+
+export function mobilityOf(scenario: Moving | null): Mobility {
+  const mobility = scenario?.mobility
+  return { kind: 'static', ...(typeof mobility === 'object' && mobility !== null ? mobility : {}) }
+}
+
+export interface Field {
+  width_m: number
+  height_m: number
+  speed_m_per_s: number
+}
+
+/** A field that holds the network, null: some new one, and a speed that crosses it in about a minute. */
+export function suggestField(world: Pick<World, 'x' | 'y'> | null): Field {
+  const [width, height] = world ? [Math.max(1, ...world.x), Math.max(1, ...world.y)] : [100, 100]
+  const longer = Math.max(width, height)
+  return {
+    width_m: Math.ceil(Math.max(width, longer / 2)),
+    height_m: Math.ceil(Math.max(height, longer / 2)),
+    speed_m_per_s: Number((longer / 60).toPrecision(1)),
+  }
+}
+
+/** When the last node has arrived that moves from the start; Infinity: never. 0: nobody moves. */
+export function movesUntil(scenario: Moving | null): number {
+  const { kind, paths } = mobilityOf(scenario)
+  if (kind === 'static') return 0
+  if (typeof paths !== 'object' || paths === null) return Infinity
+  return Math.max(0, ...Object.values(paths as Paths).map((path) => path.at(-1)?.[0] ?? 0))
+}
+
+/** The command that stops everybody, or lets them walk on; null: nobody moves. */
+export function stopsOrStarts(scenario: Scenario | null, t: number): 'halt' | 'go' | null {
+  if (mobilityOf(scenario).kind === 'static') return null
+  const latest = (scenario?.events ?? [])
+    .filter((event) => (event.do === 'halt' || event.do === 'go') && (event.t ?? 0) <= t)
+    .toSorted((a, b) => (a.t ?? 0) - (b.t ?? 0))
+    .at(-1)
+  return latest?.do === 'halt' ? 'go' : 'halt'
+}

@@ -1,0 +1,167 @@
+<!-- A file's first lines beside the choice of its format, and for a table which column is which. -->
+<script lang="ts">
+  import { capitalise } from '../../format'
+  import type { FileReading } from './fileReading.svelte'
+  import type { NetworkFormat } from '../../wire/messages.gen'
+
+  interface Props {
+    reading: FileReading
+    /** Those to choose from. */
+    formats: NetworkFormat[]
+  }
+  let { reading, formats }: Props = $props()
+  const id = $props.id()
+
+  const ROLES = [
+    ['-', 'leave out'],
+    ['id', 'id'],
+    ['name', 'name'],
+    ['source', 'link from'],
+    ['target', 'link to'],
+    ['time', 'time'],
+    ['x', 'x'],
+    ['y', 'y'],
+    ['z', 'z'],
+    ['latitude', 'latitude'],
+    ['longitude', 'longitude'],
+  ] as const
+
+  const lines = $derived(reading.preview?.first_lines ?? [])
+  const rows = $derived(reading.preview?.first_rows ?? [])
+  const candidates = $derived(formats.filter(({ name }) => reading.preview?.candidates.includes(name)))
+  const recognised = $derived(reading.network && !reading.choice.format ? candidates[0] : undefined)
+  const format = $derived(formats.find(({ name }) => name === reading.choice.format) ?? recognised)
+  const groups = $derived([
+    { label: 'Networks', members: formats.filter(({ moves }) => !moves) },
+    { label: 'Movements', members: formats.filter(({ moves }) => moves) },
+  ])
+  /** A refused file may be a table whose titles are unknown. */
+  const isTable = $derived(rows.length > 0 && (format ? format.has_columns : !reading.network))
+  let columns = $derived(
+    (reading.preview?.columns ?? []).map((byTitle, k) => reading.choice.columns[k] ?? byTitle),
+  )
+
+  const choose = (name: string): void => void reading.read({ format: name, columns: [] })
+
+  /** A role belongs to one column. */
+  function assign(k: number, role: string): void {
+    columns = columns.map((before, i) => (i === k ? role : before === role ? '-' : before))
+  }
+
+  function useColumns(): void {
+    const named = columns.some((role) => role !== '-')
+    void reading.read({ format: reading.choice.format, columns: named ? columns : [] })
+  }
+</script>
+
+{#if lines.length || rows.length}
+  <div class="format">
+    {#if !reading.network && !reading.choice.format && candidates.length}
+      <div class="candidates" role="group" aria-label="Formats that fit">
+        <span>Read it as</span>
+        {#each candidates as { name, title } (name)}
+          <button type="button" class="outline" onclick={() => choose(name)}>{capitalise(title)}</button>
+        {/each}
+      </div>
+    {/if}
+    <div class="field">
+      <label for="{id}-format">Format</label>
+      <select
+        id="{id}-format"
+        class="input"
+        value={reading.choice.format}
+        onchange={(e) => choose(e.currentTarget.value)}
+      >
+        <option value="">{recognised ? `Recognised: ${recognised.title}` : 'Recognise it'}</option>
+        {#each groups.filter(({ members }) => members.length) as { label, members } (label)}
+          <optgroup {label}>
+            {#each members as { name, title } (name)}<option value={name}>{title}</option>{/each}
+          </optgroup>
+        {/each}
+      </select>
+    </div>
+    {#if lines.length}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+      <pre role="region" aria-label="First lines of the file" tabindex="0">{lines.join('\n')}</pre>
+    {/if}
+    {#if isTable}
+      <details>
+        <summary>Say which column is which</summary>
+        <div class="columns">
+          {#each columns as role, k (k)}
+            <label for="{id}-{k}">
+              Column {k + 1}
+              <span class="cells">{rows.map((row) => row[k] ?? '').join(' · ')}</span>
+            </label>
+            <select
+              id="{id}-{k}"
+              class="input"
+              value={role}
+              onchange={(e) => assign(k, e.currentTarget.value)}
+            >
+              {#each ROLES as [value, title] (value)}<option {value}>{title}</option>{/each}
+            </select>
+          {/each}
+          <button type="button" class="outline" onclick={useColumns}>Read with these columns</button>
+        </div>
+      </details>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  .format {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
+  }
+  .candidates {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+  }
+  .candidates span {
+    width: 100%;
+    font-weight: 550;
+  }
+  .candidates button {
+    height: auto;
+    min-height: 34px;
+    white-space: normal;
+    text-align: left;
+  }
+  pre {
+    margin: 0;
+    padding: 7px 11px;
+    max-height: 7.2em;
+    overflow: auto;
+    contain: inline-size;
+    font: var(--t0) / 1.5 var(--mono);
+    background: var(--sunk);
+    border-radius: var(--r1);
+  }
+  summary {
+    cursor: pointer;
+    color: var(--ink-2);
+  }
+  .columns {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 9em;
+    align-items: center;
+    gap: 6px 10px;
+    margin-top: 8px;
+  }
+  .columns button {
+    grid-column: 1 / -1;
+  }
+  .cells {
+    display: block;
+    overflow: hidden;
+    contain: inline-size;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+    font: var(--t0) / 1.5 var(--mono);
+    color: var(--ink-3);
+  }
+</style>

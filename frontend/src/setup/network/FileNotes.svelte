@@ -1,0 +1,22 @@
+<!-- What a reader should know about a file. -->
+<script lang="ts">
+  import { capitalise } from '../../format'
+
+  let { notes }: { notes: string[] } = $props()
+</script>
+
+{#if notes.length}
+  <ul class="help" aria-label="Notes on this file">
+    {#each notes as note, k (k)}<li>{capitalise(note)}.</li>{/each}
+  </ul>
+{/if}
+
+<style>
+  ul {
+    display: grid;
+    gap: 3px;
+    padding-left: 16px;
+    list-style: disc;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,261 @@
+<!-- What to run on: examples, real networks, generated ones, a file. The current run goes on until a new one starts. -->
+<script lang="ts">
+  import { api, asProblem } from '../../wire/api'
+  import { plural } from '../../format'
+  import { checkNumber, RADIO_RANGE } from '../../numberRange'
+  import { generatorsOf, topologyOf } from './generators'
+  import type { Generator } from './generators'
+  import { opening, upload, withTopology } from '../../shell/open.svelte'
+  import type { Topology } from '../../run/scenario'
+  import { allValid } from '../../wire/schema'
+  import { sweepPage } from '../../sweep/page.svelte'
+  import { ui } from '../../openPanels.svelte'
+  import type { CatalogueEntry, Problem } from '../../wire/messages.gen'
+  import FileDrop from '../../ui/FileDrop.svelte'
+  import FileFormat from './FileFormat.svelte'
+  import NetworkPreview from './NetworkPreview.svelte'
+  import NumberField from '../../ui/NumberField.svelte'
+  import SchemaForm from '../../ui/SchemaForm.svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import { submit } from '../../forms'
+
+  type Section = 'examples' | 'networks' | 'generate' | 'file'
+  const SECTIONS: [Section, string][] = [
+    ['examples', 'Examples'],
+    ['networks', 'Networks'],
+    ['generate', 'Generate'],
+    ['file', 'Open a file'],
+  ]
+  let section = $state<Section>(upload.file ? 'file' : 'examples')
+  let problem = $state.raw<Problem | null>(null)
+  let chosen = $state.raw<CatalogueEntry | null>(null)
+  let range = $state<number | null>(null)
+  let generator = $state.raw<Generator | null>(null)
+  let values = $state.raw<Record<string, unknown>>({})
+
+  const bad = $derived(!generator || !allValid(generator.fields, values))
+
+  // A file that was dropped on the page shows up here.
+  $effect(() => {
+    if (upload.file) section = 'file'
+  })
+
+  async function go(start: () => Promise<void>): Promise<void> {
+    problem = null
+    try {
+      await start()
+      ui.setup = null
+      upload.clear()
+    } catch (error) {
+      problem = asProblem(error)
+    }
+  }
+
+  async function openSweep(name: string): Promise<void> {
+    const [{ draft }, { asSweep }] = await Promise.all([
+      import('../../sweep/draft.svelte'),
+      import('../../sweep/document'),
+    ])
+    draft.copyDocument(asSweep(await api.example(name)))
+    sweepPage.open(null)
+  }
+
+  const run = (topology: Topology, name: string): Promise<void> =>
+    go(() => opening.begin(withTopology(topology, name)))
+
+  function take(entry: CatalogueEntry): void {
+    problem = null
+    if (entry.range_m === null) return void run({ kind: 'builtin', name: entry.name }, entry.title)
+    chosen = chosen === entry ? null : entry
+    range = entry.range_m
+  }
+
+  function choose(found: Generator | undefined): void {
+    generator = found ?? null
+    values = found?.settings ?? {}
+    problem = null
+  }
+
+  async function generators(): Promise<Generator[]> {
+    const found = generatorsOf(await api.schema('scenario'))
+    choose(found[0])
+    return found
+  }
+
+  async function read(file: File): Promise<void> {
+    problem = null
+    await upload.read(file)
+    if (!upload.network && !upload.problem) ui.setup = null
+  }
+</script>
+
+<div class="tabs" role="group" aria-label="Where from">
+  {#each SECTIONS as [name, title] (name)}
+    <button
+      class="chip"
+      aria-pressed={section === name}
+      onclick={() => {
+        section = name
+        problem = null
+      }}
+    >
+      {title}
+    </button>
+  {/each}
+</div>
+
+{#if section === 'examples'}
+  {#await api.examples()}
+    <p class="mute">Asking the server…</p>
+  {:then examples}
+    <ul class="entries">
+      {#each examples as example (example.name)}
+        <li>
+          <button
+            class="entry"
+            disabled={opening.busy}
+            onclick={() =>
+              void go(() => (example.is_sweep ? openSweep(example.name) : opening.example(example.name)))}
+          >
+            <b>{example.is_sweep ? 'Sweep: ' : ''}{example.title}</b><span class="help">
+              {example.summary}
+            </span>
+          </button>
+        </li>
+      {/each}
+    </ul>
+  {:catch error}
+    <ErrorMessage problem={asProblem(error)} />
+  {/await}
+{:else if section === 'networks'}
+  {#await api.networks()}
+    <p class="mute">Asking the server…</p>
+  {:then networks}
+    <ul class="entries">
+      {#each networks as entry (entry.name)}
+        <li>
+          <button
+            class="entry"
+            disabled={opening.busy}
+            aria-expanded={entry.range_m === null ? undefined : chosen === entry}
+            onclick={() => take(entry)}
+          >
+            <span class="row">
+              <b>{entry.title}</b>
+              <span class="mute">
+                {plural(entry.nodes, 'node')}{#if entry.links !== null}, {plural(entry.links, 'link')}{/if}
+              </span>
+            </span>
+            <span class="help">{entry.summary}</span>
+          </button>
+          {#if chosen === entry}
+            <form
+              class="inline"
+              onsubmit={submit(() => {
+                if (checkNumber(RADIO_RANGE, range) === null)
+                  void run({ kind: 'builtin', name: entry.name, range_m: range }, entry.title)
+              })}
+            >
+              <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={range} />
+              <button class="solid" disabled={opening.busy || checkNumber(RADIO_RANGE, range) !== null}>
+                Start
+              </button>
+            </form>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+  {:catch error}
+    <ErrorMessage problem={asProblem(error)} />
+  {/await}
+{:else if section === 'generate'}
+  {#await generators()}
+    <p class="mute">Asking the server…</p>
+  {:then all}
+    <form
+      class="stack"
+      onsubmit={submit(() => {
+        if (generator && !bad) void run(topologyOf(generator, values), generator.title)
+      })}
+    >
+      <div class="field">
+        <label for="generator">Kind</label>
+        <select
+          id="generator"
+          class="input"
+          value={generator?.kind}
+          onchange={(e) => choose(all.find(({ kind }) => kind === e.currentTarget.value))}
+        >
+          {#each all as { kind, title } (kind)}<option value={kind}>{title}</option>{/each}
+        </select>
+        <span class="help">{generator?.summary}</span>
+      </div>
+      <SchemaForm fields={generator?.fields ?? []} bind:values id="generator" />
+      <button class="solid" disabled={bad || opening.busy}>{opening.busy ? 'Starting…' : 'Start'}</button>
+    </form>
+  {:catch error}
+    <ErrorMessage problem={asProblem(error)} />
+  {/await}
+{:else}
+  {#await api.formats() then formats}
+    <FileDrop
+      id="file"
+      formats={upload.file ? '' : formats.map(({ title }) => title).join(', ')}
+      onfile={(file) => void read(file)}
+    />
+  {/await}
+  {#if upload.busy}<p class="mute">Reading {upload.file}…</p>{/if}
+  {#if upload.problem || upload.network}
+    <div class="answer">
+      <b>{upload.file}{upload.problem ? ' cannot be opened' : ''}</b>
+      {#if upload.problem}<ErrorMessage problem={upload.problem} />{/if}
+      {#await api.formats() then formats}
+        {#if upload.reading}<FileFormat reading={upload.reading} {formats} />{/if}
+      {/await}
+      {#if upload.problem}<p class="mute">Your current run goes on.</p>{/if}
+    </div>
+  {/if}
+  {#if upload.network}
+    <div class="answer">
+      {#key upload.network}
+        <NetworkPreview
+          network={upload.network}
+          name={upload.file}
+          onstart={(scenario) => void go(async () => opening.begin(await scenario()))}
+        />
+      {/key}
+    </div>
+  {/if}
+{/if}
+{#if problem}
+  <div class="answer">
+    <b>Not started</b><ErrorMessage {problem} />
+    <p class="mute">Your current run goes on.</p>
+  </div>
+{/if}
+
+<style>
+  .tabs {
+    display: flex;
+    gap: 4px;
+    margin: 0 -6px 10px;
+    flex-wrap: wrap;
+  }
+  .entries {
+    margin: 0 -8px;
+  }
+  .inline {
+    padding: 4px 8px 10px;
+    display: flex;
+    gap: 10px;
+    align-items: end;
+  }
+  .answer {
+    display: grid;
+    margin-top: 12px;
+    gap: 8px;
+  }
+  .answer > b {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,35 @@
+<!-- A network as a still picture that fills its surroundings. -->
+<script lang="ts">
+  import { paintStaticNetwork } from '../../canvas/staticNetwork'
+  import type { StaticNetwork } from '../../canvas/staticNetwork'
+  import { readTheme } from '../../canvas/theme'
+  import type { Padding } from '../../canvas/types'
+  import { theme } from '../../theme.svelte'
+
+  let { network, padding }: { network: StaticNetwork | null; padding?: Padding } = $props()
+
+  let canvas = $state.raw<HTMLCanvasElement>()
+  let [width, height] = $state([0, 0])
+
+  $effect(() => {
+    void theme.name
+    if (!canvas || !network || width < 40 || height < 40) return
+    const size = { width, height, ratio: devicePixelRatio || 1 }
+    paintStaticNetwork(canvas, network, size, readTheme(canvas), padding)
+  })
+</script>
+
+<div bind:clientWidth={width} bind:clientHeight={height}>
+  <canvas bind:this={canvas} aria-hidden="true"></canvas>
+</div>
+
+<style>
+  div {
+    position: absolute;
+    inset: 0;
+  }
+  canvas {
+    width: 100%;
+    height: 100%;
+  }
+</style>

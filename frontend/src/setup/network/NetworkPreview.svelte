@@ -1,0 +1,138 @@
+<!-- A network from a file before its run: a picture, facts, notes, and who subscribes and publishes. -->
+<script lang="ts">
+  import { count, plural } from '../../format'
+  import { checkNumber, RADIO_RANGE } from '../../numberRange'
+  import { asMeasured } from '../measured'
+  import { movesUntil } from '../mobility'
+  import { opening, withTopology } from '../../shell/open.svelte'
+  import { keepNodes, linksWithin, partsOf } from './reach'
+  import type { Written } from './reach'
+  import { TRAFFIC_S } from '../../run/scenario'
+  import type { Scenario } from '../../run/scenario'
+  import type { UploadedNetwork } from '../../wire/messages.gen'
+  import FileNotes from './FileNotes.svelte'
+  import NetworkPicture from './NetworkPicture.svelte'
+  import NumberField from '../../ui/NumberField.svelte'
+  import { submit } from '../../forms'
+
+  interface Props {
+    network: UploadedNetwork
+    /** Of the file. */
+    name: string
+    onstart: (scenario: () => Promise<Scenario>) => void
+  }
+  let { network, name, onstart }: Props = $props()
+
+  /** With more nodes the links are not drawn anew while the range changes. */
+  const MOST_NODES = 3000
+  const topology = $derived(network.topology as unknown as Written)
+  const offered = $derived(topology.range_m ?? null)
+  const nodes = $derived(network.facts.nodes)
+
+  let range = $derived(offered)
+  let subscribers = $derived<number | null>(Number(network.workload['subscribers'] ?? 1))
+  let publishers = $derived<number | null>(Number(network.workload['publishers'] ?? 1))
+  let measured = $state(false)
+  let largestOnly = $state(false)
+
+  /** The range was changed. */
+  const again = $derived(range !== offered && range !== null && nodes <= MOST_NODES)
+  const links = $derived.by(() => {
+    if (!again || range === null) return network.drawing.links
+    return linksWithin({ ...network.drawing, z: topology.nodes.map(({ z }) => z ?? 0) }, range)
+  })
+  const parts = $derived(partsOf(nodes, links))
+  const largest = $derived(parts[0] ?? [])
+
+  const all = $derived({ lo: 0, hi: largestOnly ? largest.length : nodes, integer: true })
+  const invalid = $derived(
+    (offered !== null && checkNumber(RADIO_RANGE, range) !== null) ||
+      checkNumber(all, subscribers) !== null ||
+      checkNumber(all, publishers) !== null,
+  )
+  const picture = $derived({ ...network.drawing, links, parent: null, roots: [] })
+  const degree = $derived((links.length / nodes).toFixed(1))
+
+  async function scenario(): Promise<Scenario> {
+    const ranged = range === offered ? topology : { ...topology, range_m: range ?? 0 }
+    const chosen = largestOnly ? keepNodes(ranged, largest) : ranged
+    const { mobility, workload } = network
+    const made: Scenario = {
+      ...withTopology(chosen, name.replace(/(\.[^.]*)?(\.gz)?$/i, '')),
+      ...(mobility ? { mobility } : {}),
+      duration_s: TRAFFIC_S,
+    }
+    if (subscribers || publishers)
+      made['workload'] = { ...workload, subscribers, publishers, end_s: TRAFFIC_S }
+    return measured ? asMeasured(made) : made
+  }
+</script>
+
+<form
+  onsubmit={submit(() => {
+    if (!invalid) onstart(scenario)
+  })}
+>
+  <div class="picture" role="img" aria-label="The network"><NetworkPicture network={picture} /></div>
+  <p data-testid="network-facts">
+    {plural(nodes, 'node')}, {plural(links.length / 2, 'link')}, mean degree {degree}{#if !again}, {network
+        .facts.diameter} hops across{/if}.
+    {#if parts.length > 1}It has {count(parts.length)} parts; each grows a tree and a ring of its own.{/if}
+    {#if network.mobility}
+      Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
+    {/if}
+  </p>
+  <FileNotes notes={network.notes} />
+  <div class="fields">
+    {#if offered !== null}
+      <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={range} />
+    {/if}
+    <NumberField label="Subscribers" lo={0} hi={all.hi} integer bind:value={subscribers} />
+    <NumberField label="Publishers" lo={0} hi={all.hi} integer bind:value={publishers} />
+  </div>
+  {#if parts.length > 1 && !network.mobility}
+    <label class="check">
+      <input type="checkbox" bind:checked={largestOnly} />
+      <span>Only the largest part, {plural(largest.length, 'node')}</span>
+    </label>
+  {/if}
+  {#if network.weak_links !== null}
+    <label class="check">
+      <input type="checkbox" bind:checked={measured} />
+      <span>
+        Lose what was measured
+        <span class="help">
+          {plural(network.weak_links, 'link')} deliver{network.weak_links === 1 ? 's' : ''} less than half in a
+          direction.
+        </span>
+      </span>
+    </label>
+  {/if}
+  <button class="solid" disabled={opening.busy || invalid}>{opening.busy ? 'Starting…' : 'Start'}</button>
+</form>
+
+<style>
+  form {
+    display: grid;
+    gap: 10px;
+  }
+  .picture {
+    position: relative;
+    height: 200px;
+    background: var(--paper);
+    border: 1px solid var(--line);
+    border-radius: var(--r2);
+    overflow: hidden;
+  }
+  /* In sight, however long the notes are. */
+  .solid {
+    position: sticky;
+    bottom: 0;
+    box-shadow: 0 6px 0 10px var(--panel);
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(110px, 1fr));
+    gap: 10px;
+  }
+</style>

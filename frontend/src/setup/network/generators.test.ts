@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import { checkField } from '../../wire/schema'
+import { generatorsOf, topologyOf } from './generators'
+import { SCHEMA } from '../schemaFixture'
+
+it('a generator asks for the fields of its preset, which start with values that are allowed', () => {
+  const generators = generatorsOf(SCHEMA)
+  expect(generators.map(({ kind }) => kind)).toEqual(['geometric', 'gnp', 'grid', 'ring', 'zones'])
+  for (const generator of generators) {
+    const { kind, fields, settings } = generator
+    expect(fields.map(({ name }) => name)).toEqual(Object.keys(settings))
+    expect(fields.every((field) => checkField(field, settings[field.name]) === null)).toBe(true)
+    expect(topologyOf(generator, settings)).toEqual({ kind, ...settings })
+  }
+})

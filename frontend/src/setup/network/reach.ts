@@ -1,0 +1,59 @@
+/** Links that follow from a range, to show a network before the server builds it. */
+
+import type { Topology } from '../../run/scenario'
+
+export interface Positions {
+  x: readonly number[]
+  y: readonly number[]
+  /** Heights; missing: all the same. */
+  z?: readonly number[]
+}
+
+/** Both ends of each link in turn. */
+export function linksWithin({ x, y, z }: Positions, range: number): number[] {
+  const found: number[] = []
+  const most = range * range
+  for (let v = 0; v < x.length; v++) {
+    for (let w = v + 1; w < x.length; w++) {
+      const [dx, dy] = [x[w]! - x[v]!, y[w]! - y[v]!]
+      const dz = z ? z[w]! - z[v]! : 0
+      if (dx * dx + dy * dy + dz * dz <= most) found.push(v, w)
+    }
+  }
+  return found
+}
+
+/** The connected parts of n nodes with these links, the largest first. */
+export function partsOf(n: number, links: readonly number[]): number[][] {
+  const above = Array.from({ length: n }, (_, v) => v)
+  const top = (v: number): number => {
+    while (above[v] !== v) v = above[v] = above[above[v]!]!
+    return v
+  }
+  for (let k = 0; k < links.length; k += 2) above[top(links[k]!)] = top(links[k + 1]!)
+  const parts = new Map<number, number[]>()
+  for (let v = 0; v < n; v++) {
+    const part = parts.get(top(v))
+    if (part) part.push(v)
+    else parts.set(top(v), [v])
+  }
+  return [...parts.values()].toSorted((a, b) => b.length - a.length)
+}
+
+/** A topology that is written down. */
+export interface Written extends Topology {
+  nodes: { id: string; z?: number }[]
+  links?: [string, string][]
+  quality?: [number, number][]
+  range_m?: number
+}
+
+/** The same with these nodes only. */
+export function keepNodes(topology: Written, kept: readonly number[]): Written {
+  const nodes = kept.map((v) => topology.nodes[v]!)
+  const ids = new Set(nodes.map(({ id }) => id))
+  const stays = (topology.links ?? []).map((link) => link.every((id) => ids.has(id)))
+  const only = <T>(list: readonly T[] | undefined): T[] | undefined => list?.filter((_, k) => stays[k])
+  const [links, quality] = [only(topology.links), only(topology.quality)]
+  return { ...topology, nodes, ...(links ? { links } : {}), ...(quality ? { quality } : {}) }
+}

@@ -1,0 +1,53 @@
+<!-- The button that opens the ways to share a run. They are loaded when they are needed. -->
+<script lang="ts">
+  import { ui } from '../openPanels.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Popover from '../ui/Popover.svelte'
+</script>
+
+<Popover
+  label="Share this moment"
+  bind:open={ui.share}
+  align="right"
+  width={440}
+  buttonClass="share-button"
+  buttonLabel="Share"
+>
+  {#snippet button()}<Icon name="share" /><span class="desk">Share</span>{/snippet}
+  {#await import('./ShareMoment.svelte')}
+    <p class="mute">Preparing the link…</p>
+  {:then { default: ShareMoment }}
+    <ShareMoment />
+  {:catch}
+    <p role="alert">This part of the page could not be loaded. Load the page again.</p>
+  {/await}
+</Popover>
+
+<style>
+  :global(.share-button) {
+    display: inline-flex;
+    align-items: center;
+    gap: 7px;
+    height: 34px;
+    padding: 0 14px;
+    background: var(--ink);
+    color: var(--paper);
+    font-weight: 600;
+  }
+  :global(.share-button:hover) {
+    background: var(--ink-2);
+  }
+  @media (max-width: 640px), (max-height: 499px) {
+    .desk {
+      display: none;
+    }
+    :global(.share-button) {
+      background: none !important;
+      color: var(--ink-2) !important;
+      width: 44px;
+      height: 44px;
+      padding: 0;
+      justify-content: center;
+    }
+  }
+</style>

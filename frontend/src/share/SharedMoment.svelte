@@ -1,0 +1,34 @@
+<!-- The question of whoever shared this moment. -->
+<script lang="ts">
+  import { momentText } from '../format'
+  import { run } from '../run/run.svelte'
+  import { replayFrom } from '../playback/timeActions'
+  import Icon from '../ui/Icon.svelte'
+</script>
+
+{#if run.moment}
+  {const { t, from_s, question } = $derived(run.moment)}
+  <aside class="message moment" aria-label="The shared moment" data-testid="shared-moment">
+    <p class="text"><b>{question || 'Watch this moment:'}</b> {momentText(t)}</p>
+    {#if run.owner}
+      <button class="outline" onclick={() => replayFrom(from_s)}><Icon name="back" />Again</button>
+    {/if}
+    <button class="icon" aria-label="Dismiss" title="Dismiss" onclick={() => (run.moment = null)}>
+      <Icon name="close" small />
+    </button>
+  </aside>
+{/if}
+
+<style>
+  b {
+    font-size: var(--t3);
+    font-weight: 650;
+    letter-spacing: -0.01em;
+    margin-right: 6px;
+  }
+  @media (max-width: 640px), (max-height: 499px) {
+    b {
+      font-size: var(--t2);
+    }
+  }
+</style>

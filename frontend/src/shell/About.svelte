@@ -1,0 +1,69 @@
+<!-- What this is: papers, licence, citation. -->
+<script lang="ts">
+  import { api, docsAddress } from '../wire/api'
+  import { run } from '../run/run.svelte'
+  import { TERMS } from '../guide/terms'
+  import type { Term } from '../guide/terms'
+  import Explanation from '../guide/Explanation.svelte'
+
+  const CITATION =
+    'G. Siegemund, V. Turau: PSVR – Self-stabilizing Publish/Subscribe Communication for Ad-hoc Networks. SSS 2015.'
+</script>
+
+<h2>See, break and measure publish/subscribe protocols</h2>
+<p>Every node runs the real protocol. Nothing on the page is drawn ahead.</p>
+{#await docsAddress().catch(() => '') then href}
+  {#if href}
+    <p>
+      <a {href} target="_blank"><b>Documentation</b></a>: a tour, every protocol, and how to add your own.
+    </p>
+  {/if}
+{/await}
+<h3>Please cite</h3>
+<p>{CITATION}</p>
+<p class="mute">
+  Ringcast {run.engine}. Free software under the Apache License 2.0; the source comes with it.
+</p>
+<h3>Words</h3>
+{#each Object.entries(TERMS) as [term, { title }] (term)}
+  <details>
+    <summary>{title}</summary>
+    <Explanation term={term as Term} />
+  </details>
+{/each}
+<h3>Papers</h3>
+<details>
+  <summary>All protocols, each with its paper</summary>
+  {#await api.protocols() then protocols}
+    <ul>
+      {#each protocols as { name, title, source } (name)}<li><b>{title}</b> {source}</li>{/each}
+    </ul>
+  {:catch}
+    <p class="mute">The server does not answer.</p>
+  {/await}
+</details>
+
+<style>
+  h2,
+  h3 {
+    font-weight: 650;
+  }
+  h2 {
+    font-size: var(--t2);
+  }
+  h3 {
+    margin-top: 12px;
+  }
+  p,
+  li {
+    color: var(--ink-2);
+    margin-top: 3px;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .mute {
+    margin-top: 12px;
+  }
+</style>

@@ -1,0 +1,363 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { api } from '../wire/api'
+  import { inPage } from '../wire/connection'
+  import { count } from '../format'
+  import { generatorsOf } from '../setup/network/generators'
+  import { introduction } from '../introduction.svelte'
+  import { media } from '../media.svelte'
+  import { opening } from './open.svelte'
+  import { run } from '../run/run.svelte'
+  import type { Schema } from '../wire/schema'
+  import { sweepPage } from '../sweep/page.svelte'
+  import { theme } from '../theme.svelte'
+  import { ui } from '../openPanels.svelte'
+  import type { Setup } from '../openPanels.svelte'
+  import About from './About.svelte'
+  import Conditions from '../setup/Conditions.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import NetworkPicker from '../setup/network/NetworkPicker.svelte'
+  import PageInfo from './PageInfo.svelte'
+  import Popover from '../ui/Popover.svelte'
+  import ProtocolPicker from '../setup/ProtocolPicker.svelte'
+  import Share from '../share/Share.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+
+  /** Describes generators and radios; empty until the server has answered. */
+  let schema = $state.raw<Schema>({})
+  /** Titles of the built-in networks by name. */
+  let titles = $state.raw<Map<string, string>>(new Map())
+  onMount(() => {
+    api.networks().then(
+      (entries) => (titles = new Map(entries.map((entry) => [entry.name, entry.title]))),
+      () => undefined, // the picker says it
+    )
+    api.schema('scenario').then(
+      (found) => (schema = found),
+      () => undefined,
+    )
+  })
+  const network = $derived.by(() => {
+    const topology = run.scenario?.topology
+    const generated = generatorsOf(schema).find(({ kind }) => kind === topology?.kind)?.title
+    return titles.get(topology?.name ?? '') ?? generated ?? run.scenario?.name
+  })
+  const params = $derived(run.scenario?.protocol.params ?? {})
+  /** The first parameter with choices names the variant: "corrected rule". */
+  const variant = $derived.by(() => {
+    const choice = run.protocol?.params.find((p) => p.kind === 'choice')
+    if (!choice) return ''
+    return `${String(params[choice.name] ?? choice.default)} ${choice.name}`
+  })
+  const identical = $derived(run.state?.verified === true && !run.diverged)
+  const different = $derived(run.state?.verified === false && !run.diverged)
+  /** Beside the run itself. */
+  const MOST_COMPARED = 3
+  const open = (which: Setup) => ({
+    get: () => ui.setup === which,
+    set: (is: boolean) => (ui.setup = is ? which : ui.setup === which ? null : ui.setup),
+  })
+  const pick = {
+    network: open('network'),
+    protocol: open('protocol'),
+    compare: open('compare'),
+  }
+</script>
+
+<header class={['top', (!run.owner || opening.watched) && 'in-class']}>
+  <h1 class="aloud">Ringcast</h1>
+  <div class="brand">
+    <Popover label="About Ringcast" width={460} buttonClass="about-ringcast" buttonLabel="About Ringcast">
+      {#snippet button()}
+        <svg width="26" height="26" viewBox="0 0 26 26" fill="none" aria-hidden="true">
+          <circle cx="13" cy="13" r="9.5" stroke="var(--ink)" stroke-width="2.4" />
+          <path d="M17.8 4.8Q10 13 17.8 21.2" stroke="var(--pub)" stroke-width="2.4" />
+          <circle cx="17.8" cy="4.8" r="3.4" fill="var(--ink)" />
+          <circle cx="17.8" cy="21.2" r="3" fill="var(--panel)" stroke="var(--ink)" stroke-width="2.2" />
+        </svg>
+        <span class="wide">Ringcast</span>
+      {/snippet}
+      <About />
+    </Popover>
+  </div>
+  {#if introduction.chapter && !sweepPage.sweep}
+    <span class="grow"></span>
+    <button class="ghost" onclick={() => introduction.end()}>Skip introduction</button>
+  {:else}
+    {#if !sweepPage.sweep?.id}
+      <Popover
+        label="Choose a network"
+        bind:open={pick.network.get, pick.network.set}
+        width={440}
+        buttonClass="pick"
+      >
+        {#snippet button()}
+          <span class="nm">{network || 'Network'}</span>
+          {#if run.world.n && !media.compact}<small>
+              {count(run.world.n - (run.world.removed?.size ?? 0))} nodes
+            </small>{/if}
+          <Icon name="chevron" small />
+        {/snippet}
+        <NetworkPicker />
+      </Popover>
+      <Popover
+        label="Choose a protocol and its parameters"
+        bind:open={pick.protocol.get, pick.protocol.set}
+        width={420}
+        buttonClass="pick"
+      >
+        {#snippet button()}
+          <span class="nm">{run.protocol?.title ?? 'Protocol'}</span>
+          {#if variant && !media.narrow}<small>{variant}</small>{/if}
+          <Icon name="chevron" small />
+        {/snippet}
+        <ProtocolPicker />
+      </Popover>
+      {#if run.owner && run.welcomed && !sweepPage.sweep && ui.lesson === null && run.compared.length < MOST_COMPARED}
+        <Popover
+          label="Compare"
+          bind:open={pick.compare.get, pick.compare.set}
+          width={380}
+          buttonClass="pick more"
+        >
+          {#snippet button()}<Icon name="plus" small />Compare{/snippet}
+          {#await import('../compare/ComparePicker.svelte') then { default: ComparePicker }}
+            <ComparePicker ondone={() => (ui.setup = null)} />
+          {/await}
+        </Popover>
+      {/if}
+      {#if ui.lesson === null || sweepPage.sweep}
+        <Conditions {schema} />
+      {/if}
+    {/if}
+    <span class="grow"></span>
+    {#if run.welcomed && !run.owner && !sweepPage.sweep}
+      {#if run.presenterMap.follows}
+        <span class="watching"><Icon name="eye" /><span class="wide">You are watching</span></span>
+      {:else}
+        <button
+          class="ghost"
+          aria-label="Follow the presenter"
+          title="Show the same part of the map as the presenter"
+          onclick={() => run.presenterMap.follow(true)}
+        >
+          <Icon name="eye" /><span class="wide">Follow the presenter</span>
+        </button>
+      {/if}
+      <button class="outline" disabled={opening.busy} onclick={() => void opening.copyRun()}>
+        Make my own copy
+      </button>
+    {:else if opening.watched && run.welcomed && !sweepPage.sweep}
+      {const watched = $derived(opening.watched)}
+      <button class="outline" onclick={() => location.assign(watched)}>Back to watching</button>
+    {/if}
+    {#if identical}
+      <span
+        class="ok"
+        title="The same messages at the same times: digest {run.expected}"
+        data-testid="identical"
+      >
+        <GlyphIcon name="ok" size={14} /><span class="desk">Replayed identically</span>
+      </span>
+      <span class="sep desk"></span>
+    {:else if different}
+      <span class="differs" title="Expected digest {run.expected}" data-testid="different">
+        <GlyphIcon name="bad" size={14} /><span class="wide">Differs from the shared run</span>
+      </span>
+    {/if}
+    {#if run.compared.length && run.owner && !sweepPage.sweep}
+      <button
+        class="ghost"
+        aria-label="End comparison"
+        title="End comparison"
+        onclick={() => void run.compare([])}
+      >
+        <Icon name="close" /><span class="wide">End comparison</span>
+      </button>
+    {/if}
+    {#if sweepPage.sweep}
+      <button class="ghost" onclick={() => sweepPage.leave()}><Icon name="undo" />Back to the run</button>
+    {/if}
+    {#if !sweepPage.sweep}<button
+        class="ghost desk sweep"
+        aria-pressed={ui.lesson !== null}
+        title="Lessons: learn how it works, step by step"
+        onclick={() => (ui.lesson = ui.lesson === null ? 'all' : null)}
+      >
+        <Icon name="book" />Lessons
+      </button>{/if}
+    {#if inPage}
+      <div class="wide">
+        <Popover label="About this page" align="right" width={400}>
+          {#snippet button()}Runs in this page{/snippet}
+          <PageInfo />
+        </Popover>
+      </div>
+    {:else}
+      <button
+        class="ghost desk sweep"
+        aria-pressed={sweepPage.sweep !== null}
+        title="Repeat this run with other settings (W)"
+        onclick={() => (sweepPage.sweep && !sweepPage.sweep.id ? sweepPage.leave() : sweepPage.open(null))}
+      >
+        <Icon name="sweep" />Sweep
+      </button>
+    {/if}
+    {#if !sweepPage.sweep}<button
+        class="icon desk"
+        aria-label="Present"
+        title="Present: large type, for a projector (T)"
+        onclick={() => ui.present(true)}
+      >
+        <Icon name="present" />
+      </button>{/if}
+    <button
+      class="icon wide"
+      aria-label={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
+      title={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
+      onclick={() => theme.toggle()}
+    >
+      <Icon name={theme.name === 'dark' ? 'sun' : 'moon'} />
+    </button>
+    <button
+      class="icon desk keys"
+      aria-label="Keyboard shortcuts"
+      title="Keyboard shortcuts (?)"
+      onclick={() => (ui.keys = !ui.keys)}
+    >
+      <Icon name="keyboard" />
+    </button>
+    {#if !sweepPage.sweep}<Share />{/if}
+  {/if}
+</header>
+
+<style>
+  .top {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: 0 var(--s4);
+    background: var(--panel);
+    border-bottom: 1px solid var(--line);
+    position: relative;
+    z-index: 8;
+  }
+  .brand {
+    margin-right: var(--s2);
+  }
+  .top :global(.about-ringcast) {
+    display: flex;
+    align-items: center;
+    gap: 9px;
+    font-weight: 700;
+    font-size: 16px;
+    letter-spacing: -0.015em;
+  }
+  .top :global(.pick) {
+    display: flex;
+    align-items: center;
+    gap: 7px;
+    height: 34px;
+    padding: 0 10px;
+    font-weight: 600;
+    white-space: nowrap;
+    max-width: 100%;
+  }
+  /* Long names give way to the buttons. */
+  .top > :global(.popover:has(> .pick .nm)) {
+    flex: 0 1 auto;
+    min-width: 0;
+    max-width: 340px;
+  }
+  .top :global(.pick small) {
+    font-size: var(--t0);
+    font-weight: 400;
+    color: var(--ink-3);
+  }
+  .top :global(.pick:hover),
+  .top :global(.pick[aria-expanded='true']) {
+    background: var(--sunk);
+  }
+  .top :global(.pick .ic) {
+    color: var(--ink-3);
+  }
+  .top :global(.nm) {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .ok,
+  .differs,
+  .watching {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    font-size: var(--t0);
+    font-weight: 500;
+    white-space: nowrap;
+  }
+  .ok {
+    color: var(--legit);
+  }
+  .differs {
+    color: var(--wrong-ink);
+  }
+  .sweep[aria-pressed='true'] {
+    background: var(--sunk);
+    color: var(--ink);
+  }
+  .watching {
+    color: var(--sub);
+  }
+  @media (max-width: 1599px) {
+    .ok .desk {
+      display: none;
+    }
+  }
+  @media (max-width: 1320px) {
+    .keys {
+      display: none;
+    }
+  }
+  /* The tab More has the theme. */
+  @media (max-width: 1099px), (max-height: 499px) {
+    .top {
+      gap: 2px;
+    }
+    .wide,
+    .top :global(.pick.more small) {
+      display: none;
+    }
+  }
+  @media (max-width: 799px) {
+    .desk {
+      display: none;
+    }
+  }
+  @media (max-width: 640px), (max-height: 499px) {
+    .top {
+      padding: 0 6px 0 14px;
+    }
+    .brand {
+      margin: 0;
+    }
+    .desk {
+      display: none;
+    }
+    .top :global(.pick) {
+      padding: 0 7px;
+    }
+    /* Chosen from the last tab. */
+    .top :global(.pick.more) {
+      display: none;
+    }
+  }
+  /* The way to a copy and back needs the room. The tab More has these choices. */
+  @media (max-width: 640px) {
+    .in-class :global(.pick) {
+      display: none;
+    }
+    .in-class .outline {
+      margin-inline: 8px;
+    }
+  }
+</style>

@@ -1,0 +1,47 @@
+/** The run of a page without a server ends when the page is closed. Its link is kept, so that a reload opens it again. */
+import { api } from '../wire/api'
+import { run } from '../run/run.svelte'
+
+const KEY = 'ringcast.run'
+const EVERY_MS = 5_000
+
+export interface KeptRun {
+  fragment: string
+  /** The address that the page had; another one has another run. */
+  address: string
+  playing: boolean
+}
+
+export function readKeptRun(address: string): KeptRun | null {
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as KeptRun | null
+    return kept?.address === address ? kept : null
+  } catch {
+    return null // forbidden: a reload opens the address
+  }
+}
+
+/** Keeps the run from now on. Returns a function that ends this. */
+export function keepRun(): () => void {
+  let latest = ''
+  const keep = async (): Promise<void> => {
+    const now = `${run.session} ${run.present} ${run.state?.playing}`
+    if (!run.live || now === latest) return
+    latest = now
+    const playing = run.state?.playing ?? false
+    try {
+      const { fragment } = await api.link(run.session)
+      const kept: KeptRun = { fragment, address: location.hash, playing }
+      sessionStorage.setItem(KEY, JSON.stringify(kept))
+    } catch {
+      // busy, too long or forbidden: the one before stays
+    }
+  }
+  const timer = setInterval(() => void keep(), EVERY_MS)
+  const hide = (): void => void keep()
+  document.addEventListener('visibilitychange', hide)
+  return () => {
+    clearInterval(timer)
+    document.removeEventListener('visibilitychange', hide)
+  }
+}

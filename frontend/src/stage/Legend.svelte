@@ -1,0 +1,64 @@
+<!-- The most important symbols, and a button for all of them. -->
+<script lang="ts">
+  import type { Glyph } from '../canvas/glyphs'
+  import { lossReasons } from '../run/measures/losses'
+  import { run } from '../run/run.svelte'
+  import Popover from '../ui/Popover.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import Term from '../guide/Term.svelte'
+  import Symbols from './Symbols.svelte'
+
+  /** What the radio has lost in this run. */
+  const lost = $derived(
+    lossReasons.filter(({ reason, glyph }) => reason === glyph && (run.state?.dropped[reason] ?? 0) > 0),
+  )
+  const short = $derived.by<[Glyph, string][]>(() => {
+    const serves = run.offers('subscribe')
+    const all: [Glyph, string | null][] = [
+      ['subscriber', serves ? 'subscriber' : null],
+      run.builds('brokers') ? ['broker', 'broker'] : ['forwards', serves ? 'forwards' : 'node'],
+      ['wrong', 'wrong'],
+      ['pub', run.messageOf('publication')],
+      ['sub', run.messageOf('subscription')],
+      ['tree', run.builds('tree') ? 'tree' : null],
+      run.world.quality
+        ? ['quality', 'link quality']
+        : ['shortcut', run.builds('ring') ? 'shortcut' : run.builds('tree') ? 'other link' : 'link'],
+    ]
+    return all.filter((entry): entry is [Glyph, string] => entry[1] !== null)
+  })
+</script>
+
+<div class="key" data-testid="symbols">
+  {#each short as [glyph, label] (glyph)}<span>
+      <GlyphIcon name={glyph} size={14} />{#if label === 'shortcut'}<Term term={label} />{:else}{label}{/if}
+    </span>{/each}
+  {#if lost.length}
+    <span title="Messages {lost.map(({ text }) => text).join(', ')}" data-testid="lost">
+      {#each lost as { glyph, text } (glyph)}<span title={text}>
+          <GlyphIcon name={glyph} size={14} />
+        </span>{/each}lost
+    </span>
+  {/if}
+  <Popover label="All symbols" align="right" side="above" width={380} buttonClass="link">
+    {#snippet button()}All symbols{/snippet}
+    <Symbols />
+  </Popover>
+</div>
+
+<style>
+  .key {
+    display: flex;
+    gap: 2px 11px;
+    flex-wrap: wrap;
+    align-items: center;
+    font-size: var(--t0);
+    color: var(--ink-2);
+  }
+  .key > span {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,424 @@
+<!--
+  The pictures of the run. A row above them has the stopwatch and the buttons, a row below has hints and notices, so that
+  nothing lies over them.
+-->
+<script lang="ts">
+  import { OVERLAYS } from '../canvas/overlay/overlays'
+  import { showsPanel } from '../embed/embedding'
+  import { introduction } from '../introduction.svelte'
+  import { media } from '../media.svelte'
+  import { ui } from '../openPanels.svelte'
+  import type { Pane } from '../openPanels.svelte'
+  import { opening } from '../shell/open.svelte'
+  import { overlayOf, run } from '../run/run.svelte'
+  import ActionsMenu from '../commands/ActionsMenu.svelte'
+  import Advice from '../guide/Advice.svelte'
+  import CannotOpen from '../shell/CannotOpen.svelte'
+  import EventLog from '../inspector/EventLog.svelte'
+  import FindNode from '../inspector/FindNode.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Legend from './Legend.svelte'
+  import MoreTab from '../shell/MoreTab.svelte'
+  import NetworkPane from './NetworkPane.svelte'
+  import NodeSheet from '../inspector/NodeSheet.svelte'
+  import OnDisk from '../shell/OnDisk.svelte'
+  import OpeningRun from '../shell/OpeningRun.svelte'
+  import OverlayPane from './OverlayPane.svelte'
+  import PresentStrip from '../playback/PresentStrip.svelte'
+  import Reconnecting from '../shell/Reconnecting.svelte'
+  import Stopwatch from './Stopwatch.svelte'
+  import Tabs from '../shell/Tabs.svelte'
+  import Words from '../guide/Words.svelte'
+
+  const SENTENCE = 'A weather report crosses Leipzig, from router to router.'
+
+  type Maps = Pick<ReturnType<typeof NetworkPane>, 'placeAtSelection' | 'zoomBy' | 'fit'>
+  let network = $state<Maps>()
+  const compares = $derived(run.compared.length > 0)
+  const alone = $derived(ui.lesson === null && !ui.asking && !run.poll)
+  /** A phone on its side; beside a lesson or a poll there is room for one column only. */
+  const flat = $derived(media.flat && alone)
+  const overlay = $derived(showsPanel('overlay') && !run.poll ? overlayOf(run) : undefined)
+  const panes = $derived<[Pane, string][]>([
+    ['network', 'Network'],
+    ['overlay', OVERLAYS[overlay ?? '']?.title ?? ''],
+    ['both', 'Both'],
+  ])
+  const shown = $derived<Pane>(
+    media.compact && overlay && !introduction.chapter && !ui.presenting && !compares ? ui.pane : 'network',
+  )
+
+  export function placeAtSelection(): void {
+    network?.placeAtSelection()
+  }
+</script>
+
+<section
+  class={[
+    'stage',
+    flat ? 'flat' : media.compact && 'column',
+    !introduction.shows('healing') && 'calm',
+    ui.presenting && 'presenting',
+    compares && 'compares',
+    run.poll && 'polling',
+    !showsPanel('inspector') && 'bare',
+  ]}
+  aria-label="Run"
+>
+  <div class="head">
+    {#if compares}
+      {#await import('../compare/FirstDifference.svelte') then { default: FirstDifference }}
+        <FirstDifference />
+      {/await}
+    {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
+    {#if (ui.presenting && !compares) || (introduction.chapter === 'healing' && !media.compact)}<Words />{/if}
+    {#if ui.presenting && overlay && !compares && !media.compact}{#key overlay}<div class="inset">
+          <OverlayPane name={overlay} />
+        </div>{/key}{/if}
+    {#if introduction.shows('layers') && !ui.presenting}<div class="tools">
+        {#if media.compact && overlay && !compares}
+          <div class="seg" role="group" aria-label="What to show">
+            {#each panes as [pane, title] (pane)}
+              <button aria-pressed={ui.pane === pane} onclick={() => (ui.pane = pane)}>{title}</button>
+            {/each}
+          </div>
+        {/if}
+        {#if run.owner && run.welcomed}<ActionsMenu />{/if}
+        {#if !media.phone && !media.flat}<FindNode />{/if}
+        {#if !media.phone && !media.flat}
+          <div class="zoom" role="group" aria-label="Zoom">
+            <button
+              class="icon"
+              aria-label="Zoom in"
+              title="Zoom in (+)"
+              onclick={() => network?.zoomBy(1.4)}
+            >
+              <Icon name="plus" />
+            </button>
+            <button
+              class="icon"
+              aria-label="Zoom out"
+              title="Zoom out (−)"
+              onclick={() => network?.zoomBy(1 / 1.4)}
+            >
+              <Icon name="minus" />
+            </button>
+            <button
+              class="icon"
+              aria-label="Show everything"
+              title="Show everything (0)"
+              onclick={() => network?.fit()}
+            >
+              <Icon name="fit" />
+            </button>
+          </div>
+        {/if}
+      </div>{/if}
+  </div>
+  <div class="pictures" data-pane={shown}>
+    {#if compares}
+      {#await import('../compare/Maps.svelte') then { default: Maps }}<Maps bind:this={network} />{/await}
+    {:else}
+      <NetworkPane bind:this={network} hidden={shown === 'overlay'} />
+    {/if}
+    {#if media.compact && overlay && !ui.presenting && !compares}{#key overlay}
+        <OverlayPane name={overlay} hidden={shown === 'network'} />
+      {/key}{/if}
+    <Reconnecting />
+    <OnDisk />
+  </div>
+  <div class="below">
+    {#if media.compact && run.selection && !ui.presenting && !run.poll}<NodeSheet />{/if}
+    {#if !introduction.shows('healing')}
+      <button class="link" onclick={() => void opening.growFromNothing()}>Watch it grow from nothing</button>
+    {:else if introduction.chapter === 'healing' && media.compact}<Words />{/if}
+    <Advice>
+      {#if ui.presenting}<PresentStrip />{:else if !media.compact}<Legend
+        />{:else if !run.selection && !compares && alone && showsPanel('inspector')}<Words />{/if}
+    </Advice>
+    {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
+      />{/if}
+  </div>
+  {#if media.compact && ui.tab === 'events'}<div class="over events"><EventLog /></div>{/if}
+  {#if media.compact && ui.tab === 'more'}<div class="over"><MoreTab /></div>{/if}
+  {#if !run.summary}
+    <p class={['opening', opening.still && 'still']} role="status"><span><OpeningRun /></span></p>
+  {/if}
+  <CannotOpen />
+</section>
+
+<style>
+  .stage {
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+    position: relative;
+    display: grid;
+    grid-template: 72px minmax(0, 1fr) 48px / minmax(0, 1fr);
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px 16px;
+    padding: 0 14px 0 22px;
+    min-width: 0;
+  }
+  .tools {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    flex: none;
+  }
+  .head > :global(.words) {
+    display: flex;
+    gap: 28px;
+  }
+  .head > :global(.words .rest) {
+    display: none;
+  }
+  .compares {
+    grid-template-rows: 52px minmax(0, 1fr) 48px;
+  }
+  .below > :global(nav) {
+    margin-left: auto;
+  }
+  .calm .below {
+    background: none !important;
+    border: 0 !important;
+    min-height: 48px !important;
+  }
+  .bare .below:not(:has(:global(.sheet))) {
+    min-height: 0;
+    padding-block: 0;
+    border: 0;
+  }
+  /* Read from the back row. */
+  .presenting {
+    --scale: 1.6;
+    font-size: var(--t1);
+    --t0: 19px;
+    --t1: 21px;
+    --t2: 28px;
+    --t3: 34px;
+    --t5: 104px;
+    grid-template: minmax(0, 1fr) auto / clamp(260px, 25vw, 380px) minmax(0, 1fr);
+  }
+  .presenting .head {
+    flex-direction: column;
+    align-items: stretch;
+    justify-content: flex-start;
+    gap: 28px;
+    padding: 28px 0 0 28px;
+  }
+  .presenting .head > :global([data-testid='stopwatch']) {
+    display: block;
+  }
+  .presenting .head > :global(.words) {
+    display: grid;
+    gap: 18px;
+  }
+  .presenting .head > :global(.words b) {
+    font-size: var(--t2);
+  }
+  .presenting .head > :global(.words li:nth-child(n + 3)) {
+    display: none;
+  }
+  .presenting .below {
+    grid-column: 1 / -1;
+    padding: 12px 28px 16px;
+  }
+  /* The question is the headline. */
+  .presenting.polling:not(.compares) {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .presenting.polling:not(.compares) .head {
+    display: none;
+  }
+  .presenting.compares {
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .presenting.compares .head {
+    padding: 20px 20px 0;
+  }
+  .inset {
+    flex: 1;
+    min-height: 0;
+    max-height: 340px;
+    margin-top: auto;
+    display: flex;
+  }
+  .below > .link {
+    margin-left: auto;
+  }
+  .seg button {
+    padding: 0 12px;
+    white-space: nowrap;
+  }
+  .zoom {
+    display: flex;
+  }
+  .pictures {
+    position: relative;
+    display: flex;
+    min-height: 0;
+    min-width: 0;
+  }
+  .below {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: 16px;
+    min-width: 0;
+    padding: 0 14px 0 22px;
+  }
+  /* An open sheet covers all of the stage. */
+  .below:has(:global(.sheet.open)) {
+    position: static;
+  }
+  .column {
+    grid-template: 60px minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .column .head {
+    grid-area: 1 / 1;
+  }
+  .stage.column.presenting {
+    grid-template-rows: auto minmax(0, 1fr) auto;
+  }
+  @media (min-width: 641px) {
+    .column.presenting .head {
+      flex-direction: row;
+      align-items: center;
+      column-gap: 56px;
+      padding: 12px 28px 0;
+    }
+  }
+  .column .pictures {
+    grid-area: 2 / 1;
+  }
+  .column .below {
+    grid-area: 3 / 1;
+  }
+  .column .below,
+  .flat .below {
+    background: var(--panel);
+    border-top: 1px solid var(--line);
+    padding: 6px 16px;
+    min-height: 64px;
+  }
+  .below > :global(:is(.words, .sheet)) {
+    flex: 1;
+  }
+  .over,
+  .opening {
+    position: absolute;
+    inset: 0;
+    z-index: 9;
+    background: var(--panel);
+  }
+  .column .over {
+    position: relative;
+    grid-area: 1 / 1 / 3 / 2;
+  }
+  .events {
+    padding: 12px 16px 0;
+    display: flex;
+    flex-direction: column;
+  }
+  /* A message why it cannot be opened lies above. */
+  .opening {
+    z-index: 7;
+    background: var(--paper);
+    color: var(--ink-2);
+    font-size: var(--t2);
+    display: grid;
+    place-items: center;
+  }
+  /* Below the picture that stands for it. */
+  .opening.still {
+    top: auto;
+    height: 48px;
+  }
+  /* Most runs open before this appears. */
+  .opening span {
+    animation: appear 200ms 600ms both;
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
+  }
+  .flat {
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 280px;
+  }
+  .flat .head {
+    grid-area: 1 / 2;
+    padding: 6px 12px;
+    background: var(--panel);
+    border-left: 1px solid var(--line);
+  }
+  .flat .pictures {
+    grid-area: 1 / 1 / 3 / 2;
+  }
+  .flat .below {
+    grid-area: 2 / 2;
+    min-height: 0;
+    overflow: auto;
+    align-items: flex-start;
+    padding: 10px 12px;
+    border-left: 1px solid var(--line);
+  }
+  @media (orientation: portrait) {
+    [data-pane='both'] {
+      flex-direction: column;
+    }
+  }
+  /* The choice of the picture has a row of its own. */
+  @media (max-width: 640px), (max-height: 499px) {
+    .stage .head {
+      flex-wrap: wrap;
+      justify-content: flex-start;
+    }
+    .tools {
+      display: contents;
+    }
+    .seg {
+      order: 3;
+      flex: 1 0 100%;
+    }
+    .head > :global([data-testid='stopwatch']) {
+      flex: 1;
+    }
+  }
+  @media (max-width: 640px), (max-height: 499px) {
+    .column {
+      grid-template-rows: auto minmax(0, 1fr) auto;
+    }
+  }
+  @media (max-width: 640px) {
+    .column .head {
+      padding: 8px 14px 0;
+    }
+    .compares .head {
+      flex-wrap: nowrap;
+      justify-content: space-between;
+      padding-top: 6px;
+    }
+    .column.compares .below {
+      min-height: 0;
+      padding-block: 0;
+    }
+    .column.compares .below:has(:global(.moment)) {
+      min-height: 60px;
+    }
+    .column .below {
+      min-height: 104px;
+      align-items: flex-start;
+      flex-wrap: wrap;
+      padding-top: 12px;
+    }
+    .column .over {
+      grid-area: 1 / 1 / 4 / 2;
+    }
+  }
+</style>

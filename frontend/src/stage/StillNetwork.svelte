@@ -1,0 +1,21 @@
+<!-- The network of a first visit as a still picture, until its run is there. -->
+<script lang="ts">
+  import type { StaticNetwork } from '../canvas/staticNetwork'
+  import type { Padding } from '../canvas/types'
+  import { api } from '../wire/api'
+  import NetworkPicture from '../setup/network/NetworkPicture.svelte'
+
+  /** `padding`: as in the living picture, so that nothing jumps. */
+  let { name, padding }: { name: string; padding: Padding } = $props()
+
+  let network = $state.raw<StaticNetwork | null>(null)
+
+  $effect(() => {
+    api.network(name).then(
+      (found) => (network = found),
+      () => undefined, // whoever opens the run says what is wrong
+    )
+  })
+</script>
+
+<NetworkPicture {network} {padding} />

@@ -1,0 +1,140 @@
+<!-- All symbols of the pictures, and which other messages to show. -->
+<script lang="ts">
+  import type { Glyph } from '../canvas/glyphs'
+  import { lossReasons } from '../run/measures/losses'
+  import { run } from '../run/run.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+
+  /** Symbols that only some protocols need. */
+  const needs: Partial<Record<Glyph, () => boolean>> = {
+    subscriber: () => run.offers('subscribe'),
+    delivered: () => run.offers('publish'),
+    publisher: () => run.offers('publish'),
+    sub: () => run.messageOf('subscription') !== null,
+    pub: () => run.messageOf('publication') !== null,
+    broker: () => run.builds('brokers'),
+    root: () => run.builds('tree'),
+    tree: () => run.builds('tree'),
+    shortcut: () => run.builds('ring'),
+    quality: () => run.world.quality !== null,
+    excluded: () => run.builds('neighbourhood'),
+  }
+  const all = $derived<[string, [Glyph, string][]][]>([
+    [
+      'Nodes',
+      [
+        ['forwards', run.offers('subscribe') ? 'forwards only' : 'works'],
+        ['subscriber', 'subscribes'],
+        ['broker', 'broker: serves those near it'],
+        ['delivered', 'got the publication'],
+        ['publisher', 'publishes'],
+        ['root', 'root of its tree'],
+        ['wrong', 'neighbours or place not correct yet'],
+        ['learning', 'only has something new to learn'],
+        ['learned', 'has just learned it'],
+        ['corrupted', 'corrupted by a fault'],
+        ['failed', 'failed'],
+      ],
+    ],
+    [
+      'Links',
+      [
+        ['tree', 'tree: wider with more nodes behind it'],
+        ['shortcut', 'shortcut'],
+        ['excluded', 'working link, not used'],
+        ['oneway', 'works one way'],
+        ['dead', 'failed'],
+        ['quality', 'wider: more messages get through'],
+      ],
+    ],
+    [
+      'Messages and layers',
+      [
+        ['pub', run.offers('publish') ? 'publication, with its path' : (run.messageOf('publication') ?? '')],
+        ['sub', 'subscription'],
+        ['structure', 'beacons and numbering'],
+        ['region', 'area that is healing'],
+        ['ok', 'layer correct'],
+        ['bad', 'layer wrong'],
+        ['unchecked', 'not checked yet'],
+      ],
+    ],
+    [
+      'Lost messages',
+      lossReasons
+        .filter(({ reason }) => reason !== 'filtered' && reason !== 'dead-link')
+        .map(({ glyph, text }) => [glyph, text]),
+    ],
+  ])
+  const known = $derived(
+    all.map(([title, list]) => [title, list.filter(([glyph]) => needs[glyph]?.() ?? true)] as const),
+  )
+  const extra = $derived(run.protocol?.messages.filter((m) => m.shape === 'structure') ?? [])
+
+  function toggle(name: string, on: boolean): void {
+    run.show(on ? [...run.shownMessages, name] : run.shownMessages.filter((n) => n !== name))
+  }
+</script>
+
+<div class="all">
+  {#each known as [title, list] (title)}
+    <h2>{title}</h2>
+    <ul>
+      {#each list as [glyph, label] (glyph)}<li><GlyphIcon name={glyph} size={16} />{label}</li>{/each}
+    </ul>
+  {/each}
+  {#if extra.length}
+    <h2>Also show</h2>
+    <div class="extra">
+      {#each extra as message (message.name)}
+        <label title={message.doc}>
+          <input
+            type="checkbox"
+            checked={run.shownMessages.includes(message.name)}
+            onchange={(e) => toggle(message.name, e.currentTarget.checked)}
+          />
+          {message.name}
+        </label>
+      {/each}
+      <label title="Also losses of messages that are not shown">
+        <input
+          type="checkbox"
+          checked={run.lossesShown}
+          onchange={(e) => run.showLosses(e.currentTarget.checked)}
+        />
+        all losses
+      </label>
+    </div>
+  {/if}
+</div>
+
+<style>
+  h2 {
+    font-weight: 600;
+    margin: 10px 0 6px;
+  }
+  h2:first-child {
+    margin-top: 0;
+  }
+  ul {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 4px 14px;
+  }
+  li {
+    display: flex;
+    gap: 8px;
+    align-items: center;
+    line-height: 1.25;
+  }
+  .extra {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 14px;
+  }
+  .extra label {
+    display: flex;
+    gap: 5px;
+    align-items: center;
+  }
+</style>
