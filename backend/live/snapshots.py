@@ -19,7 +19,8 @@ from math import inf
 from backend.live.clock import cpu_time
 from engine.commands.command import Command
 from engine.core.errors import OutsideSubset
-from engine.run.run import HAS_NUMBA, Run
+from engine.run.run import Run
+from engine.run.setup import HAS_NUMBA
 from engine.scenario.scenario import Scenario
 
 REPLAY_S = 0.06

@@ -4,16 +4,16 @@ from typing import Any
 
 from engine.core.deprecation import deprecated
 from engine.run import views
+from engine.run.report import run_report
+from engine.run.state import RunState
 
 
-class DeprecatedMembers:
+class DeprecatedMembers(RunState):
     """A base class of `Run`. Each member warns, and names its replacement."""
 
     _round_end = 0.0
 
     def report(self: Any) -> dict[str, Any]:
-        from engine.run.report import run_report  # which imports Run
-
         deprecated("Run.report()", "engine.run.report.run_report(run)")
         return run_report(self)
 

@@ -7,13 +7,13 @@ from engine import ENGINE_VERSION
 from engine.core.declare import NONE
 from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries, rounds
-from engine.run.run import Run
 from engine.run.simulation import Simulation, Trees
+from engine.run.state import RunState
 from engine.run.views import dropped, positions, wrong_bits
 from engine.scenario.scenario import as_document
 
 
-def run_report(run: Run) -> dict[str, Any]:
+def run_report(run: RunState) -> dict[str, Any]:
     """The run report of the contract: what was sent, who got what, how legitimate each layer is."""
     simulation = run.simulation
     published, trees = run.publications, simulation.trees()

@@ -61,13 +61,13 @@ def visit(server: Serving, engine: str) -> list[Any]:
 
 def test_a_viewer_sees_the_same_with_both_engines(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     expected = visit(server, "interpreted")
-    monkeypatch.setattr("engine.run.run.LARGE_NODES", 10)
+    monkeypatch.setattr("engine.run.setup.LARGE_NODES", 10)
     for one, other in zip(visit(server, "compiled"), expected, strict=True):
         assert one == other
 
 
 def test_steps_lead_back_to_the_same_states(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("engine.run.run.LARGE_NODES", 10)
+    monkeypatch.setattr("engine.run.setup.LARGE_NODES", 10)
     with server.viewer(server.create(topology=GRID, events=[])) as viewer:
         states = [play_to(viewer, 12.0)]
         for _ in range(8):

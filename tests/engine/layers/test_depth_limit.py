@@ -151,7 +151,7 @@ def test_live_commands_replay_from_the_document_and_from_snapshots(engine):
     live.command(HUB_FAILS)
     for t in (10.5, 15.0, 40.0):
         live.advance(t)
-        with patch("engine.run.run.LARGE_NODES", 0):  # keeps the engine
+        with patch("engine.run.setup.LARGE_NODES", 0):  # keeps the engine
             saved += [live.snapshot(), live.kept()]
     live.command({"do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["n13"]})
     live.advance(70)

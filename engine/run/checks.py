@@ -1,0 +1,81 @@
+"""Whether a scenario's protocol, network, parameters and events go together."""
+
+from __future__ import annotations
+
+from math import inf
+from typing import Any
+
+from engine.commands.command import Command
+from engine.core.declare import ProtocolSpec, Role
+from engine.core.errors import ScenarioError
+from engine.networks.network import Network
+from engine.registry import parameters, protocol
+from engine.run.inputs import knows_places
+from engine.scenario.scenario import Scenario
+from engine.scenario.schedule import check_events
+
+
+def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[str, Any], int]:
+    """The network, all parameters, and how many subscriptions there are at most at once. `drawn`: see Run.
+
+    Raises ScenarioError if protocol, network, parameters and events do not go together.
+    """
+    spec = protocol(scenario.protocol.name)
+    network = scenario.network(drawn=drawn or knows_places(spec))
+    if spec.has_far_messages:
+        network = network.without_access_links()
+    values = parameters(spec, scenario.protocol.params, network.ids)
+    subscriptions = most_subscriptions(spec, values, network, scenario)
+    for k, event in enumerate(scenario.events):
+        event.check_protocol(spec, f"events[{k}]")
+    _check_workload(scenario, spec)
+    return network, values, subscriptions
+
+
+def most_subscriptions(
+    spec: ProtocolSpec, values: dict[str, Any], network: Network, scenario: Scenario
+) -> int:
+    """How many there are at most at once. Raises ScenarioError for events that do not fit the network."""
+    # A broker that misses an unsubscription keeps the record.
+    kept_s = values.get(spec.name_of(Role.FORGET), inf if "brokers" in spec.overlays else 0.0)
+    return check_events(scenario, network, kept_s)
+
+
+def _check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
+    if scenario.workload is not None and not {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
+        allowed = f"no workload with protocol {spec.name}, or another protocol"
+        raise ScenarioError("workload", "a workload", allowed, f"{spec.title} serves no applications")
+    if scenario.workload is not None and scenario.workload.content is not None and not spec.by_content:
+        allowed = f"channels with protocol {spec.name}, or another protocol"
+        raise ScenarioError("workload.content", "attributes", allowed, f"{spec.title} knows only channels")
+
+
+def check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
+    setting = spec.name_of(Role.CHANNELS)
+    if spec.by_content and setting not in scenario.protocol.params:
+        return
+    more = f", or a larger protocol.params.{setting}" if setting else ""
+    names = [] if scenario.workload is None else scenario.workload.names
+    if len(names) > room:
+        allowed = f"at most {room}{more}"
+        raise ScenarioError("workload.channels", len(names), allowed, "too many channels")
+    for k, event in enumerate(scenario.events):
+        name = getattr(event, "channel" if spec.by_content else "channel_name", None)
+        if name is not None and name not in names:
+            names.append(name)
+            if len(names) > room:
+                allowed = f"at most {room} channels{more}"
+                raise ScenarioError(f"events[{k}].channel", name, allowed, "too many channels")
+
+
+def check_later_events(grown: Scenario, event: Command, network: Network, now: float) -> None:
+    """Refuse a command after which the rest of the document could not be played, and so not be opened again."""
+    last_s = max(later.t for later in grown.events)
+    if last_s <= now:
+        return
+    try:
+        check_events(grown, network)
+    except ScenarioError as error:
+        allowed = f"the same after {last_s:g} s, or in a scenario without {error.path.split('.')[0]}"
+        problem = "a later event of this scenario would no longer be possible"
+        raise ScenarioError("event.do", event.do, allowed, problem) from None

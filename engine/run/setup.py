@@ -1,0 +1,173 @@
+"""From a scenario to its simulation: parameters, network, schedule and the choice of an engine."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from importlib.util import find_spec
+from itertools import combinations
+from math import ceil, inf
+from typing import TYPE_CHECKING, Any
+
+from engine.commands.command import Command
+from engine.commands.publish import Publish
+from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.core.declare import NONE, ProtocolSpec, Role
+from engine.core.errors import OutsideSubset
+from engine.documents.limits import MAX_NODES
+from engine.networks.network import central_node
+from engine.registry import as_tuple, protocol
+from engine.run import snapshot
+from engine.run.checks import checked, most_subscriptions
+from engine.run.chosen_nodes import ChosenNodes
+from engine.run.depth_limit import first_limit
+from engine.run.live_network import LiveNetwork
+from engine.run.memory import check_memory, parts_of
+from engine.run.simulation import Simulation
+from engine.run.sizes import ScenarioDemand, Sizes
+from engine.run.topics import Channels, ChannelsAndContents, Contents
+from engine.scenario.scenario import Scenario
+from engine.scenario.schedule import Schedule
+
+if TYPE_CHECKING:
+    pass
+
+NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
+RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be judged for minutes
+WORTH_COMPILING = 300_000  # events; below this the interpreted engine has ended before the code is loaded
+LARGE_NODES = 2_000  # with more, the interpreted engine does not keep up with the clock for long
+HAS_NUMBA = find_spec("numba") is not None  # else there is no compiled engine, as in a browser
+CHANNELS = 8  # room for them, where the protocol has no parameter for that
+
+
+class Setup:
+    """What follows from a scenario before it is played. `state`: a snapshot. For the other arguments see `Run`."""
+
+    def __init__(
+        self, scenario: Scenario, state: dict[str, Any] | None, *, drawn: bool, judged: bool
+    ) -> None:
+        self.scenario = scenario
+        network, values, subscriptions = checked(scenario, drawn=drawn)
+        self.protocol = spec = protocol(scenario.protocol.name)
+        ways = scenario.mobility.ways(network, scenario.seed)
+        self.root = NONE
+        root, depth = spec.name_of(Role.ROOT), spec.name_of(Role.MAX_DEPTH)
+        if root and values.get(spec.name_of(Role.LEADER)) != "smallest":
+            self.root = network.index_by_id[values[root]] if values[root] else central_node(network)
+        self.automatic_depth = depth if values.get(depth) == 0 else ""  # the name of the parameter
+        if self.automatic_depth:
+            most = values.get(spec.name_of(Role.MOST_NEIGHBOURS), network.n)
+            values[depth] = (state or {}).get("depth_limit") or first_limit(network, self.root, most, ways)
+        self.room = values.get(spec.name_of(Role.CHANNELS), CHANNELS if spec.services else 0)
+        self.params = values
+        self.reported_quality = dict(zip(network.links, network.quality or (), strict=False))
+        self._measured = scenario.radio.link_losses(network)
+        quality = scenario.radio.link_quality(scenario.seed)
+        movement, start = None, network
+        if scenario.mobility.moves:
+            from engine.run.movement import Movement  # and numpy, only for those who move
+
+            movement = Movement(
+                ways, network, scenario.radio, scenario.seed, has_brokers="brokers" in spec.overlays
+            )
+            if not movement.of_clients:
+                start = replace(network, links=tuple(combinations(range(network.n), 2)), quality=None)
+        if state is None:
+            self.network = LiveNetwork.of(start, quality)
+        else:
+            self.network = snapshot.network(state["simulation"], quality)
+        self.network.chosen = {
+            p.name: ChosenNodes(p.name, values[p.name], scenario, network, self.network.ids)
+            for p in spec.all_params()
+            if p.chooses_nodes
+        }
+        if movement is not None:
+            if state is not None:
+                steps, stands = state["walked"]
+                movement.go_on(steps, stands, state["simulation"]["sim"]["peers"])
+            movement.put(self.network)
+        self.movement, self.first_network = movement, network
+        more = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
+        self.sample_s = scenario.radio.sample_s * more if judged else inf
+        self.schedule = Schedule(scenario, network)
+        count = partial(most_subscriptions, spec, values, network)
+        demand = ScenarioDemand(scenario, network, values, self.schedule.planned, count)
+        demand.subscriptions = subscriptions
+        self.sizes = Sizes(spec, scenario.protocol.params, demand)
+        self.params |= self.sizes.automatic
+        timers = [self.params[name] for layer in spec.layers for name in layer.every.values()]
+        # About how many events a virtual second has: each timer makes a node send to all its neighbours.
+        self.events_per_s = sum(1.0 / s for s in timers) * (len(self.network.ids) + 2 * len(network.links))
+
+    @property
+    def is_large(self) -> bool:
+        """Whether the network is so large that even a run that is watched is better played by the compiled engine.
+
+        Not where nodes move or messages go to far nodes: then its arrays grow with the square of the nodes.
+        """
+        in_pairs = self.scenario.mobility.moves or self.protocol.has_far_messages
+        return len(self.network.ids) > LARGE_NODES and not in_pairs
+
+    def simulate(self, engine: str, compiling: Callable[[str], None] | None) -> Simulation:
+        """The simulation on the chosen engine."""
+        movement = self.movement
+        spec, par = self.protocol, as_tuple(self.protocol, self.params)
+        reused = None if movement is None else movement.slots
+        degrees = list(map(len, self.network.peers() if reused is None else reused.peers))
+        planned, medium = self.schedule.planned, self.scenario.radio.constant_delay_s is None
+
+        def check(*, compiled: bool) -> None:
+            parts = parts_of([*planned, *self.scenario.events], compiled=compiled, medium=medium)
+            check_memory(spec, degrees, self.room, par, "topology", parts)
+
+        simulate = partial(
+            Simulation,
+            spec,
+            self.network,
+            par,
+            root=self.root,
+            channels=self.room,
+            seed=self.scenario.seed,
+            radio=self.scenario.radio,
+            topics=_topics(spec, self.scenario, planned),
+            movement=movement,
+            measured={} if movement is not None and not movement.of_clients else self._measured,
+        )
+        is_long = self.events_per_s * self.scenario.duration_s > WORTH_COMPILING or len(degrees) > MAX_NODES
+        pays = (engine == "auto" and is_long) or (engine == "live" and self.is_large)
+        if engine == "compiled" or (pays and spec.compiled and HAS_NUMBA):
+            check(compiled=True)
+            # Importing numba takes half a second, so only runs that need it do.
+            from engine.run.compiled_simulation import CompiledSimulation
+
+            try:
+                return CompiledSimulation(
+                    *simulate.args, **simulate.keywords, sample_s=self.sample_s, compiling=compiling
+                )
+            except OutsideSubset:
+                if engine == "compiled":
+                    raise
+        check(compiled=False)
+        return simulate()
+
+
+def _topics(spec: ProtocolSpec, scenario: Scenario, workload: Sequence[Command]) -> Channels:
+    """All that workload and document subscribe to and publish, numbered in this order; a live command comes after that.
+
+    A protocol with channels numbers them at first use instead.
+    """
+    if not spec.by_content:
+        return Channels()
+    if spec.name_of(Role.CHANNELS) and (scenario.workload is None or scenario.workload.content is None):
+        return ChannelsAndContents()
+    topics = Contents()
+    for name in scenario.workload.names if scenario.workload is not None else ():
+        topics.filter({"channel": name})
+        topics.event({"channel": name})
+    for event in (*workload, *scenario.events):
+        if isinstance(event, Publish):
+            topics.event(event.about)
+        elif isinstance(event, Subscribe | Unsubscribe):
+            topics.filter(event.about)
+    return topics

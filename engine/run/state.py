@@ -1,0 +1,147 @@
+"""A run as it is now: all that can be read without playing it."""
+
+from __future__ import annotations
+
+from math import inf
+
+from engine.commands.command import Command
+from engine.core.simulator import JITTER
+from engine.registry import warnings
+from engine.run import views
+from engine.run.deliveries import Publication
+from engine.run.recoveries import Recoveries
+from engine.run.setup import Setup
+from engine.run.simulation import Simulation
+from engine.scenario.migrations import migration_warnings
+from engine.scenario.scenario import Scenario
+from engine.scenario.schedule import Schedule
+from engine.scenario.warnings import document_warnings
+
+
+class RunState:
+    """What reports and views read of a `Run`."""
+
+    def __init__(self, setup: Setup, simulation: Simulation) -> None:
+        self._setup, self.simulation = setup, simulation
+        self.scenario, self.protocol, self.params, self.root = (
+            setup.scenario,
+            setup.protocol,
+            setup.params,
+            setup.root,
+        )
+        self.network, self.schedule, self.sizes = setup.network, setup.schedule, setup.sizes
+        self.sample_s, self.events_per_s = setup.sample_s, setup.events_per_s
+        self.layers = simulation.legitimacy.layers if self.sample_s < inf else []
+        self.samples: list[tuple[float, tuple[int, ...]]] = []
+        self.since: list[float | None] = [None] * len(self.layers)
+        self.recoveries = Recoveries(len(self.layers), len(self.protocol.messages))
+        self.applied: list[int] = []  # commands that have taken effect, in order: see `event`
+
+    @property
+    def engine(self) -> str:
+        """Which engine plays it: interpreted or compiled."""
+        return "compiled" if self.simulation.compiled else "interpreted"
+
+    @property
+    def now(self) -> float:
+        """Virtual seconds."""
+        now: float = self.simulation.sim.now
+        return now
+
+    @property
+    def events(self) -> int:
+        """Engine events played: timers, arrivals, drops, commands to nodes."""
+        events: int = self.simulation.sim.events
+        return events
+
+    @property
+    def digest(self) -> str:
+        """Hash over every record so far, 16 hexadecimal digits."""
+        return self.simulation.digest()
+
+    @property
+    def channels(self) -> list[str]:
+        """Channel names by number."""
+        return self.simulation.topics.names
+
+    @property
+    def publications(self) -> list[Publication]:
+        """All publications, the first first."""
+        return self.simulation.delivery_log().all
+
+    @property
+    def counts(self) -> dict[str, int]:
+        """Messages sent, by name; a broadcast counts once."""
+        named = zip(self.protocol.messages, self.simulation.sim.counts, strict=True)
+        return {m.name: count for m, count in named if m.shape != "local"}
+
+    @property
+    def travel(self) -> dict[str, dict[str, int]]:
+        """Messages by name in three parts: of the overlay, from router to router, and between clients and their routers."""
+        sim = self.simulation.sim
+        rows = zip(self.protocol.messages, sim.counts, sim.travel, strict=True)
+        return {
+            m.name: {"overlay": sent, "underlay": sent - routed + hops, "access": access}
+            for m, sent, (routed, hops, access) in rows
+            if m.shape != "local"
+        }
+
+    @property
+    def is_large(self) -> bool:
+        """Whether even a run that is watched is better played by the compiled engine."""
+        return self._setup.is_large
+
+    @property
+    def round_s(self) -> float:
+        """The length of a round in seconds: every timer of every live node fires at least once.
+
+        Timers of layers that serve applications, such as leases, do not count, unless there are no others.
+        """
+        layers, par = self.protocol.layers, self.simulation.sim.st.par
+        asked = {m.type for m in self.protocol.messages if m.shape == "local"}
+        below = [x for x in layers if not asked & x.on.keys() and x.every] or layers
+        longest = max((float(getattr(par, name)) for x in below for name in x.every.values()), default=1.0)
+        return (1 + JITTER) * longest
+
+    def sized_document(self) -> Scenario:
+        """The document with the sizes of this run's tables, which else would follow from its events."""
+        return self.sizes.written_into(self.scenario)
+
+    def event(self, index: int) -> tuple[int | None, Command]:
+        """A command by its index: the event of the document that it belongs to (None: the workload), and itself.
+
+        Those of the document are their own; -1 - k is the k-th that was written out of the workload, a storm or a burst.
+        """
+        if index >= 0:
+            return index, self.scenario.events[index]
+        written = self.schedule.written[-1 - index]
+        return written.of, written.event
+
+    def last_fault_s(self, until: float) -> float:
+        """When the document's last fault up to `until` happens; 0: it has none. Nothing is played."""
+        schedule, last = Schedule(self.scenario, self.schedule.registry.network), 0.0
+        while schedule.due is not None and schedule.due <= until:
+            _, event = schedule.pop()
+            last = event.t if event.disturbs else last
+        return last
+
+    def link_quality(self) -> list[tuple[float, float]]:
+        """Per link the share of frames that get through in silence, there and back (0…1, 0: not known); empty: of none."""
+        network, known, quality = self.network, self._setup.reported_quality, self.network.link_quality
+        if self.scenario.mobility.moves:
+            return []
+        if quality is None:
+            return [known.get(link, (0.0, 0.0)) for link in network.links] if known else []
+        return [
+            known[link]
+            if link in known and network.moved.isdisjoint(link)
+            else (quality(network.position(link[0]), network.position(link[1])),) * 2
+            for link in network.links
+        ]
+
+    def warnings(self) -> list[str]:
+        """What the document and its parameters do to this network as it is now that one might not expect: in words."""
+        of_network = views.warnings(self.simulation, fixed_depth=not self._setup.automatic_depth)
+        removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
+        of_document = removed + document_warnings(self.scenario, self.protocol, self.now)
+        return of_document + warnings(self.protocol, self.params) + self.sizes.warnings() + of_network
