@@ -74,7 +74,8 @@ class Run:
 
         Raises: ScenarioError if the protocol builds no such thing.
         """
-        return graphs.of_run(self._played, kind)
+        played = self._played
+        return graphs.of_run(played.run.simulation, played.nodes, played.coordinates, kind)
 
     def show(self, *, wait: bool | None = None) -> LivePage:
         """Open the run on the live page: in a notebook below the cell, otherwise in the browser.

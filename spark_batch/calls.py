@@ -46,7 +46,7 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
     except ScenarioError as error:
         answer(error=str(error))
         return 2
-    program = None if session.local else shipping.program_for("")
+    program = None if session.local else tasks.ship("")
     answer(**{"is": "ready"})
     for line in sys.stdin:
         request = json.loads(line)

@@ -128,7 +128,7 @@ class Job:
     def _pack_program(self, sweep: Sweep) -> shipping.Program:
         """The program for workers on other machines."""
         self._report_step("packing the program, compiling it where that is new")
-        return shipping.program_for(json.dumps(sweep.plain))
+        return tasks.ship(json.dumps(sweep.plain))
 
     def _in_thread(self, work: Callable[[], T]) -> T:
         """Do work that may take long, such as compiling, in a thread, so that a cancel takes effect at once."""

@@ -62,17 +62,9 @@ def _zip(files: dict[str, Path], time_ns: Callable[[Path], int]) -> bytes:
 
 
 def program_for(document: str) -> Program:
-    """The program with the compiled code that a sweep needs (empty: none). Compiles it if necessary.
-
-    From then on Spark sends the modules that unpack the program by value, since workers cannot import them yet.
-    """
-    from pyspark import cloudpickle
-
-    import spark_batch.tasks
+    """The program with the compiled code that a sweep needs (empty: none). Compiles it if necessary."""
     from spark_batch.plugins import pack
 
-    for module in (sys.modules[__name__], spark_batch.tasks):
-        cloudpickle.register_pickle_by_value(module)  # type: ignore[no-untyped-call]
     sources = pack_sources()
     folder = unpack(sources)
     cache = _cache_of(folder)

@@ -4,15 +4,25 @@ Workers on other machines get this module by value, before the program. So funct
 `install`.
 """
 
+import sys
 from collections.abc import Callable, Iterator
 from typing import Any
 
 from spark_batch.plugins import pack
-from spark_batch.shipping import Program, install
+from spark_batch.shipping import Program, install, program_for
 
 TASK_SCHEMA = "chunk long, runs long, failed long"
 Task = Callable[[Iterator[Any]], Iterator[Any]]
 """A function for mapInArrow."""
+
+
+def ship(document: str) -> Program:
+    """`program_for` a sweep. From then on Spark sends this module and `shipping` by value."""
+    from pyspark import cloudpickle
+
+    for name in (__name__, install.__module__):
+        cloudpickle.register_pickle_by_value(sys.modules[name])  # type: ignore[no-untyped-call]
+    return program_for(document)
 
 
 def chunk_task(

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import sys
 from collections import defaultdict
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 
 from backend.python.labels import Labels, builtin
@@ -18,8 +18,6 @@ from engine.run.simulation import Simulation
 
 if TYPE_CHECKING:
     import networkx as nx
-
-    from backend.python.played import Played
 
 RELABEL = "networkx.convert_node_labels_to_integers(graph)"
 
@@ -83,17 +81,19 @@ def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable
         seen.add((a, b))
 
 
-def of_run(played: Played, kind: str) -> nx.Graph[Hashable]:
+def of_run(
+    simulation: Simulation, nodes: Sequence[Hashable], coordinates: Iterable[Sequence[float]], kind: str
+) -> nx.Graph[Hashable]:
     """The links, tree or ring of a run. Every node is in it, with `pos` and `alive`. Raises: ScenarioError"""
     import networkx as nx
 
-    simulation, spec, nodes = played.run.simulation, played.run.protocol, played.nodes
+    spec = simulation.spec
     kinds = ["links", *(name for name in ("tree", "ring") if name in spec.overlays)]
     if kind not in kinds:
         raise ScenarioError("kind", kind, ", ".join(kinds), f"a run of {spec.title} has no such graph")
     graph: nx.Graph[Hashable] = nx.Graph() if kind == "links" else nx.DiGraph()
     alive = simulation.sim.alive
-    for v, position in enumerate(zip(*played.coordinates, strict=True)):
+    for v, position in enumerate(zip(*coordinates, strict=True)):
         graph.add_node(nodes[v], pos=position, alive=bool(alive[v]))
     if kind == "ring":
         for node, own in zip(nodes, views.positions(simulation), strict=True):

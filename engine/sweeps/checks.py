@@ -1,11 +1,9 @@
 """Checks of a sweep before any run: whether its values give valid scenarios, and which ranges need whole numbers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.registry import parameters, protocol
@@ -13,10 +11,8 @@ from engine.run.batch import varied
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import document_warnings
 from engine.sweeps.axes import Axis, Column
+from engine.sweeps.grid import Sweep
 from engine.sweeps.static_runs import check_routes
-
-if TYPE_CHECKING:
-    from engine.sweeps.document import Sweep
 
 MAX_CHECKED = 100
 """Values to check on each axis: all of a short one, else the ends and some between."""
