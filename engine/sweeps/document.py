@@ -1,4 +1,4 @@
-"""The sweep document, version 1: a base scenario, axes over its fields, how often each point is repeated, what is measured."""
+"""The sweep document, version 1: a base scenario, axes over its fields, repetitions and metrics."""
 
 import json
 from collections.abc import Mapping
