@@ -19,7 +19,6 @@ from engine.scenario.scenario import load_scenario
 
 NODES, SEED, WHOLE_S = 50, 1, 7200.0
 POWERS = (0.0, -10.0)  # dBm: the radio's own, at which most hear each other, and that of Fig. 11
-GOAL_S = {"compiled": 10.0, "interpreted": 120.0}
 SLICES = 24
 MARK = "ringcast bench radio --write docs"
 
@@ -117,11 +116,10 @@ def markdown(results: Sequence[tuple[Result, Result]]) -> str:
                 three_digits(r.cost_s * 1e6),
                 three_digits(r.cost_s * total),
                 three_digits(r.least_s * total),
-                f"{GOAL_S[r.engine]:g}",
             )
             for r in pair
         ]
-    head = ("dBm", "neighbours", "engine", "virtual s", "events", "µs/event", "CPU s", "best", "goal")
+    head = ("dBm", "neighbours", "engine", "virtual s", "events", "µs/event", "CPU s", "best")
     return f"Machine: {machine()}.\n\n{table(head, rows)}\n"
 
 

@@ -16,8 +16,6 @@ from backend.terminal import clear_progress, count, show_progress
 
 MARK = "ringcast bench spark --write docs"
 TITLES = {"compiled": "compiled engine", "routes": "static kernels"}
-GOALS = {"compiled": 90, "routes": 85}
-"""The goal for Spark's throughput, in % of the pool's."""
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
@@ -39,24 +37,9 @@ def markdown(slices: list[dict[str, Any]]) -> str:
         runs, spark, pool = (sum(s[name] for s in of_kind) for name in ("runs", "spark", "pool"))
         middle = 100 * median(s["pool"] / s["spark"] for s in of_kind)
         share = f"**{100 * pool / spark:.0f} %**"
-        rate = [
-            three_digits(runs / pool),
-            three_digits(runs / spark),
-            share,
-            f"{middle:.0f} %",
-            f"{GOALS[kind]} %",
-        ]
+        rate = [three_digits(runs / pool), three_digits(runs / spark), share, f"{middle:.0f} %"]
         rows.append((title, f"{runs:,}", three_digits(2e3 * pool / runs), *rate))
-    head = (
-        "engine",
-        "runs",
-        "ms/run",
-        "pool, runs/s",
-        "Spark, runs/s",
-        "Spark : pool",
-        "median slice",
-        "goal",
-    )
+    head = ("engine", "runs", "ms/run", "pool, runs/s", "Spark, runs/s", "Spark : pool", "median slice")
     return f"Machine: {machine()}.\n\n{table(head, rows)}\n"
 
 
