@@ -62,6 +62,14 @@ def test_every_lesson_and_figure_is_listed(site: Path) -> None:
     assert set(re.findall(r"\n## (.+)", "".join(figures.pages().values()))) == set(FIGURES)
 
 
+@pytest.mark.parametrize("name", ["README.md", "docs/figures/README.md"])
+def test_a_page_counts_the_verdicts_of_the_figures(name):
+    files = (ROOT / "docs" / "figures").glob("*.verdict.json")
+    verdicts = [entry["verdict"] for file in files for entry in json.loads(file.read_text("utf-8"))]
+    stated = re.search(r"Of (\d+) claims.* (\d+) agree, (\d+) differ", (ROOT / name).read_text("utf-8"))
+    assert [*map(int, stated.groups())] == [len(verdicts), *map(verdicts.count, ("agrees", "differs"))]
+
+
 def test_the_search_knows_every_command(site: Path) -> None:
     index = json.loads((site / "search" / "search_index.json").read_text("utf-8"))["docs"]
     indexed = {entry["title"].split()[1] for entry in index if "command-line.html#" in entry["location"]}

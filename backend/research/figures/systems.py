@@ -36,13 +36,17 @@ class Column(NamedTuple):
 COLUMNS = {
     "delivered": Column("delivered, %", 0, lambda row: 100 * row["delivered"] / row["expected"]),
     "messages": Column(
-        "messages a delivery",
+        "sends per delivery",
         1,
         lambda row: row["transmissions"] / row["delivered"] if row["delivered"] else None,
     ),
-    "upkeep": Column("upkeep a second", 1, lambda row: row["upkeep.structure"] + row["upkeep.subscriptions"]),
+    "upkeep": Column(
+        "upkeep per second", 1, lambda row: row["upkeep.structure"] + row["upkeep.subscriptions"]
+    ),
     "delay_ms": Column("delay, ms", 0, lambda row: row["delay_s"] and 1_000 * row["delay_s"]),
-    "memory": Column("numbers a node", 0, lambda row: row["memory.structure"] + row["memory.subscriptions"]),
+    "memory": Column(
+        "numbers per node", 0, lambda row: row["memory.structure"] + row["memory.subscriptions"]
+    ),
     "healed_s": Column("healed after, s", 0, lambda row: row.get("healed_s")),
 }
 
