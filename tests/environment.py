@@ -12,7 +12,7 @@ from pathlib import Path
 
 import httpx2
 
-from tools import docs, install, static_page, wheel
+from tools import docs, install, static_page, uv, wheel
 from tools.console import ROOT
 from tools.steps import BIN
 
@@ -71,6 +71,11 @@ def succeed(*command: str | Path, **options) -> str:
     return done.stdout
 
 
+def uv_pip(*arguments: str | Path) -> str:
+    command, env = uv.prepare(*arguments)
+    return succeed(*command, env=env, cwd=ROOT)
+
+
 class Environment:
     """A virtual environment, and an empty home folder in which its commands run."""
 
@@ -91,13 +96,18 @@ class Environment:
         }
 
     def install(self, requirement: str, *, locked: bool) -> None:
-        """`locked`: the versions that are tested elsewhere; else the newest, as a user gets them."""
+        """With pip. `locked`: the versions that are tested elsewhere; else the newest, as a user gets them."""
         pip = [sys.executable, "-m", "pip", f"--python={self.python}", "install", "--no-compile"]
-        if locked:
-            constraints = self.folder / "constraints.txt"
-            constraints.write_text("\n".join(VERSIONS.findall((ROOT / "requirements.lock").read_text())))
-            pip.append(f"--constraint={constraints}")
-        succeed(*pip, requirement, cwd=self.home)
+        succeed(*pip, *([self._constraint()] if locked else []), requirement, cwd=self.home)
+
+    def install_with_uv(self, wheel: Path) -> None:
+        """The locked versions, which uv has in its cache."""
+        uv_pip("install", f"--python={self.python}", self._constraint(), wheel)
+
+    def _constraint(self) -> str:
+        constraints = self.folder / "constraints.txt"
+        constraints.write_text("\n".join(VERSIONS.findall((ROOT / "requirements.lock").read_text())))
+        return f"--constraint={constraints}"
 
     def run(self, *command: str | Path) -> str:
         return succeed(*command, cwd=self.home, env=self.env, timeout=1200)

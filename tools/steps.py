@@ -35,12 +35,14 @@ FOREIGN = (
     "PYTHONPATH",
     "PYTHONSAFEPATH",
     "PYTHONWARNINGS",
+    "UV_REQUIRE_HASHES",  # the locks are installed with hashes anyway, and the clone itself has none
 )
 
 UNREACHABLE = re.compile(
     r"ENOTFOUND|ECONNREFUSED|ECONNRESET|ETIMEDOUT|EAI_AGAIN|ENETUNREACH|ERR_SOCKET_TIMEOUT|E40[137]\b|"
     r"NewConnectionError|Connection(Error|Refused|Reset)|connection broken|Read timed out|name resolution|"
-    r"ProxyError|SSLError|CERT_|certificate|No matching distribution|Could not fetch URL|Max retries"
+    r"ProxyError|SSLError|CERT_|certificate|No matching distribution|Could not fetch URL|Max retries|"
+    r"Failed to (fetch|download)|No solution found"
 )
 
 
@@ -66,10 +68,12 @@ def step(label: str | None, key: str, stamp: Path, result: Path, work: Callable[
     stamp.write_text(key)
 
 
-def carry_out(what: str, command: Sequence[str | Path], *, ours: bool = False) -> None:
+def carry_out(
+    what: str, command: Sequence[str | Path], env: dict[str, str] | None = None, *, ours: bool = False
+) -> None:
     """Run one command of a step; if it fails, show its last lines and say what to look at."""
     log = LOGS / f"{what.replace(' ', '-')}.log"
-    if run_logged(what, command, log, environment()) == 0:
+    if run_logged(what, command, log, env or environment()) == 0:
         return
     tail = last_lines(log, 12)
     show("\n".join(f"  | {line}" for line in tail.splitlines()))

@@ -9,9 +9,8 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.version import Version
 
-from tests.environment import Environment, built_wheel, scenario, succeed
+from tests.environment import Environment, built_wheel, scenario, succeed, uv_pip
 from tools.console import ROOT
-from tools.locks import UV
 
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 EXTRAS = PROJECT["optional-dependencies"]
@@ -28,12 +27,9 @@ def lowest(requirements: list[str]) -> dict[str, Version]:
 class Lowest(Environment):
     def install_lowest(self, *extras: str) -> None:
         """Install the requirements with these extras at their bounds."""
-        uv = [self.folder / "uv" / "bin" / "uv", "pip"]
-        if not uv[0].exists():
-            succeed(sys.executable, "-m", "pip", "install", f"--target={self.folder / 'uv'}", UV)
         chosen = [f"--python={self.python}", *(f"--extra={extra}" for extra in extras)]
-        succeed(*uv, "install", "--resolution=lowest-direct", *chosen, "-r", ROOT / "pyproject.toml")
-        listed = json.loads(succeed(*uv, "list", "--format=json", chosen[0]))
+        uv_pip("install", "--resolution=lowest-direct", *chosen, "-r", ROOT / "pyproject.toml")
+        listed = json.loads(uv_pip("list", "--format=json", chosen[0]))
         have = {package["name"]: Version(package["version"]) for package in listed}
         wanted = lowest([*PROJECT["dependencies"], *(line for extra in extras for line in EXTRAS[extra])])
         assert {name: have[name] for name in wanted} == wanted

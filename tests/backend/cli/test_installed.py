@@ -1,6 +1,6 @@
 """The package as others install it: a wheel, in an environment that has nothing else.
 
-tests/long/test_installing.py has the other ways, a browser and Spark.
+tests/long/test_installing.py has pip and its ways, a browser and Spark.
 """
 
 import subprocess
@@ -14,7 +14,7 @@ from tests.environment import Environment, built_wheel
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Environment:
     environment = Environment(tmp_path_factory.mktemp("installed"))
-    environment.install(str(built_wheel()), locked=True)
+    environment.install_with_uv(built_wheel())
     return environment
 
 
