@@ -7,7 +7,7 @@ from engine.networks.formats.format import SAMPLE, Content
 from engine.networks.formats.tables.header import with_units
 from engine.networks.formats.tables.positions import is_in_metres
 from engine.networks.formats.tables.rows import BLANK
-from engine.networks.formats.tables.titles import columns_of
+from engine.networks.formats.titles import columns_of
 
 
 def titles_against(content: Content, order: Sequence[str]) -> list[str]:

@@ -12,8 +12,8 @@ from engine.core.errors import ScenarioError
 from engine.mobility.formats.comments import titles_against
 from engine.mobility.formats.draft import Draft, Stop, number
 from engine.mobility.formats.format import Format, lines_of
+from engine.networks.formats.cells import is_number
 from engine.networks.formats.format import Content, UnclearFormat
-from engine.networks.formats.tables.cells import is_number
 from engine.networks.formats.tables.table import table_of
 
 FIELDS = (4, 5)

@@ -16,8 +16,8 @@ from engine.documents.limits import MAX_COORDINATE, MAX_NODES, MAX_TIME_S
 from engine.documents.wording import one_of
 from engine.mobility.trace import Trace
 from engine.networks.formats import draft as network_draft
+from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
-from engine.networks.formats.tables.cells import is_number
 
 
 class Stop(NamedTuple):

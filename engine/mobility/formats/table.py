@@ -11,9 +11,9 @@ from engine.mobility.formats.cooja import COOJA
 from engine.mobility.formats.draft import Draft, Stop
 from engine.mobility.formats.format import Format
 from engine.mobility.formats.times import date_column, seconds_in, time_column
+from engine.networks.formats.cells import is_name, number_in
 from engine.networks.formats.format import SAMPLE, Content
 from engine.networks.formats.geography import flat
-from engine.networks.formats.tables.cells import is_name, number_in
 from engine.networks.formats.tables.positions import places_in, positions_in, with_degrees, with_row_of_units
 from engine.networks.formats.tables.table import Table, table_of
 

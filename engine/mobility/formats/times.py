@@ -7,9 +7,9 @@ from itertools import pairwise
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
-from engine.networks.formats.tables.cells import number_in
+from engine.networks.formats.cells import number_in
 from engine.networks.formats.tables.table import Table
-from engine.networks.formats.tables.titles import columns_of, word_and_unit
+from engine.networks.formats.titles import columns_of, word_and_unit
 
 SECONDS = {
     **dict.fromkeys(("s", "sec", "secs", "second", "seconds"), 1.0),

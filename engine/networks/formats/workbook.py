@@ -8,6 +8,8 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import TOTAL
+from engine.networks.formats.titles import columns_of
 
 MOST_PARTS = 1_000
 MOST_SHEETS = 20
@@ -149,10 +151,6 @@ def _merges_and_formulas(sheet: Any) -> tuple[dict[int, list[tuple[int, int]]], 
 
 def _check_formulas(rows: Sequence[Sequence[str]], where: str) -> None:
     """Raises ScenarioError for a formula without a value in a column that is read. Totals may have some."""
-    # The readers of tables import this module.
-    from engine.networks.formats.tables.cells import TOTAL
-    from engine.networks.formats.tables.titles import columns_of
-
     if not any(NO_VALUE in row for row in rows):
         return
     read = next((found for row in rows[:MOST_ROWS_ABOVE] if len(found := columns_of(row)) > 1), {})

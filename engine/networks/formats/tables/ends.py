@@ -2,8 +2,8 @@
 
 import re
 
+from engine.networks.formats.cells import NO_VALUE
 from engine.networks.formats.format import UnclearFormat
-from engine.networks.formats.tables.cells import NO_VALUE
 from engine.networks.formats.tables.table import Table
 
 _NOTHING = ("na", "nan", "null", "none", "nil", "unknown", "undefined", "tbd")

@@ -10,9 +10,9 @@ from collections import Counter
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
+from engine.networks.formats.cells import NO_VALUE, is_name, number_in
 from engine.networks.formats.format import Content, UnclearFormat
 from engine.networks.formats.tables.adjacency import blocks_in, lists_in
-from engine.networks.formats.tables.cells import NO_VALUE, is_name, number_in
 from engine.networks.formats.tables.ends import odd_end
 from engine.networks.formats.tables.links import begins_with_counts, first_end
 from engine.networks.formats.tables.matrix import matrix_in

@@ -2,9 +2,9 @@
 
 import re
 
-from engine.networks.formats.tables.cells import NO_ENTRY, TOTAL, degrees_in, is_number, metres_in, number_in
+from engine.networks.formats.cells import NO_ENTRY, TOTAL, degrees_in, is_number, metres_in, number_in
 from engine.networks.formats.tables.rows import BLANK, Row
-from engine.networks.formats.tables.titles import columns_of, stem_of
+from engine.networks.formats.titles import columns_of, stem_of
 
 _PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
 _SYNTAX = re.compile(r"[*=<>{}$]")

@@ -6,9 +6,9 @@ Titles such as Source and Target say which columns have the two ids.
 import re
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import NO_VALUE, as_field, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.cells import NO_VALUE, as_field, number_in
 from engine.networks.formats.tables.rows import DATA, OUR_EDGE_LIST
 from engine.networks.formats.tables.table import Table, table_of
 from engine.networks.network import Network

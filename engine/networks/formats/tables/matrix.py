@@ -4,9 +4,9 @@ import math
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import NO_ENTRY, is_name, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.cells import NO_ENTRY, is_name, number_in
 from engine.networks.formats.tables.table import Table, table_of
 
 _MARKS = dict.fromkeys(("", "0", "false", *NO_ENTRY), 0.0) | dict.fromkeys(("1", "true", "x"), 1.0)

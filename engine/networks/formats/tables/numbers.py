@@ -1,6 +1,6 @@
 """Columns of numbers without titles: metres or nodes? Ids are whole, recur, and leave few gaps; metres do none of that."""
 
-from engine.networks.formats.tables.cells import is_name, number_in
+from engine.networks.formats.cells import is_name, number_in
 from engine.networks.formats.tables.positions import untitled_columns
 from engine.networks.formats.tables.table import Table
 

@@ -9,13 +9,13 @@ import re
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import METRES, as_cell, degrees_in, metres_in, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, UnclearFormat
 from engine.networks.formats.geography import Place
-from engine.networks.formats.tables.cells import METRES, as_cell, degrees_in, metres_in, number_in
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
-from engine.networks.formats.tables.titles import word_and_unit
+from engine.networks.formats.titles import word_and_unit
 from engine.networks.network import Network
 
 _AXES = ("x", "y", "z")

@@ -10,8 +10,8 @@ import re
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import is_name, number_in
 from engine.networks.formats.format import SAMPLE, Content
-from engine.networks.formats.tables.cells import is_name, number_in
 
 OUR_EDGE_LIST = "# edge list"
 """The beginning of those that we write: every cell is an id, as it stands."""

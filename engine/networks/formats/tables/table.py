@@ -7,11 +7,11 @@ from itertools import pairwise
 from weakref import WeakKeyDictionary
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import COUNTED, TOTAL, from_cell, number_in
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.cells import COUNTED, TOTAL, from_cell, number_in
 from engine.networks.formats.tables.header import are_known_titles, are_other_titles, is_caption, with_units
 from engine.networks.formats.tables.rows import BLANK, DATA, OUR_EDGE_LIST, Row, rows_in
-from engine.networks.formats.tables.titles import columns_of
+from engine.networks.formats.titles import columns_of
 
 MOST_CAPTIONS = 20
 

@@ -1,9 +1,9 @@
 """Topologies of TOSSIM, the simulator of TinyOS: `gain 1 2 -60.5` for a link in dB, `noise 1 -105.0 4.0` for a node."""
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.cells import number_in
 from engine.networks.formats.tables.table import table_of
 
 

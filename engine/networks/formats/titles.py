@@ -3,8 +3,8 @@
 import re
 from collections.abc import Sequence
 
+from engine.networks.formats.cells import METRES
 from engine.networks.formats.geography import LATITUDE, LONGITUDE
-from engine.networks.formats.tables.cells import METRES
 
 _IDS = (
     *("id", "node", "nodeid", "mote", "moteid", "sensor", "sensorid", "device", "station", "name", "label"),
