@@ -197,14 +197,24 @@ def _load(
         file = read_movements(data, movements.name, ids, format=movements.format, columns=movements.columns)
         print_notes(file.notes)
         scenario = scenario.model_copy(update={"mobility": file.mobility})
-    # A layout takes long. It matters only where nodes move, or join beside others.
-    drawn = scenario.mobility.moves or any(event.new_nodes for event in scenario.events)
+    return start_run(scenario, trace, engine, "--engine")
+
+
+def needs_layout(scenario: Scenario) -> bool:
+    """A layout takes long. It matters to a run only where nodes move, or the network changes."""
+    return scenario.mobility.moves or any(event.new_nodes or event.edits_network for event in scenario.events)
+
+
+def start_run(scenario: Scenario, trace: str, engine: str, option: str) -> Run:
+    """A run that nobody watches. Raises ScenarioError, which names the engine's `option`."""
     with CompilationNotice() as notice:
         try:
-            return Run(scenario, trace=trace, engine=engine, compiling=notice.begin, drawn=drawn)
+            return Run(
+                scenario, trace=trace, engine=engine, compiling=notice.begin, drawn=needs_layout(scenario)
+            )
         except OutsideSubset as outside:
             allowed = "auto or interpreted for this protocol"
-            raise ScenarioError("--engine", engine, allowed, "; ".join(outside.breaches)) from None
+            raise ScenarioError(option, engine, allowed, "; ".join(outside.breaches)) from None
 
 
 class CompilationNotice:

@@ -1,22 +1,17 @@
 """A scenario that was played as `ringcast run` plays it, and what can be read from it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from backend.cli.check import PAGE
-from backend.cli.play import EVENTS_PER_SLICE, CompilationNotice
+from backend.cli.play import EVENTS_PER_SLICE, needs_layout, start_run
 from backend.memory import available_bytes
+from backend.python.documents import Request
 from backend.terminal import progress_bar
-from engine.core.errors import OutsideSubset, ScenarioError
+from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
 from engine.run.report import run_report
-from engine.run.run import Run
-
-if TYPE_CHECKING:
-    from backend.python.documents import Request
 
 ENGINES = ("auto", "compiled", "interpreted")
 DELIVERY_COLUMNS = {
@@ -45,18 +40,7 @@ class Played:
         self._memory = available_bytes()
         with by_memory(self._memory):
             scenario, end_s, self._labels = read()
-            # A layout takes long. It waits for the first picture, unless the run changes the network.
-            self._drawn = scenario.mobility.moves or any(
-                event.new_nodes or event.edits_network for event in scenario.events
-            )
-            with CompilationNotice() as notice:
-                try:
-                    run = Run(
-                        scenario, trace="none", engine=engine, compiling=notice.begin, drawn=self._drawn
-                    )
-                except OutsideSubset as outside:
-                    allowed = "auto or interpreted for this protocol"
-                    raise ScenarioError("engine", engine, allowed, "; ".join(outside.breaches)) from None
+            run = start_run(scenario, "none", engine, "engine")
             with progress_bar(run.protocol.title, end_s) as bar:
                 while not run.advance(end_s, EVENTS_PER_SLICE[run.engine]):
                     bar.update(run.now - bar.n)
@@ -71,7 +55,7 @@ class Played:
     def coordinates(self) -> tuple[Sequence[float], Sequence[float]]:
         """x and y of each node."""
         with by_memory(self._memory):
-            network = self.run.network if self._drawn else self.run.scenario.network()
+            network = self.run.network if needs_layout(self.run.scenario) else self.run.scenario.network()
         return network.x, network.y
 
     def report(self) -> dict[str, Any]:
