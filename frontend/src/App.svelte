@@ -12,6 +12,7 @@
   import { notices } from './notices.svelte'
   import { opening, upload } from './shell/open.svelte'
   import { run } from './run/run.svelte'
+  import { session } from './run/session.svelte'
   import { sweepPage } from './sweep/page.svelte'
   import { keepRun } from './shell/keptRun'
   import { inPage } from './wire/connection'
@@ -26,7 +27,7 @@
 
   let stage = $state<ReturnType<typeof Stage>>()
   let dragging = $state(0)
-  const polling = $derived(ui.asking || run.poll !== null)
+  const polling = $derived(ui.asking || session.poll !== null)
   /** A poll, a lesson or the list of lessons stands beside the run. */
   const learning = $derived(
     (polling || (ui.lesson !== null && !(ui.presenting && media.compact))) &&
@@ -36,8 +37,8 @@
   const inspects = $derived(!media.compact && !ui.presenting && introduction.shows('overlay'))
   const title = $derived(sweepPage.sweep ? sweepPage.title : run.scenario?.name)
 
-  run.onError = (problem) => notices.showError('That was refused', problem)
-  run.onLed = (session) => location.replace(watchPath(session))
+  session.onError = (problem) => notices.showError('That was refused', problem)
+  session.onLed = (id) => location.replace(watchPath(id))
 
   onMount(() => {
     expose()
@@ -62,7 +63,7 @@
     if (ui.why === null) ui.whyOf = null
   })
   $effect(() => {
-    if (run.diverged) opening.onDiverged()
+    if (session.diverged) opening.onDiverged()
   })
   $effect(() => {
     if (run.live && run.welcomed) untrack(() => opening.onConnected())
@@ -86,7 +87,7 @@
     if (button && (e.key === 'Enter' || (e.key === ' ' && !clicked))) return
     if (button && e.key === ' ') button.blur()
     // While a sweep or an answer is shown, keys do not change the hidden run.
-    const done = run.owner && !sweepPage.sweep && ui.why === null && pressTime(e)
+    const done = session.owner && !sweepPage.sweep && ui.why === null && pressTime(e)
     if (done || (!e.ctrlKey && !e.metaKey && handle(e.key))) e.preventDefault()
   }
 
@@ -114,7 +115,7 @@
         return true
       case 'a':
       case 'A':
-        if (inPage || embedding || !run.owner) return false
+        if (inPage || embedding || !session.owner) return false
         ui.asking = !ui.asking
         return true
       case 'w':
@@ -124,7 +125,7 @@
         else sweepPage.open(null)
         return true
     }
-    if (!run.owner || sweepPage.sweep || ui.why !== null) return false
+    if (!session.owner || sweepPage.sweep || ui.why !== null) return false
     ui.menu = null
     return press(pressed.toLowerCase())
   }

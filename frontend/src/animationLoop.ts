@@ -1,5 +1,6 @@
 /** The animation loop of the page. */
 import { run } from './run/run.svelte'
+import { session } from './run/session.svelte'
 
 type Tick = (now: number, speed: number) => void
 
@@ -11,7 +12,8 @@ function frame(wall: number): void {
     running = false
     return
   }
-  const now = run.tick(wall / 1000)
+  run.tick(wall / 1000)
+  const now = session.clock.tick(wall / 1000)
   const speed = run.state?.speed ?? 1
   for (const tick of ticks) {
     try {

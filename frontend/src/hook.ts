@@ -10,6 +10,7 @@
 import { FLAG, LINK } from './run/model'
 import { radioOf } from './setup/radios'
 import { run } from './run/run.svelte'
+import { session } from './run/session.svelte'
 
 type Place = { x: number; y: number }
 
@@ -43,7 +44,7 @@ const view = {
     return run.model.frame
   },
   get drawn() {
-    return run.clock.now
+    return session.clock.now
   },
   /** How far the run is, while a moment of its past is shown. */
   get present() {
@@ -82,7 +83,7 @@ const view = {
     return radioOf(run.scenario).kind
   },
   get commands() {
-    return (run.scenario?.events ?? []).map((event) => event.do)
+    return run.events.map((event) => event.do)
   },
   /** Messages lost, by reason; and how many losses were streamed and can still be drawn. */
   get dropped() {

@@ -1,6 +1,7 @@
 <!-- Chooses the channel, or the attributes, for subscriptions, publications and the routing table. -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import Icon from '../ui/Icon.svelte'
   import { submit } from '../forms'
 
@@ -51,7 +52,7 @@
     <span class="aloud">{byContent ? 'Content' : 'Channel'}</span>
     <select value={current} onchange={(e) => choose(e.currentTarget.value)}>
       {#each all as channel (channel)}<option value={channel}>{channel}</option>{/each}
-      {#if run.owner}<option value={NEW}>{byContent ? 'Other attributes…' : 'New channel…'}</option>{/if}
+      {#if session.owner}<option value={NEW}>{byContent ? 'Other attributes…' : 'New channel…'}</option>{/if}
     </select>
     <Icon name="chevron" small />
   </label>

@@ -3,6 +3,7 @@
   import { linkActions, nodeActions } from './actions'
   import type { Action } from './actions'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { ui } from '../openPanels.svelte'
   import ChannelChoice from './ChannelChoice.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -22,7 +23,7 @@
   const target = $derived(ui.menu?.target ?? null)
   const actions = $derived.by<Action[]>(() => {
     void run.summary?.version // alive, subscribed … are read from the model
-    if (!target || !run.owner) return []
+    if (!target || !session.owner) return []
     return 'node' in target ? nodeActions(target.node) : linkActions(target.link)
   })
   const title = $derived(target ? titleOf(target) : '')
@@ -84,7 +85,7 @@
         {#if action.key}<kbd class="kbd">{action.key.toUpperCase()}</kbd>{/if}
       </button>
     {/each}
-    {#if !run.owner}<p class="help note">You are watching. Make your own copy to act.</p>{/if}
+    {#if !session.owner}<p class="help note">You are watching. Make your own copy to act.</p>{/if}
     {#if 'node' in target}
       <button
         role="menuitem"
@@ -96,10 +97,10 @@
       >
         <Icon name="info" /><span>Inspect</span><kbd class="kbd">I</kbd>
       </button>
-      {#if run.owner && run.offers('subscribe') && (run.topics.length > 1 || run.protocol?.by_content)}
+      {#if session.owner && run.offers('subscribe') && (run.topics.length > 1 || run.protocol?.by_content)}
         <div class="foot"><span class="mute">on</span> <ChannelChoice /></div>
       {/if}
-    {:else if run.owner}
+    {:else if session.owner}
       <div class="foot"><LossField link={target.link} /></div>
     {/if}
   </div>

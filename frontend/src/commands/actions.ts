@@ -6,6 +6,7 @@ import type { CommandName } from './commands'
 import { FLAG, LINK } from '../run/model'
 import { notices } from '../notices.svelte'
 import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 import type { ScenarioEvent } from '../run/scenario'
 import { ui } from '../openPanels.svelte'
 
@@ -27,7 +28,7 @@ export async function act(event: ScenarioEvent): Promise<boolean> {
   const replaying = run.state?.replaying ?? null
   if (replaying !== null && !run.looksBack)
     notices.show(`This happens at ${momentText(replaying)}`, 'The run is being replayed up to there.')
-  const outcome = await run.command(event)
+  const outcome = await session.command(event)
   if (outcome.ok) notices.clearErrors()
   else notices.showError(`Not possible: ${COMMANDS[event.do].title.toLowerCase()}`, outcome.problem)
   return outcome.ok
@@ -127,7 +128,7 @@ export function keysFor(target: 'node' | 'link'): [key: string, what: string][] 
 /** Does what `key` means for the selection; false: nothing. */
 export function press(key: string): boolean {
   const { selection } = run
-  if (!selection || !run.owner) return false
+  if (!selection || !session.owner) return false
   const actions = 'node' in selection ? nodeActions(selection.node) : linkActions(selection.link)
   const action = actions.find((a) => a.key === key)
   action?.run()

@@ -3,6 +3,7 @@
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { api, asProblem } from '../wire/api'
   import type { Problem, Protocol } from '../wire/messages.gen'
 
@@ -40,7 +41,7 @@
 
   async function choose(protocol: Protocol): Promise<void> {
     const variant = { protocol: { name: protocol.name, params: paramsFor(protocol) } }
-    const outcome = await run.compare([...run.compared.map((other) => other.variant), variant])
+    const outcome = await session.compare([...session.compared.map((other) => other.variant), variant])
     if (outcome.ok) ondone()
     else problem = outcome.problem
   }

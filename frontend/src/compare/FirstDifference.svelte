@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { comparison } from './comparison.svelte'
   import { firstDifference } from './difference'
 
@@ -14,16 +15,16 @@
   const difference = $derived.by(() => {
     void [moment, run.state?.jumps]
     return firstDifference(
-      comparison.runs.map(({ model, deliveryRatio }, k) => ({
+      comparison.runs.map(({ model, measures }, k) => ({
         title: comparison.titles[k] ?? '',
         curves: model.curves,
-        publications: deliveryRatio.settled(moment * EVERY_S),
+        publications: measures.deliveryRatio.settled(moment * EVERY_S),
       })),
     )
   })
 
   $effect(() => {
-    run.difference = difference && {
+    session.difference = difference && {
       t: difference.t,
       symbol: 'differs',
       effect: 'none',
@@ -31,14 +32,16 @@
       node: -1,
     }
   })
-  onMount(() => () => (run.difference = null))
+  onMount(() => () => (session.difference = null))
 </script>
 
 <p class="difference" data-testid="first-difference">
   {#if difference}
     <span><b>First difference.</b> {difference.text}</span>
-    {#if run.owner}
-      <button class="outline" onclick={() => run.seek(Math.max(0, difference.t - BEFORE_S))}>Go there</button>
+    {#if session.owner}
+      <button class="outline" onclick={() => session.seek(Math.max(0, difference.t - BEFORE_S))}>
+        Go there
+      </button>
     {/if}
   {:else}
     <span class="mute">No difference yet in who gets publications, or in what is correct.</span>

@@ -4,13 +4,14 @@
   import NetworkPane from '../stage/NetworkPane.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { comparison } from './comparison.svelte'
   import RunHead from './RunHead.svelte'
 
   const panes = $state<ReturnType<typeof NetworkPane>[]>([])
 
   $effect(() => {
-    const { compared } = run
+    const { compared } = session
     untrack(() => comparison.follow(compared))
   })
   onMount(() => comparison.watch())
@@ -28,9 +29,9 @@
       })
   })
 
-  function remove(session: string): void {
-    const left = run.compared.filter(({ id }) => id !== session)
-    void run.compare(left.map(({ variant }) => variant))
+  function remove(removed: string): void {
+    const left = session.compared.filter(({ id }) => id !== removed)
+    void session.compare(left.map(({ variant }) => variant))
   }
 
   export function placeAtSelection(): void {
@@ -51,7 +52,9 @@
       <RunHead
         of={shown}
         {title}
-        onremove={k > 0 && run.owner && comparison.runs.length > 2 ? () => remove(shown.session) : undefined}
+        onremove={k > 0 && session.owner && comparison.runs.length > 2
+          ? () => remove(shown.session)
+          : undefined}
       />
       <NetworkPane bind:this={panes[k]} {shown} label={k ? `Network with ${title}` : 'Network'} />
     </section>

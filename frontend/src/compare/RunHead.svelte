@@ -4,6 +4,7 @@
   import { count } from '../format'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
 
   let { of, title, onremove }: { of: Run; title: string; onremove?: (() => void) | undefined } = $props()
@@ -18,7 +19,7 @@
   const behind = $derived((of.state?.t ?? 0) < (run.state?.t ?? 0) - MOST_BEHIND_S)
   /** Why the run has stopped, or what it could not do. */
   const problem = $derived(
-    run.compared.find(({ id }) => id === of.session)?.problem ||
+    session.compared.find(({ id }) => id === of.session)?.problem ||
       of.scenario?.events?.findLast((event) => event.do === 'note' && (event.t ?? 0) <= run.present)?.text,
   )
 

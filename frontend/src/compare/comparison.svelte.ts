@@ -1,7 +1,7 @@
 /** The runs that the server plays beside `run`, each with a connection of its own. */
 import { onTick } from '../animationLoop'
 import { Run, run } from '../run/run.svelte'
-import type { Lane } from '../run/run.svelte'
+import { session, type Lane } from '../run/session.svelte'
 import type { ComparedInfo } from '../wire/messages.gen'
 import { RunLanes } from './lanes'
 import { titlesOf } from './titles'
@@ -21,7 +21,7 @@ class Comparison {
   follow(compared: readonly ComparedInfo[]): void {
     const before = this.others
     this.others = compared.map(({ id }) => {
-      const known = before.find(({ session }) => session === id)
+      const known = before.find((other) => other.session === id)
       if (known) return known
       const made = new Run()
       made.addViewer({ history: () => (this.renewed = true) })
@@ -40,7 +40,7 @@ class Comparison {
       for (const other of this.others) other.tick(wall / 1000)
       if (wall - updated < LANES_MS) return
       updated = wall
-      const shown = [...this.titles, ...this.runs.map(({ session }) => session)].join()
+      const shown = [...this.titles, ...this.runs.map((one) => one.session)].join()
       if (shown !== drawn || this.renewed || lanes.outdated) {
         drawn = shown
         this.renewed = false
@@ -48,25 +48,25 @@ class Comparison {
           this.titles,
           this.runs.map(({ model }) => model.curves),
         )
-        run.lanes = { curves: lanes.curves, labels: () => this.labels() }
+        session.lanes = { curves: lanes.curves, labels: () => this.labels() }
       }
       lanes.update()
     })
     return () => {
       stop()
       stopViewing()
-      run.lanes = null
+      session.lanes = null
       this.follow([])
     }
   }
 
   /** Each run as a lane: correct when all of its layers are. */
   private labels(): Lane[] {
-    return this.runs.map(({ session, summary }, k) => {
+    return this.runs.map(({ session: id, summary }, k) => {
       const layers = summary?.layers ?? []
       const wrong = layers.reduce((sum, layer) => sum + layer.wrong, 0)
       return {
-        name: session, // titles may be equal
+        name: id, // titles may be equal
         title: this.titles[k] ?? '',
         wrong,
         since: wrong || !summary?.checked ? null : Math.max(...layers.map(({ since }) => since ?? 0)),

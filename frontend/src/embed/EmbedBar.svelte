@@ -3,6 +3,7 @@
   import Icon from '../ui/Icon.svelte'
   import { opening } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { showsPanel } from './embedding'
 
   const playing = $derived(run.state?.playing ?? false)
@@ -15,7 +16,7 @@
       class="icon"
       aria-label={playing ? 'Pause' : 'Play'}
       disabled={!run.live}
-      onclick={() => run.toggle()}
+      onclick={() => session.toggle()}
     >
       <Icon name={playing ? 'pause' : 'play'} />
     </button>

@@ -9,6 +9,7 @@
   import { notices } from '../notices.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
   import Introduction from './Introduction.svelte'
@@ -63,7 +64,7 @@
 </div>
 {#if !ui.placing && !notice}
   {#if introduction.chapter}<Introduction />
-  {:else if run.moment && (!embedding || run.moment.question)}<SharedMoment />
+  {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />
   {:else}
     {#if ui.lesson === null}<NobodyListens />{/if}
     {#if !ui.offering}{@render children()}{/if}

@@ -5,6 +5,7 @@
   import { media } from '../media.svelte'
   import { ui } from '../openPanels.svelte'
   import { overlayOf, run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
 
   const SENTENCES: Partial<Record<Chapter, [string, string]>> = {
     layers: [
@@ -27,7 +28,7 @@
   $effect(() => {
     const { chapter } = introduction
     const watch = run.summary?.stopwatch
-    if (chapter === 'fault' && run.diverged) introduction.leave('fault')
+    if (chapter === 'fault' && session.diverged) introduction.leave('fault')
     if (chapter === 'healing' && watch?.phase === 'legitimate' && watch.cause) introduction.leave('healing')
     if (chapter === 'overlay' && (media.compact || !overlayOf(run))) introduction.end()
   })

@@ -3,6 +3,7 @@
   import { subscribeSome } from '../commands/actions'
   import { plural } from '../format'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { media } from '../media.svelte'
   import { ui } from '../openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -11,14 +12,12 @@
   const k = $derived(Math.min(16, Math.max(1, Math.floor(run.world.n / 3))))
   const empty = $derived(
     run.welcomed &&
-      run.owner &&
+      session.owner &&
       run.offers('subscribe') &&
       run.live &&
       run.summary !== null &&
       run.summary.subscribers === 0 &&
-      !(run.scenario?.events ?? []).some(
-        (event) => event.do === 'subscribe' && (event.t ?? 0) >= (run.summary?.t ?? 0),
-      ) &&
+      !run.events.some((event) => event.do === 'subscribe' && (event.t ?? 0) >= (run.summary?.t ?? 0)) &&
       dismissed !== run.session,
   )
   // On the phone the sheet of the selection is at the same place.

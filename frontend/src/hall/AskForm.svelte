@@ -2,6 +2,7 @@
 <script lang="ts">
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import type { Ask } from '../wire/messages.gen'
 
   const MOST_OPTIONS = 8
@@ -28,14 +29,14 @@
 
   function ask(e: SubmitEvent): void {
     e.preventDefault()
-    run.pause()
+    session.pause()
     run.send({ type: 'ask', question, about, options })
   }
 
   // The form stays until the server has accepted the question.
-  const before = run.poll?.id
+  const before = session.poll?.id
   $effect(() => {
-    if (run.poll && run.poll.id !== before) ui.asking = false
+    if (session.poll && session.poll.id !== before) ui.asking = false
   })
 </script>
 

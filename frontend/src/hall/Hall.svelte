@@ -7,12 +7,13 @@
   import Icon from '../ui/Icon.svelte'
   import { act } from '../commands/actions'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import AskForm from './AskForm.svelte'
   import Ballot from './Ballot.svelte'
   import Bars from './Bars.svelte'
   import { guess, placeName } from './places'
 
-  const poll = $derived(ui.asking ? null : run.poll)
+  const poll = $derived(ui.asking ? null : session.poll)
   const watchers = $derived((run.state?.viewers ?? 1) - 1)
   /** The node or link that most have chosen. */
   const place = $derived(poll?.asked.about === 'option' ? undefined : poll?.result?.[0]?.answer)
@@ -30,7 +31,7 @@
     else if (a !== undefined)
       void act(b === undefined ? { do: 'fail-node', node: a } : { do: 'fail-link', link: [a, b] })
     if (!place && ui.lesson && current.lesson?.phase === 'before') current.lesson.play()
-    else run.play()
+    else session.play()
     close()
   }
 </script>
@@ -38,7 +39,7 @@
 <aside aria-label="Question to the hall">
   <div class="row">
     <h2 class="headline"><Inline text={poll?.asked.question ?? 'Ask the hall'} /></h2>
-    {#if run.owner}<button class="icon" aria-label="Close the question" onclick={close}>
+    {#if session.owner}<button class="icon" aria-label="Close the question" onclick={close}>
         <Icon name="close" small />
       </button>{/if}
   </div>
@@ -48,15 +49,15 @@
     {:else if poll.result}
       <Bars {poll} />
       <p class="mute">{plural(poll.votes, 'answer')}</p>
-    {:else if run.owner}
+    {:else if session.owner}
       {#each poll.asked.options ?? [] as option (option)}<p class="option"><Inline text={option} /></p>{/each}
       <p role="status"><b>{count(poll.votes)}</b> of {count(Math.max(watchers, poll.votes))} have answered</p>
     {:else}{#key poll.id}<Ballot {poll} />{/key}{/if}
-    {#if run.owner && !watchers}<p class="help">
+    {#if session.owner && !watchers}<p class="help">
         Nobody watches yet. The key Q shows a QR code to join.
       </p>{/if}
   </div>
-  {#if run.owner && poll}
+  {#if session.owner && poll}
     {#if poll.result}
       <button class="solid" onclick={runIt}>
         <Icon name="play" />Run it{#if place}: {run.hunting

@@ -3,12 +3,13 @@
   import { onTick } from '../animationLoop'
   import type { Point } from '../canvas/types'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
 
   /** `find`: where a node is in the picture, px. */
   let { find }: { find: (node: number) => Point } = $props()
 
   const result = $derived(
-    (run.poll?.result ?? []).filter(({ answer }) => answer.every((id) => run.indexOf(id) >= 0)),
+    (session.poll?.result ?? []).filter(({ answer }) => answer.every((id) => run.indexOf(id) >= 0)),
   )
   const paths = $state<string[]>([])
 

@@ -4,6 +4,7 @@
   import { ui } from '../openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { guess, placeName, selectedLinks, selectedPlace } from './places'
 
   const hunt = $derived(run.state?.hunt)
@@ -40,18 +41,18 @@
       {:else}
         {#if hunt.guesses}<b>Not {placeName(hunt.latest)}{hunt.close ? ', but close' : ''}.</b>
         {:else}<b>Find the hidden fault.</b>{/if}
-        {#if run.owner}
-          What changed after <button class="link" onclick={() => run.seek(hunt.t)}>
+        {#if session.owner}
+          What changed after <button class="link" onclick={() => session.seek(hunt.t)}>
             {momentText(hunt.t)}
           </button>? Publish, and look into nodes.
-        {:else if !run.poll}Make your own copy to look for it.{/if}
+        {:else if !session.poll}Make your own copy to look for it.{/if}
       {/if}
     </p>
     {#if !run.hunting}
       <button class="icon" aria-label="Close the answer" onclick={() => (dismissed = hunt?.t)}>
         <Icon name="close" small />
       </button>
-    {:else if run.owner}
+    {:else if session.owner}
       <div class="row">
         <select class="input" aria-label="Suspect" disabled={!selected} bind:value={suspect}>
           {#each suspects as place (place)}

@@ -2,6 +2,7 @@
 import { LINK } from '../run/model'
 import { act } from '../commands/actions'
 import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 
 export type Place = string[]
 
@@ -27,6 +28,6 @@ export function selectedLinks(): Place[] {
 
 /** Says where the hidden fault is; nowhere: gives up. */
 export function guess(where: Place): void {
-  if (run.looksBack) run.seek(null) // a command in the past would make a branch without the later guesses
+  if (run.looksBack) session.seek(null) // a command in the past would make a branch without the later guesses
   void act({ do: 'guess', where })
 }

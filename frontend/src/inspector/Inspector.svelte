@@ -6,6 +6,7 @@
   import { ui } from '../openPanels.svelte'
   import type { View } from '../openPanels.svelte'
   import { overlayOf, run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import EventLog from './EventLog.svelte'
   import LinkFacts from './LinkFacts.svelte'
   import MessageCounts from './MessageCounts.svelte'
@@ -32,7 +33,7 @@
       <NodeFacts v={run.node} />
     {:else if run.selection && 'link' in run.selection}
       <LinkFacts k={run.selection.link} />
-    {:else if run.compared.length && !alone}
+    {:else if session.compared.length && !alone}
       {#await import('../compare/Figures.svelte') then { default: Figures }}<Figures />{/await}
     {:else}
       <section class="first">
@@ -42,7 +43,7 @@
     {/if}
   </div>
   <!-- These views show the session's own run. -->
-  {#if !alone && (!run.compared.length || (run.selection && (ui.inspected ?? run) === run))}
+  {#if !alone && (!session.compared.length || (run.selection && (ui.inspected ?? run) === run))}
     <div class="views" role="group" aria-label="What to show below">
       {#each views as [name, title] (name)}
         <button aria-pressed={view === name} onclick={() => (ui.view = name)}>{title}</button>

@@ -6,6 +6,7 @@
   import { LINK } from '../run/model'
   import { opening } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import ActionButtons from '../commands/ActionButtons.svelte'
   import Icon from '../ui/Icon.svelte'
   import LossField from '../commands/LossField.svelte'
@@ -45,7 +46,7 @@
       <Icon name="close" small />
     </button>
   </div>
-  {#if run.owner}<ActionButtons {actions} />{/if}
+  {#if session.owner}<ActionButtons {actions} />{/if}
 </section>
 <section>
   <dl>
@@ -63,7 +64,7 @@
     {/if}
   </dl>
 </section>
-{#if run.owner}
+{#if session.owner}
   <section>
     <LossField link={k} />
     {#if (quality[0] || quality[1]) && losesTooLittle()}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { act, alive, nodeActions } from '../commands/actions'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { media } from '../media.svelte'
   import { ui } from '../openPanels.svelte'
   import ActionButtons from '../commands/ActionButtons.svelte'
@@ -51,7 +52,7 @@
       <h2>{name}</h2>
       <span class="mute">{seen.role}</span>
     </div>
-    {#if run.owner}
+    {#if session.owner}
       <Popover
         label="More actions"
         bind:open={more}
@@ -96,8 +97,8 @@
       <Icon name="close" small />
     </button>
   </div>
-  {#if run.owner}<ActionButtons actions={actions.slice(0, BUTTONS)} />{/if}
-  {#if run.compared.length}
+  {#if session.owner}<ActionButtons actions={actions.slice(0, BUTTONS)} />{/if}
+  {#if session.compared.length}
     {#await import('../compare/RunChoice.svelte') then { default: RunChoice }}<RunChoice />{/await}
   {/if}
 </section>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { linkActions, nodeActions } from '../commands/actions'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { ui } from '../openPanels.svelte'
   import ActionButtons from '../commands/ActionButtons.svelte'
   import Inspector from './Inspector.svelte'
@@ -14,7 +15,7 @@
   const actions = $derived.by(() => {
     void version
     const { selection } = run
-    if (!selection || !run.owner) return []
+    if (!selection || !session.owner) return []
     return 'node' in selection
       ? nodeActions(selection.node).slice(0, 4)
       : linkActions(selection.link).slice(0, 3)

@@ -5,6 +5,7 @@
   import CopyField from '../ui/CopyField.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { api, asProblem, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Challenge, Result } from '../wire/messages.gen'
@@ -29,16 +30,16 @@
 
   // Only the solution is known to be long.
   $effect(() => {
-    if (run.live && run.welcomed) run.speed(shown ? SOLUTION_SPEED : 1)
+    if (run.live && run.welcomed) session.speed(shown ? SOLUTION_SPEED : 1)
   })
 
   // Look at the run from time to time, as long as the student acts. The first answer may take a second.
   $effect(() => {
-    if (isSolved || restarts || !run.live || (!shown && !run.diverged)) return
-    const { session } = run
+    if (isSolved || restarts || !run.live || (!shown && !session.diverged)) return
+    const id = run.session
     let timer = 0
     async function look(): Promise<void> {
-      const found = await api.judge(session, name).catch(() => null) // the page says that the server is away
+      const found = await api.judge(id, name).catch(() => null) // the page says that the server is away
       if (timer < 0) return
       if (found) judged(found)
       timer = window.setTimeout(() => void look(), PAUSE_MS)
@@ -53,7 +54,7 @@
   function judged(found: Result): void {
     result = found
     if (found.state !== 'solved') return
-    run.pause()
+    session.pause()
     if (shown) return
     keep(name, found, challenge.less_is_better)
     own = ownBest(name)
@@ -102,7 +103,7 @@
     {#if !isSolved && !run.state?.playing}<button
         class="solid"
         disabled={!lesson.ready}
-        onclick={() => run.play()}
+        onclick={() => session.play()}
       >
         <Icon name="play" />Run it
       </button>{/if}

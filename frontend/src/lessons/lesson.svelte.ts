@@ -7,6 +7,7 @@ import { ui } from '../openPanels.svelte'
 import type { LessonAsked } from '../openPanels.svelte'
 import { opening } from '../shell/open.svelte'
 import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 import type { Scenario } from '../run/scenario'
 import { SPEEDS } from '../playback/timeActions'
 import { api, asProblem } from '../wire/api'
@@ -45,7 +46,7 @@ export class OpenLesson {
     this.isChallenge = $derived(lesson.challenge !== null && this.at === lesson.steps.length - 1)
     this.ready = $derived(!opening.busy && run.live && run.welcomed)
     this.left = $derived(
-      this.session !== '' && (run.session !== this.session || (run.diverged && !this.isChallenge)),
+      this.session !== '' && (run.session !== this.session || (session.diverged && !this.isChallenge)),
     )
     this.phase = $derived.by(() => {
       const { state } = run
@@ -60,9 +61,9 @@ export class OpenLesson {
     this.at = Math.max(0, Math.min(this.lesson.steps.length - 1, to))
     const { start, run: scenario } = this.step
     const isOurs = this.ready && run.session === this.session && scenario === this.scenario
-    if (isOurs && !run.diverged && start <= run.present + NEAR_S) {
-      if (run.state?.playing) run.pause()
-      if (Math.abs(start - (run.state?.t ?? 0)) > NEAR_S) run.seek(start)
+    if (isOurs && !session.diverged && start <= run.present + NEAR_S) {
+      if (run.state?.playing) session.pause()
+      if (Math.abs(start - (run.state?.t ?? 0)) > NEAR_S) session.seek(start)
     } else await this.restart()
     this.arrive()
   }
@@ -98,14 +99,14 @@ export class OpenLesson {
   play(): void {
     const { end } = this.step
     // The past ends where the run is, so a step that goes on beyond it continues there.
-    if (run.looksBack && end > run.present + NEAR_S) run.seek(null)
+    if (run.looksBack && end > run.present + NEAR_S) session.seek(null)
     const speed = (end - (run.state?.t ?? 0)) / WATCH_S
-    run.speed(SPEEDS.find((one) => one >= speed) ?? SKIP)
-    run.playUntil('time', '', end)
+    session.speed(SPEEDS.find((one) => one >= speed) ?? SKIP)
+    session.playUntil('time', '', end)
   }
 
   skip(): void {
-    run.speed(SKIP)
+    session.speed(SKIP)
   }
 }
 

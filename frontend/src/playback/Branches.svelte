@@ -5,6 +5,7 @@
   import { asEvent } from '../run/scenario'
   import { eventTitle } from '../commands/commands'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import type { Branch, Difference } from '../wire/messages.gen'
   import Popover from '../ui/Popover.svelte'
 
@@ -15,7 +16,7 @@
 
   const ROW = 25
   const MOST = 3
-  const shown = $derived(run.branches.others.slice(-MOST))
+  const shown = $derived(session.branches.others.slice(-MOST))
 
   const titles = ({ events }: Difference): string[] =>
     events.map((event) => eventTitle(asEvent(event), (id) => run.name(id)))
@@ -37,7 +38,7 @@
   const reached = ({ expected, reached: got }: Branch): string => (expected ? `${got} of ${expected}` : '')
 
   async function switchTo(branch: Branch): Promise<void> {
-    const outcome = await run.switchTo(branch.id)
+    const outcome = await session.switchTo(branch.id)
     if (!outcome.ok) notices.showError('The run stays on this branch', outcome.problem)
   }
 </script>
@@ -72,14 +73,14 @@
                   branch,
                 )}{/if}{/snippet}
             <div class="compare">
-              {#if run.owner}
+              {#if session.owner}
                 <label class="field">
                   <span class="label">Name</span><input
                     class="input"
                     maxlength="60"
                     value={branch.name}
                     placeholder={nameOf(branch)}
-                    onchange={(e) => run.rename(branch.id, e.currentTarget.value)}
+                    onchange={(e) => session.rename(branch.id, e.currentTarget.value)}
                   />
                 </label>
               {/if}
@@ -95,10 +96,10 @@
                   <dd>reached {reached(branch)}</dd>
                 {/if}
               </dl>
-              {#if run.owner}
+              {#if session.owner}
                 <div class="row">
                   <button class="solid" onclick={() => void switchTo(branch)}>Go on with this branch</button>
-                  <button class="ghost" onclick={() => run.deleteBranch(branch.id)}>Delete</button>
+                  <button class="ghost" onclick={() => session.deleteBranch(branch.id)}>Delete</button>
                 </div>
               {/if}
             </div>

@@ -1,6 +1,6 @@
 <!-- Moments to jump to, and single steps, each with its key. -->
 <script lang="ts">
-  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { TIME_ACTIONS, untilChoices, untilText } from './timeActions'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
@@ -38,7 +38,7 @@
             class="item"
             onclick={() => {
               open = false
-              run.playUntil(choice.what, choice.name)
+              session.playUntil(choice.what, choice.name)
             }}
           >
             <span>{untilText(choice)}</span>

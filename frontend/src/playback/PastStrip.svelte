@@ -2,6 +2,7 @@
 <script lang="ts">
   import { momentText } from '../format'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { fork, replaySlowly } from './timeActions'
   import Icon from '../ui/Icon.svelte'
   import JumpMenu from './JumpMenu.svelte'
@@ -11,10 +12,10 @@
 </script>
 
 <div class="strip" role="toolbar" aria-label="The past">
-  <b data-testid="moment">{run.owner ? 'You are at' : 'This was at'} {momentText(t)}</b>
-  {#if run.owner}
+  <b data-testid="moment">{session.owner ? 'You are at' : 'This was at'} {momentText(t)}</b>
+  {#if session.owner}
     {#if playing}
-      <button class="ghost" onclick={() => run.pause()}><Icon name="pause" />Pause</button>
+      <button class="ghost" onclick={() => session.pause()}><Icon name="pause" />Pause</button>
     {:else}
       <button class="ghost" onclick={replaySlowly}><Icon name="play" />Replay slowly</button>
     {/if}
@@ -27,7 +28,7 @@
     </button>
     <span class="jump"><JumpMenu /></span>
     <span class="grow"></span>
-    <button class="now" onclick={() => run.seek(null)}>Back to now, {momentText(run.present)}</button>
+    <button class="now" onclick={() => session.seek(null)}>Back to now, {momentText(run.present)}</button>
   {/if}
 </div>
 

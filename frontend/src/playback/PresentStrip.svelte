@@ -27,7 +27,7 @@
     }),
   )
   const fault = $derived(
-    now > 0 ? run.marks.findLast(({ effect, t }) => effect === 'fault' && t >= from) : null,
+    now > 0 ? run.measures.marks.findLast(({ effect, t }) => effect === 'fault' && t >= from) : null,
   )
 </script>
 

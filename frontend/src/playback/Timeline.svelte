@@ -11,6 +11,7 @@
   import { ui } from '../openPanels.svelte'
   import type { Mark } from '../run/model'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { theme } from '../theme.svelte'
   import Icon from '../ui/Icon.svelte'
   import Branches from './Branches.svelte'
@@ -35,11 +36,11 @@
   const laneHeight = $derived(media.phone ? 25 : media.low ? 22 : 26)
   const playing = $derived(run.state?.playing ?? false)
   const ended = $derived(run.state?.ended ?? false)
-  const disabled = $derived(!run.owner || !run.live || run.state === null)
+  const disabled = $derived(!session.owner || !run.live || run.state === null)
   const why = $derived(
     !run.welcomed
       ? 'Not connected yet'
-      : !run.owner
+      : !session.owner
         ? 'Only the person who started this run can do that'
         : !run.live
           ? 'The server does not answer'
@@ -52,33 +53,33 @@
       run.state.achieved < run.state.speed * 0.8 &&
       run.state.replaying === null,
   )
-  const layers = $derived(run.lanes?.labels() ?? run.summary?.layers ?? [])
-  const delivers = $derived(run.offers('publish') && !run.lanes)
+  const layers = $derived(session.lanes?.labels() ?? run.summary?.layers ?? [])
+  const delivers = $derived(run.offers('publish') && !session.lanes)
   // While a network starts, commands are no faults to recover from.
-  const recovery = $derived(run.summary?.stopwatch.start && !run.lanes ? run.state?.recovery : null)
+  const recovery = $derived(run.summary?.stopwatch.start && !session.lanes ? run.state?.recovery : null)
 
   // Another height or number of lanes needs a new timeline.
   $effect(() => {
     if (!host) return
-    const { lanes } = run
+    const { lanes } = session
     const made = new TimelineView(host, {
       laneHeight,
       phone: media.phone,
       delivery: delivers,
       onMark: (mark) => {
-        if (mark.symbol === 'pub') ui.why = run.deliveryRatio.numberAt(mark.t)
+        if (mark.symbol === 'pub') ui.why = run.measures.deliveryRatio.numberAt(mark.t)
         if (ui.why !== null) return
         if (mark.node >= 0) run.select({ node: mark.node })
-        if (run.owner) run.seek(mark.t)
+        if (session.owner) session.seek(mark.t)
       },
-      onSeek: run.owner ? (t) => run.seek(t) : undefined,
+      onSeek: session.owner ? (t) => session.seek(t) : undefined,
       onWindow: (_from, _to, follows) => (following = follows),
       onOverview: (width, seconds) => (overview = { width, seconds }),
     })
     const stopViewing = run.addViewer({
       history: () => {
         made.setCurves(lanes?.curves ?? run.model.curves)
-        made.setDelivery(run.deliveryRatio)
+        made.setDelivery(run.measures.deliveryRatio)
         geometry = made.geometry()
       },
       marks: () => made.setMarks(marks()),
@@ -99,11 +100,13 @@
 
   /** What was done, and where compared runs first differ. */
   const marks = (): Mark[] =>
-    run.difference ? [...run.marks, run.difference].toSorted((a, b) => a.t - b.t) : run.marks
+    session.difference
+      ? [...run.measures.marks, session.difference].toSorted((a, b) => a.t - b.t)
+      : run.measures.marks
   $effect(() => view?.setMarks(marks()))
   $effect(() => view?.setPresent(run.state?.present ?? null))
   /** Branches may have gone further than this one. */
-  $effect(() => view?.setFurthest(Math.max(0, ...run.branches.others.map((branch) => branch.t))))
+  $effect(() => view?.setFurthest(Math.max(0, ...session.branches.others.map((branch) => branch.t))))
 
   $effect(() => {
     void theme.name
@@ -150,7 +153,7 @@
         aria-label="10 s back"
         title={disabled ? why : 'Look at the past: 10 seconds back (J)'}
         {disabled}
-        onclick={() => run.skip(-10)}
+        onclick={() => session.skip(-10)}
       >
         <Icon name="back" />10 s
       </button>
@@ -159,13 +162,13 @@
         aria-label={playing ? 'Pause' : 'Play'}
         title={disabled || ended ? why : playing ? 'Pause (Space)' : 'Play (Space)'}
         disabled={disabled || ended}
-        onclick={() => run.toggle()}
+        onclick={() => session.toggle()}
       >
         <Icon name={playing ? 'pause' : 'play'} />
       </button>
       <label class="quiet speed" title={disabled ? why : 'Simulated seconds per second'}>
         <span class="aloud">Speed</span>
-        <select value={near} {disabled} onchange={(e) => run.speed(Number(e.currentTarget.value))}>
+        <select value={near} {disabled} onchange={(e) => session.speed(Number(e.currentTarget.value))}>
           {#each SPEEDS as value (value)}<option {value}>{times(value)}</option>{/each}
         </select>
         <Icon name="chevron" small />
@@ -210,7 +213,7 @@
           {plural(run.state.events, 'event')}{#if run.state.viewers > 1}, {plural(
               run.state.viewers,
               'viewer',
-            )}{/if}{#if run.owner && run.state.followers}, {run.state.followers} follow your map{/if}
+            )}{/if}{#if session.owner && run.state.followers}, {run.state.followers} follow your map{/if}
         </span>
         <span
           class="mono mute facts wide"

@@ -4,6 +4,7 @@ import { notices } from '../notices.svelte'
 import { opening } from '../shell/open.svelte'
 import type { Target } from './past'
 import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 import type { Until } from '../wire/messages.gen'
 
 export const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100]
@@ -22,7 +23,7 @@ export interface TimeAction {
 function faster(step: number): void {
   const now = run.state?.speed ?? 1
   const at = SPEEDS.findIndex((speed) => speed >= now * 0.99)
-  run.speed(SPEEDS[Math.max(0, Math.min(SPEEDS.length - 1, at + step))] ?? 1)
+  session.speed(SPEEDS[Math.max(0, Math.min(SPEEDS.length - 1, at + step))] ?? 1)
 }
 
 const NAMES: Record<Target, string> = {
@@ -32,7 +33,8 @@ const NAMES: Record<Target, string> = {
 }
 
 function jump(target: Target, way: -1 | 1): void {
-  if (!run.jump(target, way)) notices.show(`There is no ${way < 0 ? 'earlier' : 'later'} ${NAMES[target]}`)
+  if (!session.jump(target, way))
+    notices.show(`There is no ${way < 0 ? 'earlier' : 'later'} ${NAMES[target]}`)
 }
 
 /** What undo takes back: the latest command or fork, or the whole run for the one before; null: nothing. */
@@ -40,7 +42,7 @@ export const undoes = (): 'command' | 'run' | null =>
   (run.state?.undoable ?? 0) > 0 ? 'command' : opening.previousRuns.length ? 'run' : null
 
 async function go(type: 'undo' | 'redo' | 'fork', refused: string): Promise<void> {
-  const outcome = await run.go(type)
+  const outcome = await session.go(type)
   if (!outcome.ok) notices.showError(refused, outcome.problem)
 }
 
@@ -53,39 +55,39 @@ export const redo = (): Promise<void> => go('redo', 'Nothing was done again')
 export const fork = (): Promise<void> => go('fork', 'The run cannot go on from here')
 
 export function replaySlowly(): void {
-  run.speed(SLOW)
-  run.play()
+  session.speed(SLOW)
+  session.play()
 }
 
 /** Shows an earlier moment, and what followed. */
 export function replayFrom(t: number): void {
-  run.seek(t)
-  run.play()
+  session.seek(t)
+  session.play()
 }
 
 export const TIME_ACTIONS: readonly TimeAction[] = [
-  { title: 'play, pause', keys: ['Space'], run: () => run.toggle() },
+  { title: 'play, pause', keys: ['Space'], run: () => session.toggle() },
   { title: 'slower', keys: ['['], run: () => faster(-1) },
   { title: 'faster', keys: [']'], run: () => faster(1) },
-  { title: '10 seconds back', keys: ['J'], run: () => run.skip(-10) },
-  { title: '10 seconds on', keys: ['L'], run: () => run.skip(10) },
-  { title: 'back to now', keys: ['N'], run: () => run.seek(null) },
+  { title: '10 seconds back', keys: ['J'], run: () => session.skip(-10) },
+  { title: '10 seconds on', keys: ['L'], run: () => session.skip(10) },
+  { title: 'back to now', keys: ['N'], run: () => session.seek(null) },
   { title: 'continue from here', keys: ['B'], run: fork },
   { title: 'undo', keys: ['U', 'Ctrl+Z'], run: undo },
   { title: 'redo', keys: ['Shift+U', 'Ctrl+Shift+Z', 'Ctrl+Y'], run: redo },
-  { title: 'the start', keys: ['Shift+Home'], run: () => run.seek(0), group: 'back' },
+  { title: 'the start', keys: ['Shift+Home'], run: () => session.seek(0), group: 'back' },
   { title: 'previous fault', keys: ['Shift+1'], run: () => jump('fault', -1), group: 'back' },
   { title: 'previous publication', keys: ['Shift+2'], run: () => jump('publication', -1), group: 'back' },
   { title: 'previous missed delivery', keys: ['Shift+3'], run: () => jump('miss', -1), group: 'back' },
-  { title: 'one second back', keys: ['Shift+J'], run: () => run.step('second', true), group: 'back' },
-  { title: 'one round back', keys: ['Shift+,'], run: () => run.step('round', true), group: 'back' },
-  { title: 'one event back', keys: ['Shift+.'], run: () => run.step('event', true), group: 'back' },
+  { title: 'one second back', keys: ['Shift+J'], run: () => session.step('second', true), group: 'back' },
+  { title: 'one round back', keys: ['Shift+,'], run: () => session.step('round', true), group: 'back' },
+  { title: 'one event back', keys: ['Shift+.'], run: () => session.step('event', true), group: 'back' },
   { title: 'next fault', keys: ['1'], run: () => jump('fault', 1), group: 'on' },
   { title: 'next publication', keys: ['2'], run: () => jump('publication', 1), group: 'on' },
   { title: 'next missed delivery', keys: ['3'], run: () => jump('miss', 1), group: 'on' },
-  { title: 'one second on', keys: ['Shift+L'], run: () => run.step('second'), group: 'on' },
-  { title: 'one round on: every timer fires', keys: [','], run: () => run.step('round'), group: 'on' },
-  { title: 'one event on', keys: ['.'], run: () => run.step('event'), group: 'on' },
+  { title: 'one second on', keys: ['Shift+L'], run: () => session.step('second'), group: 'on' },
+  { title: 'one round on: every timer fires', keys: [','], run: () => session.step('round'), group: 'on' },
+  { title: 'one event on', keys: ['.'], run: () => session.step('event'), group: 'on' },
 ]
 
 /** What a run can play until. */

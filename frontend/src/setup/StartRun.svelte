@@ -6,6 +6,7 @@
   import { fits } from '../commands/commands'
   import { opening, withChange } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import type { Scenario, Variant } from '../run/scenario'
   import { asProblem } from '../wire/api'
   import type { Problem, Protocol } from '../wire/messages.gen'
@@ -34,7 +35,7 @@
 
   let repeat = $state(true)
   let problem = $state.raw<Problem | null>(null)
-  const all = $derived(elsewhere ? [] : (run.scenario?.events ?? []))
+  const all = $derived(elsewhere ? [] : run.events)
   const events = $derived(all.filter((event) => fits(event, protocol)))
   const serves = $derived((protocol?.services.length ?? 0) > 0)
 
@@ -55,7 +56,7 @@
   }
 
   async function compare(chosen: Variant): Promise<void> {
-    const outcome = await run.compare([...run.compared.map((other) => other.variant), chosen])
+    const outcome = await session.compare([...session.compared.map((other) => other.variant), chosen])
     problem = outcome.ok ? null : outcome.problem
     if (outcome.ok) ui.setup = null
   }
@@ -85,11 +86,11 @@
   {/if}
   <div class="row">
     <button class="solid" disabled={disabled || opening.busy}>Start a new run</button>
-    {#if variant && run.owner}
+    {#if variant && session.owner}
       <button
         type="button"
         class="outline"
-        disabled={disabled || run.compared.length > 2}
+        disabled={disabled || session.compared.length > 2}
         title="Play it beside the present run"
         onclick={() => void compare(variant)}
       >

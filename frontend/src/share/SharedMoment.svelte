@@ -1,19 +1,19 @@
 <!-- The question of whoever shared this moment. -->
 <script lang="ts">
   import { momentText } from '../format'
-  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { replayFrom } from '../playback/timeActions'
   import Icon from '../ui/Icon.svelte'
 </script>
 
-{#if run.moment}
-  {const { t, from_s, question } = $derived(run.moment)}
+{#if session.moment}
+  {const { t, from_s, question } = $derived(session.moment)}
   <aside class="message moment" aria-label="The shared moment" data-testid="shared-moment">
     <p class="text"><b>{question || 'Watch this moment:'}</b> {momentText(t)}</p>
-    {#if run.owner}
+    {#if session.owner}
       <button class="outline" onclick={() => replayFrom(from_s)}><Icon name="back" />Again</button>
     {/if}
-    <button class="icon" aria-label="Dismiss" title="Dismiss" onclick={() => (run.moment = null)}>
+    <button class="icon" aria-label="Dismiss" title="Dismiss" onclick={() => (session.moment = null)}>
       <Icon name="close" small />
     </button>
   </aside>

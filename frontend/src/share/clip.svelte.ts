@@ -3,6 +3,7 @@ import { onTick } from '../animationLoop'
 import { notices } from '../notices.svelte'
 import { shownMaps } from '../stage/picture.svelte'
 import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 import { save } from './files'
 import { draw, size } from './picture'
 
@@ -38,8 +39,8 @@ class Clip {
     const parts: Blob[] = []
     recorder.ondataavailable = ({ data }) => parts.push(data)
     const stopped = new Promise((resolve) => (recorder.onstop = resolve))
-    const wasPaused = run.state?.playing === false && run.owner
-    if (wasPaused) run.play()
+    const wasPaused = run.state?.playing === false && session.owner
+    if (wasPaused) session.play()
     this.left = CLIP_S
     const end = performance.now() + CLIP_S * 1000
     const stopDrawing = onTick(() => {
@@ -52,7 +53,7 @@ class Clip {
     await stopped
     stopDrawing()
     this.left = null
-    if (wasPaused) run.pause()
+    if (wasPaused) session.pause()
     save(new Blob(parts, { type }), type.startsWith('video/webm') ? 'clip.webm' : 'clip.mp4')
     notices.show('The clip is saved')
   }

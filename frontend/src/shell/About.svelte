@@ -1,7 +1,7 @@
 <!-- What this is: papers, licence, citation. -->
 <script lang="ts">
   import { api, docsAddress } from '../wire/api'
-  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { TERMS } from '../guide/terms'
   import type { Term } from '../guide/terms'
   import Explanation from '../guide/Explanation.svelte'
@@ -22,7 +22,7 @@
 <h3>Please cite</h3>
 <p>{CITATION}</p>
 <p class="mute">
-  Ringcast {run.engine}. Free software under the Apache License 2.0; the source comes with it.
+  Ringcast {session.engine}. Free software under the Apache License 2.0; the source comes with it.
 </p>
 <h3>Words</h3>
 {#each Object.entries(TERMS) as [term, { title }] (term)}

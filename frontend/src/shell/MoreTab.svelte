@@ -1,6 +1,7 @@
 <!-- On phones: the menu of what the top bar has on larger screens. -->
 <script lang="ts">
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { sweepPage } from '../sweep/page.svelte'
   import { theme } from '../theme.svelte'
   import { inPage } from '../wire/connection'
@@ -23,14 +24,14 @@
 </script>
 
 <div class="more scroll">
-  {#if run.compared.length}
+  {#if session.compared.length}
     {#await import('../compare/Figures.svelte') then { default: Figures }}<Figures />{/await}
   {/if}
   <div class="list">
     <button class="item" onclick={learn}><Icon name="book" />Lessons</button>
     <button class="item" onclick={() => show('network')}><Icon name="net" />Choose a network</button>
     <button class="item" onclick={() => show('protocol')}><Icon name="list" />Protocol and parameters</button>
-    {#if run.owner}<button class="item" onclick={() => show('compare')}>
+    {#if session.owner}<button class="item" onclick={() => show('compare')}>
         <Icon name="plus" />Compare with another protocol
       </button>{/if}
     <button class="item" onclick={() => show('radio')}><Icon name="radio" />Radio</button>
@@ -44,7 +45,7 @@
       </button>
     {/if}
     <button class="item" onclick={() => (ui.share = true)}><Icon name="share" />Share this moment</button>
-    {#if run.owner}
+    {#if session.owner}
       <button class="item" disabled={undoes() === null} onclick={() => void undo()}>
         <Icon name="undo" />{undoes() === 'run' ? 'Back to the previous run' : 'Undo the latest action'}
       </button>

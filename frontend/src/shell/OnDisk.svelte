@@ -4,9 +4,10 @@
   import { momentText } from '../format'
   import { notices } from '../notices.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
 
   $effect(() => {
-    const t = run.setBack
+    const t = session.setBack
     if (t === null) return
     const text = 'The server had stopped without warning. All commands are there.'
     untrack(() => notices.show(`The run was set back to ${momentText(t)}`, text))

@@ -8,6 +8,7 @@
   import { media } from '../media.svelte'
   import { opening } from './open.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import type { Schema } from '../wire/schema'
   import { sweepPage } from '../sweep/page.svelte'
   import { theme } from '../theme.svelte'
@@ -49,8 +50,8 @@
     if (!choice) return ''
     return `${String(params[choice.name] ?? choice.default)} ${choice.name}`
   })
-  const identical = $derived(run.state?.verified === true && !run.diverged)
-  const different = $derived(run.state?.verified === false && !run.diverged)
+  const identical = $derived(run.state?.verified === true && !session.diverged)
+  const different = $derived(run.state?.verified === false && !session.diverged)
   /** Beside the run itself. */
   const MOST_COMPARED = 3
   const open = (which: Setup) => ({
@@ -64,7 +65,7 @@
   }
 </script>
 
-<header class={['top', (!run.owner || opening.watched) && 'in-class']}>
+<header class={['top', (!session.owner || opening.watched) && 'in-class']}>
   <h1 class="aloud">Ringcast</h1>
   <div class="brand">
     <Popover label="About Ringcast" width={460} buttonClass="about-ringcast" buttonLabel="About Ringcast">
@@ -113,7 +114,7 @@
         {/snippet}
         <ProtocolPicker />
       </Popover>
-      {#if run.owner && run.welcomed && !sweepPage.sweep && ui.lesson === null && run.compared.length < MOST_COMPARED}
+      {#if session.owner && run.welcomed && !sweepPage.sweep && ui.lesson === null && session.compared.length < MOST_COMPARED}
         <Popover
           label="Compare"
           bind:open={pick.compare.get, pick.compare.set}
@@ -131,15 +132,15 @@
       {/if}
     {/if}
     <span class="grow"></span>
-    {#if run.welcomed && !run.owner && !sweepPage.sweep}
-      {#if run.presenterMap.follows}
+    {#if run.welcomed && !session.owner && !sweepPage.sweep}
+      {#if session.presenterMap.follows}
         <span class="watching"><Icon name="eye" /><span class="wide">You are watching</span></span>
       {:else}
         <button
           class="ghost"
           aria-label="Follow the presenter"
           title="Show the same part of the map as the presenter"
-          onclick={() => run.presenterMap.follow(true)}
+          onclick={() => session.presenterMap.follow(true)}
         >
           <Icon name="eye" /><span class="wide">Follow the presenter</span>
         </button>
@@ -154,23 +155,23 @@
     {#if identical}
       <span
         class="ok"
-        title="The same messages at the same times: digest {run.expected}"
+        title="The same messages at the same times: digest {session.expected}"
         data-testid="identical"
       >
         <GlyphIcon name="ok" size={14} /><span class="desk">Replayed identically</span>
       </span>
       <span class="sep desk"></span>
     {:else if different}
-      <span class="differs" title="Expected digest {run.expected}" data-testid="different">
+      <span class="differs" title="Expected digest {session.expected}" data-testid="different">
         <GlyphIcon name="bad" size={14} /><span class="wide">Differs from the shared run</span>
       </span>
     {/if}
-    {#if run.compared.length && run.owner && !sweepPage.sweep}
+    {#if session.compared.length && session.owner && !sweepPage.sweep}
       <button
         class="ghost"
         aria-label="End comparison"
         title="End comparison"
-        onclick={() => void run.compare([])}
+        onclick={() => void session.compare([])}
       >
         <Icon name="close" /><span class="wide">End comparison</span>
       </button>

@@ -6,6 +6,7 @@ import { introduction } from '../introduction.svelte'
 import { notices } from '../notices.svelte'
 import { ui } from '../openPanels.svelte'
 import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 import { fits } from '../commands/commands'
 import { readKeptRun } from './keptRun'
 import { withoutDefaults } from '../run/scenario'
@@ -188,9 +189,9 @@ class Opening {
     this.latestAsked = asked
     this.busy = true
     try {
-      const previousRuns = run.token && {
+      const previousRuns = session.token && {
         id: run.session,
-        token: run.token,
+        token: session.token,
         playing: run.state?.playing ?? false,
       }
       const created = await api.create(asked)
@@ -217,7 +218,7 @@ class Opening {
 
   /** A run without viewers pauses, so a previous run that was playing is started again. */
   onConnected(): void {
-    if (this.resumePlaying && run.owner) run.play()
+    if (this.resumePlaying && session.owner) session.play()
     this.resumePlaying = false
   }
 
@@ -246,15 +247,15 @@ class Opening {
     if (created.note) notices.show(created.note)
   }
 
-  private connect(session: { id: string; token: string | null }, address: Address): void {
+  private connect(next: { id: string; token: string | null }, address: Address): void {
     notices.clearOffers()
     this.obstacle = null
     this.fromLink = address.kind === 'link' || address.kind === 'short'
     // A class comes along to the presenter's next run.
-    this.hasClass ||= run.owner && (run.state?.viewers ?? 0) > 1
-    if (this.hasClass && run.owner && session.token && session.id !== run.session)
-      run.send({ type: 'lead', session: session.id })
-    run.open(session)
+    this.hasClass ||= session.owner && (run.state?.viewers ?? 0) > 1
+    if (this.hasClass && session.owner && next.token && next.id !== run.session)
+      run.send({ type: 'lead', session: next.id })
+    session.open(next)
   }
 
   /** The run has changed: removes its link from the address. */
@@ -262,13 +263,13 @@ class Opening {
     if (!this.fromLink) return
     this.fromLink = false
     clearAddress()
-    if (run.token) saveSession({ id: run.session, token: run.token, from: '' })
+    if (session.token) saveSession({ id: run.session, token: session.token, from: '' })
   }
 
   /** The server refused the session. */
   async onClosed(code: number, message: string): Promise<void> {
     const own = readSavedSession()?.id === run.session
-    run.close()
+    session.close()
     if (!own) {
       this.obstacle = { kind: 'gone', message }
       return

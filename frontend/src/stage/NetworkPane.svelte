@@ -11,6 +11,7 @@
   import { opening } from '../shell/open.svelte'
   import { sameLink } from '../run/network'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
   import { ui } from '../openPanels.svelte'
   import CallToAct from '../guide/CallToAct.svelte'
@@ -61,7 +62,8 @@
     run.select(hit)
     ui.inspected = shown
     // On the phone the sheet is the menu.
-    ui.menu = menu = hit && !media.compact && (run.owner || !run.poll) ? { target: hit, at, via } : null
+    ui.menu = menu =
+      hit && !media.compact && (session.owner || !session.poll) ? { target: hit, at, via } : null
     if (media.compact && hit) ui.tab = 'run'
     place()
   }
@@ -128,13 +130,13 @@
         run.select({ node })
       },
       onAttach: (client, router) => {
-        if (run.owner) void attach(client, router)
+        if (session.owner) void attach(client, router)
       },
       onMove: () => {
-        if (!run.owner) run.presenterMap.follow(false)
+        if (!session.owner) session.presenterMap.follow(false)
       },
       onCamera: () => {
-        if (run.owner && shown === run) run.presenterMap.show(made.box)
+        if (session.owner && shown === run) session.presenterMap.show(made.box)
         if (!ui.menu) return
         if ('node' in ui.menu.target) place()
         else ui.menu = null
@@ -157,8 +159,8 @@
   })
 
   $effect(() => {
-    const { follows, box } = run.presenterMap
-    if (!run.owner && follows) view?.show(box)
+    const { follows, box } = session.presenterMap
+    if (!session.owner && follows) view?.show(box)
   })
   followPage(
     () => view,
@@ -218,7 +220,7 @@
     <CallToAct find={(node) => view!.screenOf(node)} {width} />
   {/if}
   {#if view}{#each ui.pointed as id (id)}<NodeRing {id} find={(node) => view!.screenOf(node)} />{/each}{/if}
-  {#if view && run.poll?.result && run.poll.asked.about !== 'option'}
+  {#if view && session.poll?.result && session.poll.asked.about !== 'option'}
     {#await import('../hall/HeatMap.svelte') then { default: HeatMap }}
       <HeatMap find={(node) => view!.screenOf(node)} />
     {/await}

@@ -3,7 +3,7 @@
   import type { Point } from '../canvas/types'
   import { onTick } from '../animationLoop'
   import { ui } from '../openPanels.svelte'
-  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
 
   /** The network's coordinates at a point of the picture, px. */
   let { host, worldAt }: { host: HTMLElement; worldAt: (x: number, y: number) => Point } = $props()
@@ -14,11 +14,11 @@
   let at = $state.raw<Point | null>(null)
 
   $effect(() => {
-    if (!ui.presenting || !run.owner) return
+    if (!ui.presenting || !session.owner) return
     let timer = 0
     let pointer: Point | null = null
     const send = (): void => {
-      run.point(pointer)
+      session.point(pointer)
       const sent = pointer
       timer = window.setTimeout(() => {
         timer = 0
@@ -34,7 +34,7 @@
       clearTimeout(timer)
       timer = 0
       pointer = null
-      run.point(null)
+      session.point(null)
     }
     host.addEventListener('pointermove', move)
     host.addEventListener('pointerleave', leave)
@@ -47,7 +47,7 @@
 
   // The camera may move below the light.
   $effect(() => {
-    const { spotlight } = run
+    const { spotlight } = session
     if (!spotlight) {
       at = null
       return

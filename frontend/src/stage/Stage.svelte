@@ -11,6 +11,7 @@
   import type { Pane } from '../openPanels.svelte'
   import { opening } from '../shell/open.svelte'
   import { overlayOf, run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import ActionsMenu from '../commands/ActionsMenu.svelte'
   import Advice from '../guide/Advice.svelte'
   import CannotOpen from '../shell/CannotOpen.svelte'
@@ -34,11 +35,11 @@
 
   type Maps = Pick<ReturnType<typeof NetworkPane>, 'placeAtSelection' | 'zoomBy' | 'fit'>
   let network = $state<Maps>()
-  const compares = $derived(run.compared.length > 0)
-  const alone = $derived(ui.lesson === null && !ui.asking && !run.poll)
+  const compares = $derived(session.compared.length > 0)
+  const alone = $derived(ui.lesson === null && !ui.asking && !session.poll)
   /** A phone on its side; beside a lesson or a poll there is room for one column only. */
   const flat = $derived(media.flat && alone)
-  const overlay = $derived(showsPanel('overlay') && !run.poll ? overlayOf(run) : undefined)
+  const overlay = $derived(showsPanel('overlay') && !session.poll ? overlayOf(run) : undefined)
   const panes = $derived<[Pane, string][]>([
     ['network', 'Network'],
     ['overlay', OVERLAYS[overlay ?? '']?.title ?? ''],
@@ -60,7 +61,7 @@
     !introduction.shows('healing') && 'calm',
     ui.presenting && 'presenting',
     compares && 'compares',
-    run.poll && 'polling',
+    session.poll && 'polling',
     !showsPanel('inspector') && 'bare',
   ]}
   aria-label="Run"
@@ -83,7 +84,7 @@
             {/each}
           </div>
         {/if}
-        {#if run.owner && run.welcomed}<ActionsMenu />{/if}
+        {#if session.owner && run.welcomed}<ActionsMenu />{/if}
         {#if !media.phone && !media.flat}<FindNode />{/if}
         {#if !media.phone && !media.flat}
           <div class="zoom" role="group" aria-label="Zoom">
@@ -128,7 +129,7 @@
     <OnDisk />
   </div>
   <div class="below">
-    {#if media.compact && run.selection && !ui.presenting && !run.poll}<NodeSheet />{/if}
+    {#if media.compact && run.selection && !ui.presenting && !session.poll}<NodeSheet />{/if}
     {#if !introduction.shows('healing')}
       <button class="link" onclick={() => void opening.growFromNothing()}>Watch it grow from nothing</button>
     {:else if introduction.chapter === 'healing' && media.compact}<Words />{/if}

@@ -5,6 +5,7 @@
   import { deliveredShare } from '../run/measures/deliveryRatio'
   import { stopsOrStarts } from '../setup/mobility'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { onTick } from '../animationLoop'
   import { notices } from '../notices.svelte'
   import { ui } from '../openPanels.svelte'
@@ -34,14 +35,14 @@
 
   // Show each warning once per run. Some appear only when the network is known.
   let said = new Set<string>()
-  let session = ''
+  let saidIn = ''
   $effect(() => {
-    if (session !== run.session) [said, session] = [new Set(), run.session]
+    if (saidIn !== run.session) [said, saidIn] = [new Set(), run.session]
     const fresh = warnings.filter((text) => !said.has(text))
     if (!fresh.length) return
     for (const text of fresh) said.add(text)
     const parameters = { label: 'Parameters', run: () => (ui.setup = 'protocol') }
-    untrack(() => notices.show('Check these settings', fresh.join(' '), run.owner ? parameters : null))
+    untrack(() => notices.show('Check these settings', fresh.join(' '), session.owner ? parameters : null))
   })
 
   let value = $state.raw<HTMLElement>()
@@ -121,7 +122,7 @@
           {#snippet button()}<GlyphIcon name="bad" size={12} />{plural(warnings.length, 'warning')}{/snippet}
           <div class="list">
             {#each warnings as warning (warning)}<Warning text={warning} />{/each}
-            {#if run.owner}<button class="outline" onclick={() => (ui.setup = 'protocol')}>
+            {#if session.owner}<button class="outline" onclick={() => (ui.setup = 'protocol')}>
                 Parameters
               </button>{/if}
           </div>

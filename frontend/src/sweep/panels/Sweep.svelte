@@ -1,6 +1,7 @@
 <!-- The page of a sweep: a new one, or a result. -->
 <script lang="ts">
   import { run } from '../../run/run.svelte'
+  import { session } from '../../run/session.svelte'
   import { Result } from '../result.svelte'
   import DraftPage from './DraftPage.svelte'
   import ResultPage from './ResultPage.svelte'
@@ -17,13 +18,13 @@
   // Pause the hidden run, unless somebody else watches it.
   let held = ''
   $effect(() => {
-    if (run.live && run.owner && run.state?.playing && run.state.viewers <= 1) {
+    if (run.live && session.owner && run.state?.playing && run.state.viewers <= 1) {
       held = run.session
-      run.pause()
+      session.pause()
     }
   })
   $effect(() => () => {
-    if (held && held === run.session) run.play()
+    if (held && held === run.session) session.play()
   })
 </script>
 

@@ -1,0 +1,166 @@
+/** What the panels show about one run: summary, stopwatch, marks, delivery ratio and log. Updated ten times a second. */
+import { commandLines, withLines, type LogLine } from '../../inspector/eventLog'
+import { rightSince } from '../../playback/past'
+import { movesUntil } from '../../setup/mobility'
+import { addSample, type Frame, type Model } from '../../wire/frames'
+import type { History, Protocol, RunState } from '../../wire/messages.gen'
+import type { Mark } from '../model'
+import type { Scenario, ScenarioEvent } from '../scenario'
+import { DeliveryRatio, type DeliveryCounts } from './deliveryRatio'
+import { followHealing } from './healing'
+import { causeOf, marksUntil, replayStopwatch, type Names } from './history'
+import { Stopwatch } from './stopwatch'
+import { summarise, type Summary } from './summary'
+
+const SUMMARY_MS = 100
+
+/** The parts of a run that are measured. */
+interface Measured extends Names {
+  readonly model: Model
+  readonly scenario: Scenario | null
+  readonly events: ScenarioEvent[]
+  readonly protocol: Protocol | null
+  readonly state: RunState | null
+  readonly present: number
+  readonly looksBack: boolean
+}
+
+export class Measures {
+  marks: Mark[] = []
+  readonly deliveryRatio = new DeliveryRatio()
+  private stopwatch = new Stopwatch()
+  private newLines: LogLine[] = []
+  private partsSince: (number | null)[] = []
+  private lastSummary = 0
+  private summaryStale = false
+  /** Time of the latest event, which may be later than the latest frame. */
+  private latestEvent = 0
+  /** Update the marks with the next summary. */
+  private marksStale = false
+  /** Wrong variables by layer at the moment of the past that is shown. */
+  private wrongThen: number[] = []
+
+  summary = $state.raw<Summary | null>(null)
+  /** Deliveries of the last minute, or why there are none. */
+  delivery = $state.raw<DeliveryCounts | string>('no publication')
+  private lines = $state.raw<LogLine[]>([])
+  /** What had happened by the moment shown. */
+  readonly log = $derived.by(() => {
+    const t = this.run.state?.t ?? 0
+    return this.run.looksBack ? this.lines.filter((line) => line.t <= t) : this.lines
+  })
+
+  constructor(
+    private readonly run: Measured,
+    private readonly onMarks: () => void,
+  ) {}
+
+  /** Starts again from the server's history, and fills the run's curves with it. */
+  restore(message: History): void {
+    const { run } = this
+    const { curves } = run.model
+    curves.size = 0
+    this.latestEvent = 0
+    curves.since = curves.layers.map(() => null)
+    this.partsSince = []
+    const wrong = new Int32Array(curves.layers.length)
+    message.t.forEach((t, i) => {
+      for (let layer = 0; layer < wrong.length; layer++) wrong[layer] = message.wrong[layer]?.[i] ?? 0
+      addSample(curves, t, wrong)
+    })
+    this.deliveryRatio.restart(message.publications)
+    message.since.forEach((since, layer) => (curves.since[layer] = since))
+    this.newLines = []
+    this.lines = withLines([], [...message.log, ...commandLines(run.events, run.present, run)])
+    this.replay()
+  }
+
+  /** Rebuilds the stopwatch and the marks from the curves and the document. */
+  replay(): void {
+    this.stopwatch = this.stopwatchAt(this.run.present)
+    this.updateMarks()
+    this.summaryStale = true
+  }
+
+  /** Another moment is shown. */
+  jumped(): void {
+    this.partsSince = []
+  }
+
+  addLines(lines: LogLine[]): void {
+    this.newLines.push(...lines)
+    this.summaryStale = true
+  }
+
+  addEvent(event: ScenarioEvent): void {
+    this.stopwatch.cause(causeOf(event, this.run))
+    this.latestEvent = event.t ?? 0
+    // What was published has a line of its own, which says for how many.
+    if (event.do !== 'publish') {
+      const node = this.run.indexOf(event.node ?? event.id ?? '')
+      this.newLines.push({ kind: 'command', t: this.latestEvent, node, event })
+    }
+    this.marksStale = this.summaryStale = true
+  }
+
+  /** A frame with these samples was applied to the model. */
+  addFrame(samples: Frame['samples']): void {
+    if (samples) {
+      const { layers, t, wrong } = samples
+      const wrongAt = (i: number): number[] =>
+        Array.from({ length: layers }, (_, layer) => wrong[layer * t.length + i] ?? 0)
+      if (this.run.looksBack) this.wrongThen = wrongAt(t.length - 1)
+      else t.forEach((time, i) => this.stopwatch.sample(time, wrongAt(i).some(Boolean)))
+    }
+    followHealing(this.run.model.state, this.shownStopwatch().read().start)
+    this.summaryStale = true
+  }
+
+  tick(wall: number): void {
+    if (!this.summaryStale || wall * 1000 - this.lastSummary < SUMMARY_MS) return
+    this.lastSummary = wall * 1000
+    this.summarise()
+  }
+
+  summarise(): void {
+    const { model, protocol, looksBack } = this.run
+    const { t } = model.state
+    this.summaryStale = false
+    if (this.marksStale) this.updateMarks()
+    this.delivery = this.deliveryRatio.at(t) ?? this.deliveryRatio.why(t)
+    const then = looksBack
+      ? this.wrongThen.map((wrong, layer) => ({
+          wrong,
+          since: wrong ? null : rightSince(model.curves, layer, t),
+        }))
+      : undefined
+    this.summary = summarise(
+      model,
+      protocol?.layers ?? [],
+      this.partsSince,
+      this.shownStopwatch().read(),
+      then,
+    )
+    if (this.newLines.length) {
+      this.lines = withLines(this.lines, this.newLines)
+      this.newLines = []
+    }
+  }
+
+  private stopwatchAt(t: number): Stopwatch {
+    const { run } = this
+    return replayStopwatch(run.model.curves, run.events, t, run, movesUntil(run.scenario))
+  }
+
+  /** The stopwatch as it stood at the moment shown. */
+  private shownStopwatch(): Stopwatch {
+    return this.run.looksBack ? this.stopwatchAt(this.run.model.state.t) : this.stopwatch
+  }
+
+  private updateMarks(): void {
+    const { run } = this
+    this.marksStale = false
+    this.marks = marksUntil(run.events, Math.max(run.present, run.model.state.t, this.latestEvent), run)
+    this.onMarks()
+  }
+}

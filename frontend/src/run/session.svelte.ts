@@ -1,0 +1,222 @@
+/**
+ * What exists once for all tracks: the clock, the role, the branches and the hall. It travels on the connection of the
+ * first track, `run`.
+ */
+import { Seeking, neighbour, timesOf, type Target } from '../playback/past'
+import type {
+  Branches,
+  ClientMessage,
+  ComparedInfo,
+  Poll,
+  Problem,
+  RunState,
+  ServerMessage,
+  SharedMoment,
+  Step,
+  Until,
+  Welcome,
+} from '../wire/messages.gen'
+import type { Summary } from './measures/summary'
+import type { Curves, Mark } from './model'
+import { PendingCommands, type Outcome } from './pendingCommands'
+import { PresenterMap } from './presenterMap.svelte'
+import { ReplayClock } from './replay'
+import { run, type Address } from './run.svelte'
+import type { ScenarioEvent, Variant } from './scenario'
+
+/** What stands beside a lane of the time line. */
+export type Lane = Summary['layers'][number]
+
+const now = (): number => performance.now() / 1000
+
+class Session {
+  readonly clock = new ReplayClock(matchMedia('(prefers-reduced-motion: reduce)').matches)
+  readonly presenterMap = new PresenterMap((message) => run.send(message))
+  private readonly pending = new PendingCommands()
+  private readonly seeking = new Seeking((t) => run.send({ type: 'seek', t }))
+
+  token = $state<string | null>(null)
+  /** false: a watcher. */
+  owner = $state(true)
+  engine = $state('')
+  /** The time at which the server found the run after it had been killed; null: all is there. */
+  setBack = $state<number | null>(null)
+  expected = $state<string | null>(null)
+  /** What the link of this run is about, until the user has dismissed it. */
+  moment = $state.raw<SharedMoment | null>(null)
+  branches = $state.raw<Branches>({ type: 'branches', id: 0, name: '', others: [] })
+  /** The runs that the server plays beside this one. */
+  compared = $state.raw<ComparedInfo[]>([])
+  /** Lanes of the time line for all of them, instead of the layers of this run. */
+  lanes = $state.raw<{ curves: Curves; labels: () => Lane[] } | null>(null)
+  /** Where they first differ from it, for the time line. */
+  difference = $state.raw<Mark | null>(null)
+  /** Where the owner points, in the network's coordinates. */
+  spotlight = $state.raw<{ x: number; y: number } | null>(null)
+  /** The presenter's question to all watchers. */
+  poll = $state.raw<Poll | null>(null)
+  /** The run was changed, so it is no longer the one of its link. */
+  diverged = $state(false)
+
+  /** Called with errors that answer no command. */
+  onError: (problem: Problem) => void = () => undefined
+  /** Called when the presenter has gone on in another session. */
+  onLed: (session: string) => void = () => undefined
+
+  /** Connects to a session, and closes the one before. */
+  open(address: Address): void {
+    this.close()
+    this.token = address.token
+    this.diverged = false
+    run.open(address, {
+      welcome: (message, again) => this.welcome(message, again),
+      message: (message) => this.receive(message),
+      frame: (t) => this.clock.reach(t, now()),
+      disconnected: () => this.pending.refuseAll(),
+    })
+  }
+
+  close(): void {
+    run.close()
+    this.pending.refuseAll()
+    this.poll = null
+    this.compared = []
+  }
+
+  // ── What the user asks for ────────────────────────────────────────────────────────────────────
+
+  play(): void {
+    run.send({ type: 'play' })
+  }
+  pause(): void {
+    run.send({ type: 'pause' })
+  }
+  toggle(): void {
+    if (run.state?.playing) this.pause()
+    else this.play()
+  }
+  /** Plays until this happens: see docs/wire.md. `name`: of the layer, or the id of the node; `t`: the virtual time. */
+  playUntil(what: Until['what'], name = '', t = 0): void {
+    run.send({ type: 'until', what, name, t })
+  }
+  step(what: Step['what'], back = false): void {
+    run.send({ type: 'step', what, back })
+  }
+  /** Shows another moment to everybody; null: the present. */
+  seek(t: number | null): void {
+    this.seeking.to(t === null ? null : Math.max(0, t))
+  }
+  /** Shows the moment some seconds earlier or later. */
+  skip(seconds: number): void {
+    this.seek((run.state?.t ?? 0) + seconds)
+  }
+  /** Shows the previous (-1) or next (1) fault, publication or publication that missed somebody; false: none. */
+  jump(target: Target, way: -1 | 1): boolean {
+    const t = neighbour(
+      timesOf(target, run.measures.marks, run.measures.deliveryRatio.settled(run.present)),
+      run.state?.t ?? 0,
+      way,
+    )
+    if (t !== null) this.seek(t)
+    return t !== null
+  }
+  speed(value: number): void {
+    run.send({ type: 'speed', value })
+  }
+
+  /** Lights up a place for everybody; null: none. */
+  point(at: { x: number; y: number } | null): void {
+    this.spotlight = at
+    if (this.owner) run.send({ type: 'point', x: at?.x ?? null, y: at?.y ?? null })
+  }
+
+  /** Applies a scenario event at the current virtual time. */
+  command(event: ScenarioEvent): Promise<Outcome> {
+    return this.ask((ref) => ({ type: 'command', ref, event: { ...event } }))
+  }
+
+  /** Leads to another branch of the run: see docs/wire.md. */
+  go(type: 'undo' | 'redo' | 'fork'): Promise<Outcome> {
+    return this.ask((ref) => ({ type, ref }))
+  }
+
+  /** Plays these runs beside this one, and no others. */
+  compare(runs: Variant[]): Promise<Outcome> {
+    return this.ask((ref) => ({ type: 'compare', ref, runs: runs.map((variant) => ({ ...variant })) }))
+  }
+
+  switchTo(branch: number): Promise<Outcome> {
+    return this.ask((ref) => ({ type: 'switch', ref, branch }))
+  }
+  rename(branch: number, name: string): void {
+    run.send({ type: 'rename', branch, name })
+  }
+  deleteBranch(branch: number): void {
+    run.send({ type: 'delete', branch })
+  }
+
+  private ask(message: (ref: number) => ClientMessage): Promise<Outcome> {
+    return this.pending.ask((ref) => run.send(message(ref)))
+  }
+
+  // ── What the server says ──────────────────────────────────────────────────────────────────────
+
+  private welcome(message: Welcome, again: boolean): void {
+    this.owner = message.role === 'owner'
+    this.engine = message.engine
+    this.setBack = message.set_back
+    this.expected = message.expected_digest
+    if (!again) this.moment = message.moment
+    this.poll = null
+    this.presenterMap.connected(again)
+    this.diverged = message.run.undoable > 0
+    this.branches = message.branches
+    this.compared = message.compared
+    this.setClock(message.run)
+    this.clock.jump(message.run.t, now())
+  }
+
+  private setClock(state: RunState): void {
+    if (state.replaying === null) this.seeking.arrived()
+    this.clock.run(state.playing, state.speed)
+  }
+
+  private receive(message: ServerMessage): void {
+    switch (message.type) {
+      case 'run':
+        if (message.jumps !== run.state?.jumps) this.clock.jump(message.t, now())
+        return this.setClock(message)
+      case 'branches':
+        this.branches = message
+        return
+      case 'compared':
+        this.compared = message.runs
+        return
+      case 'event':
+        if (message.by === 'owner' && message.index !== null) this.diverged = true
+        return
+      case 'pointed':
+        this.spotlight = message.x === null || message.y === null ? null : { x: message.x, y: message.y }
+        return
+      case 'looked':
+        return this.presenterMap.receive(message)
+      case 'led':
+        return this.onLed(message.session)
+      case 'polled':
+        this.poll = message.poll
+        return
+      case 'done':
+        this.pending.answer(message.ref, { ok: true, index: message.index })
+        return
+      case 'error': {
+        const problem: Problem = { ...message }
+        if (message.path === 'seek') this.seeking.arrived()
+        if (!this.pending.answer(message.ref, { ok: false, problem })) this.onError(problem)
+        return
+      }
+      default:
+    }
+  }
+}
+
+export const session = new Session()
