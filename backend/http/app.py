@@ -11,6 +11,7 @@ from backend import examples
 from backend.errors import ErrorBody
 from backend.http import errors
 from backend.http.guard import Guard, policy
+from backend.http.policy import Dispatcher
 from backend.http.precompile import Precompiler
 from backend.http.rate_limits import Rates
 from backend.http.routes import catalogue, lessons, links, operator, page, sessions, socket, sweeps
@@ -23,6 +24,7 @@ from engine import ENGINE_VERSION
 from engine.scenario.scenario import load_scenario
 
 ABOUT = "See, break and measure publish/subscribe protocols for wireless ad-hoc networks. The socket: docs/wire.md."
+ROUTERS = [routes.router for routes in (catalogue, sessions, lessons, links, socket, sweeps, operator, page)]
 
 
 def state_of(app: ASGIApp) -> State:
@@ -41,25 +43,23 @@ def create_app(
     """
     settings = settings or Settings.from_env()
     store = Store(settings.data, server=plays_for)
-    state = State(settings, store, Sessions(settings, store), Rates(settings), Jobs(settings, store), host)
-
+    here = Sessions(settings, store)
+    state = State(settings, store, here, here, Rates(settings), Jobs(settings, store), host)
     if plays_for is None:
-        state.sessions.prepared.clear()
+        here.prepared.clear()
 
     @asynccontextmanager
     async def life(app: FastAPI) -> AsyncIterator[None]:
-        state.sessions.start(prune=plays_for is None)
+        state.session_host.start(prune=plays_for is None)
         precompiler = Precompiler()
         if plays_for is None:
             await state.jobs.start()
             if settings.compile_ahead:
                 precompiler.start()
-        if state.players is not None:
-            state.players.start()  # the first of them prepares the first example
-        elif settings.compile_ahead:
+        if settings.compile_ahead and not settings.processes:  # else the first process does it
             first = examples.ORDER[0]
             scenario = load_scenario(examples.scenario(first))
-            state.sessions.prepare(first, scenario, examples.from_s(first))
+            here.prepare(first, scenario, examples.from_s(first))
         yield
         await asyncio.gather(state.close(), precompiler.close())
         await asyncio.to_thread(store.close)
@@ -76,11 +76,15 @@ def create_app(
     )
     app.state.ringcast = state
     errors.install(app)
-    for routes in (catalogue, sessions, lessons, links, socket, sweeps, operator, page):
-        app.include_router(routes.router)
-    divided: ASGIApp = app
+    for router in ROUTERS:
+        app.include_router(router.api)
+    forward = None
     if settings.processes:
-        from backend.http.players.division import Players  # whose processes have this module, too
+        from backend.http.players.division import Players  # a page cannot import what starts processes
 
-        divided = state.players = Players(app, state)
-    return Guard(divided, state, policy(settings.dist / "index.html"))
+        state.session_host = players = Players(settings, store, app, host)
+        forward = players.forward
+    dispatched = (
+        app if plays_for else Dispatcher(app, ROUTERS, state.rates, forward)
+    )  # its server has counted
+    return Guard(dispatched, state, policy(settings.dist / "index.html"))

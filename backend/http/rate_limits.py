@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 
-from fastapi import Request
+from starlette.types import Scope
 
 from backend.errors import Refusal
 from backend.settings import Settings
@@ -37,20 +37,14 @@ class Rates:
         self.rate, self.burst = settings.create_rate, settings.create_burst
         self._buckets: dict[str, Bucket] = {}
 
-    def take(self, request: Request) -> None:
+    def take(self, scope: Scope) -> None:
         """Count one more. Raises Refusal (429) when it is too many."""
-        address = request.client.host if request.client is not None else ""
+        address = client[0] if (client := scope.get("client")) else ""
         bucket = self._buckets.pop(address, None) or Bucket(self.rate, self.burst)
         self._buckets[address] = bucket
         if len(self._buckets) > MAX_ADDRESSES:
             del self._buckets[next(iter(self._buckets))]
         if not bucket.take():
             allowed = f"{self.rate:g} a second on average, {self.burst} at once"
-            raise Refusal(
-                429,
-                "requests",
-                self.burst,
-                allowed,
-                "too many requests",
-                retry_s=max(1, round(1 / self.rate)),
-            )
+            retry_s = max(1, round(1 / self.rate))
+            raise Refusal(429, "requests", self.burst, allowed, "too many requests", retry_s)

@@ -1,12 +1,10 @@
 """What the routes share: settings, store, sessions, rates, sweeps."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 import time
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated, Any
 
 from fastapi import Depends
 from starlette.requests import HTTPConnection
@@ -14,12 +12,10 @@ from starlette.requests import HTTPConnection
 from backend.http.preview import Card
 from backend.http.rate_limits import Rates
 from backend.jobs.jobs import Jobs
+from backend.live.host import SessionHost
 from backend.live.sessions import Sessions
 from backend.settings import Settings
 from backend.store import Store
-
-if TYPE_CHECKING:
-    from backend.http.players.division import Players
 
 
 @dataclass
@@ -29,6 +25,9 @@ class State:
     settings: Settings
     store: Store
     sessions: Sessions
+    """Those of this process."""
+    session_host: SessionHost[Any]
+    """Those of the server: `sessions`, or the processes that play them."""
     rates: Rates
     jobs: Jobs
     host: str
@@ -42,13 +41,10 @@ class State:
     page_policies: dict[str, str] = field(default_factory=dict)
     """The content security policy of each page that plays its runs itself, by file, once their folder is written."""
     writes_page: asyncio.Lock = field(default_factory=asyncio.Lock)
-    players: Players | None = None
-    """The processes that play the sessions; None: this one does."""
 
     async def close(self) -> None:
         """Put all sessions on disk, and end all other processes."""
-        players = [] if self.players is None else [self.players.close()]
-        await asyncio.gather(self.sessions.close(), self.jobs.close(), *players)
+        await asyncio.gather(self.session_host.close(), self.jobs.close())
 
 
 async def _state(connection: HTTPConnection) -> State:

@@ -1,29 +1,25 @@
-"""All sessions of a server: made, visited, paused and parked when nobody watches, brought back on the next visit.
+"""The host that plays its sessions in this process.
 
-A session is in memory (`live`) or on disk, never in both: whatever moves it between the two holds the session's lock.
 Building a run takes seconds for a big network, so that happens in worker threads, two at a time.
 """
 
 import asyncio
 import logging
 import secrets
-import sqlite3
 import time
-from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from typing import TypeVar
-from weakref import WeakValueDictionary
 
 from backend.errors import Refusal
 from backend.live import limits
 from backend.live.actor import Stopped
 from backend.live.clock import Load
 from backend.live.compared_run import ComparedRun
+from backend.live.host import SessionHost, unknown
 from backend.live.messages import Close
 from backend.live.prepared import Prepared, key_of
-from backend.live.saving import Saving
 from backend.live.session import Session
 from backend.live.start import PLAIN_START, Start
 from backend.live.why import Answers
@@ -38,44 +34,29 @@ log = logging.getLogger("ringcast")
 
 T = TypeVar("T")
 
-JANITOR_S = 1.0
 SAVE_S = 5.0
 """What is not confirmed, such as the name of a branch, is written at most this often."""
-PRUNE_S = 3_600.0
 REPLAY_WAIT_S = 20.0
 """For so long a request waits for a replay."""
 
 
-class Sessions:
-    """The sessions of one server."""
+class Sessions(SessionHost[Session]):
+    """The sessions of one process."""
 
     def __init__(self, settings: Settings, store: Store) -> None:
-        self.settings, self.store = settings, store
-        self.live: dict[str, Session] = {}
-        self.closing = False
+        super().__init__(settings, store)
         self.out_of_memory = False  # a session needed too much
-        self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
         self.load = Load()
-        self.saving = Saving(store)
-        self._opening = 0
         self.prepared = Prepared(settings.data / "prepared", int(settings.prepared_mb * 1e6))
         self.answers = Answers(self.load)
-        self._janitor: asyncio.Task[None] | None = None
+        self._saved_at = time.monotonic()
         self._preparing: asyncio.Task[object] | None = None
-
-    def start(self, prune: bool = True) -> None:
-        """Begin to look after the sessions; inside a running event loop. `prune`: and after those on disk."""
-        self._prunes = prune
-        if prune:
-            self._prune()
-        self._janitor = asyncio.create_task(self._look_after(), name="janitor")
-
-    @property
-    def viewers(self) -> int:
-        return sum(len(session.viewers) for session in self.live.values())
 
     def viewers_by_session(self) -> dict[str, int]:
         return {id: len(session.viewers) for id, session in self.live.items()}
+
+    def _left_at(self, live: Session) -> float | None:
+        return None if live.playback.viewers else live.playback.left_at
 
     # --- from disk to memory
 
@@ -117,22 +98,12 @@ class Sessions:
             self.load.build(partial(self.prepared.example, example, t, build))
         )
 
-    async def visit(self, id: str) -> Session:
-        """The session of this id or of this compared run, brought back from disk if need be.
-
-        Raises Refusal if it is unknown.
-        """
-        id = id.partition(".")[0]
-        if id in self.live:
-            return self.live[id]
-        async with self._lock(id):
-            if id in self.live:
-                return self.live[id]
-            parked = await asyncio.to_thread(self.store.load, id)
-            if parked is None:
-                raise unknown(id)
-            async with self._place():
-                return self._admit(await self._revive(parked))
+    async def _wake(self, id: str) -> Session:
+        parked = await asyncio.to_thread(self.store.load, id)
+        if parked is None:
+            raise unknown(id)
+        async with self._place():
+            return self._admit(await self._revive(parked))
 
     async def look(self, id: str) -> Session | Parked:
         """The session as it is, wherever it is. Raises Refusal if it is unknown."""
@@ -178,11 +149,6 @@ class Sessions:
         session.start().add_done_callback(forget)
         return session
 
-    def _check_open(self) -> None:
-        if self.closing:
-            message = "the server is stopping"
-            raise Refusal(503, "server", None, "the same in a few seconds", message, retry_s=5)
-
     async def _revive(self, parked: Parked) -> Session:
         """A parked session as it was: from its snapshot, or replayed to the same time."""
         start = PLAIN_START.validate_python(parked.extra)
@@ -226,86 +192,27 @@ class Sessions:
             return None
         return run
 
-    def _lock(self, id: str) -> asyncio.Lock:
-        lock = self._locks.get(id)
-        if lock is None:
-            lock = self._locks[id] = asyncio.Lock()
-        return lock
-
-    @asynccontextmanager
-    async def _place(self) -> AsyncIterator[None]:
-        """A place in memory for one more session."""
-        await self._make_room()
-        self._opening += 1
-        try:
-            yield
-        finally:
-            self._opening -= 1
-
-    async def _make_room(self) -> None:
-        """Park the session that nobody has watched for the longest time, if memory is full. Raises Refusal."""
-        self._check_open()
-        while len(self.live) + self._opening >= self.settings.max_sessions:
-            alone = [s for s in self.live.values() if not s.playback.viewers]
-            if not alone:
-                most = self.settings.max_sessions
-                message = f"all {most} places on this server are taken"
-                raise Refusal(503, "sessions", most, "the same in a few minutes", message, retry_s=60)
-            await self.park(min(alone, key=lambda s: s.playback.left_at))
-
     # --- from memory to disk
 
-    async def park(self, session: Session) -> None:
-        """Put a session on disk and out of memory; the next visit brings it back."""
-        async with self._lock(session.id):
-            if self.live.get(session.id) is not session:
-                return
-            del self.live[session.id]  # first, so that nobody visits a session that is ending
-            await session.stop("the session is put on disk; open it again to go on", Close.GOING_AWAY)
-            if not await self.saving.park(session, snapshot=True):
-                session.notice()  # better in memory than lost; the next try is a while off
-                self._admit(session)
+    async def _park(self, id: str, live: Session) -> None:
+        await live.stop("the session is put on disk; open it again to go on", Close.GOING_AWAY)
+        if not await self.saving.park(live, snapshot=True):
+            live.notice()  # better in memory than lost; the next try is a while off
+            self._admit(live)
 
-    async def delete(self, id: str, reason: str) -> None:
-        """End a session for good, and tell its viewers why."""
-        async with self._lock(id):
-            if (session := self.live.pop(id, None)) is not None:
-                await session.stop(reason, Close.ENDED)
-            await self.saving.delete(id)
+    async def _end(self, live: Session, reason: str) -> None:
+        await live.stop(reason, Close.ENDED)
 
-    async def _look_after(self) -> None:
-        saved = pruned = time.monotonic()
-        while True:
-            await asyncio.sleep(JANITOR_S)
-            now = time.monotonic()
-            try:
-                for session in list(self.live.values()):
-                    if session.playback.alone_s(now) > self.settings.park_s:
-                        await self.park(session)
-                await self.saving.progress(list(self.live.values()))
-                if now - saved >= SAVE_S:
-                    saved = now
-                    for session in list(self.live.values()):
-                        if session.changed:
-                            await self.saving.everything(session)
-                if self._prunes and now - pruned >= PRUNE_S:
-                    pruned = now
-                    await asyncio.to_thread(self._prune)
-            except Exception as error:  # the next round may do better
-                log.error("looking after the sessions failed", exc_info=error)
+    async def _save(self, now: float) -> None:
+        await self.saving.progress(list(self.live.values()))
+        if now - self._saved_at >= SAVE_S:
+            self._saved_at = now
+            for session in list(self.live.values()):
+                if session.changed:
+                    await self.saving.everything(session)
 
-    def _prune(self) -> None:
-        s = self.settings
-        try:
-            self.store.prune(s.keep_links_days, s.keep_sessions_days, s.max_parked)
-        except sqlite3.Error as error:
-            log.error("old sessions and links could not be deleted: %s", error)
-
-    async def close(self) -> None:
-        """Park everything, small networks first. After `stop_s` seconds only documents are written, to be replayed."""
-        self.closing = True
-        if self._janitor is not None:
-            self._janitor.cancel()
+    async def _park_all(self) -> None:
+        """Small networks first. After `stop_s` seconds only documents are written, to be replayed."""
         end = time.monotonic() + self.settings.stop_s
         sessions = sorted(self.live.values(), key=lambda s: len(s.run.network.ids))
         self.live.clear()
@@ -313,12 +220,6 @@ class Sessions:
         await asyncio.gather(*(session.stop(message, Close.RESTARTING) for session in sessions))
         for session in sessions:
             await self.saving.park(session, snapshot=time.monotonic() < end)
-        await asyncio.to_thread(self.saving.close)
-
-
-def unknown(id: str) -> Refusal:
-    """There is no such session."""
-    return Refusal(404, "session", id, "the id of a session of this server", "there is no such session")
 
 
 keep_constants(__name__, "Settings.stop_s", STOP_S=4.0)

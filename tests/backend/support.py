@@ -48,8 +48,8 @@ class Serving:
 
     @property
     def sessions(self) -> Any:
-        """The server's own sessions, to look at."""
-        return self.server.state.sessions
+        """The host of the server's sessions, to look at."""
+        return self.server.state.session_host
 
     @property
     def as_operator(self) -> dict[str, str]:

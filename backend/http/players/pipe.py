@@ -11,6 +11,8 @@ from typing import Any
 
 SIZE = 4
 """Bytes before each batch that say how long it is."""
+EXIT_NO_MEMORY = 77
+"""Exit code of a process that needed more memory than it may have."""
 
 
 class Pipe:

@@ -4,8 +4,6 @@ It stops by itself when the server has gone. What it has not saved by then is lo
 may be playing the session by now.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import mmap
@@ -19,15 +17,13 @@ from collections import Counter
 from typing import Any, NoReturn
 
 from backend.http.app import create_app, state_of
-from backend.http.players.pipe import Pipe
+from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
 from backend.inside import MessageServer
 from backend.settings import Settings
 
 if sys.platform == "linux":
     import resource
 
-NO_MEMORY = 77
-"""Exit code of a process that needed more memory than it may have."""
 RESERVE = 16_000_000
 """Bytes below the limit of memory at which the process ends itself."""
 BUSY_S, IDLE_S = 0.01, 0.2
@@ -50,7 +46,7 @@ def main(sock: socket.socket, settings: Settings, host: str, server: str) -> Non
 
 def _on_lost_thread(report: object) -> NoReturn:
     """End the process. A worker thread dies only without memory, and its request would get no answer."""
-    os._exit(NO_MEMORY)
+    os._exit(EXIT_NO_MEMORY)
 
 
 def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
@@ -58,7 +54,7 @@ def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
     try:
         mmap.mmap(-1, RESERVE, access=mmap.ACCESS_COPY).close()
     except OSError:
-        os._exit(NO_MEMORY)
+        os._exit(EXIT_NO_MEMORY)
     cpu = time.process_time()
     pause_s = BUSY_S if cpu - cpu_before > waited_s / 10 else IDLE_S
     asyncio.get_running_loop().call_later(pause_s, _check_reserve, cpu, pause_s)
@@ -67,7 +63,7 @@ def _check_reserve(cpu_before: float = 0.0, waited_s: float = 0.0) -> None:
 def _on_error(loop: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
     """End at once without memory: everything else would fail, too."""
     if isinstance(context.get("exception"), MemoryError):
-        os._exit(NO_MEMORY)
+        os._exit(EXIT_NO_MEMORY)
     loop.default_exception_handler(context)
 
 
@@ -88,7 +84,7 @@ class Player:
         try:
             await self._work(sock)
         except MemoryError:
-            os._exit(NO_MEMORY)
+            os._exit(EXIT_NO_MEMORY)
 
     async def _work(self, sock: socket.socket) -> None:
         self._pipe = await Pipe.on(sock)
@@ -125,14 +121,28 @@ class Player:
                 self._sent(arguments[0])
             case "stop":
                 self._begin_to_stop()
+            case "park":
+                self._parking = asyncio.ensure_future(self._park(*arguments))
             case "ping":
-                self._pipe.send("pong", not self._sessions.live, self._sessions.out_of_memory)
+                self._report()
+
+    async def _park(self, id: int) -> None:
+        """Put the session on disk. The answer is 503 if the disk refuses."""
+        for session in list(self._sessions.live):
+            await self._sessions.park(session)
+        self._reply(id, "response", b"", 503 if self._sessions.live else 200, {})
+
+    def _report(self) -> None:
+        viewers = self._sessions.viewers_by_session()
+        self._pipe.send("state", not viewers, sum(viewers.values()), self._sessions.out_of_memory)
 
     # --- answers
 
     def _reply(
         self, id: int, kind: str, data: str | bytes, status: int, headers: dict[str, str]
     ) -> asyncio.Future[None] | None:
+        if kind == "message" and id not in self._on_the_way:  # a welcome
+            self._report()
         self._pipe.send("reply", id, kind, data, int(status), headers)
         if kind == "close":
             self._forget(id)

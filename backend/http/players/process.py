@@ -10,13 +10,14 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from itertools import count
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, TypeAlias
 
 import psutil
+from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
-from backend.http.players import fork_server, player
-from backend.http.players.pipe import Pipe
+from backend.http.players import fork_server
+from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
 from backend.live.messages import Bye, Close
 from backend.live.viewer import close_reason
 from backend.settings import Settings
@@ -24,6 +25,8 @@ from backend.settings import Settings
 log = logging.getLogger("ringcast")
 
 PING_S = 1.0
+PATIENCE_S = 2.0
+"""Beyond `Settings.stop_s`, for a process that puts its session on disk."""
 ON_DISK = "the session was just put on disk"
 NO_MEMORY = 507
 """The status of an answer that needed too much."""
@@ -32,14 +35,6 @@ HEADERS = ("content-type",)
 
 Messages: TypeAlias = "asyncio.Queue[tuple[str, str | bytes, int]]"
 """What is to be done for a connection: `open`, `message` or `close` it, or it has `ended` or is `gone`."""
-
-
-class Response(NamedTuple):
-    """An answer over HTTP."""
-
-    status: int
-    headers: dict[str, str]
-    body: bytes
 
 
 class Ended(Exception):
@@ -57,26 +52,25 @@ def _used_mb(pid: int | None) -> float:
 class PlayerProcess:
     """One process. `on_end` is called when there is none any more."""
 
-    def __init__(
-        self, settings: Settings, host: str, server: str, on_end: Callable[[PlayerProcess], None]
-    ) -> None:
+    def __init__(self, settings: Settings, on_end: Callable[[PlayerProcess], None]) -> None:
         self.settings, self.on_end = settings, on_end
-        self._arguments = settings, host, server
         self.fault = ""  # why it was ended, or died; empty: it was asked to stop
         self._close_code = Close.GOING_AWAY
-        self.idle_since: float | None = None  # it has no session in memory, and nobody asks for one
+        self._viewers = 0  # as it has reported
         self.sockets: dict[int, Messages] = {}
-        self.left_at = time.monotonic()  # when the last viewer went
+        self.left_at = time.monotonic()  # when the last viewer went, or somebody asked for the run
         self._requests: dict[int, asyncio.Future[Response]] = {}
         self._ids = count(1)
         self._heard_at = time.monotonic()
-        self.stopping = self._started = False
+        self._stopping = self._started = False
 
-    async def start(self) -> None:
-        """Start it. Raises OSError."""
+    async def start(self, host: str, server: str) -> None:
+        """Start it for the server of this address and id. Raises OSError."""
         here, there = socket.socketpair()
         with there:
-            self._process = await asyncio.to_thread(fork_server.start_player, there, *self._arguments)
+            self._process = await asyncio.to_thread(
+                fork_server.start_player, there, self.settings, host, server
+            )
         self._pipe = await Pipe.on(here)
         self._heard_at = time.monotonic()
         self.task = asyncio.create_task(self._follow(), name=f"player {self._process.pid}")
@@ -85,6 +79,10 @@ class PlayerProcess:
     @property
     def pid(self) -> int | None:
         return self._process.pid
+
+    @property
+    def viewers(self) -> int:
+        return min(self._viewers, len(self.sockets))  # it reports late that one has gone
 
     @property
     def _too_large(self) -> str:
@@ -103,9 +101,9 @@ class PlayerProcess:
                 self._note_state(*arguments)
         self._watcher.cancel()
         await asyncio.to_thread(self._process.join)
-        if self._process.exitcode == player.NO_MEMORY:
+        if self._process.exitcode == EXIT_NO_MEMORY:
             self.fault = self._too_large
-        elif self._process.exitcode and not (self.stopping or self.fault):
+        elif self._process.exitcode and not (self._stopping or self.fault):
             self.fault = f"the process of this run has died ({self._process.exitcode})"
             log.error("player %s has died: exit code %s", self.pid, self._process.exitcode)
         await self._pipe.close()
@@ -117,14 +115,13 @@ class PlayerProcess:
             queue.put_nowait(("ended", self.fault or ON_DISK, self._close_code))
         self.on_end(self)
 
-    def _note_state(self, empty: bool, out_of_memory: bool) -> None:
+    def _note_state(self, empty: bool, viewers: int, out_of_memory: bool) -> None:
         """It has answered. `empty`: it has no session in memory."""
         if out_of_memory:
             self.end(self._too_large)
-        if not empty or self._requests or self.sockets:
-            self.idle_since = None
-        elif self.idle_since is None:
-            self.idle_since = self._heard_at
+        self._viewers = viewers
+        if empty and not (self._requests or self.sockets):
+            self.left_at = float("-inf")  # its session has failed, so the janitor may end it at once
 
     async def _watch(self) -> None:
         """End it when one step of its session takes too long, or it has too much memory and the system allows that."""
@@ -146,12 +143,20 @@ class PlayerProcess:
             log.error("player %s was killed: %s", self.pid, fault)
             self._process.kill()
 
-    async def stop(self, patience_s: float) -> None:
+    async def park(self) -> bool:
+        """Have it put its session on disk and end. False: the disk refuses, and it goes on."""
+        with suppress(Ended):
+            if (await self._ask("park")).status_code != 200:
+                return False
+        await self.stop()
+        return True
+
+    async def stop(self) -> None:
         """Have it put its sessions on disk and end, or kill it after a while."""
-        if not self.stopping:
-            self.stopping = True
+        if not self._stopping:
+            self._stopping = True
             self._pipe.send("stop")
-        _, late = await asyncio.wait([self.task], timeout=patience_s)
+        _, late = await asyncio.wait([self.task], timeout=self.settings.stop_s + PATIENCE_S)
         if late:
             self.end("the server could not wait for it any longer")
             await self.task
@@ -160,17 +165,19 @@ class PlayerProcess:
 
     async def request(self, scope: Scope, body: bytes) -> Response:
         """Pass a request on. Raises Ended, also if the answer takes too long."""
+        return await self._ask("request", scope["method"], _address(scope), body, _headers(scope))
+
+    async def _ask(self, name: str, *arguments: Any) -> Response:
         if self.task.done():
             raise Ended(self.fault or ON_DISK)
         id = next(self._ids)
-        self.idle_since = None
         answer: asyncio.Future[Response] = asyncio.get_running_loop().create_future()
         self._requests[id] = answer
-        self._pipe.send("request", id, scope["method"], _address(scope), body, _headers(scope))
+        self._pipe.send(name, id, *arguments)
         try:
             async with asyncio.timeout(self.settings.answer_s):
                 response = await answer
-            if response.status != NO_MEMORY:
+            if response.status_code != NO_MEMORY:
                 return response
             self.end(self._too_large)
         except TimeoutError:
@@ -182,7 +189,6 @@ class PlayerProcess:
     async def connect(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Pass a WebSocket on that was accepted, until one side closes it."""
         id = next(self._ids)
-        self.idle_since = None
         queue: Messages = asyncio.Queue()
         self.sockets[id] = queue
         if self.task.done():
@@ -196,12 +202,10 @@ class PlayerProcess:
                     await send({"type": "websocket.send", "text" if isinstance(data, str) else "bytes": data})
                     self._pipe.send("sent", id)
                 elif kind == "ended":
-                    bye = Bye(message=str(data), code=code)
-                    await send({"type": "websocket.send", "text": bye.model_dump_json()})
-                elif kind == "gone":
-                    return
-                if kind in ("close", "ended"):
+                    await say_bye(send, str(data), code)
+                elif kind == "close":
                     await send({"type": "websocket.close", "code": code, "reason": close_reason(str(data))})
+                if kind in ("ended", "close", "gone"):
                     return
         finally:
             del self.sockets[id]
@@ -221,9 +225,15 @@ class PlayerProcess:
         if kind == "response":
             answer = self._requests.get(id)
             if answer is not None and not answer.done():
-                answer.set_result(Response(status, headers, data))
+                answer.set_result(Response(data, status, headers))
         elif id in self.sockets:
             self.sockets[id].put_nowait((kind, data, status))
+
+
+async def say_bye(send: Send, message: str, code: int) -> None:
+    """Tell a viewer why its connection ends, and close it."""
+    await send({"type": "websocket.send", "text": Bye(message=message, code=code).model_dump_json()})
+    await send({"type": "websocket.close", "code": code, "reason": close_reason(message)})
 
 
 def _address(scope: Scope) -> str:

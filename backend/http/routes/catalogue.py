@@ -5,7 +5,7 @@ import re
 import time
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Path, Query, Request
+from fastapi import Path, Query, Request
 
 from backend import examples, file_formats, networks
 from backend.errors import Refusal
@@ -22,6 +22,7 @@ from backend.http.bodies import (
     RadioSummary,
 )
 from backend.http.errors import refusals
+from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.live.limits import build
 from backend.protocols import Protocol
@@ -34,19 +35,19 @@ from engine.radios.registry import load_radio
 from engine.registry import describe, parameters, protocol, protocols, warnings
 from engine.scenario.scenario import load_scenario
 
-router = APIRouter(prefix="/api", tags=["catalogue"])
+router = Router(prefix="/api", tags=["catalogue"])
 Name = Annotated[str, Path(max_length=100)]
 
 
-@router.get("/health")
+@router.get("/health", Where.SERVER, Cost.FREE)
 async def health(server: Server, request: Request) -> Health:
     """The server is up, and how busy it is."""
-    playing = server.players or server.sessions
+    viewers = server.session_host.viewers_by_session()
     lan = lan_host(server.host)
     return Health(
         version=ENGINE_VERSION,
-        sessions=len(playing.live),
-        viewers=playing.viewers,
+        sessions=len(viewers),
+        viewers=sum(viewers.values()),
         uptime_s=round(time.monotonic() - server.started, 1),
         lan_url=http_url(lan, request.scope["server"][1], request.url.is_secure) if lan else None,
         page_file=server.settings.page_file.is_file(),
@@ -54,13 +55,13 @@ async def health(server: Server, request: Request) -> Health:
     )
 
 
-@router.get("/networks")
+@router.get("/networks", Where.SERVER, Cost.FREE)
 async def all_networks() -> list[CatalogueEntry]:
     """The networks that ship with the product."""
     return await asyncio.to_thread(catalogue)
 
 
-@router.get("/networks/{name}", responses=refusals(404))
+@router.get("/networks/{name}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def network(
     name: Name, range_m: Annotated[float | None, Query(gt=0, le=MAX_COORDINATE)] = None
 ) -> networks.BuiltinNetwork:
@@ -68,7 +69,7 @@ async def network(
     return await asyncio.to_thread(networks.network, name, range_m)
 
 
-@router.get("/formats")
+@router.get("/formats", Where.SERVER, Cost.FREE)
 async def formats() -> list[file_formats.NetworkFormat]:
     """The formats that POST /api/networks reads. POST /api/mobility reads those of movements."""
     return file_formats.listed()
@@ -76,7 +77,9 @@ async def formats() -> list[file_formats.NetworkFormat]:
 
 @router.post(
     "/networks",
-    responses=refusals(413, 429),
+    Where.CHECKER,
+    Cost.COUNTED,
+    responses=refusals(413),
     openapi_extra={
         "requestBody": {
             "required": True,
@@ -100,7 +103,6 @@ async def read_network(
     ] = "",
 ) -> networks.UploadedNetwork:
     """Read a network file, in any format of GET /api/formats."""
-    server.rates.take(request)
     data = await request.body()
     limits = server.settings
     names = [name or "-" for name in columns.split(",")] if columns else []
@@ -109,10 +111,9 @@ async def read_network(
     )
 
 
-@router.post("/mobility", responses=refusals(413, 429))
-async def read_movements(server: Server, request: Request, file: MovementFile) -> networks.UploadedNetwork:
+@router.post("/mobility", Where.CHECKER, Cost.COUNTED, responses=refusals(413))
+async def read_movements(server: Server, file: MovementFile) -> networks.UploadedNetwork:
     """Read a movement file: how nodes move, and the network that they form at first."""
-    server.rates.take(request)
     limits = server.settings
     return await asyncio.to_thread(
         networks.read_movement_file,
@@ -126,13 +127,13 @@ async def read_movements(server: Server, request: Request, file: MovementFile) -
     )
 
 
-@router.get("/protocols")
+@router.get("/protocols", Where.SERVER, Cost.FREE)
 async def all_protocols() -> list[Protocol]:
     """The protocols and their parameters."""
     return [Protocol.model_validate(describe(spec)) for spec in protocols().values()]
 
 
-@router.post("/protocols/{name}/check", responses=refusals(404, 413))
+@router.post("/protocols/{name}/check", Where.SERVER, Cost.FREE, responses=refusals(404, 413))
 async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     """What these parameters will not do as one might expect; a refusal where they cannot work together.
 
@@ -152,25 +153,25 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     return [Caution(text=text, params=named(text, known)) for text in found]
 
 
-@router.post("/radio", responses=refusals(413))
+@router.post("/radio", Where.SERVER, Cost.FREE, responses=refusals(413))
 async def check_radio(body: RadioAsked) -> RadioSummary:
     """What these settings of a radio amount to, such as its reach; a refusal where they cannot work together."""
     return RadioSummary(summary=load_radio(body.radio).summary())
 
 
-@router.get("/examples")
+@router.get("/examples", Where.SERVER, Cost.FREE)
 async def all_examples(server: Server) -> list[examples.Example]:
     """Scenarios to start from, the one for a first visit first, and sweeps if there may be any."""
     return examples.listed(sweeps=server.settings.max_sweeps > 0)
 
 
-@router.get("/examples/{name}", responses=refusals(404))
+@router.get("/examples/{name}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def example(name: Name) -> Document:
     """The document of one of them."""
     return examples.document(name)
 
 
-@router.get("/schemas/{name}", responses=refusals(404))
+@router.get("/schemas/{name}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def schema(name: Name) -> dict[str, Any]:
     """The JSON schema of a document: scenario, topology, event, run-report or protocols."""
     return json_schemas.schema(name)
@@ -181,9 +182,8 @@ def named(text: str, names: list[str]) -> list[str]:
     return [word for word in dict.fromkeys(re.findall(r"\w+", text)) if word in names]
 
 
-@router.post("/scenarios/check", responses=refusals(413, 429))
-async def check(server: Server, request: Request, scenario: Document) -> Checked:
+@router.post("/scenarios/check", Where.CHECKER, Cost.COUNTED, responses=refusals(413))
+async def check(server: Server, scenario: Document) -> Checked:
     """Whether a scenario can be run; a refusal says why not."""
-    server.rates.take(request)
     run = await asyncio.to_thread(lambda: build(load_scenario(scenario), server.settings))
     return Checked(nodes=len(run.network.ids), links=len(run.network.links), events=len(run.scenario.events))

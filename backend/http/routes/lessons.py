@@ -3,33 +3,33 @@
 import asyncio
 from typing import Annotated
 
-from fastapi import APIRouter, Path, Request
+from fastapi import Path
 
 from backend import lessons
 from backend.http.bodies import FragmentBody
 from backend.http.errors import refusals
+from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.lessons.answers import Lesson, LessonTitle, Result
 from engine.scenario import share_link
 
-router = APIRouter(prefix="/api", tags=["lessons"])
+router = Router(prefix="/api", tags=["lessons"])
 Name = Annotated[str, Path(max_length=100, description="from GET /api/lessons")]
 
 
-@router.get("/lessons")
+@router.get("/lessons", Where.SERVER, Cost.FREE)
 async def all_lessons() -> list[LessonTitle]:
     """The lessons, the first one first."""
     return await asyncio.to_thread(lessons.titles)
 
 
-@router.get("/lessons/{name}", responses=refusals(404, 429))
-async def lesson(server: Server, request: Request, name: Name) -> Lesson:
+@router.get("/lessons/{name}", Where.SERVER, Cost.COUNTED, responses=refusals(404))
+async def lesson(name: Name) -> Lesson:
     """A lesson with the numbers of its runs. The first time, the engine plays it, which takes about a second."""
-    server.rates.take(request)
     return (await asyncio.to_thread(lessons.played, name)).lesson
 
 
-@router.get("/sessions/{id}/lessons/{name}", responses=refusals(404, 503))
+@router.get("/sessions/{id}/lessons/{name}", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: Name) -> Result:
     """Whether a session has solved the challenge of a lesson, and how well."""
     player = await asyncio.to_thread(lessons.played, name)
@@ -37,10 +37,9 @@ async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: N
     return await asyncio.to_thread(player.judge, scenario, now_s)
 
 
-@router.post("/lessons/{name}/results", responses=refusals(404, 413, 429))
-async def judge_link(server: Server, request: Request, name: Name, body: FragmentBody) -> Result:
+@router.post("/lessons/{name}/results", Where.CHECKER, Cost.COUNTED, responses=refusals(404, 413))
+async def judge_link(name: Name, body: FragmentBody) -> Result:
     """The same of a run that somebody shared as a link."""
-    server.rates.take(request)
 
     def judge() -> Result:
         shared = share_link.decode(body.fragment)

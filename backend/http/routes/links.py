@@ -4,41 +4,41 @@ import asyncio
 from datetime import UTC, datetime
 from typing import Annotated
 
-from fastapi import APIRouter, Path, Request
+from fastapi import Path
 
 from backend.errors import Refusal
 from backend.http import share_links
 from backend.http.bodies import FragmentBody, MomentAsked, SharedLink, ShortLink, StoredLink, Unlinked
 from backend.http.errors import refusals
+from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.settings import Settings
 from backend.store import DAY
 
-router = APIRouter(prefix="/api", tags=["links"])
+router = Router(prefix="/api", tags=["links"])
 
 
-@router.post("/unlink", responses=refusals(413))
+@router.post("/unlink", Where.CHECKER, Cost.FREE, responses=refusals(413))
 async def unlink(body: FragmentBody) -> Unlinked:
     """What a share link's fragment holds."""
     return await asyncio.to_thread(share_links.unlink, body.fragment)
 
 
-@router.post("/moments", responses=refusals(413))
+@router.post("/moments", Where.CHECKER, Cost.FREE, responses=refusals(413))
 async def moment(body: MomentAsked) -> SharedLink:
     """A link to the last moment of another link: it plays from three seconds before, and shows a question."""
     return await asyncio.to_thread(share_links.moment_link, body.fragment, body.question)
 
 
-@router.post("/links", status_code=201, responses=refusals(413, 429, 503))
-async def shorten(server: Server, request: Request, body: FragmentBody) -> ShortLink:
+@router.post("/links", Where.SERVER, Cost.COUNTED, status_code=201, responses=refusals(413, 503))
+async def shorten(server: Server, body: FragmentBody) -> ShortLink:
     """Keep a fragment under a short name: the same fragment, the same name, for ever the same content."""
-    server.rates.take(request)
     await asyncio.to_thread(share_links.unlink, body.fragment)  # only what can be opened is kept
     name = await asyncio.to_thread(server.store.keep_link, body.fragment, server.settings.links_mb * 1e6)
     return ShortLink(hash=name, path=f"/s/{name}", kept_until=_until(server.settings))
 
 
-@router.get("/links/{hash}", responses=refusals(404))
+@router.get("/links/{hash}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def expand(server: Server, hash: Annotated[str, Path(max_length=100)]) -> StoredLink:
     """The fragment behind a short name."""
     fragment = await asyncio.to_thread(server.store.open_link, hash)

@@ -4,11 +4,12 @@ import asyncio
 import secrets
 from typing import Annotated, Literal
 
-from fastapi import APIRouter, Depends, Header, Path
+from fastapi import Depends, Header, Path
 from pydantic import BaseModel
 
 from backend.errors import Refusal
 from backend.http.errors import refusals
+from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 
 
@@ -27,14 +28,14 @@ async def _check_key(server: Server, authorization: Annotated[str, Header()] = "
         raise Refusal(403, "Authorization", "", allowed, "only the operator can do that")
 
 
-router = APIRouter(prefix="/api/work", tags=["operator"], dependencies=[Depends(_check_key)])
+router = Router(prefix="/api/work", tags=["operator"], dependencies=[Depends(_check_key)])
 
 
-@router.get("", responses=refusals(403))
+@router.get("", Where.SERVER, Cost.FREE, responses=refusals(403))
 async def all_work(server: Server) -> list[Work]:
     """Sessions and sweeps. Sessions are read from disk, since one that hangs would not answer."""
     found = []
-    for id, viewers in (server.players or server.sessions).viewers_by_session().items():
+    for id, viewers in server.session_host.viewers_by_session().items():
         if (saved := await asyncio.to_thread(server.store.load, id, False)) is not None:
             protocol, nodes = saved.scenario["protocol"]["name"], saved.extra["nodes"]
             about = f"{protocol} on {nodes:,} nodes, {viewers} watching"
@@ -45,7 +46,7 @@ async def all_work(server: Server) -> list[Work]:
     return found
 
 
-@router.delete("/{id}", responses=refusals(403, 404))
+@router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
 async def end(server: Server, id: Annotated[str, Path(max_length=100)]) -> str:
     """Cancel a sweep, or end a session and delete it. The answer says which."""
     if id in server.jobs.all:
@@ -53,5 +54,5 @@ async def end(server: Server, id: Annotated[str, Path(max_length=100)]) -> str:
         return "The sweep is stopped. Its finished runs are kept."
     if not await asyncio.to_thread(server.store.has_session, id):
         raise Refusal(404, "id", id, "an id from `ringcast list`", "there is no such session or sweep")
-    await (server.players or server.sessions).delete(id, "the operator of the server has ended this run")
+    await server.session_host.delete(id, "the operator of the server has ended this run")
     return "The session is ended and deleted."

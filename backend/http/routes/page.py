@@ -7,12 +7,13 @@ from os.path import normpath
 from pathlib import Path as FilePath
 from typing import Annotated
 
-from fastapi import APIRouter, Path, Query, Request
+from fastapi import Path, Query, Request
 from fastapi.responses import FileResponse, HTMLResponse, RedirectResponse, Response
 
 from backend.errors import Refusal
 from backend.http import preview
 from backend.http.guard import policy
+from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server, State
 from backend.static_page import docs, publish, with_values
 from backend.store import Store
@@ -20,7 +21,7 @@ from engine.core.errors import ScenarioError
 from engine.scenario import share_link
 from engine.scenario.share_link import Shared
 
-router = APIRouter(include_in_schema=False)
+router = Router(include_in_schema=False)
 READ = ["GET", "HEAD"]
 MAX_RUN = 100_000
 
@@ -53,9 +54,9 @@ MEDIA_TYPES = {
 """Browsers insist on these. On Windows Python would ask the registry, which other programs change."""
 
 
-@router.api_route("/", methods=READ)
-@router.api_route("/sweep", methods=READ)
-@router.api_route("/sweep/{id}", methods=READ)
+@router.route(READ, "/", Where.SERVER, Cost.FREE)
+@router.route(READ, "/sweep", Where.SERVER, Cost.FREE)
+@router.route(READ, "/sweep/{id}", Where.SERVER, Cost.FREE)
 async def index(server: Server) -> Response:
     """The page; it reads the names of sweeps itself."""
     page = server.settings.dist / "index.html"
@@ -64,7 +65,7 @@ async def index(server: Server) -> Response:
     return FileResponse(page, headers={"Cache-Control": "no-cache"})
 
 
-@router.api_route("/s/{hash}", methods=READ)
+@router.route(READ, "/s/{hash}", Where.SERVER, Cost.UNLESS_CACHED)
 async def short_link(
     server: Server, request: Request, hash: Annotated[str, Path(max_length=100)]
 ) -> Response:
@@ -81,21 +82,21 @@ async def short_link(
 async def _card(server: Server, request: Request, hash: str) -> preview.Card | None:
     """What chats show for this link; None if it cannot be read, or somebody opens too many."""
     try:
-        server.rates.take(request)
+        server.rates.take(request.scope)
     except Refusal:
         return None
     shared = await asyncio.to_thread(_shared, server.store, hash)
     return None if shared is None else preview.remember(server.cards, hash, preview.card_of(shared))
 
 
-@router.api_route("/s/{hash}/preview.png", methods=READ)
+@router.route(READ, "/s/{hash}/preview.png", Where.SERVER, Cost.UNLESS_CACHED)
 async def preview_picture(
     server: Server, request: Request, hash: Annotated[str, Path(max_length=100)]
 ) -> Response:
     """The network of a short link, small."""
     png = server.previews.get(hash)
     if png is None:
-        server.rates.take(request)
+        server.rates.take(request.scope)
         shared = await asyncio.to_thread(_shared, server.store, hash)
         if shared is not None:
             png = await server.sessions.load.build(partial(preview.picture, shared))
@@ -116,7 +117,7 @@ def _shared(store: Store, hash: str) -> Shared | None:
         return None
 
 
-@router.api_route("/ringcast.html", methods=READ)
+@router.route(READ, "/ringcast.html", Where.SERVER, Cost.FREE)
 async def page_file(server: Server, run: Annotated[str, Query(max_length=MAX_RUN)] = "") -> Response:
     """The page as a file that needs no server. `run`: a share link's fragment, which it opens."""
     path = _page_file(server)
@@ -140,7 +141,7 @@ def _page_file(server: State) -> FilePath:
     return path
 
 
-@router.api_route("/page/{path:path}", methods=READ)
+@router.route(READ, "/page/{path:path}", Where.SERVER, Cost.FREE)
 async def own_page(server: Server, path: str) -> Response:
     """The page that needs no server, as a folder: its runs play in the visitor's browser."""
     folder = server.settings.data / "page"
@@ -168,13 +169,13 @@ def _publish(file: FilePath, folder: FilePath) -> dict[str, str]:
     return {page.name: policy(page, " 'wasm-unsafe-eval'") for page in folder.glob("*.html")}
 
 
-@router.api_route("/docs", methods=READ)
+@router.route(READ, "/docs", Where.SERVER, Cost.FREE)
 async def to_documentation() -> Response:
     """The links of the documentation are relative to its folder."""
     return RedirectResponse("/docs/")
 
 
-@router.api_route("/docs/{path:path}", methods=READ)
+@router.route(READ, "/docs/{path:path}", Where.SERVER, Cost.FREE)
 def documentation(path: str) -> Response:
     """A file of the documentation. Its pages show the program in frames."""
     folder = docs()
@@ -188,7 +189,7 @@ def documentation(path: str) -> Response:
     return response
 
 
-@router.api_route("/{path:path}", methods=READ)
+@router.route(READ, "/{path:path}", Where.SERVER, Cost.FREE)
 async def file(server: Server, path: str) -> Response:
     """A file of the page."""
     return _file(server.settings.dist, path, "assets")

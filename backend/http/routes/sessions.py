@@ -3,12 +3,13 @@
 import asyncio
 from typing import Annotated
 
-from fastapi import APIRouter, Path, Query, Request
+from fastapi import Path, Query
 
 from backend import examples
 from backend.http import share_links
 from backend.http.bodies import Created, Document, NewSession, SessionInfo, SharedLink
 from backend.http.errors import refusals
+from backend.http.policy import Cost, Router, Where
 from backend.http.run_figures import Figures
 from backend.http.run_report import Report
 from backend.http.services import Server
@@ -21,14 +22,13 @@ from engine.run.figures import figures as run_figures
 from engine.run.report import run_report
 from engine.scenario.scenario import load_scenario
 
-router = APIRouter(prefix="/api/sessions", tags=["sessions"])
+router = Router(prefix="/api/sessions", tags=["sessions"])
 Id = Annotated[str, Path(max_length=64, description="the session's id")]
 
 
-@router.post("", status_code=201, responses=refusals(413, 429, 503))
-async def create(server: Server, request: Request, body: NewSession) -> Created:
+@router.post("", Where.NEW_SESSION, Cost.COUNTED, status_code=201, responses=refusals(413, 503))
+async def create(server: Server, body: NewSession) -> Created:
     """Make a session from a scenario, a share link or an example."""
-    server.rates.take(request)
     prepared = body.example if body.from_s is None else None
     if body.link is not None:
         scenario, start = await share_links.open_link(body.link, server.settings.max_virtual_s)
@@ -56,7 +56,7 @@ def from_s(start_s: float | None, most_s: float) -> float | None:
     return start_s or None
 
 
-@router.get("/{id}", responses=refusals(404))
+@router.get("/{id}", Where.SESSION_OR_DISK, Cost.FREE, responses=refusals(404))
 async def info(server: Server, id: Id) -> SessionInfo:
     """What anybody may know about a session. Does not wake a parked one."""
     session = await server.sessions.look(id)
@@ -87,44 +87,42 @@ async def info(server: Server, id: Id) -> SessionInfo:
     )
 
 
-@router.get("/{id}/scenario", responses=refusals(404))
+@router.get("/{id}/scenario", Where.SESSION_OR_DISK, Cost.FREE, responses=refusals(404))
 async def scenario(server: Server, id: Id) -> Document:
     """The document so far, every command in it. Does not wake a parked session."""
     session = await server.sessions.look(id)
     return session.document if isinstance(session, Session) else session.scenario
 
 
-@router.get("/{id}/report", responses=refusals(404, 503))
+@router.get("/{id}/report", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def report(server: Server, id: Id) -> Report:
     """The run report so far; GET /api/schemas/run-report describes it."""
     document = await server.sessions.on(id, lambda session: run_report(session.finish_moment()))
     return Report.model_validate(document)
 
 
-@router.get("/{id}/figures", responses=refusals(404, 503))
+@router.get("/{id}/figures", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def figures(server: Server, id: Id) -> Figures:
     """What the run costs and achieves up to the moment shown, for comparing it with another."""
     return Figures.model_validate(await server.sessions.on(id, lambda session: run_figures(session.run)))
 
 
-@router.get("/{id}/link", responses=refusals(404, 503))
+@router.get("/{id}/link", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def link(server: Server, id: Id) -> SharedLink:
     """The run so far as a share link, which replays to this very moment."""
     return await server.sessions.on(id, lambda session: share_links.make_link(session.share()))
 
 
-@router.get("/{id}/publications/{number}/why", responses=refusals(404, 429, 503))
-async def why(server: Server, request: Request, id: Id, number: int) -> Why:
+@router.get("/{id}/publications/{number}/why", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
+async def why(server: Server, id: Id, number: int) -> Why:
     """How a publication reached its subscribers, and why some missed it."""
-    server.rates.take(request)
     question = await server.sessions.on(id, lambda session: Question.about(session, number))
     return Why.model_validate(await server.sessions.answers.to(question))
 
 
-@router.get("/{id}/nodes/{node:path}/origin", responses=refusals(404, 429, 503))
+@router.get("/{id}/nodes/{node:path}/origin", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
 async def origin(
     server: Server,
-    request: Request,
     id: Id,
     node: str,
     layer: Annotated[str, Query(description="of a fact")] = "",
@@ -137,7 +135,6 @@ async def origin(
     ] = None,
 ) -> Origin:
     """Who set what a node shows, and what had caused that."""
-    server.rates.take(request)
     shown = (layer, fact) if entry is None else entry
     search = await server.sessions.on(
         id, lambda session: who_set(session, node_id or node, shown, channel, t)
@@ -145,9 +142,8 @@ async def origin(
     return Origin.model_validate(await server.sessions.answers.find(search))
 
 
-@router.get("/{id}/layers/{layer}/messages", responses=refusals(404, 429, 503))
-async def layer_messages(server: Server, request: Request, id: Id, layer: str, t: float) -> LayerMessages:
+@router.get("/{id}/layers/{layer}/messages", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
+async def layer_messages(server: Server, id: Id, layer: str, t: float) -> LayerMessages:
     """What the nodes said in one layer in the second after time t."""
-    server.rates.take(request)
     search = await server.sessions.on(id, lambda session: what_was_said(session, layer, t))
     return LayerMessages.model_validate(await server.sessions.answers.find(search))

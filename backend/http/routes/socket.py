@@ -5,12 +5,13 @@ import contextlib
 import json
 import secrets
 
-from fastapi import APIRouter, WebSocket
+from fastapi import WebSocket
 from pydantic import ValidationError
 from starlette.websockets import WebSocketDisconnect
 
 from backend.errors import Refusal
 from backend.http.errors import first_problem
+from backend.http.policy import Cost, Router, Where
 from backend.http.rate_limits import Bucket
 from backend.http.services import Server
 from backend.live import control, messages
@@ -21,7 +22,7 @@ from backend.live.viewer import Viewer, close_reason
 from backend.settings import Settings
 from engine.core.errors import ScenarioError, shown
 
-router = APIRouter()
+router = Router()
 
 MAX_REFUSED = 50
 """Refused messages in a row before the connection is closed."""
@@ -36,7 +37,7 @@ class Closing(Exception):
         super().__init__(message)
 
 
-@router.websocket("/ws/{id}")
+@router.websocket("/ws/{id}", Where.SESSION, Cost.FREE)
 async def socket(server: Server, websocket: WebSocket, id: str) -> None:
     """Watch or control a session."""
     await websocket.accept()

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Callable, Iterator
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Path, Query, Request, WebSocket
+from fastapi import Path, Query, Request, WebSocket
 from fastapi.responses import Response, StreamingResponse
 from pydantic import BaseModel
 from starlette.websockets import WebSocketDisconnect
@@ -12,6 +12,7 @@ from starlette.websockets import WebSocketDisconnect
 from backend.errors import Refusal
 from backend.http.browser_id import Visitor, ensure_id
 from backend.http.errors import refusals
+from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.jobs import estimate as estimates
 from backend.jobs import folders, networks, results
@@ -33,17 +34,16 @@ from backend.jobs.values import try_values
 from backend.live.messages import Close
 from backend.live.viewer import close_reason
 
-router = APIRouter(prefix="/api/sweeps", tags=["sweeps"])
+router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
 
 MESSAGE_INTERVAL_S = 0.2
 """Least time between two messages on the socket."""
 
 
-@router.post("/estimate", responses=refusals(413, 429, 503))
-async def estimate(server: Server, request: Request, document: SweepDocument) -> SweepEstimate:
+@router.post("/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503))
+async def estimate(server: Server, document: SweepDocument) -> SweepEstimate:
     """Check a sweep and estimate what it takes. Also starts Spark, if it does not run."""
-    server.rates.take(request)
     sweep = await load_within_limits(document, server.settings)
     scheduler, advice = server.jobs.scheduler, spark_advice()
     if advice is None:
@@ -56,31 +56,30 @@ async def estimate(server: Server, request: Request, document: SweepDocument) ->
     return answer
 
 
-@router.post("/values", responses=refusals(413, 429))
+@router.post("/values", Where.SERVER, Cost.COUNTED, responses=refusals(413))
 async def values(
     server: Server,
-    request: Request,
     document: SweepDocument,
     path: Annotated[str, Query(max_length=200, description="of the axis")],
 ) -> SweepValues:
     """Try the values of an axis, so that a form offers only those that work."""
-    server.rates.take(request)
     return await try_values(document, path, server.settings)
 
 
 @router.post(
     "",
+    Where.SERVER,
+    Cost.COUNTED,
     status_code=201,
     responses={
         200: {"model": Job, "description": "The same sweep is here already."},
-        **refusals(413, 429, 503),
+        **refusals(413, 503),
     },
 )
 async def create(
     server: Server, request: Request, response: Response, document: SweepDocument, visitor: Visitor = None
 ) -> Job:
     """Queue a sweep. The same document gives the same sweep, which one engine version does not run twice."""
-    server.rates.take(request)
     sweep = await load_within_limits(document, server.settings)
     owner = ensure_id(visitor, request, response)
     job, new = await server.jobs.submit(sweep, estimates.megabytes(sweep), owner)
@@ -88,33 +87,33 @@ async def create(
     return server.jobs.describe(job, owner)
 
 
-@router.get("")
+@router.get("", Where.SERVER, Cost.FREE)
 async def listed(server: Server, visitor: Visitor = None) -> list[Job]:
     """All sweeps on this server, the newest first."""
     return server.jobs.describe_all(visitor)
 
 
-@router.get("/{id}", responses=refusals(404))
+@router.get("/{id}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def info(server: Server, id: Id, visitor: Visitor = None) -> Job:
     """The state of a sweep."""
     return server.jobs.describe(server.jobs.find(id), visitor)
 
 
-@router.post("/{id}/cancel", responses=refusals(403, 404))
+@router.post("/{id}/cancel", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
 async def cancel(server: Server, id: Id, visitor: Visitor = None) -> Job:
     """Stop a sweep. Finished runs are kept. A sweep that has ended does not change."""
     server.jobs.check_owner(id, visitor)
     return server.jobs.describe(await server.jobs.cancel(id), visitor)
 
 
-@router.post("/{id}/resume", responses=refusals(403, 404, 409, 503))
+@router.post("/{id}/resume", Where.SERVER, Cost.FREE, responses=refusals(403, 404, 409, 503))
 async def resume(server: Server, id: Id, visitor: Visitor = None) -> Job:
     """Continue a sweep that was cancelled or failed. Finished runs are not repeated."""
     server.jobs.check_owner(id, visitor)
     return server.jobs.describe(await server.jobs.resume(id), visitor)
 
 
-@router.delete("/{id}", responses=refusals(403, 404))
+@router.delete("/{id}", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
 async def delete(server: Server, id: Id, visitor: Visitor = None) -> SweepGone:
     """Delete a sweep and its results."""
     server.jobs.check_owner(id, visitor)
@@ -130,20 +129,20 @@ def _answers(model: Any) -> dict[int | str, dict[str, Any]]:
     return {200: {"model": model}, **refusals(404)}
 
 
-@router.get("/{id}/document", responses=_answers(SweepDocument), response_model=None)
+@router.get("/{id}/document", Where.SERVER, Cost.FREE, responses=_answers(SweepDocument), response_model=None)
 async def document(server: Server, id: Id) -> Response:
     """The sweep document, in its canonical form."""
     return _json(await server.jobs.read(id, folders.read_document))
 
 
-@router.get("/{id}/summary", responses=_answers(SweepSummary), response_model=None)
+@router.get("/{id}/summary", Where.SERVER, Cost.FREE, responses=_answers(SweepSummary), response_model=None)
 async def summary(server: Server, id: Id) -> Response:
     """Statistics of the runs finished so far, by point, and differences between points that are compared."""
     summary = await server.jobs.read(id, folders.read_summary)
     return _json(SweepSummary(truncated=False).model_dump_json() if summary is None else summary)
 
 
-@router.get("/{id}/dots", responses=_answers(SweepDots), response_model=None)
+@router.get("/{id}/dots", Where.SERVER, Cost.FREE, responses=_answers(SweepDots), response_model=None)
 async def dots(
     server: Server,
     id: Id,
@@ -154,19 +153,21 @@ async def dots(
     return _json(await server.jobs.read(id, _as_json(results.dots), metric, limit))
 
 
-@router.get("/{id}/runs/{run}", responses=_answers(SweepRun), response_model=None)
+@router.get("/{id}/runs/{run}", Where.SERVER, Cost.FREE, responses=_answers(SweepRun), response_model=None)
 async def run(server: Server, id: Id, run: int) -> Response:
     """One run, and the document that replays it."""
     return _json(await server.jobs.read(id, _as_json(results.run), run))
 
 
-@router.get("/{id}/runs/{run}/network", responses=_answers(SweepNetwork), response_model=None)
+@router.get(
+    "/{id}/runs/{run}/network", Where.SERVER, Cost.FREE, responses=_answers(SweepNetwork), response_model=None
+)
 async def network(server: Server, id: Id, run: int) -> Response:
     """The network at the start of a run, with its tree if that does not depend on the run."""
     return _json(await server.jobs.read(id, _as_json(networks.network), run))
 
 
-@router.get("/{id}/failures", responses=refusals(404))
+@router.get("/{id}/failures", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def failures(
     server: Server, id: Id, limit: Annotated[int, Query(ge=1, le=1_000)] = 20
 ) -> list[SweepFailure]:
@@ -184,19 +185,23 @@ def _file(kind: str) -> dict[int | str, dict[str, Any]]:
 CSV, PARQUET = "text/csv", "application/vnd.apache.parquet"
 
 
-@router.get("/{id}/rows.csv", responses=_file(CSV), response_class=StreamingResponse)
+@router.get("/{id}/rows.csv", Where.SERVER, Cost.FREE, responses=_file(CSV), response_class=StreamingResponse)
 async def rows_csv(server: Server, id: Id) -> Response:
     """All finished runs, one per line."""
     return await _rows(server, id, "csv", CSV)
 
 
-@router.get("/{id}/rows.parquet", responses=_file(PARQUET), response_class=StreamingResponse)
+@router.get(
+    "/{id}/rows.parquet", Where.SERVER, Cost.FREE, responses=_file(PARQUET), response_class=StreamingResponse
+)
 async def rows_parquet(server: Server, id: Id) -> Response:
     """All finished runs in one Parquet file."""
     return await _rows(server, id, "parquet", PARQUET)
 
 
-@router.get("/{id}/summary.csv", responses=_file(CSV), response_class=StreamingResponse)
+@router.get(
+    "/{id}/summary.csv", Where.SERVER, Cost.FREE, responses=_file(CSV), response_class=StreamingResponse
+)
 async def summary_csv(server: Server, id: Id) -> Response:
     """The statistics, a line for each point and metric."""
     return _attachment(await server.jobs.read(id, results.export_summary), CSV, f"sweep-{id}-summary.csv")
@@ -225,7 +230,7 @@ def _as_json(reader: Callable[..., BaseModel]) -> Callable[..., str]:
 # --- live
 
 
-@router.websocket("/{id}/live")
+@router.websocket("/{id}/live", Where.SERVER, Cost.FREE)
 async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor = None) -> None:
     """Sends a sweep's Job after every change, until it has ended."""
     await websocket.accept()

@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
+import psutil
 import pytest
 
 from backend.live.messages import Close
@@ -26,7 +27,7 @@ def divided(own_server: Callable[..., Serving]) -> Callable[..., Serving]:
 
 
 def _players(server: Serving) -> Any:
-    return server.server.state.players
+    return server.sessions
 
 
 def _pid(server: Serving, session: dict[str, Any]) -> int:
@@ -44,7 +45,7 @@ def test_a_session_elsewhere_answers_as_one_here(divided: Callable[..., Serving]
         bye, code = viewer.until_closed()
         assert bye is not None
         assert code == Close.UNSUPPORTED
-        wait_for(lambda: _players(server).viewers == 1, "the other one to be gone")
+        wait_for(lambda: server.http.get("/api/health").json()["viewers"] == 1, "the other one to be gone")
         health = server.http.get("/api/health").json()
         assert (health["sessions"], health["viewers"]) == (2, 1)
     for path in ("", "/scenario", "/report", "/link"):
@@ -109,9 +110,8 @@ def test_a_process_ends_when_its_session_is_on_disk(divided: Callable[..., Servi
     server = divided(park_s=0.01)
     session = server.create()
     pid = _pid(server, session)
-    wait_for(lambda: session["id"] not in _players(server).live, "the process to end")
-    with pytest.raises(ProcessLookupError):
-        os.kill(pid, 0)
+    wait_for(lambda: session["id"] not in _players(server).live, "the session to be parked")
+    wait_for(lambda: not psutil.pid_exists(pid), "the process to end")
     assert server.http.get(f"/api/sessions/{session['id']}").json()["parked"] is True
     with server.viewer(session) as viewer:
         assert viewer.all("welcome")[0]["set_back"] is None

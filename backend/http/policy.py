@@ -1,0 +1,93 @@
+"""Each route declares where it runs and what it costs. `Dispatcher` applies both, whoever hosts the sessions."""
+
+from collections.abc import Awaitable, Callable, Sequence
+from enum import Enum
+from functools import partial
+from typing import Any, TypeAlias, TypeVar
+
+from fastapi import APIRouter
+from starlette.routing import BaseRoute, Match
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+from backend.errors import Refusal
+from backend.http.errors import answer, refusals
+from backend.http.rate_limits import Rates
+
+
+class Where(Enum):
+    """The process that answers, if sessions have their own."""
+
+    SERVER = "the server's own"
+    CHECKER = "one that all requests with a heavy document share"
+    NEW_SESSION = "a new one, which keeps the session that it makes"
+    SESSION = "that of the session `{id}`, which is woken for it"
+    SESSION_OR_DISK = "that of the session `{id}`; the server's own while it is parked"
+
+
+class Cost(Enum):
+    """What a request takes from the rate limit of its address."""
+
+    FREE = "nothing"
+    COUNTED = "one, even if the request is wrong"
+    UNLESS_CACHED = "one if the answer must be computed; the route takes it, in `Where.SERVER`"
+
+
+F = TypeVar("F", bound=Callable[..., Any])
+Forward: TypeAlias = Callable[[Where, str, Scope, Receive, Send], Awaitable[None]]
+"""Has another process answer. The string is the `{id}` of the path, or empty."""
+
+
+class Router:
+    """An `APIRouter` that takes no route without a declaration."""
+
+    def __init__(self, **options: Any) -> None:
+        self.api = APIRouter(**options)
+        self.declared: list[tuple[BaseRoute, Where, Cost]] = []
+        self.get, self.post = partial(self.route, ["GET"]), partial(self.route, ["POST"])
+        self.delete, self.websocket = partial(self.route, ["DELETE"]), partial(self.route, None)
+
+    def route(
+        self, methods: list[str] | None, path: str, where: Where, cost: Cost, **options: Any
+    ) -> Callable[[F], F]:
+        """Add a route; without `methods`, a WebSocket. `options` are FastAPI's."""
+        if cost is Cost.COUNTED:
+            options["responses"] = options.get("responses", {}) | refusals(429)
+
+        def add(endpoint: F) -> F:
+            if methods is None:
+                self.api.add_api_websocket_route(path, endpoint, **options)
+            else:
+                self.api.add_api_route(path, endpoint, methods=methods, **options)
+            self.declared.append((self.api.routes[-1], where, cost))
+            return endpoint
+
+        return add
+
+
+class Dispatcher:
+    """Counts a request, and passes it to `app` or, if there are other processes, to `forward`."""
+
+    def __init__(
+        self, app: ASGIApp, routers: Sequence[Router], rates: Rates, forward: Forward | None
+    ) -> None:
+        self.app, self.rates, self.forward = app, rates, forward
+        self.declared = [declared for router in routers for declared in router.declared]
+
+    def _find(self, scope: Scope) -> tuple[Where, Cost, str]:
+        for route, where, cost in self.declared:
+            match, found = route.matches(scope)
+            if match is Match.FULL:
+                return where, cost, found["path_params"].get("id", "")
+        return Where.SERVER, Cost.FREE, ""
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        where, cost, id = self._find(scope)
+        try:
+            if cost is Cost.COUNTED:
+                self.rates.take(scope)
+            if self.forward is None or where is Where.SERVER:
+                await self.app(scope, receive, send)
+            else:
+                await self.forward(where, id, scope, receive, send)
+        except Refusal as refusal:
+            await answer(refusal.status, refusal.error, refusal.retry_s)(scope, receive, send)
