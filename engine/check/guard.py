@@ -24,6 +24,8 @@ class TimeStands(Interruption):
 class Guard(Port):
     """The `net` of a checked run. After `watch_state`, rules get a view of the state that has only their own node."""
 
+    _sim: Simulator
+
     def __init__(self, sim: Simulator) -> None:
         super().__init__(sim)
         self.acting = NONE

@@ -1,4 +1,4 @@
-"""The compiled engine, with the interface of the interpreted one: same inputs, order, random numbers and digest.
+"""The compiled engine, with the same inputs, order, random numbers and digest as the interpreted one.
 
     sim = CompiledSimulator(spec, peers, par, root=0, seed=1)
     sim.run(60.0)
@@ -7,6 +7,7 @@ It does not stop within a frame. For that, `engine.compiled.convert` makes an in
 same state, which also adds nodes and links. Faults change the arrays in place.
 """
 
+from bisect import bisect_left
 from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import pairwise
 from typing import Any
@@ -22,14 +23,14 @@ from engine.core.errors import ProtocolBug
 from engine.core.medium import FIFO, M_NODE, M_SLOT, Medium, clear_queue
 from engine.core.port import LOCAL
 from engine.core.reach import Reach, SlotChange
-from engine.core.rng import GOLD, P_TIMER, UNIT
+from engine.core.rng import GOLD, P_TIMER, UNIT, Stream
 from engine.core.storage import columns
 from engine.core.trace import CHUNK, Record, chained
 from engine.layers.truth import Truth
 
 
 class CompiledSimulator:
-    """One network running one protocol stack; arguments as for `engine.core.simulator.Simulator`.
+    """An `engine.core.engine.Engine`; arguments as for `engine.core.simulator.Simulator`.
 
     Raises OutsideSubset (a protocol that cannot be compiled) and ProtocolBug (a rule that exceeds a limit).
     """
@@ -175,7 +176,6 @@ class CompiledSimulator:
 
     @property
     def works(self) -> list[list[bool]]:
-        """Per node and slot, whether the link works."""
         if self.reach is not None:
             works = self.reach.works.tolist()
             self._works = [works[a:b] for a, b in pairwise(self.links.offset.tolist())]
@@ -192,47 +192,38 @@ class CompiledSimulator:
 
     @property
     def now(self) -> float:
-        """Virtual seconds."""
         return float(self.net.clock[kernel.NOW])
 
     @property
     def seq(self) -> int:
-        """The next sequence number."""
         return int(self.k[kernel.SEQ])
 
     @property
     def events(self) -> int:
-        """Engine events played."""
         return int(self.k[kernel.EVENTS])
 
     @property
     def events_before(self) -> int:
-        """The same before the latest `step`, or what would have been that."""
         return min(int(self.k[kernel.EVENTS_BEFORE]), self.events - 1)
 
     @property
     def counts(self) -> list[int]:
-        """Messages sent, by kind; a broadcast counts once."""
         return self.net.counts.tolist()
 
     @property
     def sent_by(self) -> list[int]:
-        """Messages sent, by node, one at every hop."""
         return self.net.sent_by.tolist()
 
     @property
     def dropped(self) -> list[int]:
-        """Receivers that missed a message, by reason."""
         return self.net.dropped.tolist()
 
     @property
     def travel(self) -> list[list[int]]:
-        """What `engine.core.underlay` counts, by kind."""
         return self.net.travel.tolist()
 
     @property
     def observing(self) -> bool:
-        """Whether records are part of the digest."""
         return bool(self.k[kernel.OBSERVE])
 
     @observing.setter
@@ -267,7 +258,6 @@ class CompiledSimulator:
             self.make_room()
 
     def next_time(self) -> float | None:
-        """When the next event is due; None: there is none."""
         net, k, x = self.net, self.k, kernel.first_entry(self.net)
         times = [] if x == NONE else [net.due[x, kernel.D_TIME]]
         if k[kernel.TAIL] > k[kernel.HEAD]:
@@ -454,12 +444,10 @@ class CompiledSimulator:
             self.hash_words()
 
     def digest_hex(self) -> str:
-        """The digest of everything so far, 16 hexadecimal digits."""
         self.hash_words()
         return chained(self.digest, self.net.words[: self.k[kernel.WORDS]])
 
     def record(self, entry: Record) -> None:
-        """Add a record to the trace and the digest."""
         self.trace.append(entry)
         for x in entry:
             self.net.words[self.k[kernel.WORDS]] = int(x * 1e9) if isinstance(x, float) else x
@@ -490,20 +478,27 @@ class CompiledSimulator:
         for w in self.peers[v]:
             self.update_receivers(w)
 
+    def set_alive(self, v: int, alive: bool) -> None:
+        self.alive[v] = alive
+        self.update_receivers_around(v)
+
+    def set_links(self, works: Mapping[tuple[int, int], bool]) -> None:
+        for (v, w), is_open in works.items():
+            self._works[v][bisect_left(self.peers[v], w)] = is_open
+        for v in {v for v, _ in works}:
+            self.update_receivers(v)
+
     def set_loss(self, share: float) -> None:
-        """Set the probability that a receiver misses a frame, on all links."""
         self.net.loss[:] = share
         self.k[kernel.LOSSY] = share > 0.0
 
     def set_link_losses(self, losses: Mapping[tuple[int, int], float]) -> None:
-        """The same from one node to another; those without a link are left out."""
         for (v, w), share in losses.items():
             if w in self.peers[v]:
                 self.net.loss[self.links.offset[v] + self.peers[v].index(w)] = share
         self.k[kernel.LOSSY] = self.lossy or any(share > 0.0 for share in losses.values())
 
     def inject(self, v: int, m: Any, slot: int = LOCAL) -> None:
-        """Give node v a message now: from its application, or as if received at a slot."""
         kernel.push(self.net, self.add_entry(v, slot, self.kinds[type(m)], m))
 
     def add_entry(self, v: int, slot: int, kind: int, m: Any) -> int:
@@ -526,12 +521,10 @@ class CompiledSimulator:
         return (m[:-1], m[-1]) if self.listed[kind] else (m, ())
 
     def update_signals(self, medium: Medium) -> None:
-        """Use the signal strengths of a changed network."""
         self.medium = medium
         self.net = self.net._replace(**arrays.signals(self.links, medium.gain))
 
     def set_reach(self, reach: Reach) -> None:
-        """Nodes have moved: update who hears whom, and how loud."""
         net, self.reach = self.net, reach
         signals.update_links(reach, net.alive, net.link)
         self._network_changed()
@@ -540,7 +533,6 @@ class CompiledSimulator:
             net.link_period[:] = NONE
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
-        """As `engine.core.simulator.Simulator.change_slots`."""
         net, links, left = self.net, self.links, []
         for v, j, w, back in changes:
             e = links.offset[v] + j
@@ -562,25 +554,20 @@ class CompiledSimulator:
             rows[gone, slot] = links.degree[rows[gone, node]] - 1
 
     def set_parameter(self, name: str, value: int) -> None:
-        """Change what rules read as `st.par.<name>`."""
         self.par = self.par._replace(**{name: value})
         self.st = self.st._replace(par=self.st.par._replace(**{name: value}))
 
     def attach(self, v: int, router: int) -> None:
-        """Client v is attached to another router."""
         self.home[v] = self.net.home[v] = router
 
     def clear_queue(self, v: int) -> None:
-        """Drop the frames that node v has not sent yet: it fails."""
         if self.medium is not None:
             clear_queue(_MediumNet(self), v)
 
     def reset_node(self, v: int) -> None:
-        """Reset node v to its state at power-on, except for its inputs."""
         storage.reset_node(self.columns, self.env, v)
 
-    def corrupt(self, stream: Any, nodes: list[int], **which: Any) -> None:
-        """As `engine.core.storage.corrupt`."""
+    def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
         storage.corrupt(self.spec, self.columns, self.env, self.links, stream, nodes, **which)
 
 

@@ -9,13 +9,14 @@ from typing import Any
 import numpy as np
 
 from engine.compiled.memory import Ragged
+from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.storage import Column
 
 
 class StateView:
     """What has been asked for of a `CompiledSimulator`'s state. Readers must not change the lists."""
 
-    def __init__(self, sim: Any) -> None:
+    def __init__(self, sim: CompiledSimulator) -> None:
         self._sim = sim
         self._held: list[Column] = []
         self._kept: dict[tuple[str, str], _CopiedColumn] = {}

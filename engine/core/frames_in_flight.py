@@ -1,13 +1,12 @@
 """Frames in flight over a shared medium, for the interpreted engine: `engine.core.medium` on nested lists."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from itertools import accumulate, count
-from typing import TYPE_CHECKING, Any
+from typing import Any, TypeAlias
 
 from engine.core import medium, storage
 from engine.core.declare import NONE, int_fields
+from engine.core.event_queue import Event
 from engine.core.medium import (
     CANCELLED,
     DELAYED,
@@ -30,16 +29,15 @@ from engine.core.medium import (
     UNUSED,
     Medium,
 )
+from engine.core.reach import SlotChange
 from engine.core.rng import GOLD, MASK, P_LOSS, mix, stream_base
+from engine.core.simulator_state import SimulatorState
 from engine.core.trace import AIRBORNE, FADING, FILTERED
-
-if TYPE_CHECKING:
-    from engine.core.event_queue import Event
-    from engine.core.reach import SlotChange
-    from engine.core.simulator import Simulator
 
 FRAME_WIDTH = 12  # columns of `frames`
 NEVER, ALWAYS = -1.0, 2.0  # probabilities for which no random number is drawn
+HandOver: TypeAlias = Callable[[float, int, int, int, Any, list[tuple[int, int]]], None]
+"""Lets receivers handle a frame: time, sequence number, sender, kind, message, receivers."""
 
 
 class FramesInFlight:
@@ -48,8 +46,8 @@ class FramesInFlight:
     `frames`, `start_s` (when its transmission began) and `messages` have an entry a frame; `free` lists unused ones.
     """
 
-    def __init__(self, sim: Simulator, given: Medium) -> None:
-        self.sim = sim
+    def __init__(self, sim: SimulatorState, given: Medium, hand_over: HandOver) -> None:
+        self.sim, self._hand_over = sim, hand_over
         self.radio, self.mac = list(given.radio), list(given.mac)
         self.bit_hazards, self.ratio_index = given.bit_hazards, given.ratio_index
         self.decay, self.fades = medium.DECAY, given.fades
@@ -198,7 +196,7 @@ class FramesInFlight:
         else:
             reached, heard = self._receivers(x, t, slots, clear)
         medium.finish_transmission(self, x, self.offset[v] + max(0, j), t, heard)
-        sim.hand_over(t, seq, v, kind, m, reached)
+        self._hand_over(t, seq, v, kind, m, reached)
         return len(slots)
 
     def _receivers(

@@ -1,16 +1,12 @@
 """`net`: the only part of the engine that a handler can use."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from engine.core.errors import ProtocolBug
 from engine.core.rng import P_PROTOCOL
+from engine.core.simulator_state import SimulatorState
 from engine.core.trace import DEAD_LINK, DELIVER, ROUTE, SEND
 from engine.core.underlay import ACCESS, HOPS, ROUTED, access_slot
-
-if TYPE_CHECKING:
-    from engine.core.simulator import Simulator
 
 LOCAL = -1  # in place of a slot: the node itself, or its application
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
@@ -21,7 +17,7 @@ class Port:
 
     __slots__ = ("_sim",)
 
-    def __init__(self, sim: Simulator) -> None:
+    def __init__(self, sim: SimulatorState) -> None:
         self._sim = sim
 
     def broadcast(self, v: int, m: Any) -> None:

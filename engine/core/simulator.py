@@ -10,36 +10,36 @@ Theory of operation. Future events are ordered by (time, sequence number) and li
 Sequence numbers break ties. They are given in order of sending, so a run depends on its inputs alone. Random numbers come
 from counter-based streams, one per (purpose, node). Their counters are the complete random state.
 
-`receivers[v]` lists who receives v's frames. It is updated when a fault or a repair changes it, so sending costs nothing
-extra. Commands may change the state between calls of `run`. During `run` only handlers change it, each only its own
+Commands may change the state between calls of `run`. During `run` only handlers change it, each only its own
 node and layer.
 """
 
 from bisect import bisect_left
-from collections import defaultdict, deque
+from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from heapq import heappop, heapreplace
 from typing import Any
 
 from engine.core import storage
 from engine.core.checked_port import CheckedPort
-from engine.core.declare import NONE, Content, Env, ProtocolSpec, has_list
-from engine.core.event_queue import Event, EventQueue
+from engine.core.declare import NONE, Content, Env, ProtocolSpec, fields
+from engine.core.event_queue import Event
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.loop_fusion import Fused, fuse
 from engine.core.medium import FRAME_DUE, Medium
 from engine.core.port import LOCAL, Port
 from engine.core.reach import Reach, SlotChange
-from engine.core.rng import P_LOSS, P_TIMER, PURPOSES, Stream, Streams
-from engine.core.trace import CHUNK, DEAD_LINK, DEAD_NODE, DROP, FILTERED, LOSS, REASONS, RECV, Digest, Record
-from engine.core.underlay import Underlay, access_slot
+from engine.core.rng import P_TIMER, Stream
+from engine.core.simulator_state import SimulatorState
+from engine.core.trace import CHUNK, DEAD_NODE, FILTERED, RECV
+from engine.core.underlay import access_slot
 
 JITTER = 0.1
 TIMER = -2  # in place of a slot: the event is a timer of the node
 
 
-class Simulator:
-    """One network running one protocol stack.
+class Simulator(SimulatorState):
+    """An `Engine` that also adds nodes and links, and whose rules can be watched.
 
     `peers[v]` lists v's radio neighbours in node order; a slot is an index into it. `delay_s` is the time a frame takes,
     `loss` the probability that a receiver misses it, `tries` how often it is sent to a single one until it is lost. With a
@@ -65,61 +65,21 @@ class Simulator:
         content: Content | None = None,
         columns: dict[str, Any] | None = None,
     ) -> None:
-        self.spec, self.seed, self.delay_s = spec, seed, delay_s
-        self.n = len(peers)
+        nodes = list(range(len(peers)))  # lists share one int object per node: fewer cache misses
+        rows = [[nodes[w] for w in row] for row in peers]
+        st = storage.create(spec, Env(len(rows), root, channels), par, rows, guard, content, columns)
+        super().__init__(spec, rows, st, seed, delay_s, loss, tries, nodes if home is None else home)
         self.guarded = guard is not list
-        nodes = list(range(self.n))  # lists share one int object per node: fewer cache misses
-        self.peers: list[list[int]] = [[nodes[w] for w in row] for row in peers]
-        self.reverse_slots = [[self.peers[w].index(v) for w in self.peers[v]] for v in range(self.n)]
-        self.alive = [True] * self.n
-        self.works = [[True] * len(row) for row in self.peers]  # the link out of v through slot j
-        # The slots whose nodes are in reach: all, unless nodes move.
-        self.in_reach: list[Sequence[int]] = [range(len(row)) for row in self.peers]
-        self.loss = [[loss] * len(row) for row in self.peers]
-        self.lossy, self.tries = loss > 0.0, tries
-        self.st = storage.create(spec, Env(self.n, root, channels), par, self.peers, guard, content, columns)
-        self.underlay = Underlay(self, nodes if home is None else home)
-
-        every = [pair for layer in spec.layers for pair in layer.every.items()]
-        self.timers = [self._guarded_rule(f) for f, _ in every]
-        self.periods = [float(getattr(par, name)) for _, name in every]
-        self.kinds = {m.type: k for k, m in enumerate(spec.messages)}
+        self.acting_node = NONE  # the node whose handler runs, for guards
+        self.timers = [self._guarded_rule(rule) for layer in spec.layers for rule in layer.every]
         self.handlers, self.gates = self._dispatch()
         self.fused: dict[Any, Fused | None] = {h: None if self.guarded else fuse(h) for h in self.handlers}
-        self.listed = [has_list(m.type) for m in spec.messages]
-
-        self.now = 0.0
-        self.seq = 0
-        self.cause = NONE
-        self.acting_node = NONE  # the node whose handler runs, for guards
-        self.events = 0
-        self.digest = Digest()
-        self.counts = [0] * len(spec.messages)
-        self.sent_by = [0] * self.n  # messages by node, one at every hop
-        self.travel = [[0, 0, 0] for _ in spec.messages]  # see engine.core.underlay
-        self.dropped = [0] * len(REASONS)
-        self.event_queue = EventQueue(self.n * sum(1 / period for period in self.periods))
-        self.frames_in_flight: deque[Event] = deque()
-        self.pending_receivers: list[tuple[int, int]] | None = (
-            None  # of the first frame in flight, while `step` plays it
-        )
-        self.streams = [Streams(seed, purpose, self.n) for purpose in PURPOSES]
-        self.observing = True
-        self.trace: list[Record] = []
-        self.traced = [False] * len(spec.messages)
-        self.radio = None if medium is None else FramesInFlight(self, medium)
-        self.transmit: Callable[[Event], None] = (
-            self.frames_in_flight.append if self.radio is None else self.radio.send
-        )
+        # Of the first frame in flight, while `step` plays it.
+        self.pending_receivers: list[tuple[int, int]] | None = None
+        self.radio = None if medium is None else FramesInFlight(self, medium, self.hand_over)
+        if self.radio is not None:
+            self.transmit = self.radio.send
         self.net = Port(self) if spec.origin is None else CheckedPort(self)
-        self.receivers: list[list[tuple[int, int]]] = []
-        self.receiver_nodes: list[list[int]] = []
-        self.unreachable: list[list[tuple[int, int]]] = []
-        for v in range(self.n):
-            self.receivers.append([])
-            self.receiver_nodes.append([])
-            self.unreachable.append([])
-            self.update_receivers(v)
         for v in nodes:
             self._start_timers(v)
 
@@ -161,42 +121,9 @@ class Simulator:
             )
             self.seq += 1
 
-    # --- the radio
-
-    def update_receivers(self, v: int) -> None:
-        """Determine who receives v's frames."""
-        self.underlay.forget()
-        peers, back, works, alive = self.peers[v], self.reverse_slots[v], self.works[v], self.alive
-        near = self.in_reach[v]
-        receivers = [(peers[j], back[j]) for j in near if works[j] and alive[peers[j]]]
-        unreachable: list[tuple[int, int]] = []
-        if len(receivers) < len(near):
-            unreachable = [(peers[j], back[j]) for j in near if not (works[j] and alive[peers[j]])]
-        self.receivers[v], self.unreachable[v] = receivers, unreachable
-        self.receiver_nodes[v] = [w for w, _ in receivers]
-
-    def update_receivers_around(self, v: int) -> None:
-        """The same for v and its neighbours: v failed, was restored, or one of its links changed."""
-        self.update_receivers(v)
-        for w in self.peers[v]:
-            self.update_receivers(w)
-
-    def set_loss(self, share: float) -> None:
-        """Set the probability that a receiver misses a frame, on all links."""
-        self.loss[:] = [[share] * len(row) for row in self.peers]
-        self.lossy = share > 0.0
-
-    def set_link_losses(self, losses: Mapping[tuple[int, int], float]) -> None:
-        """The same from one node to another; those without a link are left out."""
-        for (v, w), share in losses.items():
-            if w in self.peers[v]:
-                self.loss[v][self.peers[v].index(w)] = share
-        self.lossy = self.lossy or any(share > 0.0 for share in losses.values())
-
     # --- running
 
     def run(self, until: float, budget: int | None = None) -> bool:
-        """Play all events up to and including time `until`; False if it stopped after about `budget` events."""
         until = float(until)  # the digest treats times and numbers differently
         if self.pending_receivers is not None:
             self._finish_frame()
@@ -340,32 +267,6 @@ class Simulator:
                 self.digest.words.append(w)
         return reached
 
-    def return_message(self, v: int, j: int, kind: int, m: Any) -> None:
-        """Nobody acknowledged what v sent to slot j: the message comes back to v if its layer has a rule for that."""
-        if self.spec.returned[kind] != NONE:
-            self.event_queue.push((self.now, self.seq, v, j, self.spec.returned[kind], m))
-            self.seq += 1
-
-    def record_drop(self, t: float, seq: int, v: int, kind: int, w: int, reason: int) -> None:
-        """Count and trace that w does not receive a frame of v."""
-        self.dropped[reason] += 1
-        if self.observing:
-            self.digest.words += (w, ~reason)
-        if self.traced[kind]:
-            self.trace.append((DROP, t, seq, w, v, kind, reason))
-
-    def loss_reason(self, v: int, slot: int, tries: int = 1) -> int:
-        """Why the link at this slot loses what v sends now, so often; NONE if it does not."""
-        if not self.alive[self.peers[v][slot]]:
-            return DEAD_NODE
-        if not self.works[v][slot]:
-            return DEAD_LINK
-        share = self.loss[v][slot]
-        for _ in range(tries):
-            if share == 0.0 or self.streams[P_LOSS].next(v) >= share:
-                return NONE
-        return LOSS
-
     def hand_over(
         self, t: float, seq: int, v: int, kind: int, m: Any, receivers: list[tuple[int, int]]
     ) -> None:
@@ -380,14 +281,12 @@ class Simulator:
                 handler(self.st, self.net, w, i, m)
 
     def next_time(self) -> float | None:
-        """When the next event is due; None: there is none."""
         return min(
             (queue[0][0] for queue in (self.event_queue.near, self.frames_in_flight) if queue), default=None
         )
 
     @property
     def events_before(self) -> int:
-        """The events played before the latest `step`, or what would have been that."""
         return self.events - 1
 
     def step(self) -> bool:
@@ -422,17 +321,34 @@ class Simulator:
         while self.pending_receivers is not None:
             self.step()
 
+    def digest_hex(self) -> str:
+        return self.digest.hex()
+
     def inject(self, v: int, m: Any, slot: int = LOCAL) -> None:
-        """Give node v a message now: from its application, or as if received at a slot."""
         self.event_queue.push((self.now, self.seq, v, slot, self.kinds[type(m)], m))
         self.seq += 1
 
-    def record(self, entry: Record) -> None:
-        """Add a record to the trace and the digest."""
-        self.trace.append(entry)
-        self.digest.words += [int(x * 1e9) if isinstance(x, float) else x for x in entry]
-
     # --- changes of the network, between calls of `run`
+
+    def set_alive(self, v: int, alive: bool) -> None:
+        self.alive[v] = alive
+        self.update_receivers_around(v)
+
+    def set_links(self, works: Mapping[tuple[int, int], bool]) -> None:
+        for (v, w), is_open in works.items():
+            self.works[v][bisect_left(self.peers[v], w)] = is_open
+        for v in {v for v, _ in works}:
+            self.update_receivers(v)
+
+    def set_loss(self, share: float) -> None:
+        self.loss[:] = [[share] * len(row) for row in self.peers]
+        self.lossy = share > 0.0
+
+    def set_link_losses(self, losses: Mapping[tuple[int, int], float]) -> None:
+        for (v, w), share in losses.items():
+            if w in self.peers[v]:
+                self.loss[v][self.peers[v].index(w)] = share
+        self.lossy = self.lossy or any(share > 0.0 for share in losses.values())
 
     def add_node(self) -> int:
         """Add a node without links, the last in node order; returns its index."""
@@ -494,34 +410,25 @@ class Simulator:
                 slot += slot >= j
             return (t, seq, x, slot, kind, m)
 
-        frames = list(map(moved, self.frames_in_flight))
-        self.frames_in_flight.clear()
-        self.frames_in_flight.extend(frames)
-        if any(event[3] >= 0 for event in self.event_queue):
-            self.event_queue.replace(list(map(moved, self.event_queue)))
+        self._move_slots(moved)
         for a in changed:
             self.update_receivers(a)
 
     def set_parameter(self, name: str, value: int) -> None:
-        """Change what rules read as `st.par.<name>`."""
         setattr(self.st.par, name, value)
 
     def attach(self, v: int, router: int) -> None:
-        """Client v is attached to another router."""
         self.underlay.home[v] = router
 
     def clear_queue(self, v: int) -> None:
-        """Drop the frames that node v has not sent yet: it fails."""
         if self.radio is not None:
             self.radio.clear_queue(v)
 
     def update_signals(self, medium: Medium) -> None:
-        """Use the signal strengths of a changed network."""
         if self.radio is not None:
             self.radio.lay_out(medium.gain)
 
     def set_reach(self, reach: Reach) -> None:
-        """Nodes have moved: update who hears whom, and how loud."""
         end = 0
         for v, peers in enumerate(self.peers):
             begin, end = end, end + len(peers)
@@ -532,7 +439,6 @@ class Simulator:
             self.radio.set_powers(reach.mean_mw.tolist(), reach.signal_mw.tolist())
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
-        """Slots are for other neighbours now, of whom nothing is known. Frames for the old ones go to the last slot."""
         left = set()
         for v, j, w, back in changes:
             if self.peers[v][j] != v:
@@ -544,21 +450,44 @@ class Simulator:
             t, seq, v, slot, kind, m = event
             return (t, seq, v, len(self.peers[v]) - 1, kind, m) if (v, slot) in left else event
 
-        frames = list(map(moved, self.frames_in_flight))
-        self.frames_in_flight.clear()
-        self.frames_in_flight.extend(frames)
-        if any(event[3] >= 0 for event in self.event_queue):
-            self.event_queue.replace(list(map(moved, self.event_queue)))
+        self._move_slots(moved)
         if self.radio is not None:
             self.radio.change_slots(changes, left)
 
+    def _move_slots(self, moved: Callable[[Event], Event]) -> None:
+        """Give pending events their new slots."""
+        self._rewrite_frames(moved)
+        if any(event[3] >= 0 for event in self.event_queue):
+            self.event_queue.replace(list(map(moved, self.event_queue)))
+
+    def _rewrite_frames(self, changed: Callable[[Event], Event]) -> None:
+        frames = list(map(changed, self.frames_in_flight))
+        self.frames_in_flight.clear()
+        self.frames_in_flight.extend(frames)
+
     def reset_node(self, v: int) -> None:
-        """Reset node v to its state at power-on, except for its inputs."""
         storage.reset_node(self.spec, self.st, v, self.peers)
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
-        """Give variables of these nodes random values of their domain; `which` as for `engine.core.storage.corrupt`."""
         storage.corrupt(self.spec, self.st, stream, nodes, self.peers, **which)
+
+    def corrupt_messages(self, stream: Stream, share: float) -> None:
+        """Give this share of the messages in flight random fields; a list keeps its length."""
+
+        def changed(v: int, kind: int, m: Any) -> Any:
+            if stream.uniform() >= share:
+                return m
+            env, declared = self.st.env, fields(self.spec.messages[kind].type)
+            made: dict[str, Any] = {f.name: f.kind.draw(stream, env, len(self.peers[v])) for f in declared}
+            if self.listed[kind]:
+                entry = next(f for f in declared if f.name == m._fields[-1])
+                made[entry.name] = tuple(entry.kind.draw(stream, env, 0) for _ in m[-1])
+                made["size"] = len(m[-1])
+            return type(m)(**made)
+
+        self._rewrite_frames(lambda e: (*e[:5], changed(e[2], e[4], e[5])))
+        if self.radio is not None:
+            self.radio.rewrite(changed)
 
 
 def _or_forward(rule: Callable[..., None]) -> Callable[..., None]:

@@ -10,19 +10,12 @@ A client has no radio link. `home[v]` is the router that it is attached to; a ro
 message takes as long as a frame on an ideal radio, and does not get lost. Such a frame has the slot `access_slot(w)`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from engine.core.declare import NONE
 
-if TYPE_CHECKING:
-    from engine.core.simulator import Simulator
-
-ROUTED, HOPS, ACCESS = range(
-    3
-)  # of `travel`: messages sent by `net.send`, their hops between routers, and to or from clients
+# Of `travel`: messages sent by `net.send`, their hops between routers, and to or from clients.
+ROUTED, HOPS, ACCESS = range(3)
 
 
 def access_slot(w: int) -> int:
@@ -31,10 +24,18 @@ def access_slot(w: int) -> int:
 
 
 class Underlay:
-    """The routes to every router, found when they are first needed."""
+    """The routes to every router, found when they are first needed. The simulator changes the given lists in place."""
 
-    def __init__(self, sim: Simulator, home: Sequence[int]) -> None:
-        self._sim, self.home = sim, list(home)
+    def __init__(
+        self,
+        peers: list[list[int]],
+        back: list[list[int]],
+        works: list[list[bool]],
+        alive: list[bool],
+        home: Sequence[int],
+    ) -> None:
+        self._peers, self._back, self._open, self._alive = peers, back, works, alive
+        self.home = list(home)
         self._hops: dict[int, list[int]] = {}  # by router: the hops to it from every router
 
     def forget(self) -> None:
@@ -43,39 +44,37 @@ class Underlay:
 
     def distance(self, v: int, w: int) -> int:
         """Hops between the routers of two nodes; NONE: there is no route."""
-        if not 0 <= w < self._sim.n:
+        if not 0 <= w < len(self._peers):
             return NONE
         return self._hops_to(self.home[w])[self.home[v]]
 
     def next_slot(self, v: int, w: int) -> int:
         """The slot of v that leads to node w; NONE: there is no route."""
-        sim, home = self._sim, self.home
-        if not 0 <= w < sim.n:
+        home = self.home
+        if not 0 <= w < len(self._peers):
             return NONE
         if v == w or home[w] == v:
             return access_slot(w)
         if home[v] != v:
             return access_slot(home[v])
         hops = self._hops_to(home[w])
-        for j, peer in enumerate(sim.peers[v]):
+        for j, peer in enumerate(self._peers[v]):
             if self._works(v, j) and hops[peer] != NONE and hops[peer] == hops[v] - 1:
                 return j
         return NONE
 
     def _works(self, v: int, j: int) -> bool:
         """Whether the link at slot j of v works both ways."""
-        sim = self._sim
-        return sim.works[v][j] and sim.works[sim.peers[v][j]][sim.reverse_slots[v][j]]
+        return self._open[v][j] and self._open[self._peers[v][j]][self._back[v][j]]
 
     def _hops_to(self, goal: int) -> list[int]:
         if (found := self._hops.get(goal)) is None:
-            sim = self._sim
-            found = self._hops[goal] = [NONE] * sim.n
-            found[goal] = 0 if sim.alive[goal] else NONE
-            order = [goal] if sim.alive[goal] else []
+            found = self._hops[goal] = [NONE] * len(self._peers)
+            found[goal] = 0 if self._alive[goal] else NONE
+            order = [goal] if self._alive[goal] else []
             for v in order:
-                for j, peer in enumerate(sim.peers[v]):
-                    if found[peer] == NONE and self._works(v, j) and sim.alive[peer]:
+                for j, peer in enumerate(self._peers[v]):
+                    if found[peer] == NONE and self._works(v, j) and self._alive[peer]:
                         found[peer] = found[v] + 1
                         order.append(peer)
         return found

@@ -1,0 +1,117 @@
+"""The data of the interpreted engine, which its event loop, `net` and its radio share.
+
+`receivers[v]` lists who receives v's frames. It is updated when a fault or a repair changes it, so sending costs nothing
+extra.
+"""
+
+from collections import deque
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from engine.core.declare import NONE, ProtocolSpec, has_list
+from engine.core.event_queue import Event, EventQueue
+from engine.core.rng import P_LOSS, PURPOSES, Streams
+from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, Digest, Record
+from engine.core.underlay import Underlay
+
+
+class SimulatorState:
+    """Links, pending events, counters and trace. It calls no rule: `engine.core.simulator.Simulator` does."""
+
+    gates: list[Any]  # per message kind: the column that filters it, or None
+
+    def __init__(
+        self,
+        spec: ProtocolSpec,
+        peers: list[list[int]],
+        st: Any,
+        seed: int,
+        delay_s: float,
+        loss: float,
+        tries: int,
+        home: Sequence[int],
+    ) -> None:
+        self.spec, self.st, self.seed, self.delay_s = spec, st, seed, delay_s
+        self.n, self.peers = len(peers), peers
+        self.reverse_slots = [[peers[w].index(v) for w in row] for v, row in enumerate(peers)]
+        self.alive = [True] * self.n
+        self.works = [[True] * len(row) for row in peers]
+        # The slots whose nodes are in reach: all, unless nodes move.
+        self.in_reach: list[Sequence[int]] = [range(len(row)) for row in peers]
+        self.loss = [[loss] * len(row) for row in peers]
+        self.lossy, self.tries = loss > 0.0, tries
+        self.underlay = Underlay(peers, self.reverse_slots, self.works, self.alive, home)
+
+        self.periods = [float(getattr(st.par, name)) for x in spec.layers for name in x.every.values()]
+        self.kinds = {m.type: k for k, m in enumerate(spec.messages)}
+        self.listed = [has_list(m.type) for m in spec.messages]
+
+        self.now = 0.0
+        self.seq = self.events = 0
+        self.cause = NONE
+        self.digest = Digest()
+        self.counts = [0] * len(spec.messages)
+        self.sent_by = [0] * self.n
+        self.travel = [[0, 0, 0] for _ in spec.messages]
+        self.dropped = [0] * len(REASONS)
+        self.event_queue = EventQueue(self.n * sum(1 / period for period in self.periods))
+        self.frames_in_flight: deque[Event] = deque()
+        self.transmit: Callable[[Event], None] = self.frames_in_flight.append
+        self.streams = [Streams(seed, purpose, self.n) for purpose in PURPOSES]
+        self.observing = True
+        self.trace: list[Record] = []
+        self.traced = [False] * len(spec.messages)
+        self.receivers: list[list[tuple[int, int]]] = [[] for _ in peers]
+        self.receiver_nodes: list[list[int]] = [[] for _ in peers]
+        self.unreachable: list[list[tuple[int, int]]] = [[] for _ in peers]
+        for v in range(self.n):
+            self.update_receivers(v)
+
+    def update_receivers(self, v: int) -> None:
+        """Determine who receives v's frames."""
+        self.underlay.forget()
+        peers, back, works, alive = self.peers[v], self.reverse_slots[v], self.works[v], self.alive
+        near = self.in_reach[v]
+        receivers = [(peers[j], back[j]) for j in near if works[j] and alive[peers[j]]]
+        unreachable: list[tuple[int, int]] = []
+        if len(receivers) < len(near):
+            unreachable = [(peers[j], back[j]) for j in near if not (works[j] and alive[peers[j]])]
+        self.receivers[v], self.unreachable[v] = receivers, unreachable
+        self.receiver_nodes[v] = [w for w, _ in receivers]
+
+    def update_receivers_around(self, v: int) -> None:
+        """The same for v and its neighbours: v failed, was restored, or one of its links changed."""
+        self.update_receivers(v)
+        for w in self.peers[v]:
+            self.update_receivers(w)
+
+    def return_message(self, v: int, j: int, kind: int, m: Any) -> None:
+        """Nobody acknowledged what v sent to slot j: the message comes back to v if its layer has a rule for that."""
+        if self.spec.returned[kind] != NONE:
+            self.event_queue.push((self.now, self.seq, v, j, self.spec.returned[kind], m))
+            self.seq += 1
+
+    def record_drop(self, t: float, seq: int, v: int, kind: int, w: int, reason: int) -> None:
+        """Count and trace that w does not receive a frame of v."""
+        self.dropped[reason] += 1
+        if self.observing:
+            self.digest.words += (w, ~reason)
+        if self.traced[kind]:
+            self.trace.append((DROP, t, seq, w, v, kind, reason))
+
+    def loss_reason(self, v: int, slot: int, tries: int = 1) -> int:
+        """Why the link at this slot loses what v sends now, so often; NONE if it does not."""
+        if not self.alive[self.peers[v][slot]]:
+            return DEAD_NODE
+        if not self.works[v][slot]:
+            return DEAD_LINK
+        share = self.loss[v][slot]
+        for _ in range(tries):
+            if share == 0.0 or self.streams[P_LOSS].next(v) >= share:
+                return NONE
+        return LOSS
+
+    def record(self, entry: Record) -> None:
+        """Add a record to the trace and the digest."""
+        self.trace.append(entry)
+        self.digest.words += [int(x * 1e9) if isinstance(x, float) else x for x in entry]
