@@ -39,7 +39,8 @@ def play(document: dict[str, Any], *, guarded: bool) -> Observed:
     """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused."""
     run = Run(load_scenario(document), drawn=False)
     run.sample_s = SAMPLE_S
-    guard, seen = (PluginGuard if run.protocol.origin else Guard)(run.simulation.sim), Observed()
+    sim = run.simulation.interpreted().sim
+    guard, seen = (PluginGuard if run.protocol.origin else Guard)(sim), Observed()
     if guarded:
         guard.watch_state()
     try:

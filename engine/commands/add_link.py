@@ -1,19 +1,14 @@
 """Links that are new, and links that are taken away, wherever the nodes stand."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
-from engine.commands.fail_link import directions
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World, directions
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Link
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class AddLink(Command):
@@ -40,26 +35,16 @@ class AddLink(Command):
             allowed = f"two nodes without a link; {registry.neighbours_of(self.link[0])}"
             raise ScenarioError(f"{path}.link", list(self.link), allowed, "these are linked already")
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
-        degrees = list(map(len, simulation.sim.peers))
-        for node in self.link:
-            degrees[simulation.network.index(node)] += 1
-        simulation.check_memory(degrees, path)
+    def check_state(self, world: World, path: str) -> None:
+        world.check_room(path, [world.network.index(node) for node in self.link])
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.cables.add(registry.pair(*self.link))
         registry.removed.discard(registry.pair(*self.link))
         registry.cut -= directions(self.link, oneway=False)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        network = simulation.network
-        a, b = (network.index(node) for node in self.link)
-        network.set_cable(a, b, there=True)
-        simulation.cut -= directions((a, b), oneway=False)
-        if network.link(a, b) is None:
-            simulation.connect(a, [b])
-        simulation.refresh_links([(a, b)])
-        simulation.update_signals()
+    def apply(self, world: World, index: int) -> None:
+        world.add_link(*map(world.network.index, self.link))
 
 
 class RemoveLink(Command):
@@ -82,10 +67,8 @@ class RemoveLink(Command):
         registry.removed.add(registry.pair(*self.link))
         registry.cables.discard(registry.pair(*self.link))
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        a, b = (simulation.network.index(node) for node in self.link)
-        simulation.network.set_cable(a, b, there=False)
-        simulation.refresh_links([(a, b)])
+    def apply(self, world: World, index: int) -> None:
+        world.remove_link(*map(world.network.index, self.link))
 
 
 def _check_ends(registry: NodeRegistry, link: tuple[str, str], path: str) -> None:

@@ -1,19 +1,15 @@
 """A node joins."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import ANY, Command, Wording
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Coordinate, NodeId
 from engine.documents.limits import MAX_NODES, most_nodes
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class AddNode(Command):
@@ -54,27 +50,13 @@ class AddNode(Command):
             raise ScenarioError(at, self.id, "other nodes", "a link from a node to itself")
         registry.check_nodes(self.links, f"{path}.links")
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
-        if simulation.movement is not None:
-            simulation.movement.check_newcomer(len(simulation.network.ids), path)
-        degrees = [*map(len, simulation.sim.peers), len(self.links)]
-        for node in self.links:
-            degrees[simulation.network.index(node)] += 1
-        simulation.check_memory(degrees, path)
+    def check_state(self, world: World, path: str) -> None:
+        world.check_room(path, [world.network.index(node) for node in self.links], joins=True)
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.joined[self.id] = frozenset(self.links)
         registry.moved[self.id] = (self.x, self.y)
         registry.heights[self.id] = self.z or 0.0
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        network = simulation.network
-        v = network.add_node(self.id, self.x, self.y, self.z or 0.0)
-        simulation.reshape(lambda sim: sim.add_node())
-        simulation.sync_inputs([v])
-        simulation.inputs.fill_wants(simulation.sim.st, simulation.topics, [v], of=range(v))
-        simulation.connect(
-            v, [network.index(node) for node in self.links] or simulation.possible_neighbours(v)
-        )
-        simulation.update_signals()
-        simulation.world_changed()
+    def apply(self, world: World, index: int) -> None:
+        world.add_node(self.id, self.x, self.y, self.z or 0.0, list(map(world.network.index, self.links)))

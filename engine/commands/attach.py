@@ -1,18 +1,14 @@
 """A client changes to another router."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import NodeId
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class Attach(Command):
@@ -40,15 +36,11 @@ class Attach(Command):
                 f"{path}.node", self.node, allowed, "this client changes its router by moving"
             )
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
-        simulation.check_memory(list(map(len, simulation.sim.peers)), path)
+    def check_state(self, world: World, path: str) -> None:
+        world.check_room(path)
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.router[self.node] = self.to
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        network = simulation.network
-        v, router = network.index(self.node), network.index(self.to)
-        network.attach(v, router)
-        simulation.hand_over(v, router)
-        simulation.update_signals()
+    def apply(self, world: World, index: int) -> None:
+        world.attach(world.network.index(self.node), world.network.index(self.to))

@@ -3,19 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, ClassVar, Literal, NamedTuple, Self, TypeAlias, get_args
+from typing import Any, ClassVar, Literal, NamedTuple, Self, TypeAlias, get_args
 
 from pydantic import Field
 
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.documents.field_types import Part, Time
 from engine.networks.node_choice import draw
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 ANY = "*"
 """In place of a node or layer: all of them."""
@@ -68,7 +66,7 @@ class Command(Part):
     edits_network: ClassVar[bool] = False
     """Whether it changes which nodes or links there are, so that later events may no longer fit."""
     reshapes: ClassVar[bool] = False
-    """Whether it may call `Simulation.reshape`, for which a compiled run needs memory for an interpreted copy."""
+    """Whether it may add links or corrupt messages, for which a compiled run needs memory for an interpreted copy."""
 
     t: Time = Field(description="when it happens, in virtual time")
     do: str
@@ -148,10 +146,10 @@ class Command(Part):
         assert isinstance(nodes, tuple)
         return nodes
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
-        """Refuse what the running simulation has no room for. Raises ScenarioError."""
+    def check_state(self, world: World, path: str) -> None:
+        """Refuse what the running network has no room for. Raises ScenarioError."""
 
-    def check_live(self, simulation: Simulation, path: str) -> None:
+    def check_live(self, world: World, path: str) -> None:
         """Refuse a live command that would do nothing now; in a document it may. Raises ScenarioError."""
 
     def expand(
@@ -166,6 +164,6 @@ class Command(Part):
     def follow(self, registry: NodeRegistry) -> None:
         """Note in the registry what exists, works or is subscribed to after this command."""
 
-    def apply(self, simulation: Simulation, index: int) -> None:
+    def apply(self, world: World, index: int) -> None:
         """Take effect now; the command has been checked. Whatever is random comes from a stream of its `index`."""
         raise NotImplementedError

@@ -1,21 +1,17 @@
 """A transient fault changes variables of nodes."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
 from engine.commands.command import ANY, Menu, Wording
 from engine.commands.node_command import NodeCommand
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.core.declare import Input, Kind, ProtocolSpec, fields
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.documents.field_types import Name, NodeId, NumberOrList
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 Value = Annotated[float | tuple[float, ...], NumberOrList(2**53)]
 
@@ -70,40 +66,39 @@ class Corrupt(NodeCommand):
         if self.node != ANY:
             super().check_network(registry, path)
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
+    def check_state(self, world: World, path: str) -> None:
         """Refuse a value that the variable cannot hold. Raises ScenarioError."""
         if self.value is None:
             return
-        kind, sim = self._kind(simulation), simulation.sim
+        kind = self._kind(world)
         if kind.name == "seconds":
             if isinstance(self.value, tuple):
                 raise ScenarioError(f"{path}.value", self.value, "seconds", "not a number")
             return
-        low, high = kind.lo, kind.top(sim.st.env)
+        low, high = kind.lo, kind.top(world.env)
         if kind.name == "slot":
-            nodes = range(sim.n) if self.node == ANY else self._indices(simulation)
-            high = min(len(sim.peers[v]) for v in nodes) - 1
+            nodes = range(world.env.n) if self.node == ANY else self._indices(world)
+            high = min(len(world.peers(v)) for v in nodes) - 1
         if isinstance(self.value, tuple) or self.value != int(self.value) or not low <= self.value <= high:
             allowed = f"a whole number from {low} to {high}"
             raise ScenarioError(f"{path}.value", self.value, allowed, f"outside what {self.field} can hold")
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        sim, value = simulation.sim, self.value
-        if isinstance(value, float) and self._kind(simulation).name != "seconds":
+    def apply(self, world: World, index: int) -> None:
+        value = self.value
+        if isinstance(value, float) and self._kind(world).name != "seconds":
             value = int(value)
         if self.node == ANY:
-            nodes = [v for v in range(sim.n) if sim.alive[v]]
+            nodes = [v for v in range(world.env.n) if world.is_alive(v)]
         else:
-            nodes = self._indices(simulation)
+            nodes = self._indices(world)
         layer = None if self.layer == ANY else self.layer
-        stream = Stream(simulation.seed, "corrupt", index)
-        sim.corrupt(stream, nodes, layer=layer, field_name=self.field, value=value)
-        simulation.corrupted.update(nodes)
+        stream = Stream(world.seed, "corrupt", index)
+        world.corrupt(stream, nodes, layer=layer, field_name=self.field, value=value)
 
-    def _indices(self, simulation: Simulation) -> list[int]:
-        return [simulation.network.index(node) for node in self.ids]
+    def _indices(self, world: World) -> list[int]:
+        return [world.network.index(node) for node in self.ids]
 
-    def _kind(self, simulation: Simulation) -> Kind:
+    def _kind(self, world: World) -> Kind:
         """What the variable `field` can hold."""
-        declared = fields(simulation.spec.layer(self.layer).state)
+        declared = fields(world.spec.layer(self.layer).state)
         return next(f.kind for f in declared if f.name == self.field)

@@ -1,17 +1,13 @@
 """Messages in flight change."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Wording
+from engine.commands.world import World
 from engine.core.rng import Stream
 from engine.documents.field_types import Fraction
-
-if TYPE_CHECKING:
-    from engine.run.simulation import Simulation
 
 
 class CorruptMessages(Command):
@@ -31,6 +27,5 @@ class CorruptMessages(Command):
     def corrupts(self) -> bool:
         return True
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        stream = Stream(simulation.seed, "corrupt-messages", index)
-        simulation.reshape(lambda sim: sim.corrupt_messages(stream, self.share))
+    def apply(self, world: World, index: int) -> None:
+        world.corrupt_messages(Stream(world.seed, "corrupt-messages", index), self.share)

@@ -1,20 +1,13 @@
 """A link fails, one way or both, and works again."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal, TypeVar
+from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World, directions
 from engine.documents.field_types import Boolean, Link
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
-
-T = TypeVar("T")
-"""A node: its id or its index."""
 
 
 class FailLink(Command):
@@ -32,10 +25,9 @@ class FailLink(Command):
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut |= directions(self.link, self.oneway)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        a, b = (simulation.network.index(node) for node in self.link)
-        simulation.cut |= directions((a, b), self.oneway)
-        simulation.refresh_links([(a, b)])
+    def apply(self, world: World, index: int) -> None:
+        a, b = map(world.network.index, self.link)
+        world.fail_links([(a, b)], oneway=self.oneway)
 
 
 class RestoreLink(Command):
@@ -53,13 +45,6 @@ class RestoreLink(Command):
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut -= directions(self.link, self.oneway)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        a, b = (simulation.network.index(node) for node in self.link)
-        simulation.cut -= directions((a, b), self.oneway)
-        simulation.refresh_links([(a, b)])
-
-
-def directions(link: tuple[T, T], oneway: bool) -> set[tuple[T, T]]:
-    """The directed links that a link stands for."""
-    a, b = link
-    return {(a, b)} if oneway else {(a, b), (b, a)}
+    def apply(self, world: World, index: int) -> None:
+        a, b = map(world.network.index, self.link)
+        world.restore_link((a, b), oneway=self.oneway)

@@ -1,15 +1,11 @@
 """Nodes fail, and work again."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from engine.commands.command import Menu, Wording
 from engine.commands.node_command import NodeCommand
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 
 
 class FailNode(NodeCommand):
@@ -25,14 +21,9 @@ class FailNode(NodeCommand):
     def follow(self, registry: NodeRegistry) -> None:
         registry.failed.update(self.ids)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        sim = simulation.sim
-        for v in map(simulation.network.index, self.ids):
-            if sim.alive[v]:
-                sim.alive[v] = False
-                sim.clear_queue(v)
-                sim.update_receivers_around(v)
-                simulation.world_changed()
+    def apply(self, world: World, index: int) -> None:
+        for node in self.ids:
+            world.fail_node(world.network.index(node))
 
 
 class RestoreNode(NodeCommand):
@@ -48,11 +39,6 @@ class RestoreNode(NodeCommand):
     def follow(self, registry: NodeRegistry) -> None:
         registry.failed.difference_update(self.ids)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        sim = simulation.sim
-        for v in map(simulation.network.index, self.ids):
-            if not sim.alive[v]:
-                sim.alive[v] = True
-                sim.reset_node(v)
-                sim.update_receivers_around(v)
-                simulation.world_changed()
+    def apply(self, world: World, index: int) -> None:
+        for node in self.ids:
+            world.restore_node(world.network.index(node))

@@ -1,15 +1,11 @@
 """Everybody stands still, and walks on."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, ClassVar, Literal
+from typing import ClassVar, Literal
 
 from engine.commands.command import Command, Wording
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.core.errors import ScenarioError
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class _Walking(Command):
@@ -23,9 +19,8 @@ class _Walking(Command):
             allowed = "a scenario with mobility"
             raise ScenarioError(f"{path}.do", self.do, allowed, "nobody moves by themselves here")
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        assert simulation.movement is not None
-        simulation.movement.stands = self.stands
+    def apply(self, world: World, index: int) -> None:
+        world.set_standing(self.stands)
 
 
 class Halt(_Walking):

@@ -1,19 +1,15 @@
 """A made-up message arrives."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Annotated, Any, Literal
+from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Wording
-from engine.core.declare import ProtocolSpec, fields
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
+from engine.core.declare import ProtocolSpec, fields, has_list
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Name, NodeId, NumberOrList
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 WholeValue = Annotated[int | tuple[int, ...], NumberOrList(2**53, whole=True)]
 
@@ -53,31 +49,28 @@ class Inject(Command):
             allowed, problem = registry.neighbours_of(self.to), f"no neighbour of {self.to!r}"
             raise ScenarioError(f"{path}.from", self.from_, allowed, problem)
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
+    def check_state(self, world: World, path: str) -> None:
         """Refuse fields that the message does not have, and values that they cannot hold. Raises ScenarioError."""
-        self._message(simulation, path)
+        self._message(world, path)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        sim, network = simulation.sim, simulation.network
-        to, sender = network.index(self.to), network.index(self.from_)
-        if sender in sim.peers[to]:  # else they have been apart for so long that `to` has no slot for it
-            sim.inject(to, self._message(simulation, "event"), sim.peers[to].index(sender))
+    def apply(self, world: World, index: int) -> None:
+        to, sender = world.network.index(self.to), world.network.index(self.from_)
+        world.inject(to, self._message(world, "event"), sender)
 
-    def _message(self, simulation: Simulation, path: str) -> Any:
+    def _message(self, world: World, path: str) -> Any:
         """The message; fields that are not given have their lowest value that is not negative."""
-        sim = simulation.sim
-        message = next(m for m in simulation.spec.messages if m.name == self.message)
+        message = next(m for m in world.spec.messages if m.name == self.message)
         declared = {f.name: f.kind for f in fields(message.type)}
         if unknown := [name for name in self.fields if name not in declared]:
             at = f"{path}.fields.{unknown[0]}"
             raise ScenarioError(at, self.fields[unknown[0]], ", ".join(declared), "unknown field")
-        list_field = list(declared)[-1] if sim.listed[sim.kinds[message.type]] else None
+        list_field = list(declared)[-1] if has_list(message.type) else None
         made: dict[str, Any] = {}
         for name, kind in declared.items():
             is_list = name == list_field
             value = self.fields.get(name, () if is_list else max(kind.lo, 0))
             entries = value if isinstance(value, tuple) else (value,)
-            low, high = kind.lo, kind.top(sim.st.env)
+            low, high = kind.lo, kind.top(world.env)
             if is_list != isinstance(value, tuple) or not all(low <= x <= high for x in entries):
                 what = "a list of whole numbers" if is_list else "a whole number"
                 allowed = f"{what} from {low} to {high}"

@@ -6,19 +6,16 @@ Loss bursts may overlap, also with the loss that was set: the worst counts.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING, Literal, NamedTuple, TypeVar
+from typing import Literal, TypeVar
 
 from pydantic import Field, model_validator
 
 from engine.commands.command import Command, Wording
-from engine.commands.fail_link import directions
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import Burst, Pair, World, directions
 from engine.documents.field_types import Boolean, Duration, Fraction, Link, invalid
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.node_choice import NodeChoice
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class SetLoss(Command):
@@ -45,14 +42,8 @@ class SetLoss(Command):
     def _way(self) -> SetLoss:
         return _with_link(self)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        if self.link is None:
-            simulation.base_loss = self.loss
-            simulation.link_loss.clear()
-        else:
-            a, b = (simulation.network.index(node) for node in self.link)
-            simulation.link_loss |= dict.fromkeys(directions((a, b), self.oneway), self.loss)
-        set_losses(simulation)
+    def apply(self, world: World, index: int) -> None:
+        world.set_loss(self.loss, None if self.link is None else _directed(world, self.link, self.oneway))
 
 
 class LossBurst(Command):
@@ -93,14 +84,10 @@ class LossBurst(Command):
         end = min(self.t + self.duration_s, MAX_TIME_S)
         return [LossBurstOver.at(end, burst=index)]
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        nodes = frozenset(map(simulation.network.index, self.node_ids))
-        links: set[tuple[int, int]] = set()
-        if self.link is not None:
-            a, b = map(simulation.network.index, self.link)
-            links = directions((a, b), self.oneway)
-        simulation.bursts[index] = Burst(self.loss, nodes, frozenset(links))
-        set_losses(simulation)
+    def apply(self, world: World, index: int) -> None:
+        nodes = frozenset(map(world.network.index, self.node_ids))
+        links = frozenset(() if self.link is None else _directed(world, self.link, self.oneway))
+        world.begin_burst(index, Burst(self.loss, nodes, links))
 
 
 class LossBurstOver(Command):
@@ -113,9 +100,8 @@ class LossBurstOver(Command):
     do: Literal["loss-burst-over"]
     burst: int
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        del simulation.bursts[self.burst]
-        set_losses(simulation)
+    def apply(self, world: World, index: int) -> None:
+        world.end_burst(self.burst)
 
 
 Losing = TypeVar("Losing", SetLoss, LossBurst)
@@ -127,40 +113,6 @@ def _with_link(command: Losing) -> Losing:
     return command
 
 
-class Burst(NamedTuple):
-    """Share that is lost on all links of `nodes`, or on `links`, from one node to another; both empty: everywhere."""
-
-    loss: float
-    nodes: frozenset[int] = frozenset()
-    links: frozenset[tuple[int, int]] = frozenset()
-
-    @property
-    def is_everywhere(self) -> bool:
-        """Whether all links suffer."""
-        return not (self.nodes or self.links)
-
-    def covers(self, v: int, w: int) -> bool:
-        """Whether what v sends to w suffers."""
-        return self.is_everywhere or v in self.nodes or w in self.nodes or (v, w) in self.links
-
-
-def link_loss(simulation: Simulation, v: int, w: int) -> float:
-    """The share that is lost from v to w now: what was set there, else what was measured; at least that of bursts."""
-    own = simulation.link_loss.get((v, w))
-    if own is None:
-        own = max(simulation.base_loss, simulation.measured.get((v, w), 0.0))
-    return max([own, *(burst.loss for burst in simulation.bursts.values() if burst.covers(v, w))])
-
-
-def set_losses(simulation: Simulation) -> None:
-    """Set the loss of every link, after a change of its own loss or of the bursts."""
-    bursts = simulation.bursts.values()
-    simulation.sim.set_loss(max([simulation.base_loss, *(b.loss for b in bursts if b.is_everywhere)]))
-    special = {*simulation.measured, *simulation.link_loss}
-    for burst in bursts:
-        special |= burst.links
-        if burst.nodes:
-            touched = [(v, w) for v, w in simulation.network.links if burst.covers(v, w)]
-            special |= {*touched, *((w, v) for v, w in touched)}
-    if special:
-        simulation.sim.set_link_losses({(v, w): link_loss(simulation, v, w) for v, w in special})
+def _directed(world: World, link: Link, oneway: bool) -> set[Pair]:
+    a, b = map(world.network.index, link)
+    return directions((a, b), oneway)

@@ -1,18 +1,14 @@
 """A node is somewhere else."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Coordinate, NodeId
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class MoveNode(Command):
@@ -36,15 +32,11 @@ class MoveNode(Command):
             allowed = "a node that stands, or another choice of nodes in the scenario's mobility"
             raise ScenarioError(f"{path}.node", self.node, allowed, "this node moves by itself")
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
-        simulation.check_memory(list(map(len, simulation.sim.peers)), path)
+    def check_state(self, world: World, path: str) -> None:
+        world.check_room(path)
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.moved[self.node] = (self.x, self.y)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        network, v = simulation.network, simulation.network.index(self.node)
-        network.move(v, self.x, self.y)
-        simulation.connect(v, [w for w in simulation.possible_neighbours(v) if network.link(v, w) is None])
-        simulation.refresh_links([(v, w) for w in simulation.sim.peers[v]])
-        simulation.update_signals()
+    def apply(self, world: World, index: int) -> None:
+        world.move_node(world.network.index(self.node), self.x, self.y)

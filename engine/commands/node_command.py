@@ -1,7 +1,5 @@
 """Commands for one node, or for several."""
 
-from __future__ import annotations
-
 from typing import Self
 
 from pydantic import Field, model_validator

@@ -7,15 +7,15 @@ whole, and one live command as it comes.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING
+from typing import Any, TypeAlias
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import listed, one_of
 from engine.networks.network import Network
 from engine.radios.radio import LinkQuality
 
-if TYPE_CHECKING:
-    from engine.commands.request import Subject
+Subject: TypeAlias = tuple[tuple[str, Any], ...]
+"""A content as a key: its attributes by name."""
 
 
 class NodeRegistry:

@@ -1,16 +1,12 @@
 """A remark in the document."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Wording
+from engine.commands.world import World
 from engine.documents.field_types import Text
-
-if TYPE_CHECKING:
-    from engine.run.simulation import Simulation
 
 
 class Note(Command):
@@ -26,5 +22,5 @@ class Note(Command):
     do: Literal["note"]
     text: Annotated[str, Text(300, shortest=1)] = Field(description="the remark, which the event log shows")
 
-    def apply(self, simulation: Simulation, index: int) -> None:
+    def apply(self, world: World, index: int) -> None:
         pass

@@ -1,17 +1,13 @@
 """The network is cut into parts, and all failed links work again."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Wording
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.networks.node_choice import NodeChoice
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class Partition(Command):
@@ -30,11 +26,10 @@ class Partition(Command):
             if (a in inside) != (b in inside):
                 registry.cut |= {(a, b), (b, a)}
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        inside = {simulation.network.index(node) for node in self.node_ids}
-        between = [(a, b) for a, b in simulation.network.links if (a in inside) != (b in inside)]
-        simulation.cut.update(between, [(b, a) for a, b in between])
-        simulation.refresh_links(between)
+    def apply(self, world: World, index: int) -> None:
+        inside = {world.network.index(node) for node in self.node_ids}
+        between = [(a, b) for a, b in world.network.links if (a in inside) != (b in inside)]
+        world.fail_links(between)
 
 
 class RestoreAll(Command):
@@ -49,7 +44,5 @@ class RestoreAll(Command):
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut.clear()
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        failed = {(min(pair), max(pair)) for pair in simulation.cut}
-        simulation.cut.clear()
-        simulation.refresh_links(failed)
+    def apply(self, world: World, index: int) -> None:
+        world.restore_all_links()

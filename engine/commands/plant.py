@@ -1,8 +1,6 @@
 """A fault that the page does not show, and guesses where it is. `engine.run.hunt` judges them."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal, Self
+from typing import Literal, Self
 
 from pydantic import Field, model_validator
 
@@ -10,13 +8,11 @@ from engine.commands.command import Command, Wording
 from engine.commands.corrupt import Corrupt
 from engine.commands.fail_link import FailLink
 from engine.commands.fail_node import FailNode
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import NodeId, invalid
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class Plant(Command):
@@ -53,8 +49,8 @@ class Plant(Command):
     def follow(self, registry: NodeRegistry) -> None:
         self._command().follow(registry)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        self._command(_table_layer(simulation.spec)).apply(simulation, index)
+    def apply(self, world: World, index: int) -> None:
+        self._command(_table_layer(world.spec)).apply(world, index)
 
     def _command(self, table_layer: str = "") -> Command:
         """The same fault, not hidden."""
@@ -82,7 +78,7 @@ class Guess(Command):
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         _check_place(self.where, registry, path)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
+    def apply(self, world: World, index: int) -> None:
         pass
 
 

@@ -1,17 +1,13 @@
 """A node publishes."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Literal
 
 from pydantic import Field
 
 from engine.commands.command import Menu, Wording
 from engine.commands.request import Request
+from engine.commands.world import World
 from engine.documents.field_types import Text
-
-if TYPE_CHECKING:
-    from engine.run.simulation import Simulation
 
 
 class Publish(Request):
@@ -33,10 +29,8 @@ class Publish(Request):
         description="a text that the report keeps with the publication; it changes no frame's size",
     )
 
-    def number(self, simulation: Simulation) -> int:
-        return simulation.topics.event(self.about)
+    def number(self, world: World) -> int:
+        return world.topics.event(self.about)
 
-    def ask(self, simulation: Simulation, v: int, number: int) -> None:
-        publication = len(simulation.deliveries.all) + 1
-        simulation.expect(v, number, self.data, publication)
-        simulation.sim.inject(v, simulation.spec.services[self.do](number, publication))
+    def ask(self, world: World, v: int, number: int) -> None:
+        world.publish(v, number, self.data)

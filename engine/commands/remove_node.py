@@ -1,19 +1,14 @@
 """A node is taken away, with all its links."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from pydantic import Field
 
 from engine.commands.command import Command, Menu, Wording
-from engine.commands.fail_node import FailNode
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import NodeId
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class RemoveNode(Command):
@@ -39,9 +34,5 @@ class RemoveNode(Command):
         registry.removed_nodes.add(self.node)
         registry.failed.add(self.node)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        network, v = simulation.network, simulation.network.index(self.node)
-        FailNode.at(self.t, node=self.node).apply(simulation, index)
-        network.remove_node(v)
-        if not simulation.nodes_meet:
-            simulation.refresh_links([(v, w) for w in simulation.sim.peers[v]])
+    def apply(self, world: World, index: int) -> None:
+        world.remove_node(world.network.index(self.node))

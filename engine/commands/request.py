@@ -3,21 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import Any
 
 from pydantic import Field, model_validator
 
 from engine.commands.command import Command
+from engine.commands.node_registry import Subject
+from engine.commands.world import World
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.content import Content, in_words, is_channel
 from engine.documents.field_types import Channel, NodeId, invalid
-
-if TYPE_CHECKING:
-    from engine.run.simulation import Simulation
-
-Subject: TypeAlias = tuple[tuple[str, Any], ...]
-"""A content as a key: its attributes by name."""
 
 
 def fields_of(subject: Subject) -> dict[str, Any]:
@@ -81,27 +77,26 @@ class Request(Command):
             allowed = f"a channel with protocol {spec.name}, or another protocol"
             raise ScenarioError(f"{path}.content", self.content, allowed, f"{spec.title} knows only channels")
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
-        network = simulation.network
-        if simulation.inputs.only_peers and not network.is_peer(network.index(self.node)):
-            problem = f"where a network has clients, {simulation.spec.title} serves only them"
+    def check_state(self, world: World, path: str) -> None:
+        if not world.serves(world.network.index(self.node)):
+            problem = f"where a network has clients, {world.spec.title} serves only them"
             raise ScenarioError(f"{path}.node", self.node, "a client", problem)
 
-    def check_live(self, simulation: Simulation, path: str) -> None:
-        if not simulation.sim.alive[simulation.network.index(self.node)]:
+    def check_live(self, world: World, path: str) -> None:
+        if not world.is_alive(world.network.index(self.node)):
             allowed, problem = "a node that works; switch it on first", "this node has failed"
             raise ScenarioError(f"{path}.node", self.node, allowed, problem)
 
-    def apply(self, simulation: Simulation, index: int) -> None:
-        v = simulation.network.index(self.node)
-        number = self.number(simulation)
-        if simulation.sim.alive[v]:
-            self.ask(simulation, v, number)
+    def apply(self, world: World, index: int) -> None:
+        v = world.network.index(self.node)
+        number = self.number(world)
+        if world.is_alive(v):
+            self.ask(world, v, number)
 
-    def number(self, simulation: Simulation) -> int:
+    def number(self, world: World) -> int:
         """The number of what it is about."""
-        return simulation.topics.filter(self.about)
+        return world.topics.filter(self.about)
 
-    def ask(self, simulation: Simulation, v: int, number: int) -> None:
+    def ask(self, world: World, v: int, number: int) -> None:
         """Node v gets the request about this number."""
         raise NotImplementedError

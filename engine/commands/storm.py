@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from math import inf, sqrt
-from typing import TYPE_CHECKING, Annotated, Literal, TypeVar
+from typing import Annotated, Literal, TypeVar
 
 from pydantic import Field, model_validator
 
@@ -18,17 +18,15 @@ from engine.commands.command import ANY, Command, Wording
 from engine.commands.corrupt import Corrupt
 from engine.commands.fail_link import FailLink, RestoreLink
 from engine.commands.fail_node import FailNode, RestoreNode
+from engine.commands.node_registry import NodeRegistry
 from engine.commands.subscribe import churn
+from engine.commands.world import World
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.documents.field_types import Boolean, Duration, Number, WholeNumber, invalid, readable
 from engine.documents.limits import MAX_NODES, MAX_SEED, MAX_STORM, MAX_TIME_S
 from engine.networks.node_choice import NodeChoice
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 MOST_LINKS = 4
 """Links of a node that joins, where they do not follow from a range."""
@@ -105,7 +103,7 @@ class Storm(Command):
         """The faults in order. A storm without a seed of its own draws from the scenario's, by its `index`."""
         return _Writer(self, registry, seed, index, set(taken)).write()
 
-    def apply(self, simulation: Simulation, index: int) -> None:
+    def apply(self, world: World, index: int) -> None:
         """Nothing: its faults are commands of their own."""
 
 

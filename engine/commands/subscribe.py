@@ -3,18 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, ClassVar, Literal
+from typing import ClassVar, Literal
 
 from pydantic import model_validator
 
 from engine.commands.command import Menu, Wording
-from engine.commands.request import Request, Subject, fields_of
+from engine.commands.node_registry import NodeRegistry, Subject
+from engine.commands.request import Request, fields_of
+from engine.commands.world import World
 from engine.core.rng import Stream
 from engine.documents.content import check_filter
-
-if TYPE_CHECKING:
-    from engine.commands.node_registry import NodeRegistry
-    from engine.run.simulation import Simulation
 
 
 class _Subscription(Request):
@@ -30,15 +28,13 @@ class _Subscription(Request):
     def follow(self, registry: NodeRegistry) -> None:
         registry.subscribe(self.node, self.subject, self.on)
 
-    def check_state(self, simulation: Simulation, path: str) -> None:
-        super().check_state(simulation, path)
+    def check_state(self, world: World, path: str) -> None:
+        super().check_state(world, path)
         if self.on:
-            simulation.check_records()
+            world.check_records()
 
-    def ask(self, simulation: Simulation, v: int, number: int) -> None:
-        simulation.topics.subscribe(v, number, self.on)
-        simulation.inputs.fill_wants(simulation.sim.st, simulation.topics, range(simulation.sim.n), of=[v])
-        simulation.sim.inject(v, simulation.spec.services[self.do](number))
+    def ask(self, world: World, v: int, number: int) -> None:
+        world.subscribe(v, number, self.on)
 
 
 class Subscribe(_Subscription):

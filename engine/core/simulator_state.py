@@ -60,6 +60,7 @@ class SimulatorState:
         self.streams = [Streams(seed, purpose, self.n) for purpose in PURPOSES]
         self.observing = True
         self.trace: list[Record] = []
+        self.on_record: Callable[[Record], None] | None = None  # sees what `record` gets
         self.traced = [False] * len(spec.messages)
         self.receivers: list[list[tuple[int, int]]] = [[] for _ in peers]
         self.receiver_nodes: list[list[int]] = [[] for _ in peers]
@@ -112,6 +113,7 @@ class SimulatorState:
         return LOSS
 
     def record(self, entry: Record) -> None:
-        """Add a record to the trace and the digest."""
+        if self.on_record is not None:
+            self.on_record(entry)
         self.trace.append(entry)
         self.digest.words += [int(x * 1e9) if isinstance(x, float) else x for x in entry]

@@ -1,6 +1,6 @@
 """A simulation on the compiled engine. Commands act on it, and readers look at it, as on any other."""
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from itertools import pairwise
 from math import inf
 from typing import Any
@@ -14,24 +14,26 @@ from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
 from engine.core.declare import Layer
 from engine.core.simulator import Simulator
-from engine.core.trace import Record
 from engine.run.deliveries import DeliveryLog, Publication
-from engine.run.simulation import Simulation, Trees
+from engine.run.environment import Model
+from engine.run.simulation import InterpretedSimulation, Simulation, Trees
 
 
 class CompiledSimulation(Simulation):
-    """Arguments as for `Simulation`; `sample_s`: time between two counts of wrong variables. Raises OutsideSubset."""
+    """`sample_s`: time between two counts of wrong variables. Raises OutsideSubset."""
 
     compiled = True
+    sim: CompiledSimulator
 
-    def __init__(
-        self, *args: Any, sample_s: float, compiling: Callable[[str], None] | None = None, **given: Any
-    ) -> None:
-        self._on_compile, self._given = compiling, given
+    def __init__(self, model: Model, sample_s: float, compiling: Callable[[str], None] | None = None) -> None:
+        super().__init__(model, model.new_engine(CompiledSimulator))
+        if compiling is not None and self.sim.stack.cold:
+            compiling(model.spec.title)
+        self.sim.run(-1.0)  # compiles, or raises OutsideSubset
+        if model.movement is not None:
+            model.movement.hear = hear
         self._overlays: dict[tuple[str, str], list[Any] | None] = {}  # as lists, until anything happens
-        if (movement := given.get("movement")) is not None:
-            movement.hear = hear
-        super().__init__(*args, **given)
+        self._power_on()
         self._counts_compiled = bool(self.legitimacy.layers) and self.sim.sample_layers(
             self.legitimacy.layers, sample_s
         )
@@ -47,20 +49,12 @@ class CompiledSimulation(Simulation):
         self._state, self._wrong = StateView(self.sim), tuple[int, ...]()
         self._judged_truth = self.legitimacy.truth
 
-    def _simulator(self, *args: Any, **given: Any) -> Any:
-        sim = CompiledSimulator(*args, **given)
-        if self._on_compile is not None and sim.stack.cold:
-            self._on_compile(sim.spec.title)
-        sim.run(-1.0)  # compiles, or raises OutsideSubset
-        return sim
-
     # --- playing
 
     def run(self, until: float, budget: int | None = None) -> bool:
         self._overlays.clear()
         self.sim.net.never_right[:] = 1
-        done: bool = self.sim.run(until, budget, sample_until=until if self._samples_in_run else -inf)
-        return done
+        return self.sim.run(until, budget, sample_until=until if self._samples_in_run else -inf)
 
     def step(self) -> None:
         self._overlays.clear()
@@ -69,16 +63,13 @@ class CompiledSimulation(Simulation):
     def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
         self.sim.watch(kinds, nodes)
 
-    def log_deliveries(self, records: Iterable[Record]) -> None:
-        """The engine has noted it: see `delivery_log`."""
-
     def next_sample(self, due: float) -> float:
         return inf if self._samples_in_run else due
 
     def taken(self) -> list[tuple[float, tuple[int, ...], list[int]]]:
         if not self._samples_in_run:
             return []
-        found: list[tuple[float, tuple[int, ...], list[int]]] = self.sim.take_samples()
+        found = self.sim.take_samples()
         if found:
             net = self.sim.net
             self.legitimacy.bits = net.bits.tolist()
@@ -88,7 +79,7 @@ class CompiledSimulation(Simulation):
     def judged(self) -> tuple[int, ...]:
         self.changes += self.by_use  # perhaps
         if self._counts_compiled:
-            wrong: tuple[int, ...] = self.sim.count_wrong()
+            wrong = self.sim.count_wrong()
             self.legitimacy.bits = self.sim.net.bits.tolist()
             return wrong
         sim, counted = self.sim, self._counted()
@@ -98,17 +89,9 @@ class CompiledSimulation(Simulation):
             self._judged_truth = self.legitimacy.truth
         return self._wrong
 
-    def _counted(self) -> list[list[bool]]:
-        sim = self.sim
-        if not self.by_use:
-            works: list[list[bool]] = sim.works
-            return works
-        flat = (sim.judged_links() != 0).tolist()
-        used = [flat[a:b] for a, b in pairwise(sim.links.offset.tolist())]
-        if used != self._used:
-            self._used = used
-            self.legitimacy.network_changed()
-        return used
+    def _links_in_use(self) -> list[list[bool]]:
+        flat = (self.sim.judged_links() != 0).tolist()
+        return [flat[a:b] for a, b in pairwise(self.sim.links.offset.tolist())]
 
     # --- commands
 
@@ -124,19 +107,15 @@ class CompiledSimulation(Simulation):
         super().world_changed()
         self.sim.structure_valid = False
 
-    def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
-        super().expect(v, channel, data, number)
-        self.sim.add_publication(number, v)
+    def publish(self, v: int, topic: int, data: str) -> None:
+        self.sim.add_publication(len(self.deliveries.all) + 1, v)
+        super().publish(v, topic, data)
 
     def reshape(self, change: Callable[[Simulator], object]) -> None:
         self._overlays.clear()
         convert.reshape(self.sim, change)
 
     # --- looking
-
-    def digest(self) -> str:
-        found: str = self.sim.digest_hex()
-        return found
 
     def overlay(self, name: str, part: str) -> list[Any] | None:
         if (name, part) not in self._overlays:
@@ -167,7 +146,7 @@ class CompiledSimulation(Simulation):
 
     def trees(self) -> Trees:
         found = self.sim.legitimate_structure()
-        return Trees(found.part.tolist(), found.root.tolist(), found.dist.tolist())
+        return Trees(*(np.asarray(column).tolist() for column in (found.part, found.root, found.dist)))
 
     def link_states(self) -> bytes:
         if self.nodes_meet:
@@ -212,13 +191,10 @@ class CompiledSimulation(Simulation):
 
     # --- keeping
 
-    def interpreted(self) -> Simulation:
-        other = Simulation(
-            self.spec, self.network, self.par, **self._given, sim=convert.to_interpreted(self.sim)
-        )
-        other.base_loss, other.cut, other.corrupted = self.base_loss, self.cut, self.corrupted
+    def interpreted(self) -> InterpretedSimulation:
+        other = InterpretedSimulation(self._model._replace(par=self.par), convert.to_interpreted(self.sim))
+        other.losses, other.cut, other.corrupted = self.losses, self.cut, self.corrupted
         other.changes = self.changes
-        other.link_loss, other.bursts = self.link_loss, self.bursts
         other.legitimacy.bits = self.legitimacy.bits
         other.deliveries = self.delivery_log()
         self.list_sends(other.deliveries.all)

@@ -33,7 +33,7 @@ def first_limit(network: Network, root: int, most: int, ways: Ways) -> int:
 def links_vary(simulation: Simulation) -> bool:
     """Whether nodes may come to use other links than those of the first network, without any command."""
     radio = simulation.radio
-    is_reliable = radio.constant_delay_s is not None and not radio.loss and not simulation.measured
+    is_reliable = radio.constant_delay_s is not None and not radio.loss and not simulation.losses.measured
     return not is_reliable or simulation.by_use or simulation.movement is not None
 
 

@@ -22,9 +22,10 @@ from engine.run import snapshot
 from engine.run.checks import checked, most_subscriptions
 from engine.run.chosen_nodes import ChosenNodes
 from engine.run.depth_limit import first_limit
+from engine.run.environment import Model
 from engine.run.live_network import LiveNetwork
 from engine.run.memory import check_memory, parts_of
-from engine.run.simulation import Simulation
+from engine.run.simulation import InterpretedSimulation, Simulation
 from engine.run.sizes import ScenarioDemand, Sizes
 from engine.run.topics import Channels, ChannelsAndContents, Contents
 from engine.scenario.scenario import Scenario
@@ -121,8 +122,7 @@ class Setup:
             parts = parts_of([*planned, *self.scenario.events], compiled=compiled, medium=medium)
             check_memory(spec, degrees, self.room, par, "topology", parts)
 
-        simulate = partial(
-            Simulation,
+        model = Model(
             spec,
             self.network,
             par,
@@ -142,14 +142,12 @@ class Setup:
             from engine.run.compiled_simulation import CompiledSimulation
 
             try:
-                return CompiledSimulation(
-                    *simulate.args, **simulate.keywords, sample_s=self.sample_s, compiling=compiling
-                )
+                return CompiledSimulation(model, self.sample_s, compiling)
             except OutsideSubset:
                 if engine == "compiled":
                     raise
         check(compiled=False)
-        return simulate()
+        return InterpretedSimulation(model)
 
 
 def _topics(spec: ProtocolSpec, scenario: Scenario, workload: Sequence[Command]) -> Channels:

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from engine.commands.losses import Burst
+from engine.commands.world import Burst
 from engine.core.medium import M_SEQ
 from engine.radios.radio import LinkQuality
 from engine.run.live_network import LiveNetwork
@@ -19,11 +19,11 @@ def save(simulation: Simulation) -> dict[str, Any]:
         "network": simulation.network.as_plain(),
         "sim": sim,
         "cut": sorted([a, b] for a, b in simulation.cut),
-        "base_loss": simulation.base_loss,
-        "link_loss": [[a, b, loss] for (a, b), loss in sorted(simulation.link_loss.items())],
+        "base_loss": simulation.losses.base,
+        "link_loss": [[a, b, loss] for (a, b), loss in sorted(simulation.losses.by_link.items())],
         "bursts": [
             [k, b.loss, sorted(b.nodes), sorted(map(list, b.links))]
-            for k, b in sorted(simulation.bursts.items())
+            for k, b in sorted(simulation.losses.bursts.items())
         ],
         "topics": simulation.topics.as_plain(),
         "corrupted": sorted(simulation.corrupted),
@@ -63,9 +63,9 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
     """Bring a new simulation, staged on the saved network, to where the saved one was."""
     simulation.restore(saved["sim"])
     simulation.cut = {(a, b) for a, b in saved["cut"]}
-    simulation.base_loss = saved["base_loss"]
-    simulation.link_loss = {(a, b): loss for a, b, loss in saved["link_loss"]}
-    simulation.bursts = {
+    simulation.losses.base = saved["base_loss"]
+    simulation.losses.by_link = {(a, b): loss for a, b, loss in saved["link_loss"]}
+    simulation.losses.bursts = {
         k: Burst(loss, frozenset(nodes), frozenset((a, b) for a, b in links))
         for k, loss, nodes, links in saved["bursts"]
     }

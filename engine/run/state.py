@@ -45,19 +45,17 @@ class RunState:
     @property
     def now(self) -> float:
         """Virtual seconds."""
-        now: float = self.simulation.sim.now
-        return now
+        return self.simulation.sim.now
 
     @property
     def events(self) -> int:
         """Engine events played: timers, arrivals, drops, commands to nodes."""
-        events: int = self.simulation.sim.events
-        return events
+        return self.simulation.sim.events
 
     @property
     def digest(self) -> str:
         """Hash over every record so far, 16 hexadecimal digits."""
-        return self.simulation.digest()
+        return self.simulation.sim.digest_hex()
 
     @property
     def channels(self) -> list[str]:

@@ -8,7 +8,7 @@ from typing import Annotated, Any, Protocol, TypeAlias
 
 from pydantic import Field
 
-from engine.commands.request import Subject
+from engine.commands.node_registry import Subject
 from engine.core.portable_math import exp, log
 from engine.core.rng import Stream
 from engine.documents.content import MAX_ATTRIBUTES

@@ -13,8 +13,9 @@ from pydantic import Field, model_validator
 
 from engine.commands.arrivals import poisson
 from engine.commands.command import Command
+from engine.commands.node_registry import Subject
 from engine.commands.publish import Publish
-from engine.commands.request import Subject, fields_of
+from engine.commands.request import fields_of
 from engine.commands.subscribe import Subscribe, churn
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from backend.research.bench.workload import DELAY_S, SEED, TREE_ALONE, connect
+from engine.core import engine
 from engine.core.simulator import Simulator
 from engine.registry import as_tuple, parameters, protocol
 
@@ -26,7 +27,7 @@ class Engine:
 
     def __init__(self, kind: str, spec: Any, values: dict[str, Any], peers: Peers, *, observed: bool) -> None:
         par = as_tuple(spec, {p.name: p.default for p in spec.all_params()} | values)
-        self.sim: Any
+        self.sim: engine.Engine
         if kind == "compiled":
             from engine.compiled.simulator import CompiledSimulator  # numba takes half a second to import
 
@@ -40,7 +41,7 @@ class Engine:
     @property
     def events(self) -> int:
         """Events so far."""
-        return int(self.sim.events)
+        return self.sim.events
 
     def play(self, until: float) -> None:
         """Play to this virtual time."""
@@ -49,8 +50,7 @@ class Engine:
     def check(self) -> int:
         """The digest, or without one the sum of all distances in the tree."""
         if self.sim.observing:
-            compiled = hasattr(self.sim, "digest_hex")
-            return int(self.sim.digest_hex() if compiled else self.sim.digest.hex(), 16)
+            return int(self.sim.digest_hex(), 16)
         return sum(map(int, self.sim.st.tree.dist))  # compiled, they have 16 bits
 
 

@@ -63,7 +63,7 @@ class ChangeWatch:
         run.leave_compiled(judged=False)
         self.acted_on: dict[int, int] = {}
         self._key = key
-        self._memories = None if key is None else Memories(run.simulation, *nodes)
+        self._memories = None if key is None else Memories(run.simulation.interpreted(), *nodes)
         self.changes: dict[int, list[Change]] = {v: [] for v in nodes}
         self._run, self._read = run, read
         self._shown = {v: read(run.simulation, v) for v in nodes}
@@ -71,7 +71,7 @@ class ChangeWatch:
         self._sent: dict[int, Record] = {}
         self._received: dict[tuple[int, int], float] = {}
         run.watch("all")
-        sim = run.simulation.sim
+        self._sim = sim = run.simulation.interpreted().sim
         for k, rule in enumerate(sim.timers):
             sim.timers[k] = self._watched(rule, Beginning(every_s=sim.periods[k]))
         requests = {m.type: m.name for m in run.protocol.requests}
@@ -80,10 +80,10 @@ class ChangeWatch:
             one = self._watched(rule, Beginning(name) if name else None)
             sim.handlers[kind] = one
             sim.fused[one] = self._together(one, sim.fused[rule])
-        self._watch_commands()
+        sim.on_record = self._watch_commands
 
     def _watched(self, rule: Callable[..., None], beginning: Beginning | None) -> Callable[..., None]:
-        sim, shown, moves = self._run.simulation.sim, self._shown, self._run.scenario.mobility.moves
+        sim, shown, moves = self._sim, self._shown, self._run.scenario.mobility.moves
 
         def handle(st: Any, net: Any, v: int, *rest: Any) -> None:
             if beginning is not None:
@@ -108,7 +108,7 @@ class ChangeWatch:
         if before.get(self._key) != self._shown[v].get(self._key):
             event = self._memories.decisive(rule, lambda: self._read(self._run.simulation, v).get(self._key))
             if event != NONE:
-                self.acted_on[self._run.simulation.sim.cause] = event
+                self.acted_on[self._sim.cause] = event
         self._memories.timer_ran(rule)
 
     def _together(
@@ -127,18 +127,11 @@ class ChangeWatch:
 
         return handle_all
 
-    def _watch_commands(self) -> None:
+    def _watch_commands(self, entry: Record) -> None:
         """A command is recorded right after it has taken effect."""
-        sim = self._run.simulation.sim
-        note = sim.record
-
-        def record(entry: Record) -> None:
-            if entry[0] == COMMAND:
-                for v in self._shown:
-                    self._compare(v, NONE, entry[2])
-            note(entry)
-
-        sim.record = record
+        if entry[0] == COMMAND:
+            for v in self._shown:
+                self._compare(v, NONE, entry[2])
 
     def _compare(self, v: int, event: int, command: int | None = None) -> None:
         before, after = self._shown[v], self._read(self._run.simulation, v)

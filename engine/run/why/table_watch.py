@@ -44,7 +44,7 @@ class TableWatch:
 
     def __init__(self, run: Run, number: int, channel: int, missed: Iterable[int]) -> None:
         run.leave_compiled(judged=False)
-        self.simulation, self.number, self.channel = run.simulation, number, channel
+        self.simulation, self.number, self.channel = run.simulation.interpreted(), number, channel
         self.missed = sorted(missed)
         self.looks: dict[tuple[int, int], Look] = {}
         """By the event and the node that handled the publication in it."""

@@ -13,7 +13,7 @@ from typing import Any
 
 from engine.core.declare import NONE
 from engine.core.storage import columns
-from engine.run.simulation import Simulation
+from engine.run.simulation import InterpretedSimulation
 
 
 @dataclass
@@ -27,7 +27,7 @@ class Memory:
 class Silence:
     """A `net` that sends nothing."""
 
-    def __init__(self, simulation: Simulation, now: float) -> None:
+    def __init__(self, simulation: InterpretedSimulation, now: float) -> None:
         self._now, self.distance = now, simulation.sim.net.distance
 
     def now(self) -> float:
@@ -45,7 +45,7 @@ class Silence:
 class Memories:
     """What is needed to let one node live through the latest runs of its timers again."""
 
-    def __init__(self, simulation: Simulation, v: int) -> None:
+    def __init__(self, simulation: InterpretedSimulation, v: int) -> None:
         self._simulation, self._v = simulation, v
         self._columns = [
             getattr(getattr(simulation.sim.st, key), f.name) for key, f in columns(simulation.spec)

@@ -1,9 +1,10 @@
 """What each command does, and what it refuses."""
 
-from typing import Any
+from typing import Any, Literal
 
 import pytest
 
+from engine.commands.command import Command
 from engine.core.errors import ScenarioError
 from engine.run import views
 from engine.run.report import run_report
@@ -36,6 +37,28 @@ def test_a_failed_node_neither_sends_nor_hears_and_starts_afresh() -> None:
     run.command({"do": "publish", "node": "0", "channel": "c"})
     run.advance(46.0)
     assert set(run.publications[0].delivered) == {4}
+
+
+class Isolate(Command):
+    """A user's command that uses more of the simulation than `World` declares."""
+
+    effect = "fault"
+    do: Literal["isolate"]
+
+    def apply(self, simulation, index):
+        simulation.sim.alive[4] = False
+        simulation.sim.clear_queue(4)
+        simulation.sim.update_receivers_around(4)
+        simulation.world_changed()
+        simulation.cut |= {(1, 2), (2, 1)}
+        simulation.refresh_links([(1, 2)])
+
+
+def test_a_command_of_a_user_gets_the_whole_simulation() -> None:
+    run = calm()
+    run.take(Isolate.at(run.now))
+    assert [run.simulation.receivers(v) for v in (0, 1, 2, 3, 5)] == [[1], [0], [3], [2], []]
+    assert run.simulation.part() == [0, 0, 1, 1, -1, 2]
 
 
 def test_a_link_that_fails_one_way_is_not_used() -> None:
@@ -81,7 +104,7 @@ def test_a_command_names_its_nodes_in_any_way(choice: Any) -> None:
     across = [{run.network.ids[v][0] for v in link} for link in run.simulation.cut]
     assert across
     run.advance(6.0)
-    (burst,) = run.simulation.bursts.values()
+    (burst,) = run.simulation.losses.bursts.values()
     assert len(burst.nodes) == (5 if choice == 5 else 6)
     run.advance(9.0)
     assert 0 < len(run.simulation.corrupted) <= len(burst.nodes)

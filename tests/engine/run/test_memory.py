@@ -10,9 +10,9 @@ from engine.core.errors import ScenarioError
 from engine.documents import limits
 from engine.registry import protocols
 from engine.run.batch import play_one
+from engine.run.environment import Model
 from engine.run.memory import PROGRAM
 from engine.run.run import Run
-from engine.run.simulation import Simulation
 from engine.scenario.scenario import load_scenario
 
 
@@ -97,7 +97,7 @@ def test_all_that_takes_memory_counts_before_a_run_begins(
     def allocate(*args: Any, **given: Any) -> None:
         raise NotImplementedError
 
-    monkeypatch.setattr(Simulation, "__init__", allocate)
+    monkeypatch.setattr(Model, "new_engine", allocate)
     plain = document("psvr", 1_000, "line")
     with limits.by_memory(PROGRAM + 8_000_000):
         with pytest.raises(NotImplementedError):

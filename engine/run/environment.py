@@ -1,0 +1,354 @@
+"""What surrounds the nodes of a run: links, losses, movement and applications. Commands change it."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+
+from engine.commands.world import Burst, Pair, directions
+from engine.core.declare import Env, ProtocolSpec, Role
+from engine.core.engine import Engine
+from engine.core.errors import ScenarioError
+from engine.core.medium import Medium
+from engine.core.rng import Stream
+from engine.core.simulator import Simulator
+from engine.radios.radio import Radio
+from engine.run.inputs import Inputs
+from engine.run.live_network import LiveNetwork
+from engine.run.losses import Losses
+from engine.run.memory import check_memory
+from engine.run.topics import Channels
+
+if TYPE_CHECKING:
+    from engine.run.movement import Movement  # which needs numpy
+
+E = TypeVar("E", bound=Engine)
+
+
+class Model(NamedTuple):
+    """What is simulated, on either engine. `measured`: what links lose by themselves."""
+
+    spec: ProtocolSpec
+    network: LiveNetwork
+    par: Any
+    root: int
+    channels: int
+    seed: int
+    radio: Radio
+    topics: Channels
+    movement: "Movement | None"
+    measured: Mapping[Pair, float]
+
+    @property
+    def nodes_meet(self) -> bool:
+        """Whether nodes with a radio move, so that any two may come into each other's reach."""
+        return self.movement is not None and not self.movement.of_clients
+
+    def medium(self) -> Medium | None:
+        """What frames travel through now; None: straight to whoever is linked, all in the same time."""
+        if self.radio.constant_delay_s is not None:
+            return None
+        if self.nodes_meet:  # nobody hears anybody until the first `_hear`
+            silent = [(w, 0.0) for w in range(len(self.network.ids))]
+            gain = [silent[:v] + silent[v + 1 :] for v in range(len(silent))]
+            return self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gain)
+        return self.radio.medium(self.seed, self.network.peers(), self.network.positions())
+
+    def new_engine(self, engine: Callable[..., E]) -> E:
+        """An engine of this class, with every node at power-on."""
+        slots = None if self.movement is None else self.movement.slots
+        return engine(
+            self.spec,
+            self.network.peers() if slots is None else slots.peers.tolist(),
+            self.par,
+            root=self.root,
+            channels=self.channels,
+            seed=self.seed,
+            delay_s=self.radio.constant_delay_s or 0.0,
+            loss=self.radio.loss,
+            tries=self.radio.tries,
+            medium=self.medium(),
+            home=self.network.home,
+            content=self.topics.tables,
+        )
+
+
+class Environment(ABC):
+    """Makes each change in both the live network and the engine. It knows nothing of judges and readers."""
+
+    def __init__(self, model: Model, sim: Engine) -> None:
+        self._model, self.sim = model, sim
+        self.spec, self.network, self.par, self.seed = model.spec, model.network, model.par, model.seed
+        self.radio, self.topics, self.movement = model.radio, model.topics, model.movement
+        self.nodes_meet = model.nodes_meet
+        self.inputs = Inputs(model.spec)
+        self.losses = Losses(model.radio.loss, model.measured)
+        self.cut: set[Pair] = set()  # directed links that a command failed
+        self.corrupted: set[int] = set()  # by a fault, and still wrong
+
+    def _power_on(self) -> None:
+        self.sync_inputs(range(self.sim.n))
+        if self.losses.measured:
+            self.losses.apply(self.sim, self.network.links)
+        if self.nodes_meet:
+            self._hear()
+
+    @abstractmethod
+    def reshape(self, change: Callable[[Simulator], object]) -> None:
+        """Make a change that only the interpreted engine can make."""
+
+    @abstractmethod
+    def world_changed(self) -> None:
+        """A node or link failed, came back or is new."""
+
+    # --- what commands ask
+
+    @property
+    def env(self) -> Env:
+        """What the domains of variables depend on."""
+        env: Env = self.sim.st.env
+        return env
+
+    def peers(self, v: int) -> Sequence[int]:
+        """The neighbour at each slot of node v."""
+        return self.sim.peers[v]
+
+    def is_alive(self, v: int) -> bool:
+        """Whether node v is switched on."""
+        return self.sim.alive[v]
+
+    def serves(self, v: int) -> bool:
+        """Whether the protocol takes requests from an application on node v."""
+        return not self.inputs.only_peers or self.network.is_peer(v)
+
+    def check_room(self, path: str, linked: Sequence[int] = (), *, joins: bool = False) -> None:
+        """Refuse one more link at each of `linked`, and a node that joins, if there is no room. Raises ScenarioError."""
+        degrees = list(map(len, self.sim.peers))
+        for v in linked:
+            degrees[v] += 1
+        if joins:
+            if self.movement is not None:
+                self.movement.check_newcomer(len(degrees), path)
+            degrees.append(len(linked))
+        check_memory(self.spec, degrees, self.env.channels, self.par, path)
+
+    def check_records(self) -> None:
+        """Refuse one more subscription than nodes have room for. Raises ScenarioError."""
+        name = self.spec.name_of(Role.RECORDS)
+        if name and self.topics.subscriptions >= getattr(self.par, name):
+            allowed = "a larger number, or 0 for as many as the scenario has"
+            problem = "too many subscriptions at once"
+            raise ScenarioError(f"protocol.params.{name}", getattr(self.par, name), allowed, problem)
+
+    # --- nodes
+
+    def fail_node(self, v: int) -> None:
+        """Switch node v off, unless it is."""
+        if self.sim.alive[v]:
+            self.sim.set_alive(v, False)
+            self.sim.clear_queue(v)
+            self.world_changed()
+
+    def restore_node(self, v: int) -> None:
+        """Switch node v on, unless it is. It starts as at power-on."""
+        if not self.sim.alive[v]:
+            self.sim.reset_node(v)
+            self.sim.set_alive(v, True)
+            self.world_changed()
+
+    def add_node(self, node_id: str, x: float, y: float, z: float, links: Sequence[int]) -> None:
+        """Add a node with links to these others; without any, to those in its reach."""
+        v = self.network.add_node(node_id, x, y, z)
+        self.reshape(Simulator.add_node)
+        self.sync_inputs([v])
+        self.inputs.fill_wants(self.sim.st, self.topics, [v], of=range(v))
+        self.connect(v, links or self.possible_neighbours(v))
+        self.update_signals()
+        self.world_changed()
+
+    def remove_node(self, v: int) -> None:
+        """Take node v and its links away for good."""
+        self.fail_node(v)
+        self.network.remove_node(v)
+        if not self.nodes_meet:
+            self.refresh_links([(v, w) for w in self.sim.peers[v]])
+
+    def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
+        """Give variables of these nodes random values; `which` as for `engine.core.storage.corrupt`."""
+        self.sim.corrupt(stream, nodes, **which)
+        self.corrupted.update(nodes)
+
+    def subscribe(self, v: int, topic: int, on: bool) -> None:
+        """The application of node v subscribes, or unsubscribes."""
+        self.topics.subscribe(v, topic, on)
+        self.inputs.fill_wants(self.sim.st, self.topics, range(self.sim.n), of=[v])
+        self.sim.inject(v, self.spec.services["subscribe" if on else "unsubscribe"](topic))
+
+    def sync_inputs(self, nodes: Iterable[int]) -> None:
+        """Tell the layers of these nodes what they know from outside, such as whom the radio can reach."""
+        self.inputs.fill(self.sim.st, self.network, self.sim.peers, nodes)
+
+    def set_parameter(self, name: str, value: int) -> None:
+        """Change a parameter that only rules read: neither a period nor the size of a table."""
+        self.par = self.par._replace(**{name: value})
+        self.sim.set_parameter(name, value)
+
+    # --- links
+
+    def fail_links(self, links: Sequence[Pair], *, oneway: bool = False) -> None:
+        """Cut these links; with `oneway` only from the first node to the second."""
+        self.cut.update(*(directions(link, oneway) for link in links))
+        self.refresh_links(links)
+
+    def restore_link(self, link: Pair, *, oneway: bool = False) -> None:
+        """Undo `fail_links` for one link."""
+        self.cut -= directions(link, oneway)
+        self.refresh_links([link])
+
+    def restore_all_links(self) -> None:
+        """The same for all that are cut."""
+        failed = {(min(pair), max(pair)) for pair in self.cut}
+        self.cut.clear()
+        self.refresh_links(failed)
+
+    def add_link(self, a: int, b: int) -> None:
+        """Link two nodes at any distance."""
+        self.network.set_cable(a, b, there=True)
+        if self.network.link(a, b) is None:
+            self.connect(a, [b])
+        self.restore_link((a, b))
+        self.update_signals()
+
+    def remove_link(self, a: int, b: int) -> None:
+        """Take a link away for good."""
+        self.network.set_cable(a, b, there=False)
+        self.refresh_links([(a, b)])
+
+    def connect(self, v: int, others: Iterable[int]) -> None:
+        """Add links from a node to others that it has none with."""
+        losses = {w: self.losses.of(v, w) for w in others}
+        if not losses:
+            return
+        for w in losses:
+            self.network.add_link(v, w)
+        self.reshape(lambda sim: sim.add_links(v, losses))
+        self.sync_inputs((v, *losses))
+        self.world_changed()
+
+    def refresh_links(self, links: Iterable[Pair]) -> None:
+        """Set whether these links work, each way, and who hears whom."""
+        if self.nodes_meet:
+            self.update_reach()
+            return
+        works: dict[Pair, bool] = {}
+        for a, b in links:
+            near = self.network.can_link(a, b)
+            works |= {way: near and way not in self.cut for way in ((a, b), (b, a))}
+        self.sim.set_links(works)
+        self.world_changed()
+
+    # --- messages
+
+    def set_loss(self, share: float, links: Iterable[Pair] | None = None) -> None:
+        """Set the loss of these directed links, or of all."""
+        if links is None:
+            self.losses.base, self.losses.by_link = share, {}
+        else:
+            self.losses.by_link |= dict.fromkeys(links, share)
+        self.losses.apply(self.sim, self.network.links)
+
+    def begin_burst(self, key: int, burst: Burst) -> None:
+        """Lose more until `end_burst` with the same key."""
+        self.losses.bursts[key] = burst
+        self.losses.apply(self.sim, self.network.links)
+
+    def end_burst(self, key: int) -> None:
+        """See `begin_burst`."""
+        del self.losses.bursts[key]
+        self.losses.apply(self.sim, self.network.links)
+
+    def corrupt_messages(self, stream: Stream, share: float) -> None:
+        """Give this share of the messages in flight random fields."""
+        self.reshape(lambda sim: sim.corrupt_messages(stream, share))
+
+    def inject(self, v: int, m: Any, sender: int) -> None:
+        """Give node v a message as if a neighbour had sent it."""
+        if sender in self.sim.peers[v]:  # else they have been apart for so long that v has no slot for it
+            self.sim.inject(v, m, self.sim.peers[v].index(sender))
+
+    # --- movement
+
+    def move_node(self, v: int, x: float, y: float) -> None:
+        """Put node v elsewhere; links that follow from positions change with it."""
+        self.network.move(v, x, y)
+        self.connect(v, [w for w in self.possible_neighbours(v) if self.network.link(v, w) is None])
+        self.refresh_links([(v, w) for w in self.sim.peers[v]])
+        self.update_signals()
+
+    def attach(self, v: int, router: int) -> None:
+        """Attach client v to another router."""
+        self.network.attach(v, router)
+        self.hand_over(v, router)
+        self.update_signals()
+
+    def set_standing(self, stands: bool) -> None:
+        """Stop all nodes that move by themselves, or let them go on."""
+        assert self.movement is not None
+        self.movement.stands = stands
+
+    def move(self) -> None:
+        """Nodes that move go on by a step, unless they were stopped."""
+        assert self.movement is not None
+        if self.movement.stands:
+            return
+        self.movement.steps += 1
+        self.movement.put(self.network)
+        if not self.nodes_meet:
+            for v, router in self.movement.new_routers(self.network, self.sim.alive):
+                self.network.set_home(v, router)
+                self.hand_over(v, router)
+            if not self.spec.has_far_messages:  # these clients have a radio
+                self.update_signals()
+            return
+        self._hear()
+        self.inputs.fill_places(self.sim.st, self.network, self.sim.peers)
+
+    def hand_over(self, v: int, router: int) -> None:
+        """The network has client v at another router: tell the engine. A client with a radio has a link to it alone."""
+        if self.spec.has_far_messages:
+            self.sim.attach(v, router)
+        else:
+            self.network.moved.add(v)
+            self.connect(v, [router] if self.network.link(v, router) is None else [])
+            self.refresh_links([(v, w) for w in self.sim.peers[v]])
+        self.sync_inputs([v])
+
+    def possible_neighbours(self, v: int) -> list[int]:
+        """The nodes that v has links with because of where they are, now or, if nodes move, at some time."""
+        if self.nodes_meet:
+            return [w for w in range(len(self.network.ids)) if w != v]
+        return self.network.within_range(v)
+
+    def update_signals(self) -> None:
+        """Nodes or links are new, or elsewhere."""
+        if (medium := self._model.medium()) is not None:
+            self.sim.update_signals(medium)
+        if self.nodes_meet:
+            self.update_reach()
+
+    def update_reach(self) -> None:
+        """Nodes are new, or links have failed or been restored where nodes move: determine who hears whom."""
+        assert self.movement is not None
+        self.movement.fail_links(self.cut, len(self.network.ids))
+        self._hear()
+
+    def _hear(self) -> None:
+        """Nodes have moved: determine who hears whom."""
+        assert self.movement is not None
+        reach = self.movement.reach(self.network)
+        if changes := reach.changes:
+            self.sim.change_slots(changes)
+            if self.losses.by_link or self.losses.bursts:
+                self.sim.set_link_losses({(v, w): self.losses.of(v, w) for v, _, w, _ in changes})
+            self.sync_inputs(sorted({change.node for change in changes}))
+        self.sim.set_reach(reach)
+        self.world_changed()

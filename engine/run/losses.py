@@ -1,0 +1,37 @@
+"""How much each link loses: by the radio, as measured, as commands set it, and in bursts."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+from engine.commands.world import Burst, Pair
+from engine.core.engine import Engine
+
+
+@dataclass
+class Losses:
+    """Shares of frames, from one node to another."""
+
+    base: float
+    measured: Mapping[Pair, float]
+    by_link: dict[Pair, float] = field(default_factory=dict)  # where a command set it
+    bursts: dict[int, Burst] = field(default_factory=dict)  # by the event that began it
+
+    def of(self, v: int, w: int) -> float:
+        """The share that is lost from v to w now: what was set there, else what was measured; at least that of bursts."""
+        own = self.by_link.get((v, w))
+        if own is None:
+            own = max(self.base, self.measured.get((v, w), 0.0))
+        return max([own, *(burst.loss for burst in self.bursts.values() if burst.covers(v, w))])
+
+    def apply(self, sim: Engine, links: Sequence[Pair]) -> None:
+        """Give the engine the loss of all its links."""
+        bursts = self.bursts.values()
+        sim.set_loss(max([self.base, *(b.loss for b in bursts if b.is_everywhere)]))
+        special = {*self.measured, *self.by_link}
+        for burst in bursts:
+            special |= burst.links
+            if burst.nodes:
+                touched = [(v, w) for v, w in links if burst.covers(v, w)]
+                special |= {*touched, *((w, v) for v, w in touched)}
+        if special:
+            sim.set_link_losses({(v, w): self.of(v, w) for v, w in special})
