@@ -1,18 +1,17 @@
 """Sends the program to workers on other machines: as a zip in the task, unpacked once per machine.
 
-The zip holds the sources of `engine`, `ringcast` and `spark_batch`, and their compiled code. numba finds compiled code by
-the path and time of its source. So the folder has the same path on every machine, named by a hash of its content, and the
-files have the same times. Workers need a Python of the same version with the packages of requirements.lock.
+The zip holds the sources of `engine`, `ringcast` and `spark_batch`, and their compiled code. The folder of the sources is
+named by a hash of its content. Workers need a Python of the same version with the packages of requirements.lock.
 """
 
 import io
+import json
 import os
 import shutil
 import subprocess
 import sys
 import tempfile
 import zipfile
-from collections.abc import Callable
 from dataclasses import dataclass
 from hashlib import blake2b
 from pathlib import Path
@@ -20,71 +19,58 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 PACKAGES = ("engine", "ringcast", "spark_batch")
 ZIP_TIME = (2020, 1, 1, 0, 0, 0)
-UNIX_TIME = 1_577_836_800
-"""The same time in seconds since 1970."""
-LOCK = "compiling.lock"
 COMPILE = """
-import sys
+import json, sys
+from engine.compiled import cache
 from spark_batch.plugins import adopt
 from spark_batch.worker_state import load_code, parse_sweep
 adopt(sys.stdin.readline().strip())
 load_code(parse_sweep(sys.stdin.read()))
+print("\\n" + json.dumps(sorted(map(str, cache.used))))
 """
 
 
 @dataclass(frozen=True)
 class Program:
-    """Two zips: the sources and the compiled code."""
+    """Zips: the sources, and folders of the cache by their names."""
 
     sources: bytes
-    compiled: bytes
+    compiled: dict[str, bytes]
 
 
 def pack_sources() -> bytes:
     """The sources as a zip. Equal sources give equal bytes."""
-    files = {
-        path.relative_to(ROOT).as_posix(): path
-        for package in PACKAGES
-        for path in sorted((ROOT / package).rglob("*"))
-        if path.is_file() and "__pycache__" not in path.parts
-    }
-    return _zip(files, lambda path: UNIX_TIME * 10**9)
+    return _zip(ROOT, PACKAGES)
 
 
-def _zip(files: dict[str, Path], time_ns: Callable[[Path], int]) -> bytes:
+def _zip(base: Path, folders: tuple[str, ...] = (".",)) -> bytes:
     out = io.BytesIO()
-    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
-        for name, path in files.items():
-            info = zipfile.ZipInfo(name, ZIP_TIME)
-            info.comment = str(time_ns(path)).encode()  # zip's own times have no nanoseconds
-            archive.writestr(info, path.read_bytes(), zipfile.ZIP_DEFLATED)
+    with zipfile.ZipFile(out, "w") as archive:
+        for path in sorted(path for folder in folders for path in (base / folder).rglob("*")):
+            if path.is_file() and "__pycache__" not in path.parts and path.suffix != ".lock":
+                info = zipfile.ZipInfo(path.relative_to(base).as_posix(), ZIP_TIME)
+                archive.writestr(info, path.read_bytes(), zipfile.ZIP_DEFLATED)
     return out.getvalue()
 
 
 def program_for(document: str) -> Program:
     """The program with the compiled code that a sweep needs (empty: none). Compiles it if necessary."""
+    from engine.compiled.cache import home
     from spark_batch.plugins import pack
 
     sources = pack_sources()
     folder = unpack(sources)
-    cache = _cache_of(folder)
-    if document:
-        env = os.environ | {"PYTHONPATH": str(folder), "RINGCAST_CACHE": str(cache)}
-        given = f"{pack(document)}\n{document}"
-        subprocess.run(
-            [sys.executable, "-c", COMPILE], input=given, text=True, env=env, cwd=folder, check=True
-        )
-    cache.mkdir(exist_ok=True)
-    files = sorted(
-        p for p in cache.rglob("*") if p.is_file() and "__pycache__" not in p.parts and p.name != LOCK
+    if not document:
+        return Program(sources, {})
+    env = {"PYTHONPATH": str(folder), "PYTHONUTF8": "1", "RINGCAST_CACHE": str(home().resolve())}
+    printed = subprocess.check_output(
+        [sys.executable, "-c", COMPILE],
+        input=f"{pack(document)}\n{document}".encode(),
+        env=os.environ | env,
+        cwd=folder,
     )
-    compiled = _zip({str(p.relative_to(cache)): p for p in files}, lambda p: p.stat().st_mtime_ns)
-    return Program(sources, compiled)
-
-
-def _cache_of(folder: Path) -> Path:
-    """The folder for the compiled code of an unpacked program."""
-    return folder.with_name(f"{folder.name}.compiled")
+    places = map(Path, json.loads(printed.splitlines()[-1]))
+    return Program(sources, {place.name: _zip(place) for place in places})
 
 
 def unpack(sources: bytes) -> Path:
@@ -105,12 +91,10 @@ def unpack(sources: bytes) -> Path:
 
 
 def _unzip(data: bytes, folder: Path) -> None:
-    """Unzip into a temporary folder and rename it. Files get the times they had."""
+    """Unzip into a temporary folder and rename it."""
     part = Path(tempfile.mkdtemp(prefix=".", dir=folder.parent))
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         archive.extractall(part)
-        for info in archive.infolist():
-            os.utime(part / info.filename, ns=(int(info.comment), int(info.comment)))
     try:
         part.rename(folder)
     except OSError:  # another process was faster
@@ -120,9 +104,11 @@ def _unzip(data: bytes, folder: Path) -> None:
 def install(program: Program) -> None:
     """Make this process import the program that was sent."""
     folder = unpack(program.sources)
+    cache = folder.with_name("compiled")
+    cache.mkdir(exist_ok=True)
+    for name, data in program.compiled.items():
+        if not (cache / name).exists():
+            _unzip(data, cache / name)
     if str(folder) not in sys.path:
-        cache = _cache_of(folder)
-        if not cache.exists():
-            _unzip(program.compiled, cache)
         sys.path.insert(0, str(folder))
         os.environ["RINGCAST_CACHE"] = str(cache)

@@ -5,7 +5,6 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import lru_cache
 
-from engine.compiled import cache
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -60,7 +59,7 @@ def load_code(sweep: Sweep, on_compile: Callable[[str], None] = lambda title: No
     for name, run in needed_code(sweep).items():
         if name in _loaded:
             continue
-        with cache.alone(), suppress(ScenarioError, OutsideSubset):  # the run's row will have the error
+        with suppress(ScenarioError, OutsideSubset):  # the run's row will have the error
             scenario = load_scenario(sweep.document(run))
             if name == KERNELS:
                 play_routes(scenario)

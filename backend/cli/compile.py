@@ -26,8 +26,6 @@ def add_to(commands: Any) -> None:
 def _compile(args: argparse.Namespace) -> int:
     import psutil
 
-    from engine.compiled import cache  # imports numba, which no other command needs at its start
-
     if args.idle:
         if sys.platform == "win32":
             psutil.Process().nice(psutil.IDLE_PRIORITY_CLASS)
@@ -40,16 +38,9 @@ def _compile(args: argparse.Namespace) -> int:
             continue
         compiled: list[str] = []
         start = time.perf_counter()
-        with cache.alone():
-            scenario = load_scenario(
-                {
-                    "version": 1,
-                    "topology": {"kind": "gnp", "n": 2, "mean_degree": 1},
-                    "protocol": {"name": spec.name},
-                    "duration_s": 1.0,
-                }
-            )
-            Run(scenario, trace="none", engine="compiled", compiling=compiled.append, drawn=False)
+        network = {"kind": "gnp", "n": 2, "mean_degree": 1}
+        document = {"version": 1, "topology": network, "protocol": {"name": spec.name}, "duration_s": 1.0}
+        Run(load_scenario(document), trace="none", engine="compiled", compiling=compiled.append, drawn=False)
         seconds = time.perf_counter() - start
         print(
             f"{spec.name}: {f'compiled in {seconds:.0f} s' if compiled else 'already compiled'}", flush=True

@@ -1,53 +1,47 @@
-"""The cache of compiled code on disk: one folder for each version of the sources.
+"""The cache of compiled code on disk: one folder for each stack or kernel.
 
 numba checks only the file of the function that it compiles, not those of the functions it calls. So the name of the folder
-is a hash over everything that compiled code depends on: all files of the engine, the files of the protocol, its functions
-as they are loaded with the constants they read, the versions of numba, numpy and Python, and the options.
+is a hash of all that the code reaches (`fingerprint`), and numba looks at nothing else. Whoever compiles holds the folder's
+lock; other processes wait and then load the result.
 """
 
 import importlib.util
 import os
-import platform
 import shutil
 import stat
 import sys
 import tempfile
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterable
+from contextlib import ExitStack, suppress
 from contextvars import ContextVar
-from hashlib import blake2b
 from pathlib import Path
+from threading import Lock
 from types import ModuleType
 from typing import Any
 
-import llvmlite
 import numba
-import numpy as np
 from filelock import FileLock
+from numba.core.caching import UserProvidedCacheLocator
 from numba.extending import register_jitable
 from platformdirs import user_cache_path
 
 from engine.compiled import inlining
+from engine.compiled.fingerprint import fingerprint
 
-ENGINE = Path(__file__).parents[1]
-MAX_FOLDERS = 40  # of a few MB; the least recently used are removed
+MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed
 MARK = ".ringcast-cache"
 """A file in each folder that the cache has made, with the name of the folder. No other folder is ever removed."""
+LOCK = "compiling.lock"
 BOUNDS = os.environ.get("RINGCAST_BOUNDS", "") not in ("", "0")
 """Whether all compiled code checks every index: slower, for tests."""
 checks_indices = ContextVar("checks_indices", default=BOUNDS)
 """The same for the code that is being compiled."""
 
 
-def _engine() -> bytes:
-    return b"".join(
-        f"\n{path.relative_to(ENGINE)}\n".encode() + path.read_bytes()
-        for path in sorted(ENGINE.rglob("*.py"))
-    )
-
-
+used: set[Path] = set()
+"""The folders that this process has asked for."""
 _callable: dict[int, Callable[..., Any]] = {}
-_AS_LOADED = _engine()  # later edits concern later processes
+_configuring = Lock()  # numba's settings are global
 
 
 def home() -> Path:
@@ -62,13 +56,6 @@ def home() -> Path:
         return _temporary()
 
 
-@contextmanager
-def alone() -> Iterator[None]:
-    """Within this context no other process that uses it compiles; it then finds what this one has compiled."""
-    with FileLock(home() / "compiling.lock"):
-        yield
-
-
 def _temporary() -> Path:
     """A temporary folder that nobody else can write to, because its content is executed."""
     if sys.platform != "win32":
@@ -81,27 +68,10 @@ def _temporary() -> Path:
     return Path(tempfile.mkdtemp(prefix="ringcast-"))
 
 
-def key(sources: Iterable[Path], loaded_code: str = "") -> str:
-    """The hash of the engine, these files, `loaded_code`, and the versions of the compiler."""
-    h = blake2b(digest_size=8)
-    versions = (
-        numba.__version__,
-        llvmlite.__version__,
-        np.__version__,
-        platform.python_version(),
-        str(BOUNDS),
-    )
-    h.update("\n".join((*versions, loaded_code)).encode())
-    h.update(_AS_LOADED)
-    for path in sorted(set(sources)):
-        text = path.read_bytes()
-        h.update(f"\n{path.name} {len(text)}\n".encode() + text)
-    return h.hexdigest()
-
-
-def folder(sources: Iterable[Path], loaded_code: str = "") -> Path:
-    """The folder for these sources and `loaded_code`, a text of all else that the code depends on."""
-    place = home() / key(sources, loaded_code)
+def folder(*roots: object) -> Path:
+    """The folder for the code that is compiled from these functions and values."""
+    place = home() / fingerprint(BOUNDS, *roots)
+    used.add(place)
     try:
         place.mkdir(parents=True)
     except FileExistsError:
@@ -159,18 +129,43 @@ def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None
             register_jitable(_nrt=False, **options)(f)
 
 
-def compiled(function: Callable[..., Any], place: Path, *, checked: bool = False, **options: Any) -> Any:
-    """Compile `function` into the cache folder; it releases the GIL. Compiled code cannot call it: see `inlining`.
+class Locator(UserProvidedCacheLocator):
+    """Makes numba keep code in the folder itself, whatever the path, time and comments of the source file."""
 
-    checked: whether it checks every index, also without BOUNDS.
+    def __init__(self, function: Any, file: str) -> None:
+        super().__init__(function, file)
+        self.place = str(numba.config.CACHE_DIR)
+
+    def get_cache_path(self) -> str:
+        """The folder."""
+        return self.place
+
+    def get_source_stamp(self) -> str:
+        """The same for all: the folder's name tells the version."""
+        return ""
+
+    def get_disambiguator(self) -> str:
+        """Takes the place of the line number in the names of files."""
+        return "0"
+
+
+def compiled(
+    function: Callable[..., Any], place: Path | None = None, *, checked: bool = False, **options: Any
+) -> Any:
+    """Compile `function` into the cache; it releases the GIL. Compiled code cannot call it: see `inlining`.
+
+    place: its folder, if it is generated. checked: whether it checks every index, also without BOUNDS.
     """
-    checked = checked or BOUNDS
-    was = numba.config.CACHE_DIR
-    numba.config.CACHE_DIR = str(place)
-    try:
-        dispatcher = numba.njit(nogil=True, cache=True, boundscheck=checked, **options)(function)
-    finally:
-        numba.config.CACHE_DIR = was
+    checked, place = checked or BOUNDS, place or folder(function, checked, options)
+    settings = vars(numba.config)  # numba 0.61 ignores the locator, and compiles again if a source has moved
+    ours = {"CACHE_DIR": str(place), "CACHE_LOCATOR_CLASSES": f"{__name__}.Locator"}
+    with _configuring:
+        theirs = {name: settings.get(name) for name in ours}
+        settings.update(ours)
+        try:
+            dispatcher = numba.njit(nogil=True, cache=True, boundscheck=checked, **options)(function)
+        finally:
+            settings.update(theirs)
     disk_cache, compile_all = (
         getattr(dispatcher, "_cache", dispatcher),
         inlining.outermost(dispatcher).compile,
@@ -182,11 +177,11 @@ def compiled(function: Callable[..., Any], place: Path, *, checked: bool = False
             return disk_cache._load_overload(signature, target)
 
     def compile_(signature: Any) -> Any:
-        before = checks_indices.set(checked)
-        try:
+        with ExitStack() as held:
+            with suppress(OSError, NotImplementedError):  # without locks, two processes may do the same work
+                held.enter_context(FileLock(place / LOCK))
+            held.callback(checks_indices.reset, checks_indices.set(checked))
             return compile_all(signature)
-        finally:
-            checks_indices.reset(before)
 
     if hasattr(disk_cache, "_guard_against_spurious_io_errors") and hasattr(disk_cache, "_load_overload"):
         disk_cache.load_overload = load  # else this numba has other internals, and loads in its own way

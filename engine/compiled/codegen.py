@@ -6,12 +6,13 @@ readable file, next to its machine code. For `net.broadcast`, `net.unicast` and 
 of message from its declaration.
 """
 
+import ast
 import inspect
 import re
 import textwrap
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from hashlib import blake2b
+from importlib import import_module
 from pathlib import Path
 from threading import RLock
 from typing import Any
@@ -43,7 +44,13 @@ from engine.layers.truth import Truth
 
 INLINE = {"forceinline": True, "_nrt": False}
 NOT_INLINE = {"forceinline": False, "_nrt": False}
-TRAVEL = {"ROUTED": ROUTED, "HOPS": HOPS, "ACCESS": ACCESS}
+_NET_SCOPE: dict[str, Any] = {
+    name: value
+    for module in (kernel, frames_in_flight, underlay)
+    for name, value in vars(module).items()
+    if not name.startswith("__")
+} | {"ROUTED": ROUTED, "HOPS": HOPS, "ACCESS": ACCESS, "P_PROTOCOL": P_PROTOCOL}
+"""All that the methods of `net` may call and read. It is part of the cache's key."""
 NO_SHARED_MEDIUM = "@inlined\ndef end_flight(st, net, x):\n    pass\n"
 SHARED_MEDIUM = """
 from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION, return_frame, trace_airborne
@@ -68,9 +75,8 @@ class Stack:
     judged: tuple[Layer, ...]  # the layers judged in compiled code
     truths: dict[str, type]  # by key: what their judges declare beyond tree and ring
     sending: set[int]  # message kinds whose handlers may send or deliver something
-    place: Path
     shared: bool = False  # whether frames share a medium
-    name: str = ""  # of its module
+    place: Path = Path()  # its folder in the cache
     net: Any = None
     par: Any = None
     state: Any = None
@@ -81,7 +87,7 @@ class Stack:
     @property
     def cold(self) -> bool:
         """Whether the cache holds no machine code yet."""
-        return not any(self.place.glob(f"**/{self.name}.*.nbc"))
+        return not any(self.place.glob("**/*.nbc"))
 
 
 _stacks: dict[tuple[str, tuple[str, ...], bool], Stack] = {}
@@ -113,8 +119,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
     sending = {k for k in range(len(spec.message_types)) if subset.sends(spec.handler(k))}
     sending |= {k for k, m in enumerate(spec.messages) if m.is_far}
     more_fields = shared * frames_in_flight.FIELDS + spec.has_far_messages * underlay.FIELDS
-    place = cache.folder(subset.sources(spec), subset.loaded_code(spec))
-    stack = Stack(spec, kinds, names, lists, gates, width, judged, truths, sending, place, shared)
+    stack = Stack(spec, kinds, names, lists, gates, width, judged, truths, sending, shared)
     cache.let_compile(reachable(subset.rules(spec)), forceinline=False)
     cache.let_compile(subset.functions(spec), forceinline=True)  # judges: run for every node at every sample
     scope: dict[str, Any] = {
@@ -154,12 +159,11 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         SHARED_MEDIUM + _copied(frames_in_flight) if shared else NO_SHARED_MEDIUM,
     ]
     stack.source = "\n".join(text)
-    stack.name = (
-        "".join(c if c.isalnum() else "_" for c in spec.name)
-        + "_"
-        + blake2b(stack.source.encode(), digest_size=4).hexdigest()
-    )
-    module = cache.load(stack.name, stack.source, stack.place, scope)
+    digest = spec.origin.digest if spec.origin else None
+    declared = [layer.state for layer in spec.layers], truths, names, lists, [m.shape for m in spec.messages]
+    stack.place = cache.folder(stack.source, _imported(stack.source), scope, _NET_SCOPE, declared, digest)
+    name = "".join(c if c.isalnum() else "_" for c in spec.name)
+    module = cache.load(name, stack.source, stack.place, scope)
     stack.net, stack.par = module.Net, module.Par
     _by_net[stack.net] = stack
     stack.state, stack.truth = module.State, module.Truth
@@ -221,6 +225,12 @@ def _explain(text: str) -> str:
 
 def _copied(module: Any) -> str:
     return inspect.getsource(module).split("# --- copied from here\n")[1]
+
+
+def _imported(source: str) -> list[Any]:
+    """The values that a generated module imports."""
+    imports = [node for node in ast.parse(source).body if isinstance(node, ast.ImportFrom)]
+    return [getattr(import_module(str(node.module)), x.name) for node in imports for x in node.names]
 
 
 def _names(module: Any) -> str:
@@ -400,7 +410,7 @@ def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
 
 def _generate(name: str, args: str, body: list[str]) -> Callable[..., Any]:
     """A function with this body. Its text comes from declarations, which are valid Python names."""
-    scope: dict[str, Any] = vars(kernel) | vars(frames_in_flight) | vars(underlay) | TRAVEL
+    scope: dict[str, Any] = _NET_SCOPE | {"__name__": underlay.__name__}
     text = f"def {name}({args}):\n" + textwrap.indent("\n".join(body), "    ")
     exec(compile(text, f"<{name}>", "exec"), scope)
     function: Callable[..., Any] = scope[name]

@@ -6,7 +6,7 @@ from typing import Any
 import numba
 import numpy as np
 
-from engine.compiled.cache import compiled, folder, let_compile
+from engine.compiled.cache import compiled, let_compile
 from engine.compiled.memory import Ragged, reference
 from engine.compiled.storage import Links, ends
 from engine.core.source import reachable
@@ -32,12 +32,12 @@ def blank(links: Links) -> Truth:
 
 @cache
 def kernel() -> Any:
-    """`work_out`, compiled; kept with the engine's own code.
+    """`work_out`, compiled.
 
     Its arguments always have the same types. They are determined here, because that takes numba a millisecond.
     """
     let_compile(reachable([work_out]))
-    function = compiled(_work_out, folder([]), _nrt=False)
+    function = compiled(_work_out, _nrt=False)
     types = tuple(numba.typeof(x) for x in (blank(Links.of([[1], [0]])), 0, 0))
     function.compile(types)
     return function.get_overload(types)

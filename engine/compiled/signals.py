@@ -10,7 +10,7 @@ from typing import Any
 import numba
 import numpy as np
 
-from engine.compiled.cache import compiled, folder
+from engine.compiled.cache import compiled
 from engine.compiled.kernel import AWAY, L_NODE, L_WORKS, mix
 from engine.core.reach import Reach
 from engine.core.rng import GOLD
@@ -56,8 +56,8 @@ def _updating() -> Any:
 
 
 def _compiled(function: Callable[..., None], *examples: Any) -> Any:
-    """The function for arguments like these, compiled; kept with the engine's own code."""
-    made, types = compiled(function, folder([]), _nrt=False), tuple(map(numba.typeof, examples))
+    """The function for arguments like these, compiled."""
+    made, types = compiled(function, _nrt=False), tuple(map(numba.typeof, examples))
     made.compile(types)
     return made.get_overload(types)
 

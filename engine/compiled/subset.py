@@ -14,11 +14,9 @@ from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any
 
-import numpy as np
-
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import OutsideSubset
-from engine.core.source import names, names_read, reachable
+from engine.core.source import names_read, reachable
 
 _OUTSIDE: dict[type, str] = {
     ast.ListComp: "builds a list; write a loop over numbers",
@@ -74,57 +72,6 @@ def functions(spec: ProtocolSpec) -> list[FunctionType]:
 def sends(rule: Callable[..., Any]) -> bool:
     """Whether the rule, or a function that it calls, may send or deliver."""
     return not SENDING.isdisjoint(names_read(rule))
-
-
-def sources(spec: ProtocolSpec) -> set[Path]:
-    """The files with the functions and declarations of a protocol."""
-    things: list[Any] = [*functions(spec), *(layer.state for layer in spec.layers)]
-    things += [m.type for m in spec.messages]
-    found = set()
-    for thing in things:
-        try:
-            found.add(Path(inspect.getfile(thing)).resolve())
-        except (OSError, TypeError):
-            continue
-    # A plug-in file counts as it was loaded, in `loaded_code`. The cells of a notebook are no files.
-    loaded = {Path(spec.origin.path).resolve()} if spec.origin else set()
-    return {path for path in found - loaded if path.is_file()}
-
-
-def loaded_code(spec: ProtocolSpec) -> str:
-    """A text of the loaded functions and the constants they read: all that compiled code depends on besides `sources`.
-
-    A file may have changed since it was imported, and a constant may come from another file.
-    """
-    parts = [spec.origin.digest] if spec.origin else []
-    for f in sorted(functions(spec), key=lambda f: (f.__module__, f.__qualname__)):
-        parts.append(f"{f.__module__}.{f.__qualname__} {_content(f.__code__)} {f.__defaults__!r}")
-        parts += [f"  {name} {value}" for name, value in _read_by_name(f)]
-    return "\n".join(parts)
-
-
-def _content(code: Any) -> str:
-    constants = [_content(c) if isinstance(c, type(code)) else repr(c) for c in code.co_consts]
-    return f"{code.co_code.hex()} {constants} {code.co_names} {code.co_varnames}"
-
-
-def _read_by_name(f: FunctionType) -> Iterator[tuple[str, str]]:
-    read = sorted(names(f.__code__))
-    for name in read:
-        value = f.__globals__.get(name)
-        if isinstance(value, ModuleType):
-            yield from ((f"{name}.{x}", repr(v)) for x in read if _is_number(v := getattr(value, x, None)))
-        elif isinstance(value, np.ndarray):
-            yield name, value.tobytes().hex()
-        elif isinstance(value, type):
-            members = dict(getattr(value, "__members__", {}))  # of an enumeration
-            yield name, f"{value.__qualname__} {getattr(value, '_fields', ())} {members}"
-        elif value is not None and not callable(value):
-            yield name, repr(value)
-
-
-def _is_number(value: object) -> bool:
-    return isinstance(value, (bool, int, float))
 
 
 def check(spec: ProtocolSpec) -> None:

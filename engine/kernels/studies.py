@@ -13,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from engine.compiled.cache import compiled, folder, let_compile
+from engine.compiled.cache import compiled, let_compile
 from engine.compiled.kernel import mix, not_inlined
 from engine.compiled.memory import reference
 from engine.core.declare import NONE
@@ -109,8 +109,8 @@ def messages(
 
 @cache
 def kernel(function: Any) -> Any:
-    """A compiled study; kept with the engine's own code."""
-    return compiled(function, folder([]), _nrt=False)
+    """A compiled study."""
+    return compiled(function, _nrt=False)
 
 
 def _mask(ways: Sequence[str]) -> int:

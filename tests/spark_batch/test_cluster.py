@@ -1,8 +1,11 @@
 """A standalone cluster of a master and two workers: the program reaches them by itself, and one may die."""
 
+import json
 import os
+import pickle
 import signal
 import subprocess
+import sys
 import threading
 from collections.abc import Iterator
 from pathlib import Path
@@ -14,6 +17,18 @@ from engine.sweeps import Folder
 from spark_batch import shipping
 from spark_batch.cluster import Cluster
 from tests.spark_batch.support import command, folder, plain_loop, rows, sweep
+
+ON_A_WORKER = """
+import pickle, sys
+from spark_batch.shipping import install
+program, document = pickle.load(sys.stdin.buffer)
+install(program)
+from numba.core.event import install_recorder
+from spark_batch.worker_state import load_code, parse_sweep
+with install_recorder("numba:compile") as compiled:
+    load_code(parse_sweep(document))
+print(len(compiled.buffer))
+"""
 
 
 @pytest.fixture
@@ -56,6 +71,20 @@ def _until_some_chunks(out: Folder, process: subprocess.Popen[str]) -> None:
     raise AssertionError(f"it ended with {process.wait()} before there was a chunk")
 
 
+def test_a_worker_compiles_nothing_that_was_sent(tmp_path: Path) -> None:
+    program = shipping.program_for(json.dumps(sweep().plain))
+    assert program.compiled
+    done = subprocess.run(
+        [sys.executable, "-P", "-c", ON_A_WORKER],
+        input=pickle.dumps((program, json.dumps(sweep().plain))),
+        env=os.environ | {"TMPDIR": str(tmp_path)},
+        capture_output=True,
+        check=False,
+    )
+    assert (done.returncode, done.stdout) == (0, b"0\n"), done.stderr
+    assert {path.parent.name for path in tmp_path.rglob("*.nbc")} == set(program.compiled)
+
+
 def test_the_program_is_packed_and_unpacked_the_same(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
     code = shipping.pack_sources()
@@ -64,7 +93,6 @@ def test_the_program_is_packed_and_unpacked_the_same(tmp_path: Path, monkeypatch
     assert shipping.unpack(code) == place
     for name in ("engine/sweeps/document.py", "spark_batch/tasks.py"):
         assert (place / name).read_bytes() == (shipping.ROOT / name).read_bytes()
-        assert (place / name).stat().st_mtime == shipping.UNIX_TIME
     place.parent.chmod(0o777)
     with pytest.raises(PermissionError, match="written by others"):
         shipping.unpack(code)

@@ -38,7 +38,8 @@ LAYER = Layer("kept", "kept", "", "", Kept, {tick: "tick_s"}, {Ping: on_ping}, (
 SPEC = ProtocolSpec("made", "Made", "", "", (LAYER,), stabilises=False)
 """
 PLAY = """
-import sys, time
+import sys
+from numba.core.event import install_recorder
 from engine.run.run import Run
 from engine.registry import PROTOCOLS
 from engine.scenario.scenario import load_scenario
@@ -46,12 +47,15 @@ from made.rules import SPEC
 for path, text in zip(sys.argv[1::2], sys.argv[2::2]):
     open(path, "w").write(text)  # after the import: this process still has the old rules
 PROTOCOLS["made"] = SPEC
-begin, messages = time.perf_counter(), []
+messages = []
 document = {"version": 1, "topology": {"kind": "line", "n": 1}, "protocol": {"name": "made"}, "duration_s": 9}
-run = Run(load_scenario(document), engine="compiled", compiling=messages.append)
-run.advance(1.0)
-print(int(run.simulation.sim.st.kept.total[0]), "cold" if messages else "warm", round(time.perf_counter() - begin, 2))
+with install_recorder("numba:compile") as events:
+    run = Run(load_scenario(document), engine="compiled", compiling=messages.append)
+    run.advance(1.0)
+compiled = any(event.data["dispatcher"].__name__ == "advance" for _, event in events.buffer)
+print(int(run.simulation.sim.st.kept.total[0]), "cold" if compiled else "warm", len(messages))
 """
+HOLD = "import filelock, sys\nwith filelock.FileLock(sys.argv[1]): print(flush=True); sys.stdin.read()"
 HELPER = "def step(x):\n    return x + {}\n"
 
 
@@ -78,35 +82,53 @@ def started(package: Path, *edits: str, **env: str) -> subprocess.Popen[str]:
 
 
 def ended(process: subprocess.Popen[str]) -> tuple[int, str]:
-    """What it came to, and whether something had to be compiled. Prints how long that took."""
+    """What it came to, and whether something had to be compiled."""
     out, err = process.communicate()
     assert process.returncode == 0, err
-    total, state, seconds = out.split()
-    print(f"{state} start: {seconds} s")  # noqa: T201
-    return int(total), state
+    total, state, announced = out.split()
+    assert state == "warm" or announced == "1"
+    return int(total), state if state == "cold" or announced == "0" else "waited"
 
 
-def test_an_edit_is_never_played_with_old_code(package: Path) -> None:
-    helper = package / "helper.py"
+def test_an_edit_is_never_played_with_old_code_and_nothing_is_compiled_twice(
+    package: Path, tmp_path: Path
+) -> None:
+    helper, spare = package / "helper.py", tmp_path / "spare"
+    spare.mkdir()
+    (tmp_path / "file").write_text("")
+    env = {"RINGCAST_CACHE": str(tmp_path / "file" / "cache"), "TMPDIR": str(spare)}  # it cannot be written
     # Edited while the process runs: what it compiles later is still the old code, and must be kept as such.
-    assert ended(started(package, str(helper), HELPER.format(4))) == (6, "cold")
+    assert ended(started(package, str(helper), HELPER.format(4), **env)) == (6, "cold")
     assert helper.read_text() == HELPER.format(4)
-    assert ended(started(package)) == (8, "cold")
+    first, second = sorted(map(ended, [started(package, **env), started(package, **env)]))
+    assert first == (8, "cold")
+    assert second in [(8, "waited"), (8, "warm")]
+    assert len(list(spare.glob("ringcast-*/*/made.py"))) == 2
+    assert ended(started(package, **env)) == (8, "warm")
+
+    next(spare.glob("ringcast-*")).rename(tmp_path / "cache")
     assert ended(started(package)) == (8, "warm")
     (package / "number.py").write_text("STRIDE = 7\n")
     assert ended(started(package)) == (28, "cold")
 
 
-def test_two_processes_may_compile_at_once_and_where_they_can_write(package: Path, tmp_path: Path) -> None:
-    blocked = tmp_path / "file"
-    blocked.write_text("")
-    spare = tmp_path / "spare"
-    spare.mkdir()
-    env = {"RINGCAST_CACHE": str(blocked / "cache"), "TMPDIR": str(spare)}
-    both = [started(package, **env), started(package, **env)]
-    assert [ended(process)[0] for process in both] == [6, 6]
-    assert list(spare.glob("ringcast-*/*/made_*.py"))
-    assert ended(started(package, **env)) == (6, "warm")
+def test_only_the_same_code_waits_for_a_process_that_compiles_and_only_while_it_lives(tmp_path: Path) -> None:
+    taken, free = tmp_path / "taken", tmp_path / "free"
+    taken.mkdir()
+    free.mkdir()
+    command = [sys.executable, "-c", HOLD, str(taken / cache.LOCK)]
+    with ThreadPoolExecutor() as pool, subprocess.Popen(command, stdin=-1, stdout=-1) as holder:
+        assert holder.stdout.readline()
+        waiting = pool.submit(_made("waits", 1, taken), 1)
+        assert _made("goes_on", 2, free)(1) == 3
+        assert not waiting.done()
+        holder.kill()
+        assert waiting.result() == 2
+
+
+def test_code_is_compiled_where_no_lock_can_be_made(tmp_path: Path) -> None:
+    (tmp_path / cache.LOCK).mkdir()
+    assert _made("unlocked", 1, tmp_path)(1) == 2
 
 
 def test_a_temporary_folder_that_others_can_write_to_is_not_used(

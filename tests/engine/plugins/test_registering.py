@@ -7,7 +7,7 @@ import networkx as nx
 import pytest
 
 from engine.check.search import Checker
-from engine.compiled import subset
+from engine.compiled.codegen import stack_of
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN, digest_of, protocol, register
@@ -82,7 +82,7 @@ def test_line_ends_and_a_byte_order_mark_do_not_change_the_hash(tmp_path, data):
 def test_another_source_is_another_sweep_and_other_compiled_code(tmp_path, as_file, change):
     def identity(file):
         register(file if as_file else runpy.run_path(str(file), run_name="cell")["PROTOCOL"])
-        return digest_of("my-flood"), sweep_id(load_sweep(SWEEP)), subset.loaded_code(protocol("my-flood"))
+        return digest_of("my-flood"), sweep_id(load_sweep(SWEEP)), stack_of(protocol("my-flood"), ()).place
 
     first = identity(written(tmp_path))
     assert identity(written(tmp_path, name="copy.py")) == first
