@@ -2,7 +2,7 @@
 import type { Point, Via } from './canvas/types'
 import { embedding } from './embed/embedding'
 import { media } from './media.svelte'
-import type { CommandName } from './commands/commands'
+import type { CommandName } from './run/scenario'
 import type { Run } from './run/run.svelte'
 
 /** A command that waits for its place in the picture; node: null for a new one. */

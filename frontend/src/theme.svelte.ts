@@ -1,7 +1,5 @@
 /** Light or dark: as chosen on the page, else as the system says. */
-import { embedding } from './embed/embedding'
-
-export type ThemeName = 'light' | 'dark'
+import { embedding, type ThemeName } from './embed/embedding'
 
 const KEY = 'ringcast.theme'
 const system = matchMedia('(prefers-color-scheme: dark)')

@@ -2,12 +2,11 @@
 import type { Glyph } from '../canvas/glyphs'
 import { momentText } from '../format'
 import { COMMANDS, fits } from './commands'
-import type { CommandName } from './commands'
 import { FLAG, LINK } from '../run/model'
 import { notices } from '../notices.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import type { ScenarioEvent } from '../run/scenario'
+import type { CommandName, ScenarioEvent } from '../run/scenario'
 import { ui } from '../openPanels.svelte'
 
 export interface Action {

@@ -3,14 +3,9 @@ import type { Glyph } from '../canvas/glyphs'
 import { nameList } from '../format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'
-import type { Mark } from '../run/model'
-import type { NodeChoice, ScenarioEvent } from '../run/scenario'
+import type { Effect, Mark } from '../run/model'
+import type { CommandName, NodeChoice, ScenarioEvent } from '../run/scenario'
 import { inWords } from './topics'
-
-export type CommandName = keyof typeof DECLARED
-
-/** What it does to the layers; change: they have something new to learn. */
-export type Effect = 'fault' | 'repair' | 'change' | 'none'
 
 export interface Declaration {
   /** On buttons and in menus. */

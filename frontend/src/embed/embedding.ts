@@ -1,5 +1,6 @@
 /** How the page looks inside another one, as its address says: `?embed=overlay,timeline&theme=dark&play=0`. */
-import type { ThemeName } from '../theme.svelte'
+
+export type ThemeName = 'light' | 'dark'
 
 /** What can be shown beside the map, with its title. */
 export const PANELS = {

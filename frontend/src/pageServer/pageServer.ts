@@ -1,8 +1,13 @@
 /** The server inside the page, asked like one across the network: `request` for `fetch`, `open` for `new WebSocket`. */
-import type { SocketLike } from '../wire/connection'
 import type { Bundle } from './bundle'
 import type { Start } from './engine.svelte'
 import type { FromWorker, Reply, ToWorker } from './messages'
+
+/** The parts of WebSocket in use; tests replace them. */
+export type SocketLike = Pick<
+  WebSocket,
+  'send' | 'close' | 'binaryType' | 'readyState' | 'onopen' | 'onmessage' | 'onclose'
+>
 
 export class PageServer {
   private readonly worker: Worker

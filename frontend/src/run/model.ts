@@ -7,7 +7,6 @@
 
 import type { Glyph } from '../canvas/glyphs'
 import { DROP_REASONS } from '../wire/messages.gen'
-import type { Effect } from '../commands/commands'
 
 /** The network. A change has a new epoch. */
 export interface World {
@@ -145,6 +144,9 @@ export interface Curves {
   wrong: Int32Array[]
   since: (number | null)[]
 }
+
+/** What a command does to the layers; change: they have something new to learn. */
+export type Effect = 'fault' | 'repair' | 'change' | 'none'
 
 /** A mark on the timeline. */
 export interface Mark {

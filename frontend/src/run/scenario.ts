@@ -1,5 +1,7 @@
 /** The parts of a scenario document that the page reads. The server validates it. */
-import type { CommandName } from '../commands/commands'
+import type { COMMANDS } from '../wire/commands.gen'
+
+export type CommandName = keyof typeof COMMANDS
 
 /** Which nodes: so many, a share of all, a list, or the beginning of their ids, such as "s*". */
 export type NodeChoice = number | string | { share: number } | string[]

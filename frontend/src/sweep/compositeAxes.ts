@@ -7,7 +7,7 @@ import { presetsOf, radioModels, radioName, radioOf } from '../setup/radios'
 import type { Scenario, Topology } from '../run/scenario'
 import type { Schema } from '../wire/schema'
 import type { CatalogueEntry } from '../wire/messages.gen'
-import type { Option } from './fields'
+import type { Option } from './document'
 
 /** JSON with sorted keys. */
 export const canonicalJson = (value: unknown): string =>

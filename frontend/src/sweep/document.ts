@@ -169,3 +169,13 @@ function isAxis(value: unknown): value is Axis {
   if (Array.isArray(values)) return true
   return [from, to, step ?? count].every((x) => typeof x === 'number')
 }
+
+/** A value that an axis offers. */
+export interface Option {
+  value: Value
+  label: string
+  /** A remark beside the label. */
+  note?: string
+  /** Chosen by default. */
+  usual?: boolean
+}

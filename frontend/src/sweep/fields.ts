@@ -7,17 +7,8 @@ import { fieldsOf, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField } from '../wire/schema'
 import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
-import type { PlainAxis, Value } from './document'
+import type { Option, PlainAxis } from './document'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
-
-export interface Option {
-  value: Value
-  label: string
-  /** A remark beside the label. */
-  note?: string
-  /** Chosen by default. */
-  usual?: boolean
-}
 
 /** A field of the document that can vary. */
 export interface SweepField {

@@ -1,7 +1,7 @@
 /** The first axis for a field, and what has to change together with it. */
-import type { Axis, ListAxis, PlainAxis } from './document'
+import type { Axis, ListAxis, Option, PlainAxis } from './document'
 import { isZip, lengthOf, plainAxes, valuesOf } from './document'
-import type { Option, SweepField } from './fields'
+import type { SweepField } from './fields'
 
 export const axisOfOptions = (path: string, options: readonly Option[]): ListAxis => ({
   path,

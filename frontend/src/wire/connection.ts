@@ -1,13 +1,7 @@
 /** Reaches the server: over the network, or in the page itself if that has brought its server along. */
-import { PageServer } from '../pageServer/pageServer'
+import { PageServer, type SocketLike } from '../pageServer/pageServer'
 import { readBundle } from '../pageServer/bundle'
 import { engine } from '../pageServer/engine.svelte'
-
-/** The parts of WebSocket in use; tests replace them. */
-export type SocketLike = Pick<
-  WebSocket,
-  'send' | 'close' | 'binaryType' | 'readyState' | 'onopen' | 'onmessage' | 'onclose'
->
 
 /** The page runs without a server elsewhere: `vite build frontend --mode page`. */
 export const inPage = import.meta.env.MODE === 'page'

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { Socket } from './socket'
-import type { SocketLike } from './connection'
+import type { SocketLike } from '../pageServer/pageServer'
 import type { Link } from './socket'
 
 class FakeWire implements SocketLike {

@@ -5,7 +5,7 @@
  * Commands fail while offline: queued ones would take effect at a time nobody chose.
  */
 import { inPage, openSocket } from './connection'
-import type { SocketLike } from './connection'
+import type { SocketLike } from '../pageServer/pageServer'
 import { CLOSE, WIRE_VERSION } from './messages.gen'
 import type { ClientMessage, ServerMessage, Welcome } from './messages.gen'
 

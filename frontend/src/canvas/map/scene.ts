@@ -4,7 +4,6 @@ import type { Camera } from '../camera'
 import { glyph, type Glyph } from '../glyphs'
 import type { Layout } from '../layout'
 import type { Theme } from '../theme'
-import { walks } from './walking'
 
 export interface Scene {
   world: World
@@ -54,7 +53,7 @@ export function createScene(world: World, state: State, camera: Camera, layout: 
     home: state.home.slice(),
     region: new Uint8Array(n),
     failed: [],
-    walks: walks(world),
+    walks: world.corners?.length === 4,
     serves: new Uint8Array(n),
     badge: new Int32Array(n),
   }

@@ -2,12 +2,8 @@
  * What only networks have whose nodes move by themselves: the field they stay in, where each has come from, and links
  * that ease in when two nodes meet, and out when they part.
  */
-import type { World } from '../../run/model'
 import { LinkKind } from '../tree'
 import type { Scene } from './scene'
-
-/** Whether nodes of this network move by themselves. */
-export const walks = (world: World): boolean => (world.corners?.length ?? 0) === 4
 
 /** Time in which a link appears or disappears, ms. */
 const EASE = 400

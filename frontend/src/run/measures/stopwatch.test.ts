@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Effect } from '../../commands/commands'
+import type { Effect } from '../model'
 import { Stopwatch } from './stopwatch'
 
 const fault = (t: number, subject = 'a', effect: Effect = 'fault') => ({ t, subject, past: 'failed', effect })

@@ -7,7 +7,7 @@
  *
  * While nodes move, what is right changes all the time: then it measures nothing, until everybody stands still.
  */
-import type { Effect } from '../../commands/commands'
+import type { Effect } from '../model'
 
 export interface Cause {
   t: number

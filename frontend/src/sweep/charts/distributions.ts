@@ -1,7 +1,25 @@
 /** Computes histograms and cumulative distributions. */
 import { binned } from '../results'
 import type { Cell } from '../results'
-import type { Bin, ChartSpec, Dot } from './spec'
+
+export interface Dot {
+  x: number
+  y: number
+  run: number
+  s: number
+  f: number
+  /** Horizontal offset, −½ … ½, which keeps dots of one value apart. */
+  aside: number
+}
+/** One stretch of a histogram, or one step of a distribution. */
+export interface Bin {
+  from: number
+  to: number
+  /** %, of the series' runs */
+  share: number
+  s: number
+  f: number
+}
 
 const BINS = 24
 
@@ -16,7 +34,7 @@ export function stepsOf({ spread, si, fi }: Cell, unit: number): Bin[] {
 }
 
 /** A histogram, with each dot inside its bar. */
-export function histogram(dots: readonly Dot[]): Pick<ChartSpec, 'bins' | 'dots'> {
+export function histogram(dots: readonly Dot[]): { bins: Bin[]; dots: Dot[] } {
   if (!dots.length) return { bins: [], dots: [] }
   const { lo, hi } = binned(
     dots.map((d) => d.y),

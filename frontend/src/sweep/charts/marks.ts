@@ -1,6 +1,7 @@
 /** The marks of each kind of chart. */
 import * as Plot from '@observablehq/plot'
-import type { Dot, Mean } from './spec'
+import type { Dot } from './distributions'
+import type { Mean } from './spec'
 import type { ChartSpec } from './spec'
 import { outline, styleOf } from './style'
 import type { ChartTheme } from './style'

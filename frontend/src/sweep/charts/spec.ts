@@ -6,7 +6,7 @@ import { capitalise } from '../../format'
 import { fullNames } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
-import { climbed, complete, histogram, onTheCurve, stepsOf } from './distributions'
+import { climbed, complete, histogram, onTheCurve, stepsOf, type Bin, type Dot } from './distributions'
 
 export interface Mean {
   x: number
@@ -26,24 +26,6 @@ export interface Box {
   f: number
   /** Percentiles 5, 25, 50, 75, 95. */
   q: [number, number, number, number, number]
-}
-export interface Dot {
-  x: number
-  y: number
-  run: number
-  s: number
-  f: number
-  /** Horizontal offset, −½ … ½, which keeps dots of one value apart. */
-  aside: number
-}
-/** One stretch of a histogram, or one step of a distribution. */
-export interface Bin {
-  from: number
-  to: number
-  /** %, of the series' runs */
-  share: number
-  s: number
-  f: number
 }
 export interface Tile {
   x: number
