@@ -52,7 +52,10 @@ Progress = tuple[bool, int, int, int]
 
 
 class Broadcast:
-    """The viewers, and what they have been sent. The owner gave all commands from `first_command` on."""
+    """The viewers, and what they have been sent. The owner gave all commands from `first_command` on.
+
+    `main`: the broadcast of the session's main track, unless this is it. It knows what concerns the whole session.
+    """
 
     def __init__(
         self,
@@ -61,7 +64,10 @@ class Broadcast:
         branches: Branches,
         first_command: int,
         expected: ExpectedDigest | None,
+        main: "Broadcast | None" = None,
     ) -> None:
+        self.main: Broadcast = main or self
+        self.goal: float | None = None  # while this run alone is replayed, to the session's moment
         self.viewers: list[Viewer] = []
         self.playback, self.branches = playback, branches
         self.first_command, self.expected = first_command, expected
@@ -96,6 +102,10 @@ class Broadcast:
     def looks_back(self) -> bool:
         """Whether a moment of the past is shown."""
         return self.run is not self.present
+
+    @property
+    def replaying(self) -> bool:
+        return self.playback.replaying or self.goal is not None
 
     # --- viewers
 
@@ -146,6 +156,11 @@ class Broadcast:
         self.viewers.remove(viewer)
         self.trace()
 
+    def dismiss(self, message: str, code: int) -> None:
+        """Say bye to everybody."""
+        for viewer in self.viewers:
+            viewer.dismiss(message, code)
+
     def select(self, viewer: Viewer, node: str | None, channel: str | None) -> None:
         """Send `inspect` messages about this node from now on. Raises ScenarioError."""
         if node is not None and node not in self.run.network:
@@ -171,7 +186,7 @@ class Broadcast:
         run, kinds = self.run, self.run.protocol.messages
         selected = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
         shown = frozenset().union(*(viewer.show for viewer in self.viewers))
-        if self.playback.replaying and (run.engine == "compiled" or not self.looks_back):
+        if self.replaying and (run.engine == "compiled" or not self.looks_back):
             run.watch("publications", selected if self.looks_back else ())
         elif EVERY_LOSS in shown or len(run.network.ids) <= TRACE_ALL:
             run.watch("all", selected)
@@ -189,17 +204,17 @@ class Broadcast:
 
     def run_state(self) -> RunState:
         """How the run stands."""
-        run, expected = self.run, self.expected
+        run, expected, main = self.run, self.expected, self.main
         return run_messages.run_state(
             run,
             self.playback,
-            viewers=len(self.viewers),
-            followers=sum(viewer.follows for viewer in self.viewers),
+            replaying=self.playback.goal if self.playback.replaying else self.goal,
+            followers=sum(viewer.follows for viewer in main.viewers),
             verified=None if expected is None else expected.verified,
-            undoable=self.branches.undoable(self.present.scenario),
-            redoable=len(self.branches.undone),
+            undoable=main.branches.undoable(main.present.scenario),
+            redoable=len(main.branches.undone),
             jumps=self.jumps,
-            saved=self.saved,
+            saved=main.saved,
             hunt=run_messages.hunt(self.present),
             warnings=self._latest_warnings(),
         )
@@ -232,7 +247,7 @@ class Broadcast:
             viewer.send(self._history(), "history")
             viewer.send_frame(self.frames.for_newcomers(), full=True)
 
-    def resync(self, now: float, *, history: bool = True) -> None:
+    def resync(self, now: float, *, history: bool) -> None:
         """Everything to everybody, after a jump in time. `history`: the present has another one than before."""
         self._read()
         self.trace()
@@ -277,7 +292,7 @@ class Broadcast:
         if self.looks_back:
             self._frames(batch)
             self._publications(batch, now, at_once)
-        elif self.playback.replaying:
+        elif self.replaying:
             self._events(batch)
             batch = replace(batch, traffic=[], deliveries=[], samples=thinned(batch.samples, MAX_SAMPLES))
             self._frames(batch)

@@ -2,8 +2,7 @@
 
 from typing import Any
 
-from backend.live import limits
-from backend.live.compared_run import ComparedRun
+from backend.live import edits, limits
 from backend.live.messages import (
     WATCHERS_MAY,
     Ask,
@@ -34,6 +33,7 @@ from backend.live.messages import (
     Vote,
 )
 from backend.live.session import Session
+from backend.live.track import Track
 from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import load_event, load_variants
@@ -42,23 +42,18 @@ ABOUT_MOMENT = (Command, Fork, Redo, Reset, Step, Switch, Undo, Until)
 """These are about the moment shown, so they wait until a replay has led there."""
 
 
-def post(run: Session | ComparedRun, viewer: Viewer, message: Any) -> None:
-    """Have the session do what a viewer of one of its runs asks for.
+def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
+    """Have the session do what a viewer of one of its tracks asks for.
 
     Of moments that wait to be shown, only the latest will be.
     """
     if isinstance(message, Seek) and viewer.role == "owner":
-        _session_of(run).latest_seek = message
-    run.post(lambda: handle(run, viewer, message))
+        session.latest_seek = message
+    session.post(lambda: handle(session, track, viewer, message))
 
 
-def _session_of(run: Session | ComparedRun) -> Session:
-    return run.session if isinstance(run, ComparedRun) else run
-
-
-async def handle(run: Session | ComparedRun, viewer: Viewer, message: Any) -> None:
+async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
     """Do what a viewer asks for, or answer why not; to be posted to the session."""
-    session = _session_of(run)
     ref = getattr(message, "ref", None)
 
     def done(index: int) -> None:
@@ -68,9 +63,11 @@ async def handle(run: Session | ComparedRun, viewer: Viewer, message: Any) -> No
         if viewer.role != "owner" and not isinstance(message, WATCHERS_MAY):
             problem = "only the owner can do that"
             raise ScenarioError(message.type, viewer.role, "the session's owner", problem)
+        if isinstance(message, Vote) and track is not session.main:
+            raise ScenarioError("vote", track.id, f"on the socket of {session.id}", "a person has one vote")
         seeks = isinstance(message, Seek)
         if (seeks or isinstance(message, ABOUT_MOMENT)) and session.must_wait(seeks=seeks):
-            if not session.wait(lambda: handle(session, viewer, message)):
+            if not session.wait(lambda: handle(session, track, viewer, message)):
                 problem = "too many requests wait for the replay"
                 raise ScenarioError(message.type, session.run.now, "the same once it is done", problem)
             return
@@ -78,7 +75,7 @@ async def handle(run: Session | ComparedRun, viewer: Viewer, message: Any) -> No
             case Play():
                 session.play()
             case Until():
-                session.play_until(message)
+                session.play(message)
             case Pause():
                 session.pause()
             case Speed(value=speed):
@@ -95,26 +92,26 @@ async def handle(run: Session | ComparedRun, viewer: Viewer, message: Any) -> No
                 await session.step(what, back)
             case Command(event=event):
                 _check_limits(session, event)
-                done(await session.command(event))
+                done(await edits.command(session, event))
             case Fork():
-                done(await session.fork())
+                done(await edits.fork(session))
             case Undo():
-                await session.undo(done)
+                await edits.undo(session, done)
             case Redo():
-                await session.redo(done)
+                await edits.redo(session, done)
             case Switch(branch=branch):
-                await session.switch(branch, done)
+                await edits.switch(session, branch, done)
             case Rename(branch=branch, name=name):
-                session.rename(branch, name)
+                edits.rename(session, branch, name)
             case Delete(branch=branch):
-                session.delete(branch)
+                edits.delete(session, branch)
             case Compare(runs=runs):
-                await session.comparison.choose(load_variants(runs))
-                done(len(session.present.scenario.events))
+                await edits.compare(session, load_variants(runs))
+                done(len(session.main.present.scenario.events))
             case Select(node=node, channel=channel):
-                run.broadcast.select(viewer, node, channel)
+                track.broadcast.select(viewer, node, channel)
             case Show(messages=names, losses=losses):
-                run.broadcast.show(viewer, names, losses)
+                track.broadcast.show(viewer, names, losses)
             case Point(x=x, y=y):
                 session.hall.point(viewer, x, y)
             case Look(box=box):

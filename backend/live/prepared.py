@@ -26,7 +26,7 @@ from threading import get_ident
 
 from backend.live.history import Curves
 from engine.run.run import Run
-from engine.scenario.scenario import Scenario, canonical
+from engine.scenario.scenario import Scenario, canonical, load_scenario
 
 LEASE_S = 10.0
 LARGEST_SHARE = 0.25
@@ -46,9 +46,11 @@ class PreparedRun:
     data: bytes
     curves: Curves
 
-    def resume(self) -> tuple[Run, Curves]:
-        """A run of its own that goes on from here. For worker threads."""
-        return Run.resume(marshal.loads(zlib.decompress(self.data)), trace="none"), deepcopy(self.curves)
+    def resume(self, scenario: Scenario | None = None) -> tuple[Run, Curves]:
+        """A run of its own that goes on from here, perhaps with this equal document. For worker threads."""
+        saved = marshal.loads(zlib.decompress(self.data))
+        run = Run(scenario or load_scenario(saved["scenario"]), trace="none", saved=saved)
+        return run, deepcopy(self.curves)
 
 
 class Prepared:
@@ -90,15 +92,6 @@ class Prepared:
             with suppress(OSError):
                 path.touch()
         return found
-
-    def compared(self, scenario: Scenario, t: float, play: Callable[[], Run]) -> Run:
-        """The run of this document at time t, by `play` if nobody was there before. For worker threads."""
-        key = f"{key_of(scenario, t)} with all samples"
-        if (found := self.shared(key)) is not None:
-            return Run(scenario, trace="none", saved=zlib.decompress(found.data))
-        run = play()
-        self.keep(key, PreparedRun(zlib.compress(run.kept(), 1), Curves()))
-        return run
 
     def may_replay(self, key: str, session: str) -> bool:
         """Whether this session is to replay the run, since no other one does. A session that does asks all along."""

@@ -12,18 +12,80 @@ import sqlite3
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from typing import TYPE_CHECKING
 
 from backend.live import stored_branches
+from backend.live.hall import Hall
 from backend.live.start import PLAIN_START, Start
 from backend.live.state_machine import State
+from backend.live.track import Track
 from backend.store import Parked, Progress, Store, pack
 from engine import ENGINE_VERSION
 
-if TYPE_CHECKING:
-    from backend.live.session import Session
-
 log = logging.getLogger("ringcast")
+
+
+class Record:
+    """What is stored of a session, and whether the disk has it. `on_saved` is called when that changes."""
+
+    def __init__(
+        self, token: str, start: Start, main: Track, hall: Hall, on_saved: Callable[[], None]
+    ) -> None:
+        self.token, self.main, self.hall, self._on_saved = token, main, hall, on_saved
+        self.note, self.moment = start.note, start.moment
+        self.saving: Saving | None = None  # None: it is not kept on disk
+        self.changed = True  # since it was last written
+        self.sound = True  # False after an error of ours: what is on disk is better
+        self.saved_progress: Progress | None = None
+
+    async def save(self, command: int | None = None) -> None:
+        """Write everything, or only the latest command, which has this index in the document."""
+        if self.saving is not None:
+            await (self.saving.everything(self) if command is None else self.saving.command(self, command))
+
+    def set_saved(self, saved: bool) -> None:
+        """Tell the viewers whether the session is on disk."""
+        if saved != self.main.broadcast.saved:
+            self.main.broadcast.saved = saved
+            self._on_saved()
+
+    def progress(self) -> Progress:
+        """How far the session is; while it is being replayed, how far it will be."""
+        id, playback = self.main.id, self.main.shared.playback
+        if playback.present is not None:
+            return Progress(id, playback.present.t, playback.present.playing)
+        if playback.replaying:
+            return Progress(id, playback.goal or 0.0, False)
+        return Progress(id, self.main.present.now, playback.playing)
+
+    def parked(self, snapshot: bool) -> Parked:
+        """The session as it is stored. `snapshot`: with the state of the engine, so that it need not be replayed.
+
+        A compiled run is always replayed: another version of the program could not read its arrays.
+        """
+        main, playback, run = self.main, self.main.shared.playback, self.main.present
+        replaying = playback.replaying and playback.present is None
+        start = Start(
+            note=self.note,
+            play=playback.present is None and playback.state in (State.READY, State.CATCHING_UP),
+            speed=playback.pace.speed if playback.present is None else playback.present.speed,
+            expected_digest=main.broadcast.expected,
+            moment=self.moment,
+            first_command=main.shared.first_command,
+            led=self.hall.led,
+            curves=main.current_branch().curves,
+            branches=stored_branches.store(main.branches),
+        )
+        resumable = snapshot and not replaying and run.engine == "interpreted"
+        return Parked(
+            id=main.id,
+            token=self.token,
+            engine=ENGINE_VERSION,
+            scenario=main.document,
+            t=self.progress().t,
+            digest="" if replaying else run.digest,
+            extra={**PLAIN_START.dump_python(start, mode="json"), "nodes": len(run.network.ids)},
+            snapshot=pack(run.snapshot()) if resumable else None,
+        )
 
 
 class Saving:
@@ -33,99 +95,56 @@ class Saving:
         self.store = store
         self._thread = ThreadPoolExecutor(1, "saving")
 
-    async def command(self, session: Session, index: int) -> None:
+    async def command(self, record: Record, index: int) -> None:
         """Write the latest command; its index in the document."""
-        event = session.present.scenario.events[index]
+        event = record.main.present.scenario.events[index]
         plain = event.model_dump(mode="json", by_alias=True, exclude_none=True)
-        if not await self._write(
-            [session], partial(self.store.add_command, progress_of(session), index, plain)
-        ):
-            session.changed = True
+        if not await self._write([record], partial(self.store.add_command, record.progress(), index, plain)):
+            record.changed = True
 
-    async def everything(self, session: Session) -> bool:
+    async def everything(self, record: Record) -> bool:
         """Write a session that remains in memory. False when the disk refused."""
-        if session.failed:
-            return True  # what is on disk is sound, and this may not be
-        session.changed = False
+        if not record.sound:
+            return True
+        record.changed = False
         written = await self._write(
-            [session], partial(self.store.save, parked(session, False), progress_of(session))
+            [record], partial(self.store.save, record.parked(False), record.progress())
         )
-        session.changed |= not written
+        record.changed |= not written
         return written
 
-    async def park(self, session: Session, snapshot: bool) -> bool:
+    async def park(self, record: Record, snapshot: bool) -> bool:
         """Write a session that has stopped and leaves the memory. False when the disk refused."""
-        if session.failed:
+        if not record.sound:
             return True
-        stored = await asyncio.to_thread(parked, session, snapshot)
-        return await self._write([session], partial(self.store.save, stored))
+        stored = await asyncio.to_thread(record.parked, snapshot)
+        return await self._write([record], partial(self.store.save, stored))
 
-    async def progress(self, sessions: Iterable[Session]) -> None:
+    async def progress(self, records: Iterable[Record]) -> None:
         """Write how far these sessions are, if that has changed."""
-        late = [session for session in sessions if progress_of(session) != session.saved_progress]
+        late = [record for record in records if record.progress() != record.saved_progress]
         if late:
-            await self._write(late, partial(self.store.save_progress, list(map(progress_of, late))))
+            await self._write(late, partial(self.store.save_progress, [record.progress() for record in late]))
 
     async def delete(self, id: str) -> None:
         """Delete a session, after all that is being written of it."""
         await self._write([], partial(self.store.delete, id))
 
-    async def _write(self, sessions: list[Session], write: Callable[[], None]) -> bool:
-        progress = list(map(progress_of, sessions))
+    async def _write(self, records: list[Record], write: Callable[[], None]) -> bool:
+        progress = [record.progress() for record in records]
         try:
             await asyncio.get_running_loop().run_in_executor(self._thread, write)
         except sqlite3.Error as error:
-            log.error("%d sessions could not be written to %s: %s", len(sessions), self.store.path, error)
-            for session in sessions:
-                session.set_saved(False)
+            log.error("%d sessions could not be written to %s: %s", len(records), self.store.path, error)
+            for record in records:
+                record.set_saved(False)
             return False
-        for session, reached in zip(sessions, progress, strict=True):
-            session.saved_progress = reached
-            if not session.changed:  # else the rest will be written soon
-                session.set_saved(True)
+        for record, reached in zip(records, progress, strict=True):
+            record.saved_progress = reached
+            if not record.changed:  # else the rest will be written soon
+                record.set_saved(True)
         return True
 
     def close(self) -> None:
         """Wait for what is being written."""
         self._thread.shutdown()
-
-
-def progress_of(session: Session) -> Progress:
-    """How far the session is; while it is being replayed, how far it will be."""
-    playback = session.playback
-    if playback.present is not None:
-        return Progress(session.id, playback.present.t, playback.present.playing)
-    if playback.replaying:
-        return Progress(session.id, playback.goal or 0.0, False)
-    return Progress(session.id, session.present.now, playback.playing)
-
-
-def parked(session: Session, snapshot: bool) -> Parked:
-    """The session as it is stored. `snapshot`: with the state of the engine, so that it need not be replayed.
-
-    A compiled run is always replayed: another version of the program could not read its arrays.
-    """
-    playback, run = session.playback, session.present
-    replaying = playback.replaying and playback.present is None
-    current = session.current_branch()
-    start = Start(
-        note=session.note,
-        play=playback.present is None and playback.state in (State.READY, State.CATCHING_UP),
-        speed=playback.pace.speed if playback.present is None else playback.present.speed,
-        expected_digest=session.expected,
-        moment=session.moment,
-        first_command=session.first_command,
-        led=session.hall.led,
-        curves=current.curves,
-        branches=stored_branches.store(session.branches),
-    )
-    return Parked(
-        id=session.id,
-        token=session.token,
-        engine=ENGINE_VERSION,
-        scenario=session.document,
-        t=progress_of(session).t,
-        digest="" if replaying else run.digest,
-        extra={**PLAIN_START.dump_python(start, mode="json"), "nodes": len(run.network.ids)},
-        snapshot=pack(run.snapshot()) if snapshot and not replaying and run.engine == "interpreted" else None,
-    )

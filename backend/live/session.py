@@ -1,13 +1,10 @@
-"""One live session: one run, played at the chosen speed, and its viewers.
+"""One live session: a clock, and a list of tracks that it plays at the chosen speed.
 
-Theory of operation. A session is one asyncio task, and only that task touches the run. Messages of viewers wait in an
+Theory of operation. A session is one asyncio task, and only that task touches the runs. Messages of viewers wait in an
 inbox and are handled between two slices of a few milliseconds, so that many sessions share a process and a click is
-answered at once. `backend.live.state_machine` says what is legal now and how far to play. After each change, and some
-twenty times a second while time passes, `backend.live.broadcast` puts what differs from the last frame into every
-viewer's queue, which never blocks.
-
-`present` is the run that goes on, along the current branch of `backend.live.branches`. To look at the past, the session
-replays its document from the nearest snapshot and shows that as `run`; otherwise `run` is the present.
+answered at once. `backend.live.state_machine` says what is legal now and how far to play the main track, and
+`backend.live.follow` keeps the other tracks at the same moment. After each change, and some twenty times a second while
+time passes, each track puts what differs from its last frame into its viewers' queues, which never blocks.
 """
 
 import asyncio
@@ -18,27 +15,24 @@ from collections import deque
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from backend.live import messages, stored_branches
-from backend.live.actor import Action, Actor
-from backend.live.branches import Branch, Branches
+from backend.errors import Refusal
+from backend.live import messages
+from backend.live.actor import Action, Actor, T
 from backend.live.breakpoint import Breakpoint
-from backend.live.broadcast import Broadcast
-from backend.live.clock import MAX_LAG_S, Load, Slices, cpu_time
-from backend.live.comparison import Comparison
+from backend.live.clock import MAX_LAG_S, Load
+from backend.live.follow import Comparison
 from backend.live.hall import Hall
-from backend.live.prepared import Prepared, PreparedRun, key_of
-from backend.live.saving import Saving
-from backend.live.snapshots import LAST_S, Snapshots, commands_given, is_fast_forwarding
+from backend.live.prepared import Prepared
+from backend.live.saving import Record
 from backend.live.start import Start
 from backend.live.state_machine import Playback, State, Trigger
+from backend.live.track import Shared, Track
 from backend.live.viewer import Viewer
 from backend.settings import Settings
-from backend.store import Progress
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.registry import plugin_mistake
 from engine.run.run import Run
-from engine.scenario.scenario import as_document
 
 log = logging.getLogger("ringcast")
 
@@ -47,10 +41,6 @@ FOLLOW_S = 0.25
 """While another session replays for this one, too, it looks so often how far that is."""
 SEEK_S = 1.0
 """Only a replay to a moment of the past that takes longer shows what is on the way."""
-EVENTS_AT_ONCE = 1_000
-"""Single steps until other sessions have their turn."""
-START_S = 1.0
-"""A run that begins later than at 0 counts as so much playing: its first snapshot is taken soon."""
 MOST_WAITING = 200
 """Requests that wait for the end of a replay."""
 FRAME_SHARE = 4.0
@@ -58,7 +48,7 @@ FRAME_SHARE = 4.0
 
 
 class Session(Actor):
-    """One run and its viewers. Make and `start` it inside a running event loop."""
+    """Make and `start` it inside a running event loop. `run` and `snapshots` are those of the main track."""
 
     def __init__(
         self,
@@ -73,13 +63,10 @@ class Session(Actor):
         replay_key: str | None = None,
     ) -> None:
         super().__init__(f"session {id}")
-        self.id, self.token, self.settings = id, token, settings
-        self.clock = clock
-        self.note, self.expected, self.moment = start.note, start.expected_digest, start.moment
-        events = len(run.scenario.events)
-        self.first_command = events if start.first_command is None else start.first_command
+        self.id, self.token, self.settings, self.clock = id, token, settings, clock
+        self.load, self.prepared = load or Load(), prepared or Prepared(settings.data / "prepared", 0)
         self.playback = Playback(
-            self.clock(),
+            clock(),
             run.now,
             end_s=settings.max_virtual_s,
             pause_s=settings.pause_s,
@@ -87,85 +74,113 @@ class Session(Actor):
             goal=start.goal,
             play=start.play,
         )
-        self.run = self.present = run
-        self.branches = Branches(Branch(run.scenario, run.now, self.first_command, curves=start.curves))
-        stored_branches.restore(self.branches, start.branches)
-        self.broadcast = Broadcast(run, self.playback, self.branches, self.first_command, self.expected)
-        self.hall = Hall(self.broadcast, start.led)
-        self.snapshots = Snapshots(
-            int(settings.snapshots_mb * 1e6), self.first_command, run, settings.undo_nodes
-        )
-        if run.now > 0.0:
-            self.snapshots.played(START_S)
-        self.changed = True  # since it was last written to disk
-        self.saving: Saving | None = None  # None: it is not kept on disk
-        self.saved_progress: Progress | None = None
+        first = len(run.scenario.events) if start.first_command is None else start.first_command
+        shared = Shared(self.playback, clock, settings, self.load, self.prepared, first)
+        self.main = Track(id, run, shared, start)
+        self.snapshots, self._slices = self.main.snapshots, self.main.slices
+        self.comparison = Comparison(self.main)
+        self.hall = Hall(self.main.broadcast, start.led)
+        self.record = Record(token, start, self.main, self.hall, lambda: self.post(self.send_state))
         self.set_back: float | None = None  # where it was found after the server had been killed
-        self._document = (run.scenario, as_document(run.scenario))
-        self.load = load or Load()
-        self._slices = Slices(settings.slice_s, self.load)
-        self._next_frame = 0.0
         self.latest_seek: messages.Seek | None = None
-        self.comparison = Comparison(self)
-        self.prepared = prepared or Prepared(settings.data / "prepared", 0)
+        self._next_frame = 0.0
         self._replay_key = replay_key  # of the replay that others may do, too; None: it is over
         self._arrived: Callable[[], None] | None = None  # called once a replay has arrived
         self._waiting: deque[Action] = deque()  # what was asked for during a replay
 
     @property
-    def viewers(self) -> list[Viewer]:
-        return self.broadcast.viewers
+    def tracks(self) -> list[Track]:
+        """The main track, which takes the commands, then those that are compared with it."""
+        return [self.main, *(follower.track for follower in self.comparison.followers)]
+
+    def track(self, id: str) -> Track:
+        """The track of this id: that of the session, or `ID.1` and so on. Raises Refusal."""
+        for track in self.tracks:
+            if track.id == id:
+                return track
+        raise Refusal(404, "session", id, "a run that is compared now", "there is no such run")
+
+    @property
+    def run(self) -> Run:
+        return self.main.run
 
     @property
     def document(self) -> dict[str, Any]:
-        """The document so far; a big one takes a while to write out, so that is done once."""
-        if self._document[0] is not self.present.scenario:
-            self._document = (self.present.scenario, as_document(self.present.scenario))
-        return self._document[1]
+        return self.main.document
+
+    @property
+    def note(self) -> str | None:
+        return self.record.note
+
+    @property
+    def viewers(self) -> list[Viewer]:
+        """One socket of each person: those of the track that has the most."""
+        return max((track.broadcast.viewers for track in self.tracks), key=len)
 
     # --- the task
 
     async def work(self) -> None:
-        """Handle messages and play a slice, by turns."""
+        """Handle messages and play a slice of each track, by turns."""
         try:
-            await self._follow_replay()
-            await self._start_compiled()
-            self.note = " ".join(filter(None, (self.note, await self.comparison.open()))) or None
+            await self._begin()
             while True:
                 await self.handle_inbox()
-                busy = not self.comparison.is_behind() and await self._play_on()
-                busy = self.comparison.follow() or busy
+                busy = False
+                if not self.comparison.is_behind():
+                    await self.main.end_fast_forward(self.playback.goal if self.playback.replaying else None)
+                    busy = self.play_slice()
+                busy = await self.comparison.follow() or busy
                 self._slices.busy(busy)
-                self._go_on_with_waiting()
+                if self._waiting and not self.playback.replaying:  # before anything that was asked for later
+                    waiting, self._waiting = self._waiting, deque()
+                    self.post_first(waiting)
                 playing = self.playback.state is State.PLAYING
                 if (busy or playing) and self.clock() >= self._next_frame:
                     self.emit()
                     await asyncio.sleep(0)  # a snapshot may take as long again
-                if not (self.looks_back and self.playback.replaying):  # first show the moment asked for
-                    self.snapshots.take(self.run)
+                for track in self.tracks:
+                    track.take_snapshot()
                 if busy:
                     await asyncio.sleep(0)
                 else:
                     await self.rest(min(self._next_frame - self.clock(), MAX_LAG_S / 2) if playing else None)
         except MemoryError:
-            for viewer in self.viewers:
-                viewer.dismiss("this run needs more memory than a session may have", messages.Close.MISTAKE)
+            self.record.sound = False
+            self._dismiss("this run needs more memory than a session may have", messages.Close.MISTAKE)
             raise
         except Exception as error:  # ours: this session ends, the server goes on
+            self.record.sound = False
             number = secrets.token_hex(4)
             log.error("error %s in %s", number, self.name, exc_info=error)
             text = str(plugin_mistake(error) or f"the server made a mistake; its log calls it {number}")
-            for viewer in (*self.viewers, *self.comparison.viewers):
-                viewer.dismiss(text, messages.Close.MISTAKE)
+            self._dismiss(text, messages.Close.MISTAKE)
         finally:
             self._slices.busy(False)
 
+    async def _begin(self) -> None:
+        """Open the other tracks, and find the quickest way to the goal of the first replay."""
+        self.record.note = " ".join(filter(None, (self.note, *await self.comparison.open()))) or None
+        self.record.changed = True
+        while (key := self._replay_key) is not None:
+            if await self.main.resume(key):
+                self._replay_key = None
+            elif self.prepared.may_replay(key, self.id):
+                break
+            else:  # another session replays for this one, too
+                await self.handle_inbox()
+                await self.rest(FOLLOW_S)
+        if self.playback.goal is not None:
+            await self.main.fast_forward(self.playback.goal)
+
     async def stop(self, message: str, code: int) -> None:
-        """End the work and say bye to everybody; the run stays as it is."""
-        for viewer in (*self.viewers, *self.comparison.viewers):
-            viewer.dismiss(message, code)
+        """End the work and say bye to everybody; the runs stay as they are."""
+        self._dismiss(message, code)
         self.task.cancel()
         await asyncio.wait([self.task])
+
+    def _dismiss(self, message: str, code: int) -> None:
+        for track in self.tracks:
+            track.broadcast.dismiss(message, code)
 
     # --- requests about the moment that a replay leads to
 
@@ -174,7 +189,7 @@ class Session(Actor):
 
         `seeks`: it asks for another moment of the past, which may replace one that is on its way.
         """
-        return bool(self._waiting) or (self.playback.replaying and not (seeks and self.looks_back))
+        return bool(self._waiting) or (self.playback.replaying and not (seeks and self.main.looks_back))
 
     def wait(self, action: Action) -> bool:
         """Do this once the replay is over. False: too much is waiting already."""
@@ -183,410 +198,211 @@ class Session(Actor):
             return True
         return False
 
-    def post_about_moment(self, action: Action) -> None:
-        """Have the task do something with the moment that is shown, or that a replay leads to."""
+    async def ask(self, id: str, action: Callable[[Track], T]) -> T:
+        """What `action` makes of a track, once that shows the session's moment. Raises Refusal or Stopped."""
 
-        def act() -> Awaitable[None] | None:
-            if not self.must_wait():
-                return action()
-            self.wait(act)
+        def attempt(act: Action) -> Awaitable[None] | None:
+            if self.must_wait():
+                self.wait(lambda: attempt(act))
+            elif id != self.id:
+                self.comparison.when_there(act)
+            else:
+                return act()
             return None
 
-        self.post(act)
+        return await self.call(lambda: action(self.track(id)), lambda act: self.post(lambda: attempt(act)))
 
-    def _go_on_with_waiting(self) -> None:
-        """Handle what waited for a replay that is over, before anything that was asked for later."""
-        if self._waiting and not self.playback.replaying:
-            waiting, self._waiting = self._waiting, deque()
-            self.post_first(waiting)
+    def on_arrival(self, action: Callable[[], None]) -> None:
+        """Do this when the replay that has just begun is over, after its last frame."""
+        self._arrived = action
+        self._next_frame = self.clock() + REPLAY_FRAME_S
 
     # --- time
 
-    async def _follow_replay(self) -> None:
-        """Let another session replay for this one, too, as long as it does."""
-        while (key := self._replay_key) is not None:
-            if (found := self.prepared.shared(key)) is not None:
-                run, self.branches.current.curves = await self.load.build(found.resume)
-                self.run = self.present = run
-                self.broadcast.replace_run(run)
-                self._replay_key = None
-            elif self.prepared.may_replay(key, self.id):
-                break
-            else:
-                await self.handle_inbox()
-                await self.rest(FOLLOW_S)
-
-    def _finish_shared_replay(self) -> None:
-        """Leave the moment to others that open the same link."""
-        key, self._replay_key = self._replay_key, None
-        if key is not None:
-            self._keep_moment(key)
-
-    def _keep_moment(self, key: str) -> None:
-        if self.prepared.most_bytes and (snapshot := self.snapshots.add(self.run)) is not None:
-            curves = self.branches.current.curves.until(self.run.now)
-            self.prepared.keep(key, PreparedRun(snapshot.data, curves))
-
-    async def _start_compiled(self) -> None:
-        """Replay a long way on the compiled engine."""
-        goal, scenario = self.playback.goal, self.present.scenario
-        if goal is not None:
-            run = await self.load.build(lambda: self.snapshots.compiled(scenario, self.present.now, goal))
-            if run is not None:
-                self.run = self.present = run
-                self.broadcast.replace_run(run)
-
-    async def _play_on(self) -> bool:
-        """Play a slice; True if there is more to do at once."""
-        goal = self.playback.goal if self.playback.replaying else None
-        if is_fast_forwarding(self.run) and (goal is None or self.run.now >= goal - LAST_S):
-            await self.load.build(self.run.leave_compiled)
-            self._slices.restart()
-            self.broadcast.trace()
-        return self._play()
-
-    def _play(self) -> bool:
-        """Play a slice towards where the run should be now; True if there is more to do at once."""
-        target = self.playback.target(self.clock(), self.run.now)
+    def play_slice(self) -> bool:
+        """Play the main track towards where it should be now; True if there is more to do at once."""
+        playback, run = self.playback, self.run
+        target = playback.target(self.clock(), run.now)
         if target is None:
             return False
         if self._replay_key is not None:
             self.prepared.may_replay(self._replay_key, self.id)
+        before, replayed, breakpoint = playback.state, playback.replaying, playback.breakpoint
         try:
             done = self._advance(target)
         except ScenarioError as error:
             self._block(error)
             return False
-        breakpoint = self.playback.breakpoint
-        if breakpoint is not None and breakpoint.happened(self.run):
-            self.playback.fire(Trigger.PAUSE)
-            self.playback.breakpoint = breakpoint  # viewers learn what has happened
+        if breakpoint is not None and breakpoint.happened(run):
+            playback.fire(Trigger.PAUSE)
+            playback.breakpoint = breakpoint  # viewers learn what has happened
             self.emit(at_once=True)
             return False
         if not done:
             return True
-        before = self.playback.state
-        replayed = self.playback.replaying
-        self.playback.reached(self.run.now)
+        playback.reached(run.now)
         if replayed:
-            self.broadcast.take_in()
-            self._finish_shared_replay()
-            self._resync()
-        elif self.looks_back and self.run.now >= self.present.now:
+            self.main.broadcast.take_in()
+            if self._replay_key is not None:
+                self.main.keep(self._replay_key)  # for others that open the same link
+            self._arrive()
+        elif self.main.looks_back and run.now >= self.main.present.now:
             self.look_up()
-        elif self.playback.state is not before:
+        elif playback.state is not before:
             self.emit(at_once=True)
-        self.changed |= self.playback.state is not before
+        self.record.changed |= playback.state is not before
         return False
+
+    def _advance(self, until: float) -> bool:
+        """Play a slice; True when the run is there. Compares the digest where one is expected on the way."""
+        run, expected, breakpoint = self.run, self.main.broadcast.expected, self.playback.breakpoint
+        if expected is not None and not expected.is_due(run, until, self.main.shared.first_command):
+            expected = None
+        stop = until if expected is None else expected.t
+        if breakpoint is not None:
+            stop = min(stop, max(run.now, breakpoint.next_look(run.now)))
+        done = self.main.advance(stop, until)
+        if done and expected is not None and stop == expected.t:
+            expected.verified = run.digest == expected.digest
+            self.record.changed = True
+            self.send_state()
+        return done and stop >= until
 
     def _block(self, error: ScenarioError) -> None:
         """Pause before a command of the document that cannot take effect, as when the network grows too large."""
         replayed = self.playback.replaying
-        self._replay_key = None
         self.playback.fire(Trigger.BLOCK)
-        self.changed = True
+        self.record.changed = True
         if replayed:
-            self.broadcast.emit(self.clock())
-            self._resync()
+            self.main.broadcast.emit(self.clock())
+            self._arrive()
         else:
             self.emit(at_once=True)
-        self.broadcast.send(messages.ErrorMessage(ref=None, **error.as_dict()))
+        self.main.broadcast.send(messages.ErrorMessage(ref=None, **error.as_dict()))
 
-    def _advance(self, until: float) -> bool:
-        """Play a slice; True when the run is there. Compares the digest where one is expected on the way."""
-        expected = self.expected
-        if expected is not None and not expected.is_due(self.run, until, self.first_command):
-            expected = None
-        stop = until if expected is None else expected.t
-        if is_fast_forwarding(self.run):
-            stop = min(stop, until - LAST_S)
-        if self.playback.breakpoint is not None:
-            stop = min(stop, max(self.run.now, self.playback.breakpoint.next_look(self.run.now)))
-        before, start, cpu = self.run.events, time.perf_counter(), cpu_time()
-        done = self.run.advance(stop, self._slices.budget)
-        self._slices.learn(self.run.events - before, time.perf_counter() - start)
-        self.snapshots.played(cpu_time() - cpu)
-        if done and expected is not None and stop == expected.t:
-            expected.verified = self.run.digest == expected.digest
-            self.changed = True
-            self._send_state()
-        return done and stop >= until
+    def _arrive(self) -> None:
+        """A replay is over."""
+        arrived, self._arrived, self._replay_key = self._arrived, None, None
+        self.main.resync()
+        if arrived is not None:
+            arrived()
 
-    # --- what viewers see
+    # --- viewers
 
     def emit(self, at_once: bool = False) -> None:
         """A frame to everybody. `at_once`: something was done, so that everything else is sent, too."""
-        now = self.clock()
+        now, tracks = self.clock(), self.tracks
         if self.playback.state is State.PLAYING:
             self.playback.pace.mark(now, self.run.now)
-        self.broadcast.emit(now, at_once)
-        self.comparison.emit(now, at_once)
+        for track in tracks:
+            track.broadcast.emit(now, at_once)
         took = self.clock() - now
-        pause = REPLAY_FRAME_S if self.playback.replaying else self.settings.frame_s
+        pause = (
+            REPLAY_FRAME_S if any(track.broadcast.replaying for track in tracks) else self.settings.frame_s
+        )
         # On time with the last frame, so that the pace is even, but never right behind it.
         self._next_frame = max(self._next_frame + pause, now + max(0.6 * pause, FRAME_SHARE * took))
 
-    def _send_state(self) -> None:
-        """How the run stands, to everybody."""
-        self.broadcast.send(self.broadcast.run_state(), "run")
-        self.comparison.send_state()
+    def send_state(self) -> None:
+        """How the runs stand, to everybody."""
+        for track in self.tracks:
+            track.broadcast.send(track.broadcast.run_state(), "run")
 
-    def _resync(self) -> None:
-        """Everything to everybody, after a jump in time."""
-        self.broadcast.resync(self.clock(), history=not self.looks_back)
-        if self._arrived is not None:
-            self._arrived()
-            self._arrived = None
-
-    def join(self, viewer: Viewer) -> None:
+    def join(self, viewer: Viewer, track: Track) -> None:
         """Welcome a viewer, who has entered before; to be posted."""
-        self.broadcast.join(
+        if track not in self.tracks:
+            viewer.dismiss("the comparison has ended", messages.Close.UNKNOWN_SESSION)
+            return
+        count, is_main = len(self.viewers), track is self.main
+        track.broadcast.join(
             viewer,
-            session=self.id,
-            scenario=self.document,
-            note=self.note,
-            moment=self.moment,
-            set_back=self.set_back,
-            compared=self.comparison.infos(),
+            session=track.id,
+            scenario=track.document,
+            note=self.note if is_main else None,
+            moment=self.record.moment if is_main else None,
+            set_back=self.set_back if is_main else None,
+            compared=self.comparison.infos() if is_main else [],
         )
-        self.hall.join(viewer)
-        self._send_state()
+        if is_main:
+            self.hall.join(viewer)
+        if is_main or len(self.viewers) != count:
+            self.send_state()
+
+    def leave(self, viewer: Viewer, track: Track) -> None:
+        """A viewer is gone; to be posted."""
+        count = self.playback.viewers
+        self.playback.leave(self.clock(), track.id)
+        if viewer in track.broadcast.viewers:
+            track.broadcast.leave(viewer)
+        if track is self.main or self.playback.viewers != count:
+            self.send_state()
 
     def notice(self) -> None:
         """Somebody asks for the run, though not as a viewer: a replay that waits goes on for a while."""
         self.playback.left_at = self.clock()
 
-    def leave(self, viewer: Viewer) -> None:
-        """A viewer is gone; to be posted."""
-        self.playback.leave(self.clock())
-        if viewer in self.viewers:
-            self.broadcast.leave(viewer)
-            self._send_state()
+    # --- what the owner does with time: each raises ScenarioError when it is not possible, and then changes nothing
 
-    # --- what the owner asks for: each raises ScenarioError when it is not possible, and then changes nothing
-
-    def play(self) -> None:
-        """Let virtual time pass."""
-        self._change(Trigger.PLAY)
-
-    def play_until(self, until: messages.Until) -> None:
-        """Let virtual time pass until this happens."""
-        breakpoint = Breakpoint(self.run, until)
-        self.playback.fire(Trigger.PLAY)
-        self.playback.breakpoint = breakpoint
-        self.emit(at_once=True)
+    def play(self, until: messages.Until | None = None) -> None:
+        """Let virtual time pass, perhaps only until something happens."""
+        self._change(Trigger.PLAY, None if until is None else Breakpoint(self.run, until))
 
     def pause(self) -> None:
         """Hold virtual time."""
         self._change(Trigger.PAUSE)
 
-    def _change(self, trigger: Trigger) -> None:
+    def _change(self, trigger: Trigger, breakpoint: Breakpoint | None = None) -> None:
         before = self.playback.state
         self.playback.fire(trigger)
-        if self.playback.state is not before:
+        self.playback.breakpoint = breakpoint
+        if breakpoint is not None or self.playback.state is not before:
             self.emit(at_once=True)
 
     def set_speed(self, speed: float) -> None:
         """Virtual seconds a second, from now on."""
         self.playback.set_speed(speed)
-        self._send_state()
+        self.send_state()
 
     async def step(self, what: str, back: bool) -> None:
         """Play one engine event, or begin to play one round or second, and pause; or go back by as much."""
-        seconds = {"event": 0.0, "round": self.run.round_s, "second": 1.0}[what]
-        if back and what == "event":
-            await self._step_back()
-            return
-        if back:
-            await self.seek(max(0.0, self.run.now - seconds))
-            return
-        self.playback.fire(Trigger.STEP, goal=self.run.now + seconds)
-        if what == "event":
-            self.run.step_event()
-            self.playback.reached(self.run.now)
-        self.changed = True
-        if self.looks_back and self.run.now >= self.present.now:
-            self.look_up()
+        main, run = self.main, self.run
+        seconds = {"event": 0.0, "round": run.round_s, "second": 1.0}[what]
+        if back and what != "event":
+            await self.seek(max(0.0, run.now - seconds))
+        elif back:
+            t, events = run.now, run.simulation.sim.events_before
+            if events >= 0:
+                self.playback.look_back(t, main.present.now)
+                await main.seek_event(t, events)
+                self.playback.reached(t)
+                self._arrive()
         else:
-            self.emit(at_once=True)
-
-    def finish_moment(self) -> Run:
-        """The run, after what is left of this very moment: a single step stops within it, a replay does not."""
-        self.run.advance(self.run.now)
-        self.emit(at_once=True)
-        return self.run
-
-    def share(self) -> Run:
-        """The run for a link to this moment. Those who open it need no replay."""
-        run = self.finish_moment()
-        self._keep_moment(key_of(run.scenario, run.now))
-        return run
-
-    async def command(self, event: dict[str, Any]) -> int:
-        """Let a command take effect now; its index in the document. At a moment of the past, the run forks there."""
-        self.playback.check(Trigger.COMMAND)
-        if self.looks_back:
-            run = await self._fork_of_run()
-            then = run.scenario
-            index = run.command(event)  # first, for it may be refused
-            self._go_on(run, lambda: self.branches.fork(then, run.now))
-            await self._save()
-            return index
-        self._play()  # up to this moment
-        await asyncio.sleep(0)  # on a large network each of these takes a while
-        index = self.run.command(event)
-        self.changed |= bool(self.branches.undone)
-        self.branches.undone.clear()
-        await asyncio.sleep(0)
-        self.emit(at_once=True)
-        if self.branches.others:
-            self.broadcast.send_branches()
-        if self.saving is not None:
-            await self.saving.command(self, index)
-        return index
-
-    # --- the past
-
-    @property
-    def looks_back(self) -> bool:
-        """Whether a moment of the past is shown."""
-        return self.run is not self.present
+            self.playback.fire(Trigger.STEP, goal=run.now + seconds)
+            if what == "event":
+                run.step_event()
+                self.playback.reached(run.now)
+            self.record.changed = True
+            if main.looks_back and run.now >= main.present.now:
+                self.look_up()
+            else:
+                self.emit(at_once=True)
 
     async def seek(self, t: float | None) -> None:
         """Show another moment; None, or a time that is yet to come: the present."""
-        if t is None or t >= self.present.now:
+        if t is None or t >= self.main.present.now:
             self.look_up()
-            self._send_state()  # an answer, also if the present was shown already
-            return
-        self.playback.look_back(t, self.present.now)
-        nearest = self.snapshots.nearest(self.present.scenario, t)
-        since = 0.0 if nearest is None else nearest.t
-        if not self.looks_back or not since <= self.run.now <= t:
-            self.run = await self.load.build(lambda: self.snapshots.run_towards(self.present.scenario, t))
-            self.broadcast.show_run(self.run)
-        self._next_frame = self.clock() + SEEK_S
-
-    async def _step_back(self) -> None:
-        """Show the run before its latest engine event, which may be within a moment."""
-        t, events = self.run.now, self.run.simulation.sim.events_before
-        if events < 0:
-            return
-        self.playback.look_back(t, self.present.now)
-        self.run = await self.load.build(lambda: self.snapshots.run_before(self.present.scenario, t, events))
-        self.broadcast.show_run(self.run)
-        while self.run.events < events:
-            pause_at = min(events, self.run.events + EVENTS_AT_ONCE)
-            while self.run.events < pause_at:
-                self.run.step_event()
-            await asyncio.sleep(0)
-        self.playback.reached(t)
-        self._resync()
+            self.send_state()  # an answer, also if the present was shown already
+        else:
+            self.playback.look_back(t, self.main.present.now)
+            await self.main.seek(t)
+            self._next_frame = self.clock() + SEEK_S
 
     def look_up(self) -> None:
         """Show the present, which goes on as it did."""
-        if self.looks_back:
-            self.run = self.present
-            self.broadcast.show_run(self.run)
+        if self.main.looks_back:
+            self.main.look_up()
             self.playback.look_up(self.run.now)
-            self._resync()
-
-    # --- other branches: each of these returns from where on the document is another one
-
-    async def fork(self) -> int:
-        """Go on from the moment shown, without the commands that were given after it."""
-        self.playback.check(Trigger.SWITCH)
-        if not self.looks_back:
-            raise ScenarioError("fork", self.run.now, "a moment of the past", "the present is shown")
-        run = await self._fork_of_run()
-        common = self._go_on(run, lambda: self.branches.fork(run.scenario, run.now))
-        await self._save()
-        return common
-
-    async def _fork_of_run(self) -> Run:
-        """What is shown, as a run of the document as it was then."""
-        self.run.advance(self.run.now)  # the rest of this moment
-        scenario = self.run.scenario
-        events = scenario.events[: commands_given(self.run, self.first_command)]
-        then, saved = scenario.model_copy(update={"events": events}), self.run.kept()
-        return await self.load.build(lambda: Run(then, trace="none", saved=saved))
-
-    async def undo(self, done: Callable[[int], None]) -> None:
-        """Go back to the moment before the latest command, or to where the run was before a fork."""
-        branch = self.current_branch().without_latest()
-        await self._go_to(branch, lambda: self.branches.undo(branch), done)
-
-    async def redo(self, done: Callable[[int], None]) -> None:
-        """Go back to where the latest undo was asked for."""
-        await self._go_to(self.branches.redoable(), self.branches.redo, done)
-
-    async def switch(self, branch: int, done: Callable[[int], None]) -> None:
-        """Go on with a branch."""
-        to = self.branches.find(branch)
-        await self._go_to(to, lambda: self.branches.switch(to), done)
-
-    async def _go_to(self, branch: Branch, change: Callable[[], None], done: Callable[[int], None]) -> None:
-        """Go on with another branch from where it ended; `done` is told when the run is there. Raises ScenarioError."""
-        self.playback.check(Trigger.SWITCH)
-        run = await self.load.build(lambda: self.snapshots.run_towards(branch.scenario, branch.t))
-        self.look_up()
-        self.playback.fire(Trigger.SWITCH, goal=branch.t)
-        common = self._go_on(run, change)
-        self._send_state()
-        await self._save()
-        self._arrived = lambda: done(common)
-        self._next_frame = self.clock() + REPLAY_FRAME_S
-
-    def _go_on(self, run: Run, change: Callable[[], None]) -> int:
-        """Leave the current branch for the one that `change` makes current, which `run` plays."""
-        before = self.current_branch()
-        self.snapshots.add(self.present)
-        change()
-        common = before.common(self.branches.current)
-        run.scenario = self.comparison.note_in(run.scenario)
-        self.run = self.present = run
-        self.changed = True
-        self.broadcast.replace_run(run)
-        self.broadcast.send_document(common)
-        if not self.playback.replaying:
-            self.playback.look_up(run.now)
-            self._resync()
-        return common
-
-    def current_branch(self) -> Branch:
-        """The current branch, up to date."""
-        branch, run = self.branches.current, self.present
-        branch.scenario, branch.t = run.scenario, run.now
-        for latest in run.publications[-1:]:
-            branch.expected, branch.reached = (
-                len(latest.expected),
-                len(latest.expected & latest.delivered.keys()),
-            )
-        return branch
-
-    def rename(self, branch: int, name: str) -> None:
-        """Name a branch, the current one or another."""
-        self.branches.find(branch).name = name.strip()
-        self.changed = True
-        self.broadcast.send_branches()
-
-    def delete(self, branch: int) -> None:
-        """Forget a branch for good."""
-        self.branches.delete(self.branches.find(branch))
-        self.changed = True
-        self.broadcast.send_branches()
-
-    # --- on disk
-
-    def set_saved(self, saved: bool) -> None:
-        """Tell the viewers whether the session is on disk."""
-        if saved != self.broadcast.saved:
-            self.broadcast.saved = saved
-            self.post(self._send_state)
-
-    async def _save(self) -> None:
-        """Write everything, before it is confirmed."""
-        if self.saving is not None:
-            await self.saving.everything(self)
+            self._arrive()
 
 
 keep_constants(__name__, "Settings.frame_s", FRAME_S=0.05)

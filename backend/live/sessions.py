@@ -16,12 +16,12 @@ from backend.errors import Refusal
 from backend.live import limits
 from backend.live.actor import Stopped
 from backend.live.clock import Load
-from backend.live.compared_run import ComparedRun
 from backend.live.host import SessionHost, unknown
 from backend.live.messages import Close
 from backend.live.prepared import Prepared, key_of
 from backend.live.session import Session
 from backend.live.start import PLAIN_START, Start
+from backend.live.track import Track
 from backend.live.why import Answers
 from backend.settings import Settings
 from backend.store import Parked, Store, unpack
@@ -71,7 +71,7 @@ class Sessions(SessionHost[Session]):
             session = Session(
                 id, token, run, self.settings, start, self.load, prepared=self.prepared, replay_key=key
             )
-            await self.saving.everything(session)
+            await self.saving.everything(session.record)
             return self._admit(session)
 
     async def _begin(
@@ -115,7 +115,7 @@ class Sessions(SessionHost[Session]):
             raise unknown(id)
         return parked
 
-    async def on(self, id: str, action: Callable[[Session | ComparedRun], T]) -> T:
+    async def on(self, id: str, action: Callable[[Track], T]) -> T:
         """Visit a session and do something with its run, or a compared one, after a replay.
 
         Raises Refusal if that takes long.
@@ -124,9 +124,7 @@ class Sessions(SessionHost[Session]):
         session.post(session.notice)
         try:
             async with asyncio.timeout(REPLAY_WAIT_S):
-                return await session.call(
-                    lambda: action(session.comparison.find(id)), session.post_about_moment
-                )
+                return await session.ask(id, action)
         except TimeoutError:
             message = "the run is still being replayed"
             raise Refusal(503, "session", id, "the same in a few seconds", message, retry_s=2) from None
@@ -145,7 +143,7 @@ class Sessions(SessionHost[Session]):
                 del self.live[session.id]  # the next visit brings it back from its document
 
         self.live[session.id] = session
-        session.saving = self.saving
+        session.record.saving = self.saving
         session.start().add_done_callback(forget)
         return session
 
@@ -196,7 +194,7 @@ class Sessions(SessionHost[Session]):
 
     async def _park(self, id: str, live: Session) -> None:
         await live.stop("the session is put on disk; open it again to go on", Close.GOING_AWAY)
-        if not await self.saving.park(live, snapshot=True):
+        if not await self.saving.park(live.record, snapshot=True):
             live.notice()  # better in memory than lost; the next try is a while off
             self._admit(live)
 
@@ -204,12 +202,12 @@ class Sessions(SessionHost[Session]):
         await live.stop(reason, Close.ENDED)
 
     async def _save(self, now: float) -> None:
-        await self.saving.progress(list(self.live.values()))
+        await self.saving.progress([session.record for session in self.live.values()])
         if now - self._saved_at >= SAVE_S:
             self._saved_at = now
             for session in list(self.live.values()):
-                if session.changed:
-                    await self.saving.everything(session)
+                if session.record.changed:
+                    await self.saving.everything(session.record)
 
     async def _park_all(self) -> None:
         """Small networks first. After `stop_s` seconds only documents are written, to be replayed."""
@@ -219,7 +217,7 @@ class Sessions(SessionHost[Session]):
         message = "the server stops; the session is kept and comes back with it"
         await asyncio.gather(*(session.stop(message, Close.RESTARTING) for session in sessions))
         for session in sessions:
-            await self.saving.park(session, snapshot=time.monotonic() < end)
+            await self.saving.park(session.record, snapshot=time.monotonic() < end)
 
 
 keep_constants(__name__, "Settings.stop_s", STOP_S=4.0)

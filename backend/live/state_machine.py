@@ -15,6 +15,7 @@ Looking at the past is a state of its own beside these: `present` then says how 
 table holds for what is shown instead, which can be played and stepped, too, up to that time.
 """
 
+from collections import Counter
 from enum import Enum
 from typing import NamedTuple
 
@@ -147,7 +148,7 @@ class Playback:
         self.goal: float | None = None
         self.present: Present | None = None  # None: it is shown
         self.breakpoint: Breakpoint | None = None  # None from the next transition on
-        self.viewers = 0
+        self.sockets: Counter[str] = Counter()  # by track
         self.left_at = wall  # when the last viewer went, or somebody asked for the run
         self._rest(t, play)
         if goal is not None:
@@ -228,15 +229,20 @@ class Playback:
 
     # --- viewers
 
-    def enter(self) -> None:
-        """A viewer comes."""
-        self.viewers += 1
+    @property
+    def viewers(self) -> int:
+        """How many people watch: each has at most one socket on a track."""
+        return max(self.sockets.values(), default=0)
+
+    def enter(self, track: str = "") -> None:
+        """A viewer comes to a track."""
+        self.sockets[track] += 1
         if self.state is State.READY:
             self.fire(Trigger.WATCH)
 
-    def leave(self, wall: float) -> None:
-        """A viewer goes."""
-        self.viewers -= 1
+    def leave(self, wall: float, track: str = "") -> None:
+        """A viewer leaves a track."""
+        self.sockets -= Counter([track])
         self.left_at = wall
 
     def alone_s(self, wall: float) -> float:

@@ -6,10 +6,12 @@ import asyncio
 from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from weakref import ref
 
 from backend.live.clock import Load
+from backend.live.snapshots import Snapshots
+from backend.live.track import Track
 from engine.core.declare import Layer
 from engine.core.errors import ScenarioError
 from engine.run.deliveries import Publication
@@ -20,11 +22,6 @@ from engine.run.why.origin import entries, facts, origin
 from engine.run.why.plain import as_plain, origin_as_plain
 from engine.scenario.scenario import Scenario
 
-if TYPE_CHECKING:
-    from backend.live.compared_run import ComparedRun
-    from backend.live.session import Session
-    from backend.live.snapshots import Snapshots
-
 KEPT = 100
 SAID_S = 1.0
 """For so long the messages of a layer are listed."""
@@ -32,7 +29,7 @@ SAID_S = 1.0
 
 @dataclass(frozen=True)
 class Past:
-    """What can be replayed of a session."""
+    """What can be replayed of a track."""
 
     scenario: Scenario
     snapshots: Snapshots
@@ -56,30 +53,30 @@ class Question:
     now: float
 
     @classmethod
-    def about(cls, session: Session | ComparedRun, number: int) -> Question:
+    def about(cls, track: Track, number: int) -> Question:
         """To be asked in the session's turn. Raises ScenarioError."""
-        run = session.present
+        run = track.present
         if not 1 <= number <= len(run.publications):
             allowed = f"1 to {len(run.publications)}" if run.publications else "after something was published"
             raise ScenarioError("publication", number, allowed, "there is no such publication")
         found = run.publications[number - 1]
         copy = replace(found, delivered=dict(found.delivered), routed=set(found.routed), sends=[], hops={})
-        return cls(found, copy, Past(run.scenario, session.snapshots), run.now)
+        return cls(found, copy, Past(run.scenario, track.snapshots), run.now)
 
 
 def who_set(
-    session: Session | ComparedRun, node: str, shown: tuple[str, str] | int, channel: str, t: float | None
+    track: Track, node: str, shown: tuple[str, str] | int, channel: str, t: float | None
 ) -> Callable[[], dict[str, Any]]:
     """Finds since when a node shows a fact, given by layer and label, or an entry of its routing table, and why.
 
     To be asked in the session's turn; what it returns is for a worker thread. `t`: when the node showed that; None: at the
     moment that the session shows. Raises ScenarioError.
     """
-    run, past = session.run, Past(session.present.scenario, session.snapshots)
+    run, past = track.run, Past(track.present.scenario, track.snapshots)
     ids, names = tuple(run.network.ids), tuple(run.network.names)
     if node not in ids:
         raise ScenarioError("node", node, "the id of a node", "there is no such node")
-    at = run.now if t is None else min(t, session.present.now)
+    at = run.now if t is None else min(t, track.present.now)
     key: str | int
     if isinstance(shown, int):
         channels = run.simulation.topics.names
@@ -92,9 +89,9 @@ def who_set(
     return lambda: origin_as_plain(origin(past.start, read, ids.index(node), key, at), ids, names)
 
 
-def what_was_said(session: Session | ComparedRun, layer: str, t: float) -> Callable[[], dict[str, Any]]:
+def what_was_said(track: Track, layer: str, t: float) -> Callable[[], dict[str, Any]]:
     """Finds the messages of a layer in the second after time t. Like `who_set`, and with the same errors."""
-    run, past = session.present, Past(session.present.scenario, session.snapshots)
+    run, past = track.present, Past(track.present.scenario, track.snapshots)
     found, at = _layer(run, layer), max(0.0, min(t, run.now))
     until = min(at + SAID_S, run.now)
     return lambda: layer_messages(past.start, found, at, until)

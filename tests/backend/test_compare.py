@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from backend.live import compared_run, snapshots
-from backend.live.compared_run import ComparedRun
+from backend.live import snapshots
+from backend.live.follow import Follower
 from backend.live.snapshots import Snapshots
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
@@ -174,8 +174,7 @@ def test_a_long_way_is_played_by_the_compiled_engine(
     Run(
         load_scenario(scenario(protocol=FLOODING["protocol"])), engine="compiled"
     )  # its machine code is there now
-    for module in (snapshots, compared_run):
-        monkeypatch.setattr(module, "LONG_EVENTS", 100)
+    monkeypatch.setattr(snapshots, "LONG_EVENTS", 100)
     engines, compiled = [], Snapshots.compiled
 
     def watched(self: Snapshots, document: Scenario, since: float, t: float) -> Run | None:
@@ -194,10 +193,10 @@ def test_a_long_way_is_played_by_the_compiled_engine(
 
 
 def test_a_run_that_cannot_go_on_holds_up_nobody(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
-    def refuse(self: ComparedRun, run: Run, until: float) -> bool:
+    async def refuse(self: Follower, until: float) -> bool:
         raise ScenarioError("workload", 1, "less", "too much to do")
 
     with two(server) as runs:
-        monkeypatch.setattr(ComparedRun, "_advance", refuse)
+        monkeypatch.setattr(Follower, "_advance", refuse)
         play_to(runs.owner, 5.0)
         assert runs.owner.all("compared")[-1]["runs"][0]["problem"] == "too much to do"

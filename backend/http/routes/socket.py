@@ -15,9 +15,9 @@ from backend.http.policy import Cost, Router, Where
 from backend.http.rate_limits import Bucket
 from backend.http.services import Server
 from backend.live import control, messages
-from backend.live.compared_run import ComparedRun
 from backend.live.messages import Close, ErrorMessage, Hello
 from backend.live.session import Session
+from backend.live.track import Track
 from backend.live.viewer import Viewer, close_reason
 from backend.settings import Settings
 from engine.core.errors import ScenarioError, shown
@@ -45,7 +45,7 @@ async def socket(server: Server, websocket: WebSocket, id: str) -> None:
         hello = await _hello(websocket, server.settings)
         try:
             session = await server.sessions.visit(id[:100])
-            run = await session.call(lambda: session.comparison.find(id))
+            track = await session.call(lambda: session.track(id))
         except Refusal as refusal:
             code = Close.UNKNOWN_SESSION if refusal.status == 404 else Close.FULL
             raise Closing(str(refusal), code) from None
@@ -56,11 +56,11 @@ async def socket(server: Server, websocket: WebSocket, id: str) -> None:
         ):
             message = "this token does not belong to the session; without a token you may watch"
             raise Closing(message, Close.TOKEN)
-        if session.playback.viewers >= server.settings.max_viewers:
+        if session.playback.sockets[id] >= server.settings.max_viewers:  # a person has one on each track
             message = f"at most {server.settings.max_viewers} viewers can watch one session"
             raise Closing(message, Close.FULL)
         viewer = Viewer(websocket, "watcher" if hello.token is None else "owner", server.settings.stuck_s)
-        await _serve(websocket, viewer, run, server.settings)
+        await _serve(websocket, viewer, session, track)
     except Closing as closing:
         with contextlib.suppress(RuntimeError, WebSocketDisconnect):
             bye = messages.Bye(message=closing.message, code=closing.code)
@@ -112,24 +112,22 @@ async def _text(websocket: WebSocket, settings: Settings) -> str:
     return str(text)
 
 
-async def _serve(
-    websocket: WebSocket, viewer: Viewer, run: Session | ComparedRun, settings: Settings
-) -> None:
+async def _serve(websocket: WebSocket, viewer: Viewer, session: Session, track: Track) -> None:
     """Serve one viewer until it goes, is dismissed, or the session ends."""
-    viewer.drained = lambda: run.post(lambda: run.broadcast.catch_up(viewer))
-    run.playback.enter()
-    run.post(lambda: run.join(viewer))
+    viewer.drained = lambda: session.post(lambda: track.broadcast.catch_up(viewer))
+    session.playback.enter(track.id)
+    session.post(lambda: session.join(viewer, track))
     pump = asyncio.create_task(viewer.pump())
-    listen = asyncio.create_task(_listen(websocket, viewer, run, settings))
+    listen = asyncio.create_task(_listen(websocket, viewer, session, track))
     try:
-        await asyncio.wait({pump, listen, run.task}, return_when=asyncio.FIRST_COMPLETED)
+        await asyncio.wait({pump, listen, session.task}, return_when=asyncio.FIRST_COMPLETED)
         error = listen.exception() if listen.done() else None
         if isinstance(error, Closing):
             viewer.dismiss(error.message, error.code)
             await pump
         elif error is not None and not isinstance(error, WebSocketDisconnect | RuntimeError):
             raise error
-        elif run.task.done() and not pump.done():
+        elif session.task.done() and not pump.done():
             viewer.dismiss("the session was put on disk; open it again to go on", Close.GOING_AWAY)
             await pump
     finally:
@@ -137,13 +135,12 @@ async def _serve(
             task.cancel()
         await asyncio.gather(pump, listen, return_exceptions=True)
         viewer.gone = True
-        run.post(lambda: run.leave(viewer))
+        session.post(lambda: session.leave(viewer, track))
 
 
-async def _listen(
-    websocket: WebSocket, viewer: Viewer, run: Session | ComparedRun, settings: Settings
-) -> None:
+async def _listen(websocket: WebSocket, viewer: Viewer, session: Session, track: Track) -> None:
     """Hand the viewer's messages to the session until it goes. Raises Closing for what cannot be tolerated."""
+    settings = session.settings
     bucket = Bucket(settings.command_rate, settings.command_burst)
     refused = 0
     while True:
@@ -162,7 +159,7 @@ async def _listen(
             continue
         refused = 0
         if not isinstance(message, messages.Ping):
-            control.post(run, viewer, message)
+            control.post(session, track, viewer, message)
 
 
 def _parse(text: str) -> messages.ClientMessage | ErrorMessage:

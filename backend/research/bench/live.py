@@ -74,7 +74,7 @@ class Visit:
         session.start()
         pump, node = asyncio.create_task(self.viewer.pump()), ids[len(ids) // 3]
         session.playback.enter()
-        await self._time("first picture", session.call(lambda: session.join(self.viewer)))
+        await self._time("first picture", session.call(lambda: session.join(self.viewer, session.main)))
         await self._watch("at 1×, from power-on", 1.0)
         await self._watch("at full speed", 100.0, 4 * WATCH_S)
         await self._time("select a node", self._ask(messages.Select(type="select", node=node, channel=None)))
@@ -87,10 +87,10 @@ class Visit:
         await self._time("look back", self._ask(messages.Seek(type="seek", t=0.7 * session.run.now)))
         await self._time("undo", self._ask(messages.Undo(type="undo", ref=0)))
         self.rows.append(("peak memory so far", f"{peak_mb():,.0f} MB"))
-        answers, run = Answers(session.load), session.present
-        await self._time("*Why?*", answers.to(Question.about(session, len(run.publications) - 1)))
+        answers, run = Answers(session.load), session.main.present
+        await self._time("*Why?*", answers.to(Question.about(session.main, len(run.publications) - 1)))
         await self._time(
-            "*Who set this?*", answers.find(who_set(session, node, ("tree", "Parent"), "", None))
+            "*Who set this?*", answers.find(who_set(session.main, node, ("tree", "Parent"), "", None))
         )
         self.rows.append(("peak memory", f"{peak_mb():,.0f} MB"))
         pump.cancel()
@@ -103,9 +103,8 @@ class Visit:
     async def _ask(self, message: Any) -> None:
         """Until the session has done it, with any replay."""
         session = self.session
-        session.latest_seek = message if isinstance(message, messages.Seek) else None
-        session.post(lambda: control.handle(session, self.viewer, message))
-        await session.call(lambda: None, session.post_about_moment)
+        control.post(session, session.main, self.viewer, message)
+        await session.ask(session.id, lambda track: None)
 
     async def _time(self, what: str, work: Awaitable[object]) -> None:
         show_progress(what)
@@ -115,7 +114,7 @@ class Visit:
 
     async def _watch(self, what: str, speed: float, seconds: float = WATCH_S) -> None:
         show_progress(what)
-        session, frames = self.session, self.session.broadcast.frames
+        session, frames = self.session, self.session.main.broadcast.frames
         await session.call(lambda: session.set_speed(speed))
         await session.call(session.play)
         begin, cpu, t, number = session.clock(), time.process_time(), session.run.now, frames.number

@@ -150,12 +150,12 @@ async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[st
     viewer = Viewer(Sink(), "owner", 20.0)
     pump = asyncio.create_task(viewer.pump())
     session.playback.enter()
-    session.post(lambda: session.join(viewer))
+    session.post(lambda: session.join(viewer, session.main))
     await asyncio.sleep(2 * PLAY_S)
 
     async def ask(label: str, message: Any) -> None:
         timer.label = label
-        session.post(lambda: control.handle(session, viewer, message))
+        control.post(session, session.main, viewer, message)
         await session.call(lambda: None)
         await asyncio.sleep(PLAY_S)
 

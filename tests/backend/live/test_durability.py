@@ -16,7 +16,7 @@ import httpx2
 import pytest
 
 from backend.live.saving import Saving
-from backend.store import Store
+from backend.store import Progress, Store
 from tests.backend.decode import Frame
 from tests.backend.support import Viewer, kind, scenario
 
@@ -138,12 +138,7 @@ def test_a_full_disk_is_said_and_stops_nothing(start: Callable[..., Process], tm
 def test_a_session_that_is_still_to_be_written_is_no_sign_of_a_full_disk(tmp_path: Path) -> None:
     told: list[bool] = []
     session: Any = SimpleNamespace(
-        id="s",
-        changed=True,
-        saved_progress=None,
-        playback=SimpleNamespace(present=None, replaying=False, playing=True),
-        present=SimpleNamespace(now=1.0),
-        set_saved=told.append,
+        changed=True, saved_progress=None, progress=lambda: Progress("s", 1.0, True), set_saved=told.append
     )
     saving = Saving(Store(tmp_path))
     asyncio.run(saving.progress([session]))

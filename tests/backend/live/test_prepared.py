@@ -7,6 +7,7 @@ import pytest
 
 from backend.live.history import Curves
 from backend.live.prepared import LEASE_S, Prepared, PreparedRun, key_of
+from backend.live.track import Track
 from engine import ENGINE_VERSION
 from engine.run.run import Run
 from engine.scenario import share_link
@@ -121,28 +122,27 @@ def test_shared_runs_have_bounded_room_and_leave_examples_alone(tmp_path: Path) 
     assert prepared.example("first", 1.0, again)[0].now == 1.0
 
 
-def test_a_compared_run_is_replayed_once(tmp_path: Path) -> None:
-    prepared = Prepared(tmp_path, 1_000_000)
-    played = []
+def test_a_compared_run_is_replayed_once(own_server, monkeypatch):
+    server, replayed, advance = own_server(), set(), Track.advance
 
-    def at_20(seed: int) -> Run:
-        document = load_scenario(scenario(events=TALK, seed=seed))
+    def watched(self, until, goal):
+        if self.run.now < until:
+            replayed.add(self.id)
+        return advance(self, until, goal)
 
-        def play() -> Run:
-            run = Run(document, trace="none")
-            run.advance(20.0)
-            played.append(seed)
-            return run
+    def at_20(seed):
+        document = scenario(events=TALK, seed=seed, compare=[{"protocol": {"name": "shen"}}])
+        id = server.create({"scenario": document, "from_s": 20, "play": False})["id"] + ".1"
+        digest = server.http.get(f"/api/sessions/{id}/report").json()["digest"]
+        with server.viewer({"ws": f"/ws/{id}"}, owner=False) as viewer:
+            return id in replayed, digest, viewer.all("welcome")[0]["history"]
 
-        run = prepared.compared(document, 20.0, play)
-        assert run.scenario is document
-        return run
-
+    monkeypatch.setattr(Track, "advance", watched)
     first, second, other = at_20(1), at_20(1), at_20(2)
-    assert played == [1, 2]
-    assert first is not second
-    assert (first.digest, first.samples) == (second.digest, second.samples)
-    assert other.digest != first.digest
+    assert [first[0], second[0], other[0]] == [True, False, True]
+    assert first[1:] == second[1:]
+    assert first[2]["t"][-1] == 20.0
+    assert other[1] != first[1]
 
 
 def test_equal_documents_at_the_same_time_have_one_key() -> None:

@@ -254,9 +254,9 @@ def test_whatever_viewers_send_the_session_goes_on(asked: list[Any], goal: float
         pump = asyncio.create_task(viewer.pump())
         session.start()
         session.playback.enter()
-        await session.call(lambda: session.join(viewer))
+        await session.call(lambda: session.join(viewer, session.main))
         for message in asked:
-            session.post(lambda message=message: handle(session, viewer, message))  # type: ignore[misc]
+            session.post(lambda message=message: handle(session, session.main, viewer, message))  # type: ignore[misc]
             t, state = await session.call(lambda: (session.run.now, session.playback.state))
             assert sound(session.playback)
             assert state in REPLAYS or t <= 20.0

@@ -1,0 +1,129 @@
+"""What the owner does to a session's document: commands, other branches, and the runs to compare.
+
+Only the main track takes these; the others follow. Each raises ScenarioError when it is not possible, and then changes
+nothing. A change is on disk before it is confirmed.
+"""
+
+import asyncio
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from backend.live.branches import Branch
+from backend.live.messages import Close
+from backend.live.session import Session
+from backend.live.snapshots import commands_given
+from backend.live.state_machine import Trigger
+from engine.core.errors import ScenarioError
+from engine.run.run import Run
+from engine.scenario.scenario import Variant
+
+
+async def command(session: Session, event: dict[str, Any]) -> int:
+    """Let a command take effect now; its index in the document. At a moment of the past, the run forks there."""
+    main = session.main
+    session.playback.check(Trigger.COMMAND)
+    if main.looks_back:
+        run = await _fork_of_run(session)
+        then = run.scenario
+        index = run.command(event)  # first, for it may be refused
+        await _go_on(session, run, lambda: main.branches.fork(then, run.now))
+        return index
+    session.play_slice()  # up to this moment
+    await asyncio.sleep(0)  # on a large network each of these takes a while
+    index = main.run.command(event)
+    session.record.changed |= bool(main.branches.undone)
+    main.branches.undone.clear()
+    await asyncio.sleep(0)
+    session.emit(at_once=True)
+    if main.branches.others:
+        main.broadcast.send_branches()
+    await session.record.save(command=index)
+    return index
+
+
+async def compare(session: Session, variants: Sequence[Variant]) -> None:
+    """Play these runs beside the main track, and no others."""
+    ended = await session.comparison.choose(variants)
+    await session.record.save()
+    session.comparison.announce()
+    for track in ended:
+        track.broadcast.dismiss("the comparison has ended", Close.UNKNOWN_SESSION)
+
+
+async def fork(session: Session) -> int:
+    """Go on from the moment shown, without the commands given after it; from where on the document differs."""
+    session.playback.check(Trigger.SWITCH)
+    if not session.main.looks_back:
+        raise ScenarioError("fork", session.run.now, "a moment of the past", "the present is shown")
+    run = await _fork_of_run(session)
+    return await _go_on(session, run, lambda: session.main.branches.fork(run.scenario, run.now))
+
+
+async def _fork_of_run(session: Session) -> Run:
+    """What is shown, as a run of the document as it was then."""
+    run = session.run
+    run.advance(run.now)  # the rest of this moment
+    events = run.scenario.events[: commands_given(run, session.main.shared.first_command)]
+    then, saved = run.scenario.model_copy(update={"events": events}), run.kept()
+    return await session.load.build(lambda: Run(then, trace="none", saved=saved))
+
+
+async def undo(session: Session, done: Callable[[int], None]) -> None:
+    """Go back to the moment before the latest command, or to where the run was before a fork."""
+    branch = session.main.current_branch().without_latest()
+    await _go_to(session, branch, lambda: session.main.branches.undo(branch), done)
+
+
+async def redo(session: Session, done: Callable[[int], None]) -> None:
+    """Go back to where the latest undo was asked for."""
+    await _go_to(session, session.main.branches.redoable(), session.main.branches.redo, done)
+
+
+async def switch(session: Session, id: int, done: Callable[[int], None]) -> None:
+    """Go on with a branch."""
+    branch = session.main.branches.find(id)
+    await _go_to(session, branch, lambda: session.main.branches.switch(branch), done)
+
+
+async def _go_to(
+    session: Session, branch: Branch, change: Callable[[], None], done: Callable[[int], None]
+) -> None:
+    """Go on with another branch from where it ended. Once there, `done` is told from where on the document differs."""
+    session.playback.check(Trigger.SWITCH)
+    run = await session.load.build(lambda: session.snapshots.run_towards(branch.scenario, branch.t))
+    session.look_up()
+    session.playback.fire(Trigger.SWITCH, goal=branch.t)
+    common = await _go_on(session, run, change)
+    session.on_arrival(lambda: done(common))
+
+
+async def _go_on(session: Session, run: Run, change: Callable[[], None]) -> int:
+    """Leave the current branch for the one that `change` makes current, which `run` plays."""
+    main = session.main
+    before = main.current_branch()
+    main.snapshots.add(main.present)
+    change()
+    common = before.common(main.branches.current)
+    run.scenario = session.comparison.note_in(run.scenario)
+    main.replace(run, common)
+    if session.playback.replaying:
+        session.send_state()
+    else:
+        session.playback.look_up(run.now)
+        main.resync()
+    await session.record.save()
+    return common
+
+
+def rename(session: Session, id: int, name: str) -> None:
+    """Name a branch, the current one or another."""
+    session.main.branches.find(id).name = name.strip()
+    session.record.changed = True
+    session.main.broadcast.send_branches()
+
+
+def delete(session: Session, id: int) -> None:
+    """Forget a branch for good."""
+    session.main.branches.delete(session.main.branches.find(id))
+    session.record.changed = True
+    session.main.broadcast.send_branches()

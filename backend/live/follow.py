@@ -1,0 +1,217 @@
+"""The tracks that are compared with a session's main track: the same document under another protocol or radio.
+
+Theory of operation. Such a track has neither a clock nor commands of its own. In each turn of the session's task it follows
+the main track: it takes the commands that were given there, and plays up to the same time. When the main track has jumped,
+in time or to another branch, it replays to the same moment in the same way. The main track waits meanwhile, so that all are
+at the same time whenever somebody looks.
+"""
+
+from collections.abc import Callable, Sequence
+from itertools import count
+
+from backend.live import limits, messages
+from backend.live.adapted_document import AdaptedDocument
+from backend.live.branches import common_events
+from backend.live.prepared import key_of
+from backend.live.snapshots import LAST_S
+from backend.live.start import Start
+from backend.live.state_machine import State
+from backend.live.track import Track
+from engine.core.errors import ScenarioError
+from engine.scenario.scenario import Scenario, Variant
+
+
+class Follower:
+    """Keeps `track` at the moment of `main`."""
+
+    def __init__(self, main: Track, track: Track, document: AdaptedDocument) -> None:
+        self.main, self.track, self.document = main, track, document
+        self.problem = ""  # why it cannot go on
+        self._source = main.present.scenario  # the main track's document, as far as it was taken over
+        self._jumps = None if main.present.now else main.broadcast.jumps  # of the main track, followed so far
+        self._refused = False  # its run has refused a command, which the document leaves out by now
+        self._busy = self._seeks = self._new_history = self._keeps = False
+
+    def is_behind(self) -> bool:
+        """Whether the main track has to wait for this one."""
+        main = self.main
+        return not (main.broadcast.replaying or self.problem) and (
+            self._busy
+            or self._jumps != main.broadcast.jumps
+            or self._source is not main.present.scenario
+            or self.track.run.now != main.run.now
+        )
+
+    async def follow(self) -> None:
+        """Play a slice towards the main track's moment."""
+        try:
+            self._busy = not await self._play()
+        except ScenarioError as error:
+            self._busy = self._refused = self.document.without_cause(self._source, error)
+            self.problem = "" if self._refused else error.problem or str(error)
+        if self._busy:
+            return
+        track = self.track
+        if track.broadcast.goal is not None:
+            track.broadcast.take_in()
+            track.broadcast.goal = None
+            track.resync(history=self._new_history)
+            if self._keeps and not self.problem:
+                track.keep(key_of(track.run.scenario, track.run.now))
+            self._new_history = self._keeps = False
+        elif track.shared.playback.state is not State.PLAYING:
+            track.broadcast.emit(track.shared.clock(), at_once=True)
+
+    async def _play(self) -> bool:
+        """True when the track is there."""
+        main, track = self.main, self.track
+        if self._refused or self._jumps != main.broadcast.jumps:
+            await self._jump()
+        if track.looks_back:
+            self._source = main.present.scenario  # only the runs to compare can have changed
+        elif not await self._play_present():
+            return False
+        if self._seeks:
+            self._seeks = False
+            await track.seek(main.run.now)
+        return not track.looks_back or await self._advance(main.run.now)
+
+    async def _jump(self) -> None:
+        """Begin a replay, with a present from which the main track's can be reached."""
+        main, track, build = self.main, self.track, self.track.shared.load.build
+        source, goal, now = main.present.scenario, main.present.now, track.present.now
+        self._jumps, self._seeks, track.broadcast.goal = main.broadcast.jumps, main.looks_back, main.run.now
+        common = common_events(self._source.events, source.events)
+        parting = [events[common].t for events in (self._source.events, source.events) if events[common:]]
+        self._source = source
+        if parting or goal < now or self._refused:
+            since = min([now, goal, *parting])
+            run = await build(
+                lambda: self.document.playable(source, lambda own: track.snapshots.run_towards(own, since))
+            )
+            track.replace(run, 0 if self._refused else common)
+            self._refused, self._new_history = False, True
+        if not main.looks_back or track.present.now < goal:
+            track.look_up()
+        if track.present.now < goal:
+            self._new_history = True
+            first = now == 0.0 and goal >= LAST_S  # as in every session that opens the same link
+            if not (first and await track.resume(await build(lambda: key_of(track.present.scenario, goal)))):
+                self._keeps = first
+                await track.fast_forward(goal)
+
+    async def _play_present(self) -> bool:
+        """Take the main track's next command, or play to where it has got; True when nothing is left."""
+        present, run = self.main.present, self.track.present
+        given = len(self._source.events)
+        if given == len(present.scenario.events):
+            self._source = present.scenario
+            return await self._advance(present.now)
+        event = present.scenario.events[given]
+        if await self._advance(event.t):
+            try:
+                run.take(self.document.command(event))
+            except ScenarioError as error:
+                run.take(self.document.leave_out(event, error))
+            self._source = self._source.with_event(event)
+            self.track.broadcast.emit(self.track.shared.clock(), at_once=True)
+        return False
+
+    async def _advance(self, until: float) -> bool:
+        await self.track.end_fast_forward(until)
+        return self.track.advance(until, until)
+
+
+class Comparison:
+    """The followers of a main track, at first none. Only the session's task calls the methods."""
+
+    def __init__(self, main: Track) -> None:
+        self.main = main
+        self.followers: list[Follower] = []
+        self._numbers = count(1)
+        self._waiting: list[Callable[[], object]] = []
+
+    def infos(self) -> list[messages.ComparedInfo]:
+        """What viewers of the main track are told."""
+        return [
+            messages.ComparedInfo(
+                id=follower.track.id,
+                variant=follower.document.variant.model_dump(mode="json", exclude_none=True),
+                problem=follower.problem,
+            )
+            for follower in self.followers
+        ]
+
+    def announce(self) -> None:
+        """Tell them again."""
+        self.main.broadcast.send(messages.Compared(runs=self.infos()), "compared")
+
+    # --- which tracks
+
+    async def open(self) -> list[str]:
+        """Begin with those of the main track's document; in words, which of them cannot be played."""
+        problems = []
+        for variant in () if self.followers else self.main.present.scenario.compare:
+            try:
+                self.followers.append(await self._made(variant))
+            except ScenarioError as error:
+                problems.append(f"One of the runs to compare cannot be played: {error}.")
+        self._write()
+        return problems
+
+    async def choose(self, variants: Sequence[Variant]) -> list[Track]:
+        """Compare these from now on; the tracks that have ended. Raises ScenarioError, and then changes nothing."""
+        before, followers = list(self.followers), list[Follower]()
+        for variant in variants:
+            same = next((follower for follower in before if follower.document.variant == variant), None)
+            if same is not None:
+                before.remove(same)
+            followers.append(same or await self._made(variant))
+        self.followers = followers
+        self._write()
+        return [follower.track for follower in before]
+
+    async def _made(self, variant: Variant) -> Follower:
+        """A new follower, at its start. Raises ScenarioError."""
+        main, shared, source = self.main, self.main.shared, self.main.present.scenario
+        document = AdaptedDocument(source, variant)
+        run = await shared.load.build(
+            lambda: document.playable(source, lambda own: limits.build(own, shared.settings))
+        )
+        document.settle(run)
+        track = Track(f"{main.id}.{next(self._numbers)}", run, shared, Start(), main.broadcast)
+        return Follower(main, track, document)
+
+    def note_in(self, scenario: Scenario) -> Scenario:
+        """The document with the runs that are compared now."""
+        variants = tuple(follower.document.variant for follower in self.followers)
+        return scenario if scenario.compare == variants else scenario.model_copy(update={"compare": variants})
+
+    def _write(self) -> None:
+        for run in {self.main.run, self.main.present}:
+            run.scenario = self.note_in(run.scenario)
+
+    # --- following
+
+    def is_behind(self) -> bool:
+        """Whether the main track has to wait."""
+        return any(follower.is_behind() for follower in self.followers)
+
+    def when_there(self, action: Callable[[], object]) -> None:
+        """Do this as soon as all tracks show the same moment."""
+        if self.is_behind():
+            self._waiting.append(action)
+        else:
+            action()
+
+    async def follow(self) -> bool:
+        """Let each play a slice; True if there is more to do at once."""
+        for follower in self.followers:
+            if follower.is_behind():
+                await follower.follow()
+                if follower.problem:
+                    self.announce()
+        behind = self.is_behind()
+        while self._waiting and not (behind or self.main.broadcast.replaying):
+            self._waiting.pop(0)()
+        return behind

@@ -1,0 +1,185 @@
+"""One run of a session with all that belongs to it: its past, its branches and its viewers.
+
+`present` is the run that goes on. To look at the past, a track replays its document from the nearest snapshot and shows
+that as `run`; otherwise `run` is the present. A track never decides where to play. The session does that for its main
+track, and `backend.live.follow` for the others. Only the session's task calls the methods.
+"""
+
+import asyncio
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from backend.live import stored_branches
+from backend.live.branches import Branch, Branches
+from backend.live.broadcast import Broadcast
+from backend.live.clock import Load, Slices, cpu_time
+from backend.live.prepared import Prepared, PreparedRun, key_of
+from backend.live.snapshots import LAST_S, Snapshots, is_fast_forwarding
+from backend.live.start import Start
+from backend.live.state_machine import Playback
+from backend.settings import Settings
+from engine.run.run import Run
+from engine.scenario.scenario import as_document
+
+EVENTS_AT_ONCE = 1_000
+"""Single steps until other sessions have their turn."""
+START_S = 1.0
+"""A run that begins later than at 0 counts as so much playing: its first snapshot is taken soon."""
+
+
+@dataclass(frozen=True)
+class Shared:
+    """What the tracks of a session have in common. The owner gave all commands from `first_command` on."""
+
+    playback: Playback
+    clock: Callable[[], float]
+    settings: Settings
+    load: Load
+    prepared: Prepared
+    first_command: int
+
+
+class Track:
+    """A run as viewers and requests see it. `main`: the broadcast of the main track, unless this is it."""
+
+    def __init__(
+        self, id: str, run: Run, shared: Shared, start: Start, main: Broadcast | None = None
+    ) -> None:
+        self.id, self.shared = id, shared
+        settings, first = shared.settings, shared.first_command
+        self.branches = Branches(Branch(run.scenario, run.now, first, curves=start.curves))
+        stored_branches.restore(self.branches, start.branches)
+        self.broadcast = Broadcast(run, shared.playback, self.branches, first, start.expected_digest, main)
+        self.snapshots = Snapshots(int(settings.snapshots_mb * 1e6), first, run, settings.undo_nodes)
+        if run.now > 0.0:
+            self.snapshots.played(START_S)
+        self.slices = Slices(settings.slice_s, shared.load)
+        self._document = (run.scenario, as_document(run.scenario))
+
+    @property
+    def present(self) -> Run:
+        return self.broadcast.present
+
+    @property
+    def run(self) -> Run:
+        """The run that is shown."""
+        return self.broadcast.run
+
+    @property
+    def looks_back(self) -> bool:
+        """Whether a moment of the past is shown."""
+        return self.broadcast.looks_back
+
+    @property
+    def document(self) -> dict[str, Any]:
+        """The document so far; a big one takes a while to write out, so that is done once."""
+        if self._document[0] is not self.present.scenario:
+            self._document = (self.present.scenario, as_document(self.present.scenario))
+        return self._document[1]
+
+    def current_branch(self) -> Branch:
+        """The current branch, up to date."""
+        branch, run = self.branches.current, self.present
+        branch.scenario, branch.t = run.scenario, run.now
+        for latest in run.publications[-1:]:
+            branch.expected = len(latest.expected)
+            branch.reached = len(latest.expected & latest.delivered.keys())
+        return branch
+
+    # --- playing
+
+    def advance(self, until: float, goal: float) -> bool:
+        """Play a slice to `until` on the way to `goal`; True when the run is there. Raises ScenarioError."""
+        run = self.run
+        stop = min(until, goal - LAST_S) if is_fast_forwarding(run) else until
+        before, start, cpu = run.events, time.perf_counter(), cpu_time()
+        done = run.advance(stop, self.slices.budget)
+        self.slices.learn(run.events - before, time.perf_counter() - start)
+        self.snapshots.played(cpu_time() - cpu)
+        return done and stop == until
+
+    async def fast_forward(self, goal: float) -> None:
+        """Let the compiled engine play the present towards `goal`, if that is a long way."""
+        run = self.present
+        if run.engine == "interpreted":
+            fast = await self.shared.load.build(lambda: self.snapshots.compiled(run.scenario, run.now, goal))
+            if fast is not None:
+                self.broadcast.replace_run(fast)
+
+    async def end_fast_forward(self, goal: float | None) -> None:
+        """Let the interpreted engine take over if `goal` is near, or if there is none."""
+        if is_fast_forwarding(self.run) and (goal is None or self.run.now >= goal - LAST_S):
+            await self.shared.load.build(self.run.leave_compiled)
+            self.slices.restart()
+            self.broadcast.trace()
+
+    def take_snapshot(self) -> None:
+        """Take a snapshot if one is due, but first show a moment of the past that was asked for."""
+        if not (self.looks_back and self.broadcast.replaying):
+            self.snapshots.take(self.run)
+
+    # --- jumps in time: `resync` follows each, once the run is at the moment to be seen
+
+    async def seek(self, t: float) -> None:
+        """Show a run that is at time t of the past, or shortly before."""
+        scenario = self.present.scenario
+        nearest = self.snapshots.nearest(scenario, t)
+        since = 0.0 if nearest is None else nearest.t
+        if not self.looks_back or not since <= self.run.now <= t:
+            run = await self.shared.load.build(lambda: self.snapshots.run_towards(scenario, t))
+            self.broadcast.show_run(run)
+
+    async def seek_event(self, t: float, events: int) -> None:
+        """Show the run after so many engine events, which it has played by time t."""
+        scenario = self.present.scenario
+        run = await self.shared.load.build(lambda: self.snapshots.run_before(scenario, t, events))
+        self.broadcast.show_run(run)
+        while run.events < events:
+            pause_at = min(events, run.events + EVENTS_AT_ONCE)
+            while run.events < pause_at:
+                run.step_event()
+            await asyncio.sleep(0)
+
+    def look_up(self) -> None:
+        """Show the present."""
+        if self.looks_back:
+            self.broadcast.show_run(self.present)
+
+    def replace(self, run: Run, common: int) -> None:
+        """Go on with the run of another document, which begins with `common` events of the one before."""
+        self.broadcast.replace_run(run)
+        self.broadcast.send_document(common)
+
+    def resync(self, *, history: bool = False) -> None:
+        """Everything to everybody. `history`: the present has another one, though the past is shown."""
+        self.broadcast.resync(self.shared.clock(), history=history or not self.looks_back)
+
+    # --- moments that several sessions begin at
+
+    async def resume(self, key: str) -> bool:
+        """Go on from the moment of this key, if another session has left it."""
+        found, scenario = self.shared.prepared.shared(key), self.present.scenario
+        if found is not None:
+            run, self.branches.current.curves = await self.shared.load.build(lambda: found.resume(scenario))
+            self.broadcast.replace_run(run)
+        return found is not None
+
+    def keep(self, key: str) -> None:
+        """Leave the moment shown to other sessions."""
+        if self.shared.prepared.most_bytes and (snapshot := self.snapshots.add(self.run)) is not None:
+            curves = self.branches.current.curves.until(self.run.now)
+            self.shared.prepared.keep(key, PreparedRun(snapshot.data, curves))
+
+    def finish_moment(self) -> Run:
+        """The run, after what is left of this very moment: a single step stops within it, a replay does not."""
+        self.run.advance(self.run.now)
+        self.broadcast.emit(self.shared.clock(), at_once=True)
+        return self.run
+
+    def share(self) -> Run:
+        """The run for a link to this moment. Those who open it need no replay."""
+        run = self.finish_moment()
+        self.keep(key_of(run.scenario, run.now))
+        return run
