@@ -118,7 +118,7 @@
   </div>
   <div class="pictures" data-pane={shown}>
     {#if compares}
-      {#await import('../compare/Maps.svelte') then { default: Maps }}<Maps bind:this={network} />{/await}
+      {#await import('./Pictures.svelte') then { default: Maps }}<Maps bind:this={network} />{/await}
     {:else}
       <NetworkPane bind:this={network} hidden={shown === 'overlay'} />
     {/if}

@@ -1,12 +1,12 @@
 <!-- The maps of all compared runs, side by side; on an upright screen one above the other. What is done to one is done to all. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import NetworkPane from '../stage/NetworkPane.svelte'
+  import NetworkPane from './NetworkPane.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { comparison } from './comparison.svelte'
-  import RunHead from './RunHead.svelte'
+  import { comparison } from '../compare/comparison.svelte'
+  import RunHead from '../compare/RunHead.svelte'
 
   const panes = $state<ReturnType<typeof NetworkPane>[]>([])
 
