@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
+  import { comparison } from './compare/comparison.svelte'
   import EmbedBar from './embed/EmbedBar.svelte'
   import { embedding, showsPanel } from './embed/embedding'
   import { expose } from './hook'
@@ -37,6 +38,7 @@
   const inspects = $derived(!media.compact && !ui.presenting && introduction.shows('overlay'))
   const title = $derived(sweepPage.sweep ? sweepPage.title : run.scenario?.name)
 
+  comparison.start()
   session.onError = (problem) => notices.showError('That was refused', problem)
   session.onLed = (id) => location.replace(watchPath(id))
 
@@ -58,9 +60,6 @@
   $effect(() => {
     void [polling, run.session]
     ui.why = null
-  })
-  $effect(() => {
-    if (ui.why === null) ui.whyOf = null
   })
   $effect(() => {
     if (session.diverged) opening.onDiverged()
@@ -127,7 +126,7 @@
     }
     if (!session.owner || sweepPage.sweep || ui.why !== null) return false
     ui.menu = null
-    return press(pressed.toLowerCase())
+    return press(pressed.toLowerCase(), comparison.inspected)
   }
 
   /** Shows or hides the code by which a class can watch live. */
@@ -143,7 +142,7 @@
     else if (ui.why !== null) ui.why = null
     else if (ui.menu) ui.menu = null
     else if (ui.sheetOpen) ui.sheetOpen = false
-    else if (run.selection) run.select(null)
+    else if (comparison.inspected.selection || run.selection) comparison.select(null)
     else ui.present(false)
   }
 
@@ -208,7 +207,11 @@
     {/await}
   {:else if ui.why !== null}
     {#await loadWhy() then { default: Why }}
-      <Why run={ui.whyOf ?? run} publication={ui.why} onleave={() => (ui.why = null)} />
+      {#key comparison.inspected}<Why
+          run={comparison.inspected}
+          publication={ui.why}
+          onleave={() => (ui.why = null)}
+        />{/key}
     {:catch}
       {@render unloaded()}
     {/await}

@@ -3,7 +3,6 @@ import type { Point, Via } from './canvas/types'
 import { embedding } from './embed/embedding'
 import { media } from './media.svelte'
 import type { CommandName } from './run/scenario'
-import type { Run } from './run/run.svelte'
 
 /** A command that waits for its place in the picture; node: null for a new one. */
 export type Placing = { do: CommandName; node: number | null } | null
@@ -37,10 +36,6 @@ class Ui {
   finding = $state(false)
   /** The publication whose story is told instead of the run. */
   why = $state<number | null>(null)
-  /** Which of the compared runs that story is about; null: the session's own. */
-  whyOf = $state.raw<Run | null>(null)
-  /** In which of the compared runs the selected node is inspected; null: the session's own. */
-  inspected = $state.raw<Run | null>(null)
   /** For a projector: large type, and only what can be read from the back row. */
   presenting = $state(false)
   /** The lesson beside the run; 'all': the list of lessons. */

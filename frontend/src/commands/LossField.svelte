@@ -2,17 +2,22 @@
 <script lang="ts">
   import { act } from './actions'
   import { run } from '../run/run.svelte'
+  import type { Run } from '../run/run.svelte'
   import type { ScenarioEvent } from '../run/scenario'
   import { submit } from '../forms'
 
-  let { link = null, ondone }: { link?: number | null; ondone?: () => void } = $props()
+  let {
+    shown = run,
+    link = null,
+    ondone,
+  }: { shown?: Run; link?: number | null; ondone?: () => void } = $props()
   let percent = $state<number | null>(50)
   /** On one link: which direction loses. */
   let way = $state<'both' | 'there' | 'back'>('both')
   /** Seconds; empty: for good. */
   let lasts = $state<number | null>(10)
-  const ends = $derived(link === null ? null : [run.world.from[link] ?? 0, run.world.to[link] ?? 0])
-  const name = (v: number | undefined): string => run.world.names[v ?? -1] ?? ''
+  const ends = $derived(link === null ? null : [shown.world.from[link] ?? 0, shown.world.to[link] ?? 0])
+  const name = (v: number | undefined): string => shown.world.names[v ?? -1] ?? ''
   const valid = $derived(
     typeof percent === 'number' &&
       percent >= 0 &&
@@ -26,7 +31,7 @@
     const what: ScenarioEvent =
       lasts === null ? { do: 'set-loss', loss } : { do: 'loss-burst', loss, duration_s: lasts }
     if (ends) {
-      const [a, b] = ends.map((v) => run.world.ids[v] ?? '') as [string, string]
+      const [a, b] = ends.map((v) => shown.world.ids[v] ?? '') as [string, string]
       what.link = way === 'back' ? [b, a] : [a, b]
       if (way !== 'both') what.oneway = true
     }

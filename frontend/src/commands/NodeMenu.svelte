@@ -3,6 +3,7 @@
   import { linkActions, nodeActions } from './actions'
   import type { Action } from './actions'
   import { run } from '../run/run.svelte'
+  import type { Run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { ui } from '../openPanels.svelte'
   import ChannelChoice from './ChannelChoice.svelte'
@@ -12,21 +13,23 @@
   import { titleOf } from '../inspector/node'
 
   interface Props {
+    /** The track whose map has the target. */
+    shown: Run
     /** Where the target is now, in the pane. */
     x: number
     y: number
     width: number
     height: number
   }
-  let { x, y, width, height }: Props = $props()
+  let { shown, x, y, width, height }: Props = $props()
 
   const target = $derived(ui.menu?.target ?? null)
   const actions = $derived.by<Action[]>(() => {
-    void run.summary?.version // alive, subscribed … are read from the model
+    void shown.summary?.version // alive, subscribed … are read from the model
     if (!target || !session.owner) return []
-    return 'node' in target ? nodeActions(target.node) : linkActions(target.link)
+    return 'node' in target ? nodeActions(target.node) : linkActions(target.link, shown)
   })
-  const title = $derived(target ? titleOf(target) : '')
+  const title = $derived(target ? titleOf(target, shown) : '')
 
   let box = $state.raw<HTMLElement>()
   let [w, h] = $state([176, 220])
@@ -101,7 +104,7 @@
         <div class="foot"><span class="mute">on</span> <ChannelChoice /></div>
       {/if}
     {:else if session.owner}
-      <div class="foot"><LossField link={target.link} /></div>
+      <div class="foot"><LossField {shown} link={target.link} /></div>
     {/if}
   </div>
 {/if}

@@ -91,11 +91,11 @@ export function nodeActions(v: number): Action[] {
 }
 
 /** Actions on a link. */
-export function linkActions(k: number): Action[] {
-  const { world } = run
+export function linkActions(k: number, shown = run): Action[] {
+  const { world } = shown
   const [a, b] = [world.ids[world.from[k] ?? 0], world.ids[world.to[k] ?? 0]]
   if (a === undefined || b === undefined) return []
-  const byte = run.model.state.link[k] ?? 0
+  const byte = shown.model.state.link[k] ?? 0
   const [forth, back] = [(byte & LINK.forth) !== 0, (byte & LINK.back) !== 0]
   const state = { works: forth || back, failed: !forth || !back }
   const oneway = (from: string, to: string, brief: string): Action => ({
@@ -125,10 +125,10 @@ export function keysFor(target: 'node' | 'link'): [key: string, what: string][] 
 }
 
 /** Does what `key` means for the selection; false: nothing. */
-export function press(key: string): boolean {
-  const { selection } = run
+export function press(key: string, shown = run): boolean {
+  const { selection } = shown
   if (!selection || !session.owner) return false
-  const actions = 'node' in selection ? nodeActions(selection.node) : linkActions(selection.link)
+  const actions = 'node' in selection ? nodeActions(selection.node) : linkActions(selection.link, shown)
   const action = actions.find((a) => a.key === key)
   action?.run()
   return action !== undefined

@@ -126,7 +126,7 @@
   .outline {
     width: 100%;
     position: sticky;
-    bottom: 12px;
+    bottom: 0;
     background: var(--panel);
   }
 </style>

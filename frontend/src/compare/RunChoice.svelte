@@ -1,22 +1,23 @@
-<!-- Chooses the compared run in which the selected node is inspected. -->
+<!-- In a comparison: tells which track a panel shows, and chooses another. -->
 <script lang="ts">
-  import { ui } from '../openPanels.svelte'
-  import { run } from '../run/run.svelte'
   import { comparison } from './comparison.svelte'
 </script>
 
-<div class="seg" role="group" aria-label="In which run">
-  {#each comparison.runs as shown, k (shown.session)}
-    {const title = $derived(comparison.titles[k])}
-    <button {title} aria-pressed={shown === (ui.inspected ?? run)} onclick={() => (ui.inspected = shown)}>
-      {title}
-    </button>
-  {/each}
-</div>
+{#if comparison.compares}
+  <div class="seg" role="group" aria-label="In which run">
+    {#each comparison.runs as shown (shown)}
+      {const title = $derived(comparison.titleOf(shown))}
+      <button {title} aria-pressed={shown === comparison.inspected} onclick={() => comparison.inspect(shown)}>
+        {title}
+      </button>
+    {/each}
+  </div>
+{/if}
 
 <style>
   .seg {
-    margin-top: 10px;
+    flex: none;
+    margin: var(--around, 0);
   }
   button {
     min-width: 0;

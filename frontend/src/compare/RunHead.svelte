@@ -6,11 +6,13 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
+  import { comparison } from './comparison.svelte'
 
-  let { of, title, onremove }: { of: Run; title: string; onremove?: (() => void) | undefined } = $props()
+  let { of }: { of: Run } = $props()
 
   const MOST_BEHIND_S = 5
 
+  const title = $derived(comparison.titleOf(of))
   /** The publication that is shown in all of them. */
   const number = $derived(run.shownPublication ?? run.publications.at(-1)?.number)
   const publication = $derived(of.publications.find((p) => p.number === number))
@@ -24,17 +26,21 @@
   )
 
   function askWhy(): void {
-    ui.whyOf = of
+    comparison.inspect(of)
     ui.why = number ?? null
+  }
+
+  function remove(): void {
+    void session.compare(session.compared.filter(({ id }) => id !== of.session).map(({ variant }) => variant))
   }
 </script>
 
 <header class={[ui.presenting && 'large']} data-testid="compared">
   <div class="who">
     <div class="title">
-      <h2>{title}</h2>
-      {#if onremove}
-        <button class="icon" aria-label="Compare no longer with {title}" onclick={onremove}>
+      <h2 class={[of === comparison.inspected && !ui.presenting && 'inspected']}>{title}</h2>
+      {#if of !== run && session.owner && comparison.runs.length > 2}
+        <button class="icon" aria-label="Compare no longer with {title}" onclick={remove}>
           <Icon name="close" small />
         </button>
       {/if}
@@ -84,6 +90,10 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .inspected {
+    border-bottom: 2px solid var(--ink);
+    margin-bottom: -2px;
   }
   .problem {
     color: var(--wrong-ink);

@@ -1,6 +1,8 @@
-/** The runs that the server plays beside `run`, each with a connection of its own. */
+/** The tracks of the session: `run`, and those compared with it, each with a connection of its own. */
+import { untrack } from 'svelte'
 import { onTick } from '../animationLoop'
-import { Run, run } from '../run/run.svelte'
+import { sameLink } from '../run/network'
+import { Run, run, type Selection } from '../run/run.svelte'
 import { session, type Lane } from '../run/session.svelte'
 import type { ComparedInfo } from '../wire/messages.gen'
 import { RunLanes } from './lanes'
@@ -8,17 +10,61 @@ import { titlesOf } from './titles'
 
 const LANES_MS = 100
 
+/** The same node or link in another track. Nodes have the same numbers everywhere; links follow from the radio. */
+function translate(selection: Selection, from: Run, to: Run): Selection {
+  if (from === to || !selection || 'node' in selection) return selection
+  const link = sameLink(selection.link, from.world, to.world)
+  return link < 0 ? null : { link }
+}
+
 class Comparison {
+  private chosen = $state.raw(run)
   private others = $state.raw<Run[]>([])
   /** A run has got another history. */
   private renewed = false
 
-  /** All runs that are compared, that of the session first. */
+  /** A single run is a list of one. */
   readonly runs = $derived([run, ...this.others])
   readonly titles = $derived(titlesOf(this.runs))
+  readonly compares = $derived(this.others.length > 0)
+  /** The track that the inspector, the events, the messages and Why? are about. */
+  readonly inspected = $derived(this.runs.includes(this.chosen) ? this.chosen : run)
+
+  titleOf(shown: Run): string {
+    return this.titles[this.runs.indexOf(shown)] ?? ''
+  }
+
+  inspect(shown: Run): void {
+    this.chosen = shown
+  }
+
+  /** Selects a node or link of one track in all that have it, and inspects it in that one. */
+  select(selection: Selection, shown = this.inspected): void {
+    this.chosen = shown
+    for (const one of this.runs) one.select(translate(selection, shown, one))
+  }
+
+  /** Keeps the other tracks in step with `run`. Called while the page is set up. */
+  start(): void {
+    $effect(() => {
+      const { compared } = session
+      untrack(() => this.follow(compared))
+    })
+    $effect(() => (this.compares ? untrack(() => this.watch()) : undefined))
+    $effect(() => {
+      const { selection, channel } = run
+      for (const other of this.others.filter(({ welcomed }) => welcomed))
+        untrack(() => {
+          other.channel = channel
+          // A link that `run` does not have stays selected.
+          const stays = !selection && !translate(other.selection, other, run)
+          other.select(stays ? other.selection : translate(selection, run, other))
+        })
+    })
+  }
 
   /** Connects to these runs, and closes the connections to others. */
-  follow(compared: readonly ComparedInfo[]): void {
+  private follow(compared: readonly ComparedInfo[]): void {
     const before = this.others
     this.others = compared.map(({ id }) => {
       const known = before.find((other) => other.session === id)
@@ -32,7 +78,7 @@ class Comparison {
   }
 
   /** Keeps summaries and lanes up to date until the returned function is called. All are drawn at the time of `run`. */
-  watch(): () => void {
+  private watch(): () => void {
     let [lanes, drawn, updated] = [new RunLanes([], []), '', 0]
     const stopViewing = run.addViewer({ history: () => (this.renewed = true) })
     const stop = onTick(() => {
@@ -56,7 +102,6 @@ class Comparison {
       stop()
       stopViewing()
       session.lanes = null
-      this.follow([])
     }
   }
 

@@ -2,18 +2,19 @@
 <script lang="ts">
   import { folded, groupOf, symbolOf, textOf } from './eventLog'
   import type { Entry, Group, LogLine } from './eventLog'
-  import { run } from '../run/run.svelte'
+  import { comparison } from '../compare/comparison.svelte'
   import { ui } from '../openPanels.svelte'
   import { clock, plural } from '../format'
   import { COMMANDS } from '../commands/commands'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
 
+  const shown = $derived(comparison.inspected)
   const groups = $derived.by<[Group, string][]>(() => {
     const all: [Group, string | null][] = [
       ['actions', 'Actions'],
-      ['publications', run.messageOf('publication')],
-      ['subscriptions', run.messageOf('subscription')],
+      ['publications', shown.messageOf('publication')],
+      ['subscriptions', shown.messageOf('subscription')],
       ['losses', 'Losses'],
       ['layers', 'Layers'],
       ['structure', 'Structure'],
@@ -37,24 +38,24 @@
       'structure',
       'subscriptions',
       'losses',
-      ...(run.offers('publish') ? [] : (['publications'] as const)),
+      ...(shown.offers('publish') ? [] : (['publications'] as const)),
     ],
   })
 
-  const onlyNode = $derived(mine && run.node >= 0)
+  const onlyNode = $derived(mine && shown.node >= 0)
   const hidden = $derived(onlyNode ? hiddenOf.node : hiddenOf.all)
   /** The node's own latest lines come with what it holds, and go further back than the common log. */
-  const source = $derived(onlyNode ? merged(run.inspect?.messages ?? [], run.log, run.node) : run.log)
+  const source = $derived(onlyNode ? merged(shown.inspect?.messages ?? [], shown.log, shown.node) : shown.log)
   const entries = $derived.by<Entry[]>(() => {
-    const lines = source.filter((line) => !hidden.includes(groupOf(line, run.protocol)))
+    const lines = source.filter((line) => !hidden.includes(groupOf(line, shown.protocol)))
     const single = (line: LogLine, i: number): Entry => ({ key: `${line.t}/${i}`, line, lines: [line] })
-    const all = onlyNode ? lines.map(single) : folded(lines, run.publications)
+    const all = onlyNode ? lines.map(single) : folded(lines, shown.publications)
     return all.slice(-MOST_SHOWN).toReversed()
   })
   let opened = $state<string | null>(null)
 
   function textOfMany({ lines, line }: Entry): string {
-    if (line.kind !== 'command') return textOf(line, run)
+    if (line.kind !== 'command') return textOf(line, shown)
     const { do: name, channel } = line.event
     return `${plural(lines.length, 'node')}: ${COMMANDS[name].title.toLowerCase()}${channel ? `, ${channel}` : ''}`
   }
@@ -74,23 +75,23 @@
 
   /** Something happened before this page came to look. */
   const earlier = $derived(
-    !run.log.length && run.scenario?.events?.some((event) => (event.t ?? 0) < (run.state?.t ?? 0)),
+    !shown.log.length && shown.scenario?.events?.some((event) => (event.t ?? 0) < (shown.state?.t ?? 0)),
   )
 </script>
 
 {#snippet row(line: LogLine, text: string)}
   <time>{clock(line.t, 0)}</time>
-  <GlyphIcon name={symbolOf(line, run.protocol)} size={13} />
+  <GlyphIcon name={symbolOf(line, shown.protocol)} size={13} />
   <span title={text}>
     {#if !onlyNode && line.node >= 0 && SPOKEN.has(line.kind)}<b>
-        {run.world.names[line.node]}
+        {shown.world.names[line.node]}
       </b>{' '}{/if}{text}
   </span>
 {/snippet}
 
 <section class="log" aria-label="Events">
   <div class="chips kinds" role="group" aria-label="Which events">
-    {#if run.node >= 0}
+    {#if shown.node >= 0}
       <button class="chip own" aria-pressed={mine} onclick={() => (mine = !mine)}>This node only</button>
     {/if}
     {#each groups as [group, label] (group)}
@@ -118,13 +119,13 @@
               {/if}
               <ol>
                 {#each entry.lines.slice(-MOST_SHOWN) as line (line)}
-                  <li class="line">{@render row(line, textOf(line, run))}</li>
+                  <li class="line">{@render row(line, textOf(line, shown))}</li>
                 {/each}
               </ol>
             {/if}
           </li>
         {:else}
-          <li class="line">{@render row(entry.line, entry.text ?? textOf(entry.line, run))}</li>
+          <li class="line">{@render row(entry.line, entry.text ?? textOf(entry.line, shown))}</li>
         {/if}
       {:else}
         <li class="mute">

@@ -3,10 +3,11 @@
 -->
 <script lang="ts">
   import { OVERLAYS } from '../canvas/overlay/overlays'
+  import { comparison } from '../compare/comparison.svelte'
+  import RunChoice from '../compare/RunChoice.svelte'
   import { ui } from '../openPanels.svelte'
   import type { View } from '../openPanels.svelte'
   import { overlayOf, run } from '../run/run.svelte'
-  import { session } from '../run/session.svelte'
   import EventLog from './EventLog.svelte'
   import LinkFacts from './LinkFacts.svelte'
   import MessageCounts from './MessageCounts.svelte'
@@ -17,7 +18,8 @@
   /** Whether it is all there is: on small screens the rest has places of its own. */
   let { alone = false }: { alone?: boolean } = $props()
 
-  const overlay = $derived(overlayOf(run))
+  const shown = $derived(comparison.inspected)
+  const overlay = $derived(overlayOf(shown))
   const views = $derived<[View, string][]>([
     ...(overlay ? ([['overlay', OVERLAYS[overlay]!.title]] as [View, string][]) : []),
     ['events', 'Events'],
@@ -27,13 +29,14 @@
 </script>
 
 <aside class={['dock', alone && 'alone']} id="inspector" tabindex="-1" aria-label="Inspector">
+  {#if shown.selection}<RunChoice />{/if}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
   <div class="upper scroll" tabindex="0" role="group" aria-label="Selection">
     {#if run.node >= 0}
       <NodeFacts v={run.node} />
-    {:else if run.selection && 'link' in run.selection}
-      <LinkFacts k={run.selection.link} />
-    {:else if session.compared.length && !alone}
+    {:else if shown.selection && 'link' in shown.selection}
+      <LinkFacts k={shown.selection.link} />
+    {:else if comparison.compares && !alone}
       {#await import('../compare/Figures.svelte') then { default: Figures }}<Figures />{/await}
     {:else}
       <section class="first">
@@ -42,8 +45,8 @@
       </section>
     {/if}
   </div>
-  <!-- These views show the session's own run. -->
-  {#if !alone && (!session.compared.length || (run.selection && (ui.inspected ?? run) === run))}
+  {#if !alone}
+    {#if !shown.selection}<RunChoice />{/if}
     <div class="views" role="group" aria-label="What to show below">
       {#each views as [name, title] (name)}
         <button aria-pressed={view === name} onclick={() => (ui.view = name)}>{title}</button>
@@ -52,13 +55,14 @@
     <div class="lower">
       {#if view === 'events'}<EventLog />
       {:else if view === 'messages'}<MessageCounts />
-      {:else if overlay}{#key overlay}<OverlayPane name={overlay} />{/key}{/if}
+      {:else if overlay}{#key `${overlay}/${shown.session}`}<OverlayPane {shown} name={overlay} />{/key}{/if}
     </div>
   {/if}
 </aside>
 
 <style>
   .dock {
+    --around: 8px 20px;
     flex: 0 0 var(--dock);
     background: var(--panel);
     border-left: 1px solid var(--line);

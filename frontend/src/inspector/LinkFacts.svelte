@@ -5,7 +5,7 @@
   import { loseAsMeasured, losesTooLittle } from '../setup/measured'
   import { LINK } from '../run/model'
   import { opening } from '../shell/open.svelte'
-  import { run } from '../run/run.svelte'
+  import { comparison } from '../compare/comparison.svelte'
   import { session } from '../run/session.svelte'
   import ActionButtons from '../commands/ActionButtons.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -22,18 +22,19 @@
     ['dead', 'failed'],
   ]
 
-  const a = $derived(run.world.from[k] ?? 0)
-  const b = $derived(run.world.to[k] ?? 0)
-  const name = (v: number): string => run.world.names[v] ?? ''
-  const version = $derived(run.summary?.version ?? 0)
-  const byte = $derived((void version, run.model.state.link[k] ?? 0))
+  const shown = $derived(comparison.inspected)
+  const a = $derived(shown.world.from[k] ?? 0)
+  const b = $derived(shown.world.to[k] ?? 0)
+  const name = (v: number): string => shown.world.names[v] ?? ''
+  const version = $derived(shown.summary?.version ?? 0)
+  const byte = $derived((void version, shown.model.state.link[k] ?? 0))
   const [glyph, role] = $derived<readonly [Glyph, string]>(
-    (void version, KINDS[linkKind(run.world, run.model.state, k)] ?? ['dead', '']),
+    (void version, KINDS[linkKind(shown.world, shown.model.state, k)] ?? ['dead', '']),
   )
   /** Share of frames that get through, there and back; null: not known. */
-  const quality = $derived([0, 1].map((way) => (run.world.quality?.[2 * k + way] ?? 0) || null))
+  const quality = $derived([0, 1].map((way) => (shown.world.quality?.[2 * k + way] ?? 0) || null))
   const percent = (q: number | null | undefined): string => (q ? `${Math.round(q * 100)} %` : '–')
-  const actions = $derived((void version, linkActions(k)))
+  const actions = $derived((void version, linkActions(k, shown)))
   const way = (works: number, accepted: number): string =>
     !(byte & works) ? 'failed' : byte & accepted ? 'works' : 'works, not used'
 </script>
@@ -42,7 +43,7 @@
   <div class="nhead">
     <GlyphIcon name={glyph} size={22} />
     <h2>{name(a)} – {name(b)}</h2>
-    <button class="icon" aria-label="Deselect" onclick={() => run.select(null)}>
+    <button class="icon" aria-label="Deselect" onclick={() => comparison.select(null)}>
       <Icon name="close" small />
     </button>
   </div>
@@ -66,7 +67,7 @@
 </section>
 {#if session.owner}
   <section>
-    <LossField link={k} />
+    <LossField {shown} link={k} />
     {#if (quality[0] || quality[1]) && losesTooLittle()}
       <p class="help">
         This run loses nothing of what was measured.

@@ -1,20 +1,22 @@
 <!-- What was published and sent, in figures. -->
 <script lang="ts">
   import { count, plural } from '../format'
+  import { comparison } from '../compare/comparison.svelte'
   import { run } from '../run/run.svelte'
   import { lossReasons } from '../run/measures/losses'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
-  const summary = $derived(run.summary)
-  const sent = $derived(Object.entries(run.state?.counts ?? {}))
-  const travel = $derived(run.state?.travel ?? {})
+  const shown = $derived(comparison.inspected)
+  const summary = $derived(shown.summary)
+  const sent = $derived(Object.entries(shown.state?.counts ?? {}))
+  const travel = $derived(shown.state?.travel ?? {})
   const most = $derived(Math.max(1, ...sent.map(([, n]) => n)))
   const lost = $derived(
     lossReasons
-      .map(({ reason, glyph, text }) => ({ n: run.state?.dropped[reason] ?? 0, glyph, text }))
+      .map(({ reason, glyph, text }) => ({ n: shown.state?.dropped[reason] ?? 0, glyph, text }))
       .filter(({ n }) => n > 0),
   )
-  const latest = $derived(run.publications.slice(-5).toReversed())
+  const latest = $derived(shown.publications.slice(-5).toReversed())
 
   function hops(delivered: Record<string, { hops: number }>): string {
     const all = Object.values(delivered).map((d) => d.hops)
@@ -26,7 +28,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
 <div class="counts scroll" role="group" aria-label="Messages" tabindex="0">
-  {#if run.offers('publish')}<section>
+  {#if shown.offers('publish')}<section>
       <h2>Publications</h2>
       {#if latest.length}
         <ul class="pubs">
@@ -41,7 +43,7 @@
               >
                 <GlyphIcon name="pub" size={13} />
                 <b>{p.id}</b>
-                <span class="who">{run.name(p.node)}</span>
+                <span class="who">{shown.name(p.node)}</span>
                 <span class={['n', p.done && p.duplicates === 0 && 'ok']}>{got} of {p.expected.length}</span>
                 <span class="cost">{plural(p.messages, 'send')}{hops(p.delivered)}</span>
                 {#if p.duplicates}<span class="dup">{plural(p.duplicates, 'duplicate')}</span>{/if}
@@ -89,7 +91,7 @@
   </section>
   {#if summary}
     <section class="mute">
-      {plural(summary.links, 'link')}{#if run.offers('subscribe')}, {plural(
+      {plural(summary.links, 'link')}{#if shown.offers('subscribe')}, {plural(
           summary.subscribers,
           'subscriber',
         )}{/if}

@@ -3,7 +3,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { media } from '../media.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { comparison } from '../compare/comparison.svelte'
   import ActionButtons from '../commands/ActionButtons.svelte'
   import ChannelChoice from '../commands/ChannelChoice.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -15,7 +15,7 @@
 
   let { v }: { v: number } = $props()
 
-  const shown = $derived(ui.inspected ?? run)
+  const shown = $derived(comparison.inspected)
   let more = $state(false)
   /** The fact whose origin is shown: node, layer and label. */
   let asked = $state('')
@@ -98,9 +98,6 @@
     </button>
   </div>
   {#if session.owner}<ActionButtons actions={actions.slice(0, BUTTONS)} />{/if}
-  {#if session.compared.length}
-    {#await import('../compare/RunChoice.svelte') then { default: RunChoice }}<RunChoice />{/await}
-  {/if}
 </section>
 
 {#if facts}

@@ -1,6 +1,7 @@
 <!-- Phone: what is selected, with its four actions; drawn up, everything about it. -->
 <script lang="ts">
   import { linkActions, nodeActions } from '../commands/actions'
+  import { comparison } from '../compare/comparison.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { ui } from '../openPanels.svelte'
@@ -9,22 +10,22 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import { roleOf, titleOf, wrongLayers } from './node'
 
-  const shown = $derived(ui.inspected ?? run)
+  const shown = $derived(comparison.inspected)
   const version = $derived(shown.summary?.version ?? 0)
   const node = $derived(run.node)
   const actions = $derived.by(() => {
     void version
-    const { selection } = run
+    const { selection } = shown
     if (!selection || !session.owner) return []
     return 'node' in selection
       ? nodeActions(selection.node).slice(0, 4)
-      : linkActions(selection.link).slice(0, 3)
+      : linkActions(selection.link, shown).slice(0, 3)
   })
   const role = $derived((void version, node >= 0 ? roleOf(node, shown) : 'link'))
   const wrong = $derived((void version, wrongLayers(node, shown)))
 </script>
 
-{#if run.selection}
+{#if shown.selection}
   <div class={['sheet', ui.sheetOpen && 'open']}>
     <button
       class="grip"
@@ -36,11 +37,14 @@
       <Inspector alone />
     {:else}
       <div class="row">
-        <div class="names"><b>{titleOf(run.selection)}</b> <span class="mute">{role}</span></div>
+        <div class="names">
+          <b>{titleOf(shown.selection, shown)}</b>
+          <span class="mute">{comparison.compares ? `in ${comparison.titleOf(shown)}: ` : ''}{role}</span>
+        </div>
         {#if wrong.length}
           <span class="wrong"><GlyphIcon name="bad" size={14} />{wrong.join(', ').toLowerCase()}</span>
         {/if}
-        <button class="link" onclick={() => run.select(null)}>Close</button>
+        <button class="link" onclick={() => comparison.select(null)}>Close</button>
       </div>
       {#if actions.length}<ActionButtons {actions} />{/if}
     {/if}

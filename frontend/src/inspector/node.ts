@@ -41,23 +41,23 @@ export function roleOf(v: number, shown = run): string {
 }
 
 /** "R202, 11 neighbours, all correct", for screen readers. */
-export function describeNode(v: number): string {
-  const { world, state } = run.model
+export function describeNode(v: number, shown: Run): string {
+  const { world, state } = shown.model
   const name = world.names[v] ?? ''
-  if (!has(run, v, FLAG.alive)) return `${name}, failed`
+  if (!has(shown, v, FLAG.alive)) return `${name}, failed`
   let neighbours = 0
   for (let k = 0; k < world.m; k++) {
     const byte = state.link[k] ?? 0
     const touches = world.from[k] === v || world.to[k] === v
     if (touches && byte & (LINK.forth | LINK.back) && !(byte & LINK.away)) neighbours++
   }
-  const verdict = has(run, v, FLAG.anyWrong) ? ', not correct yet' : ', all correct'
+  const verdict = has(shown, v, FLAG.anyWrong) ? ', not correct yet' : ', all correct'
   return `${name}, ${plural(neighbours, 'neighbour')}${run.hunting ? '' : verdict}`
 }
 
 /** "A" for a node, "A – B" for a link. */
-export function titleOf(target: Hit): string {
-  const { names, from, to } = run.world
+export function titleOf(target: Hit, shown: Run): string {
+  const { names, from, to } = shown.world
   const nodes = 'node' in target ? [target.node] : [from[target.link], to[target.link]]
   return nodes.map((v) => names[v ?? -1] ?? '').join(' – ')
 }

@@ -37,7 +37,7 @@ export function draw(ctx: CanvasRenderingContext2D, question: string): void {
       ctx.textAlign = 'left'
       ctx.textBaseline = 'top'
       ctx.fillStyle = color.ink
-      ctx.fillText(comparison.titles[comparison.runs.indexOf(shown)] ?? '', 16, 12)
+      ctx.fillText(comparison.titleOf(shown), 16, 12)
     }
     ctx.restore()
     left += map.size.width

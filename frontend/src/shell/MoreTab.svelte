@@ -1,5 +1,6 @@
 <!-- On phones: the menu of what the top bar has on larger screens. -->
 <script lang="ts">
+  import RunChoice from '../compare/RunChoice.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { sweepPage } from '../sweep/page.svelte'
@@ -54,12 +55,14 @@
       <Icon name={theme.name === 'dark' ? 'sun' : 'moon'} />{theme.name === 'dark' ? 'Light' : 'Dark'} theme
     </button>
   </div>
+  <RunChoice />
   <MessageCounts />
   <section><Symbols /></section>
 </div>
 
 <style>
   .more {
+    --around: 12px 16px 0;
     position: absolute;
     inset: 0;
     z-index: 9;

@@ -4,12 +4,12 @@
   import { act, alive, isClient } from '../commands/actions'
   import { TopologyView } from '../canvas/map'
   import type { Hit, Padding, Point, Via } from '../canvas/types'
+  import { comparison } from '../compare/comparison.svelte'
   import { count } from '../format'
   import { exposePlaces } from '../hook'
   import { introduction } from '../introduction.svelte'
   import { media } from '../media.svelte'
   import { opening } from '../shell/open.svelte'
-  import { sameLink } from '../run/network'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
@@ -25,11 +25,11 @@
   interface Props {
     hidden?: boolean
     /** Stays the same. */
-    shown?: Run
-    label?: string
+    shown: Run
   }
-  let { hidden = false, shown = run, label = 'Network' }: Props = $props()
+  let { hidden = false, shown }: Props = $props()
   const uid = $props.id()
+  const label = $derived(shown === run ? 'Network' : `Network with ${comparison.titleOf(shown)}`)
 
   let host = $state.raw<HTMLElement>()
   let view = $state.raw<TopologyView>()
@@ -44,23 +44,14 @@
     return { top: side - (media.compact ? 0 : 10), right: side, bottom: side - 4, left: side }
   }
 
-  /** What is there in the other run; nodes have the same numbers everywhere, links follow from the radio. */
-  function translate(hit: Hit | null, from: Run, to: Run): Hit | null {
-    if (from === to || !hit || 'node' in hit) return hit
-    const link = sameLink(hit.link, from.world, to.world)
-    return link < 0 ? null : { link }
-  }
-
-  function pick(picked: Hit | null, at: Point, via: Via): void {
-    const hit = translate(picked, shown, run)
+  function pick(hit: Hit | null, at: Point, via: Via): void {
     const { placing } = ui
     if (placing) return void drop(at, hit)
     if (introduction.chapter === 'fault') {
       const node = hit && 'node' in hit ? run.world.ids[hit.node] : undefined
       return void (node !== undefined && act({ do: 'fail-node', node }))
     }
-    run.select(hit)
-    ui.inspected = shown
+    comparison.select(hit, shown)
     // On the phone the sheet is the menu.
     ui.menu = menu =
       hit && !media.compact && (session.owner || !session.poll) ? { target: hit, at, via } : null
@@ -124,10 +115,10 @@
     const made = new TopologyView(host, {
       padding: padding(),
       onPick: pick,
-      onHover: (hit) => (run.hovered = translate(hit, shown, run)),
+      onHover: (hit) => (run.hovered = hit),
       onStep: (node) => {
         ui.menu = null
-        run.select({ node })
+        comparison.select({ node }, shown)
       },
       onAttach: (client, router) => {
         if (session.owner) void attach(client, router)
@@ -143,7 +134,7 @@
       },
     })
     view = made
-    const stopPainting = paintRun(made, undefined, shown)
+    const stopPainting = paintRun(made, shown)
     const hideMap = exposeMap(made, shown)
     const onScreen = (node: number): Point => {
       const box = host?.getBoundingClientRect()
@@ -171,7 +162,7 @@
   })
   $effect(() => view?.setPadding(padding()))
   $effect(() => {
-    const selection = translate(run.selection, run, shown)
+    const { selection } = shown
     if (selection && 'link' in selection) view?.selectLink(selection.link)
     else view?.select(selection ? selection.node : null)
   })
@@ -211,8 +202,10 @@
 >
   <div class={['host', ui.placing && 'placing']} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
-  {#if shown === run}
-    <p class="aloud" role="status" data-testid="reached">{run.node >= 0 ? describeNode(run.node) : ''}</p>
+  {#if shown === comparison.inspected}
+    <p class="aloud" role="status" data-testid="reached">
+      {run.node >= 0 ? describeNode(run.node, shown) : ''}
+    </p>
   {/if}
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
   {#if host && view}<Spotlight {host} worldAt={(x, y) => view!.worldAt(x, y)} />{/if}
@@ -225,7 +218,7 @@
       <HeatMap find={(node) => view!.screenOf(node)} />
     {/await}
   {/if}
-  {#if ui.menu && ui.menu === menu}<NodeMenu x={anchor.x} y={anchor.y} {width} {height} />{/if}
+  {#if ui.menu && ui.menu === menu}<NodeMenu {shown} x={anchor.x} y={anchor.y} {width} {height} />{/if}
 </section>
 
 <style>

@@ -3,48 +3,56 @@
   import { onMount } from 'svelte'
   import { OverlayView } from '../canvas/overlay'
   import { OVERLAYS } from '../canvas/overlay/overlays'
+  import { comparison } from '../compare/comparison.svelte'
   import { media } from '../media.svelte'
   import { FLAG } from '../run/model'
   import { run } from '../run/run.svelte'
+  import type { Run } from '../run/run.svelte'
   import { ui } from '../openPanels.svelte'
   import { describePicture, followPage, paintRun } from './picture.svelte'
 
-  let { name, hidden = false }: { name: string; hidden?: boolean } = $props()
+  /** `shown` and `name` stay the same. */
+  let { shown, name, hidden = false }: { shown: Run; name: string; hidden?: boolean } = $props()
+  const uid = $props.id()
 
   const overlay = $derived(OVERLAYS[name]!)
+  const label = $derived(overlay.title + (comparison.compares ? ` of ${comparison.titleOf(shown)}` : ''))
   let host = $state.raw<HTMLElement>()
   let view = $state.raw<OverlayView>()
 
   onMount(() => {
     if (!host) return
     const made = new OverlayView(host, overlay, {
-      history: run.attachments,
+      history: shown.attachments,
       padding: media.compact ? { top: 12, bottom: 12 } : { top: 20, bottom: 12 },
       onPick: (hit) => {
-        run.select(hit)
+        comparison.select(hit, shown)
         ui.menu = null
       },
       onHover: (hit) => (run.hovered = hit),
-      onStep: (node) => run.select({ node }),
+      onStep: (node) => comparison.select({ node }, shown),
     })
     view = made
-    describePicture(host, 'overlay', overlay.title)
-    return paintRun(made, () => {
-      const layer = run.model.curves.layers.indexOf(name)
+    return paintRun(made, shown, () => {
+      const layer = shown.model.curves.layers.indexOf(name)
       made.setWrongMask(layer < 0 ? FLAG.anyWrong : FLAG.wrong(layer))
     })
   })
 
-  followPage(() => view)
+  followPage(
+    () => view,
+    () => shown,
+  )
+  $effect(() => host && view && describePicture(host, 'overlay', label, `${uid}-text`))
   $effect(() => view?.select(run.node >= 0 ? run.node : null))
 
-  const size = $derived((run.summary && overlay.size?.(run.summary)) ?? '')
+  const size = $derived((shown.summary && overlay.size?.(shown.summary)) ?? '')
 </script>
 
-<section class="pane" aria-label={overlay.title} {hidden}>
+<section class="pane" aria-label={label} {hidden}>
   {#if !media.compact && !media.low}<p class="size" aria-hidden="true">{size}</p>{/if}
   <div class="host" bind:this={host}></div>
-  <p id="overlay-text" class="aloud">{size}. {overlay.caption} Arrow keys move from node to node.</p>
+  <p id="{uid}-text" class="aloud">{size}. {overlay.caption} Arrow keys move from node to node.</p>
 </section>
 
 <style>

@@ -1,62 +1,42 @@
-<!-- The maps of all compared runs, side by side; on an upright screen one above the other. What is done to one is done to all. -->
+<!-- The map and the overlay of each track, side by side; on an upright screen one track above the other. -->
 <script lang="ts">
-  import { onMount, untrack } from 'svelte'
-  import NetworkPane from './NetworkPane.svelte'
-  import { ui } from '../openPanels.svelte'
-  import { run } from '../run/run.svelte'
-  import { session } from '../run/session.svelte'
   import { comparison } from '../compare/comparison.svelte'
   import RunHead from '../compare/RunHead.svelte'
+  import type { Pane } from '../openPanels.svelte'
+  import { overlayOf } from '../run/run.svelte'
+  import NetworkPane from './NetworkPane.svelte'
+  import OverlayPane from './OverlayPane.svelte'
 
-  const panes = $state<ReturnType<typeof NetworkPane>[]>([])
+  /** `overlays`: whether they are shown here. A track without an overlay always shows its map. */
+  let { pane, overlays }: { pane: Pane; overlays: boolean } = $props()
 
-  $effect(() => {
-    const { compared } = session
-    untrack(() => comparison.follow(compared))
-  })
-  onMount(() => comparison.watch())
-  onMount(() => () => (ui.inspected = null))
-  $effect(() => {
-    if (ui.inspected && !comparison.runs.includes(ui.inspected)) ui.inspected = null
-  })
-  // Nodes have the same numbers in all runs.
-  $effect(() => {
-    const { node, channel } = run
-    for (const other of comparison.runs.slice(1).filter(({ welcomed }) => welcomed))
-      untrack(() => {
-        other.channel = channel
-        other.select(node < 0 ? null : { node })
-      })
-  })
-
-  function remove(removed: string): void {
-    const left = session.compared.filter(({ id }) => id !== removed)
-    void session.compare(left.map(({ variant }) => variant))
-  }
+  const panes = $state<(ReturnType<typeof NetworkPane> | null)[]>([])
+  const { runs, compares } = $derived(comparison)
 
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()
   }
   export function zoomBy(factor: number): void {
-    for (const pane of panes) pane.zoomBy(factor)
+    for (const one of panes) one?.zoomBy(factor)
   }
   export function fit(): void {
-    for (const pane of panes) pane.fit()
+    for (const one of panes) one?.fit()
   }
 </script>
 
-<div class={['maps', comparison.runs.length === 2 && 'two']} data-testid="comparison">
-  {#each comparison.runs as shown, k (shown.session)}
-    {const title = $derived(comparison.titles[k] ?? '')}
-    <section aria-label={title}>
-      <RunHead
-        of={shown}
-        {title}
-        onremove={k > 0 && session.owner && comparison.runs.length > 2
-          ? () => remove(shown.session)
-          : undefined}
-      />
-      <NetworkPane bind:this={panes[k]} {shown} label={k ? `Network with ${title}` : 'Network'} />
+<div class={['maps', runs.length === 2 && 'two']} data-testid={compares ? 'comparison' : null}>
+  {#each runs as shown, k (shown)}
+    {const overlay = $derived(overlays ? overlayOf(shown) : undefined)}
+    <section aria-label={compares ? comparison.titleOf(shown) : null}>
+      {#if compares}<RunHead of={shown} />{/if}
+      <div class={['pictures', compares && 'stacked']} data-pane={pane}>
+        <NetworkPane bind:this={panes[k]} {shown} hidden={pane === 'overlay' && overlay !== undefined} />
+        {#if overlay}{#key overlay}<OverlayPane
+              {shown}
+              name={overlay}
+              hidden={pane === 'network'}
+            />{/key}{/if}
+      </div>
     </section>
   {/each}
 </div>
@@ -78,6 +58,21 @@
   }
   section + section {
     border-left: 1px solid var(--line);
+  }
+  .pictures {
+    flex: 1;
+    display: flex;
+    min-height: 0;
+  }
+  /* Compared maps have one size, also where a track has no overlay. */
+  .stacked[data-pane='both'] {
+    display: grid;
+    grid-template-rows: 3fr 2fr;
+  }
+  @media (orientation: portrait) {
+    [data-pane='both'] {
+      flex-direction: column;
+    }
   }
   /* The two figures stand side by side, in the middle. */
   @media (min-width: 641px) and (orientation: landscape), (min-width: 1100px) {

@@ -4,6 +4,8 @@
 -->
 <script lang="ts">
   import { OVERLAYS } from '../canvas/overlay/overlays'
+  import { comparison } from '../compare/comparison.svelte'
+  import RunChoice from '../compare/RunChoice.svelte'
   import { showsPanel } from '../embed/embedding'
   import { introduction } from '../introduction.svelte'
   import { media } from '../media.svelte'
@@ -20,11 +22,11 @@
   import Icon from '../ui/Icon.svelte'
   import Legend from './Legend.svelte'
   import MoreTab from '../shell/MoreTab.svelte'
-  import NetworkPane from './NetworkPane.svelte'
   import NodeSheet from '../inspector/NodeSheet.svelte'
   import OnDisk from '../shell/OnDisk.svelte'
   import OpeningRun from '../shell/OpeningRun.svelte'
   import OverlayPane from './OverlayPane.svelte'
+  import Pictures from './Pictures.svelte'
   import PresentStrip from '../playback/PresentStrip.svelte'
   import Reconnecting from '../shell/Reconnecting.svelte'
   import Stopwatch from './Stopwatch.svelte'
@@ -33,21 +35,33 @@
 
   const SENTENCE = 'A weather report crosses Leipzig, from router to router.'
 
-  type Maps = Pick<ReturnType<typeof NetworkPane>, 'placeAtSelection' | 'zoomBy' | 'fit'>
-  let network = $state<Maps>()
-  const compares = $derived(session.compared.length > 0)
+  let network = $state<ReturnType<typeof Pictures>>()
+  const { compares, inspected } = $derived(comparison)
   const alone = $derived(ui.lesson === null && !ui.asking && !session.poll)
   /** A phone on its side; beside a lesson or a poll there is room for one column only. */
   const flat = $derived(media.flat && alone)
-  const overlay = $derived(showsPanel('overlay') && !session.poll ? overlayOf(run) : undefined)
-  const panes = $derived<[Pane, string][]>([
-    ['network', 'Network'],
-    ['overlay', OVERLAYS[overlay ?? '']?.title ?? ''],
-    ['both', 'Both'],
-  ])
-  const shown = $derived<Pane>(
-    media.compact && overlay && !introduction.chapter && !ui.presenting && !compares ? ui.pane : 'network',
+  const built = $derived(
+    showsPanel('overlay') && !session.poll ? comparison.runs.flatMap((one) => overlayOf(one) ?? []) : [],
   )
+  const overlay = $derived(built[0])
+  const panes = $derived.by(() => {
+    const title = new Set(built).size > 1 ? 'Overlay' : (OVERLAYS[overlay ?? '']?.title ?? '')
+    const all: [Pane, string][] = [
+      ['network', 'Network'],
+      ['overlay', title],
+      ['both', 'Both'],
+    ]
+    return compares ? all.slice(0, 2) : all
+  })
+  /** Overlays stand beside the maps where neither the inspector nor the inset has them. */
+  const overlays = $derived(
+    overlay !== undefined && (ui.presenting ? compares && !media.compact : media.compact),
+  )
+  const shown = $derived.by<Pane>(() => {
+    if (!overlays || introduction.chapter) return 'network'
+    if (ui.presenting) return 'both'
+    return panes.some(([pane]) => pane === ui.pane) ? ui.pane : 'network'
+  })
 
   export function placeAtSelection(): void {
     network?.placeAtSelection()
@@ -74,13 +88,13 @@
     {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
     {#if (ui.presenting && !compares) || (introduction.chapter === 'healing' && !media.compact)}<Words />{/if}
     {#if ui.presenting && overlay && !compares && !media.compact}{#key overlay}<div class="inset">
-          <OverlayPane name={overlay} />
+          <OverlayPane shown={run} name={overlay} />
         </div>{/key}{/if}
     {#if introduction.shows('layers') && !ui.presenting}<div class="tools">
-        {#if media.compact && overlay && !compares}
+        {#if overlays}
           <div class="seg" role="group" aria-label="What to show">
             {#each panes as [pane, title] (pane)}
-              <button aria-pressed={ui.pane === pane} onclick={() => (ui.pane = pane)}>{title}</button>
+              <button aria-pressed={shown === pane} onclick={() => (ui.pane = pane)}>{title}</button>
             {/each}
           </div>
         {/if}
@@ -116,20 +130,13 @@
         {/if}
       </div>{/if}
   </div>
-  <div class="pictures" data-pane={shown}>
-    {#if compares}
-      {#await import('./Pictures.svelte') then { default: Maps }}<Maps bind:this={network} />{/await}
-    {:else}
-      <NetworkPane bind:this={network} hidden={shown === 'overlay'} />
-    {/if}
-    {#if media.compact && overlay && !ui.presenting && !compares}{#key overlay}
-        <OverlayPane name={overlay} hidden={shown === 'network'} />
-      {/key}{/if}
+  <div class="tracks">
+    <Pictures bind:this={network} pane={shown} {overlays} />
     <Reconnecting />
     <OnDisk />
   </div>
   <div class="below">
-    {#if media.compact && run.selection && !ui.presenting && !session.poll}<NodeSheet />{/if}
+    {#if media.compact && inspected.selection && !ui.presenting && !session.poll}<NodeSheet />{/if}
     {#if !introduction.shows('healing')}
       <button class="link" onclick={() => void opening.growFromNothing()}>Watch it grow from nothing</button>
     {:else if introduction.chapter === 'healing' && media.compact}<Words />{/if}
@@ -140,7 +147,7 @@
     {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
       />{/if}
   </div>
-  {#if media.compact && ui.tab === 'events'}<div class="over events"><EventLog /></div>{/if}
+  {#if media.compact && ui.tab === 'events'}<div class="over events"><RunChoice /><EventLog /></div>{/if}
   {#if media.compact && ui.tab === 'more'}<div class="over"><MoreTab /></div>{/if}
   {#if !run.summary}
     <p class={['opening', opening.still && 'still']} role="status"><span><OpeningRun /></span></p>
@@ -259,7 +266,7 @@
   .zoom {
     display: flex;
   }
-  .pictures {
+  .tracks {
     position: relative;
     display: flex;
     min-height: 0;
@@ -294,7 +301,7 @@
       padding: 12px 28px 0;
     }
   }
-  .column .pictures {
+  .column .tracks {
     grid-area: 2 / 1;
   }
   .column .below {
@@ -322,6 +329,7 @@
     grid-area: 1 / 1 / 3 / 2;
   }
   .events {
+    gap: 8px;
     padding: 12px 16px 0;
     display: flex;
     flex-direction: column;
@@ -358,7 +366,7 @@
     background: var(--panel);
     border-left: 1px solid var(--line);
   }
-  .flat .pictures {
+  .flat .tracks {
     grid-area: 1 / 1 / 3 / 2;
   }
   .flat .below {
@@ -368,11 +376,6 @@
     align-items: flex-start;
     padding: 10px 12px;
     border-left: 1px solid var(--line);
-  }
-  @media (orientation: portrait) {
-    [data-pane='both'] {
-      flex-direction: column;
-    }
   }
   /* The choice of the picture has a row of its own. */
   @media (max-width: 640px), (max-height: 499px) {
@@ -401,9 +404,10 @@
       padding: 8px 14px 0;
     }
     .compares .head {
-      flex-wrap: nowrap;
-      justify-content: space-between;
       padding-top: 6px;
+    }
+    .compares .head > :global(.difference) {
+      flex: 1;
     }
     .column.compares .below {
       min-height: 0;

@@ -2,28 +2,29 @@
 <script lang="ts">
   import type { Glyph } from '../canvas/glyphs'
   import { lossReasons } from '../run/measures/losses'
-  import { run } from '../run/run.svelte'
+  import { comparison } from '../compare/comparison.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
+  const shown = $derived(comparison.inspected)
   /** Symbols that only some protocols need. */
   const needs: Partial<Record<Glyph, () => boolean>> = {
-    subscriber: () => run.offers('subscribe'),
-    delivered: () => run.offers('publish'),
-    publisher: () => run.offers('publish'),
-    sub: () => run.messageOf('subscription') !== null,
-    pub: () => run.messageOf('publication') !== null,
-    broker: () => run.builds('brokers'),
-    root: () => run.builds('tree'),
-    tree: () => run.builds('tree'),
-    shortcut: () => run.builds('ring'),
-    quality: () => run.world.quality !== null,
-    excluded: () => run.builds('neighbourhood'),
+    subscriber: () => shown.offers('subscribe'),
+    delivered: () => shown.offers('publish'),
+    publisher: () => shown.offers('publish'),
+    sub: () => shown.messageOf('subscription') !== null,
+    pub: () => shown.messageOf('publication') !== null,
+    broker: () => shown.builds('brokers'),
+    root: () => shown.builds('tree'),
+    tree: () => shown.builds('tree'),
+    shortcut: () => shown.builds('ring'),
+    quality: () => shown.world.quality !== null,
+    excluded: () => shown.builds('neighbourhood'),
   }
   const all = $derived<[string, [Glyph, string][]][]>([
     [
       'Nodes',
       [
-        ['forwards', run.offers('subscribe') ? 'forwards only' : 'works'],
+        ['forwards', shown.offers('subscribe') ? 'forwards only' : 'works'],
         ['subscriber', 'subscribes'],
         ['broker', 'broker: serves those near it'],
         ['delivered', 'got the publication'],
@@ -50,7 +51,10 @@
     [
       'Messages and layers',
       [
-        ['pub', run.offers('publish') ? 'publication, with its path' : (run.messageOf('publication') ?? '')],
+        [
+          'pub',
+          shown.offers('publish') ? 'publication, with its path' : (shown.messageOf('publication') ?? ''),
+        ],
         ['sub', 'subscription'],
         ['structure', 'beacons and numbering'],
         ['region', 'area that is healing'],
@@ -69,10 +73,10 @@
   const known = $derived(
     all.map(([title, list]) => [title, list.filter(([glyph]) => needs[glyph]?.() ?? true)] as const),
   )
-  const extra = $derived(run.protocol?.messages.filter((m) => m.shape === 'structure') ?? [])
+  const extra = $derived(shown.protocol?.messages.filter((m) => m.shape === 'structure') ?? [])
 
   function toggle(name: string, on: boolean): void {
-    run.show(on ? [...run.shownMessages, name] : run.shownMessages.filter((n) => n !== name))
+    shown.show(on ? [...shown.shownMessages, name] : shown.shownMessages.filter((n) => n !== name))
   }
 </script>
 
@@ -84,13 +88,13 @@
     </ul>
   {/each}
   {#if extra.length}
-    <h2>Also show</h2>
+    <h2>Also show{comparison.compares ? ` in ${comparison.titleOf(shown)}` : ''}</h2>
     <div class="extra">
       {#each extra as message (message.name)}
         <label title={message.doc}>
           <input
             type="checkbox"
-            checked={run.shownMessages.includes(message.name)}
+            checked={shown.shownMessages.includes(message.name)}
             onchange={(e) => toggle(message.name, e.currentTarget.checked)}
           />
           {message.name}
@@ -99,8 +103,8 @@
       <label title="Also losses of messages that are not shown">
         <input
           type="checkbox"
-          checked={run.lossesShown}
-          onchange={(e) => run.showLosses(e.currentTarget.checked)}
+          checked={shown.lossesShown}
+          onchange={(e) => shown.showLosses(e.currentTarget.checked)}
         />
         all losses
       </label>

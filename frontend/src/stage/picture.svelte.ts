@@ -23,7 +23,7 @@ export function exposeMap(view: ShownMap, of: Run): () => void {
 }
 
 /** Names a picture for screen readers and tests. */
-export function describePicture(host: HTMLElement, id: string, label: string, text = `${id}-text`): void {
+export function describePicture(host: HTMLElement, id: string, label: string, text: string): void {
   const surface = host.querySelector<HTMLElement>('[tabindex]')
   if (!surface) return
   surface.dataset.picture = id
@@ -39,8 +39,8 @@ function shownKinds({ kinds }: Run): MessageKind[] {
   return kinds.map((kind) => ({ ...kind, hidden: calm && kind.shape !== 'publication' }))
 }
 
-/** Paints the run, or one that is compared with it, on `view` until the returned function is called. */
-export function paintRun(view: Picture, onWorld?: () => void, shown: Run = run): () => void {
+/** Paints a track on `view` until the returned function is called. */
+export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () => void {
   const stopViewing = shown.addViewer({
     world: () => {
       view.setWorld(shown.model.world)
@@ -60,7 +60,7 @@ export function paintRun(view: Picture, onWorld?: () => void, shown: Run = run):
 }
 
 /** Keeps theme, hovered node and publication of a picture up to date. Called while a component is set up. */
-export function followPage(view: () => Picture | undefined, shown: () => Run = () => run): void {
+export function followPage(view: () => Picture | undefined, shown: () => Run): void {
   $effect(() => {
     void [theme.name, ui.presenting]
     view()?.setTheme()

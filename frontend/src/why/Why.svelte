@@ -1,5 +1,7 @@
 <!-- How a publication reached its subscribers, and why some missed it: the answer of the server, with map and ring. -->
 <script lang="ts">
+  import { comparison } from '../compare/comparison.svelte'
+  import RunChoice from '../compare/RunChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Origin from '../inspector/Origin.svelte'
@@ -78,12 +80,12 @@
   </div>
   <section class="answer" aria-live="polite">
     <button class="ghost back" onclick={onleave}><Icon name="undo" />Back to the run</button>
+    <RunChoice />
     {#if why}
       <h1>{question(why)}</h1>
       <p class="mute">
-        {run.protocol?.title}: {data ? `“${data}”` : `p${publication}`}, published at {momentText(why.t)} by {nameOf(
-          why.node,
-        )}{#if fault},
+        {comparison.titleOf(run)}: {data ? `“${data}”` : `p${publication}`}, published at {momentText(why.t)} by
+        {nameOf(why.node)}{#if fault},
           {Math.round(why.t - fault.t)} s after {fault.subject}
           {fault.past}{/if}. Each solid bar is one message; pale ones are shared with a row above.
       </p>
