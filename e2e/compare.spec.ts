@@ -1,7 +1,20 @@
 /** Two protocols side by side: a fault hits both, one clock leads both, and a link brings both to a friend. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { clickNode, expect, grown, live, menuItem, openMesh, speed, until } from './page.ts'
+import {
+  clickNode,
+  expect,
+  grown,
+  live,
+  menuItem,
+  openMesh,
+  openSession,
+  rested,
+  showView,
+  speed,
+  until,
+  watcherOf,
+} from './page.ts'
 
 interface Report {
   end_s: number
@@ -39,6 +52,15 @@ async function onLink(
     x: found.x + (other?.x ?? 0) - (own?.x ?? 0),
     y: found.y + (other?.y ?? 0) - (own?.y ?? 0),
   }
+}
+
+/** Clicks halfway between two nodes, in the map of this name. */
+async function clickBetween(page: Page, map: string, a: string, b: string): Promise<void> {
+  await rested(page)
+  const first = (await page.getByRole('application', { name: 'Network', exact: true }).boundingBox())!
+  const [from, to] = await page.evaluate((ids) => ids.map((id) => window.ringcast.node(id)!.screen!), [a, b])
+  const position = { x: (from!.x + to!.x) / 2 - first.x, y: (from!.y + to!.y) / 2 - first.y }
+  await page.getByRole('application', { name: map, exact: true }).click({ position })
 }
 
 test('compare two protocols and fail a link in both', async ({ page, context }) => {
@@ -123,4 +145,78 @@ test('each compared run tells why, and what its nodes know', async ({ page }) =>
   await expect(page.getByTestId('figures')).toContainText('Messages a publication')
   await page.getByRole('button', { name: 'Radio', exact: true }).click()
   await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 1 })
+})
+
+/** Flooding has no ring, no table and no SUB. Only the second run has the link A – C. */
+const TWO_TRACKS = {
+  version: 1,
+  topology: {
+    kind: 'explicit',
+    nodes: [
+      { id: 'A', x: 0, y: 0 },
+      { id: 'B', x: 8, y: 6 },
+      { id: 'C', x: 16, y: 0 },
+    ],
+    range_m: 12,
+  },
+  protocol: { name: 'flooding' },
+  compare: [{ protocol: { name: 'psvr' }, radio: { kind: 'log-distance' } }],
+  events: [
+    { t: 2, do: 'subscribe', node: 'C', channel: 'weather' },
+    { t: 30, do: 'publish', node: 'A', channel: 'weather' },
+  ],
+  duration_s: 600,
+}
+
+test('the second run has its own ring, events, messages and inspector', async ({ page }) => {
+  await openSession(page, TWO_TRACKS)
+  await page.getByRole('button', { name: 'Play' }).click()
+  await speed(page, 20)
+  await until(page, () => window.ringcast.t > 32)
+  await page.getByRole('button', { name: 'Pause' }).click()
+  const inspector = page.getByLabel('Inspector')
+  await expect(inspector.getByRole('button', { name: 'Virtual ring' })).toHaveCount(0)
+
+  // A tree of three nodes has a ring of 2 · (3 − 1) positions.
+  await clickBetween(page, 'Network with PSVR', 'C', 'C')
+  await expect(inspector.getByRole('button', { name: 'PSVR', pressed: true })).toBeVisible()
+  await expect(inspector.getByRole('region', { name: 'Virtual ring of PSVR' })).toContainText('4 positions')
+  await expect(inspector.getByRole('table')).toBeVisible()
+  await page.keyboard.press('Escape')
+
+  // The publication takes one hop here, and two with flooding.
+  await showView(page, 'Messages')
+  await expect(inspector.getByTestId('sent').filter({ hasText: 'SUB' })).toHaveCount(1)
+  await expect(inspector.getByRole('button', { name: /^p1/ })).toContainText('1.0 hops')
+  await inspector.getByRole('button', { name: 'Flooding' }).click()
+  await expect(inspector.getByRole('button', { name: /^p1/ })).toContainText('2.0 hops')
+
+  // A link that only the second run has.
+  await clickBetween(page, 'Network with PSVR', 'A', 'C')
+  await expect(inspector.getByRole('heading', { name: 'A – C' })).toBeVisible()
+  await expect(inspector).toContainText('tree link')
+  await inspector.getByRole('button', { name: 'Deselect' }).click()
+
+  await showView(page, 'Events')
+  await expect(page.getByTestId('log')).toContainText('Ring')
+  await page.getByTestId('log').getByRole('button', { name: /p1/ }).click()
+  await page.getByRole('button', { name: 'Its way, and why' }).click()
+  await expect(page.getByTestId('why')).toContainText('PSVR: p1')
+  await page.getByRole('button', { name: 'Back to the run' }).click()
+  await expect(inspector.getByRole('button', { name: 'PSVR', pressed: true })).toBeVisible()
+
+  // A watcher on a phone; then before the publication.
+  const watcher = await watcherOf(page)
+  await watcher.setViewportSize({ width: 390, height: 844 })
+  await watcher.getByRole('button', { name: 'Virtual ring', exact: true }).click()
+  await expect(watcher.getByRole('application', { name: 'Virtual ring of PSVR' })).toBeVisible()
+  await watcher.getByRole('button', { name: 'Events' }).click()
+  const log = watcher.getByTestId('log')
+  await expect(log).toContainText('p1')
+  await expect(log).not.toContainText('Ring')
+  await watcher.getByRole('button', { name: 'PSVR', pressed: false }).click()
+  await expect(log).toContainText('Ring')
+  await expect(log).toContainText('p1')
+  await page.keyboard.press('Shift+Home')
+  await expect(log).not.toContainText('p1')
 })
