@@ -6,6 +6,8 @@ import sys
 from uvicorn.protocols.http.h11_impl import H11Protocol
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
+from backend.live.messages import MAX_COMPARED
+
 if sys.platform != "win32":
     import resource
 
@@ -13,8 +15,8 @@ HEADER_S = 10.0
 """A request's line and headers must arrive within this time."""
 LINGER_S = 3.0
 MOST_FILES = 65_536
-MOST_OF_ADDRESS = 1_000
-"""Connections of one address at a time: more than a class behind one router needs."""
+SPARE = 600
+"""Connections of one address beyond the sockets of a full session, as for requests and other sessions."""
 
 
 def allow_many_files() -> int:
@@ -39,15 +41,21 @@ class PatientProtocol(H11Protocol):
     uvicorn itself only closes those that are idle between two requests.
     """
 
-    most_of_address = MOST_OF_ADDRESS
+    sockets = 0  # of a full session
+    spare = SPARE
     header_s = HEADER_S
     _deadline: asyncio.TimerHandle | None = None
+
+    @classmethod
+    def admitting(cls, viewers: int) -> type["PatientProtocol"]:
+        """The protocol for sessions of so many viewers, who may all be behind one router and watch every track."""
+        return type(cls.__name__, (cls,), {"sockets": viewers * (1 + MAX_COMPARED)})
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
         address = _address(self)
         same = sum(_address(other) == address for other in self.connections)
-        if same > self.most_of_address:
+        if same > self.sockets + self.spare:
             transport.abort()
         else:
             self._wait_for_request()

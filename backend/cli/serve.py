@@ -53,7 +53,7 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
         log_level="warning",
         log_config=None,
         access_log=False,
-        http=PatientProtocol,
+        http=PatientProtocol.admitting(settings.max_viewers),
         ws=AbortingProtocol,
         ws_max_size=4
         * settings.max_message,  # beyond `max_message` the server answers itself; this is for far larger ones

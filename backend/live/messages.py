@@ -16,6 +16,7 @@ MAX_HISTORY = 2_000
 MAX_SENDS = 4_000
 MAX_LINES = 60
 MAX_LOG = 400
+MAX_COMPARED = 3
 
 Short = Annotated[str, Field(max_length=200)]
 Ref = Annotated[int, Field(ge=0, le=2**53 - 1, description="chosen by the browser, repeated in the answer")]
@@ -149,7 +150,8 @@ class Compare(Strict):
     type: Literal["compare"]
     ref: Ref
     runs: Annotated[
-        list[dict[str, Any]], Field(max_length=3, description="`compare` of a scenario: protocol, radio")
+        list[dict[str, Any]],
+        Field(max_length=MAX_COMPARED, description="`compare` of a scenario: protocol, radio"),
     ]
 
 

@@ -13,7 +13,6 @@ import secrets
 import time
 from collections import deque
 from collections.abc import Awaitable, Callable
-from typing import Any
 
 from backend.errors import Refusal
 from backend.live import messages
@@ -103,10 +102,6 @@ class Session(Actor):
     @property
     def run(self) -> Run:
         return self.main.run
-
-    @property
-    def document(self) -> dict[str, Any]:
-        return self.main.document
 
     @property
     def note(self) -> str | None:

@@ -105,11 +105,12 @@ class Sessions(SessionHost[Session]):
         async with self._place():
             return self._admit(await self._revive(parked))
 
-    async def look(self, id: str) -> Session | Parked:
-        """The session as it is, wherever it is. Raises Refusal if it is unknown."""
-        session = self.live.get(id)
-        if session is not None:
-            return session
+    async def look(self, id: str) -> Track | Parked:
+        """A track as it is. Only the main one is stored, so any other wakes the session. Raises Refusal."""
+        if "." in id:
+            return await self.on(id, lambda track: track)
+        if id in self.live:
+            return self.live[id].main
         parked = await asyncio.to_thread(self.store.load, id, False)
         if parked is None:
             raise unknown(id)

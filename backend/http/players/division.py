@@ -127,8 +127,8 @@ class Players(SessionHost[PlayerProcess]):
 
     async def _process_for(self, where: Where, id: str) -> PlayerProcess | None:
         """None if the session stays on disk, or is unknown: its route may find another mistake first."""
-        if where is Where.SESSION_OR_DISK:
-            return self.live.get(id.partition(".")[0])
+        if where is Where.SESSION_OR_DISK and "." not in id:  # of `ID.1` nothing is on disk
+            return self.live.get(id)
         if where is Where.CHECKER:
             async with self._lock("checker"):
                 if self._checker not in self._all:

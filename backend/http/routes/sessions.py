@@ -14,8 +14,8 @@ from backend.http.run_figures import Figures
 from backend.http.run_report import Report
 from backend.http.services import Server
 from backend.http.why_answer import LayerMessages, Origin, Why
-from backend.live.session import Session
 from backend.live.start import ExpectedDigest, Start
+from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
 from engine.core.errors import ScenarioError
 from engine.run.figures import figures as run_figures
@@ -60,8 +60,8 @@ def from_s(start_s: float | None, most_s: float) -> float | None:
 async def info(server: Server, id: Id) -> SessionInfo:
     """What anybody may know about a session. Does not wake a parked one."""
     session = await server.sessions.look(id)
-    if isinstance(session, Session):
-        run = session.run
+    if isinstance(session, Track):
+        run, playback = session.run, session.shared.playback
         return SessionInfo(
             id=id,
             name=run.scenario.name,
@@ -69,8 +69,8 @@ async def info(server: Server, id: Id) -> SessionInfo:
             nodes=len(run.network.ids),
             t=run.now,
             digest=run.digest,
-            viewers=len(session.viewers),
-            playing=session.playback.playing,
+            viewers=playback.viewers,
+            playing=playback.playing,
             parked=False,
         )
     scenario = session.scenario
@@ -91,7 +91,7 @@ async def info(server: Server, id: Id) -> SessionInfo:
 async def scenario(server: Server, id: Id) -> Document:
     """The document so far, every command in it. Does not wake a parked session."""
     session = await server.sessions.look(id)
-    return session.document if isinstance(session, Session) else session.scenario
+    return session.document if isinstance(session, Track) else session.scenario
 
 
 @router.get("/{id}/report", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

@@ -55,7 +55,7 @@ def test_a_websocket_is_no_request_that_never_ends(server: Serving, monkeypatch:
 @pytest.fixture
 def crowd(server: Serving, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[socket.socket]]:
     """As many connections as one address may have."""
-    monkeypatch.setattr(PatientProtocol, "most_of_address", 50)
+    monkeypatch.setattr(PatientProtocol, "spare", 50 - 4 * server.settings.max_viewers)
     with ExitStack() as opened:
         count = 50 - len(server.server.server_state.connections)
         yield [opened.enter_context(closing(_connect(server))) for _ in range(count)]
@@ -69,3 +69,19 @@ def test_one_address_has_so_many_connections_at_most(server: Serving, crowd: lis
     wait_for(lambda: len(server.server.server_state.connections) < 50, "one to be gone")
     with closing(_connect(server, b"GET /api/health HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n")) as raw:
         assert b" 200 " in raw.recv(100_000)
+
+
+def test_a_full_hall_behind_one_router_watches_four_tracks(own_server, monkeypatch):
+    monkeypatch.setattr(PatientProtocol, "spare", 1)
+    server = own_server(max_viewers=3)
+    id = server.create(compare=[{"protocol": {"name": name}} for name in ("flooding", "shen", "sb")])["id"]
+    connections = server.server.server_state.connections
+    with ExitStack() as opened:
+        for track in ("", ".1", ".2", ".3") * 3:
+            opened.enter_context(server.viewer({"ws": f"/ws/{id}{track}"}, owner=False))
+        assert server.http.get(f"/api/sessions/{id}").json()["viewers"] == 3
+        server.http.close()
+        wait_for(lambda: len(connections) == 12, "only the sockets to be left")
+        opened.enter_context(closing(_connect(server)))
+        with closing(_connect(server)) as one_more:
+            assert _is_closed(one_more)

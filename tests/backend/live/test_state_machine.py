@@ -9,14 +9,14 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from backend.live import messages
-from backend.live.control import handle
+from backend.live.control import handle, post
 from backend.live.session import Session
 from backend.live.start import Start
 from backend.live.state_machine import REPLAYS, TRANSITIONS, WITH_GOAL, Playback, State, Trigger
 from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
-from engine.scenario.scenario import load_scenario
+from engine.scenario.scenario import as_document, load_scenario
 from tests.backend.support import scenario, settings_for
 
 ILLEGAL = [(state, trigger) for state in State for trigger in Trigger if trigger not in TRANSITIONS[state]]
@@ -263,5 +263,35 @@ def test_whatever_viewers_send_the_session_goes_on(asked: list[Any], goal: float
         assert not session.failed
         await session.stop("the story is over", messages.Close.GOING_AWAY)
         await pump
+
+    asyncio.run(story())
+
+
+@settings(max_examples=40, deadline=None)
+@given(st.lists(st.lists(MESSAGES, max_size=4), max_size=10), st.sampled_from([None, 3.0]))
+def test_whatever_viewers_send_a_compared_track_is_the_run_of_its_document(bursts, goal):
+    flooding = {"protocol": {"name": "flooding"}}
+
+    def seen(session, track):
+        return session.run.now, as_document(session.run.scenario), track.run.now, track.run.digest
+
+    async def story():
+        document = scenario(compare=[flooding])
+        run = Run(load_scenario(document), trace="none")
+        session = Session(
+            "id", "token", run, settings_for(Path("unused"), max_virtual_s=20.0), Start(goal=goal)
+        )
+        viewer = Viewer(Nowhere(), "owner", 20.0)
+        session.start()
+        session.playback.enter()
+        for burst in bursts:
+            for message in burst:
+                post(session, session.main, viewer, message)
+            t, document, shown, digest = await session.ask("id.1", lambda track: seen(session, track))
+            alone = Run(load_scenario({**document, **flooding, "compare": []}))
+            alone.advance(t)
+            assert shown == t
+            assert digest == alone.digest or t == 0.0  # the first moment may be yet to play
+        await session.stop("the story is over", messages.Close.GOING_AWAY)
 
     asyncio.run(story())

@@ -1,0 +1,151 @@
+"""A compared track shows what a session of its protocol alone shows, and a person who watches all tracks counts once."""
+
+from contextlib import ExitStack
+
+import pytest
+
+from tests.backend.live.test_hall import result, vote
+from tests.backend.live.test_past import ask, play_to, shown
+from tests.backend.support import LINE, Viewer, kind, scenario, wait_for
+
+PSVR = {"protocol": LINE["protocol"]}
+OTHERS = [{"protocol": {"name": name}} for name in ("flooding", "shen", "sb")]
+ROUTES = (
+    "report",
+    "figures",
+    "scenario",
+    "publications/1/why",
+    "layers/tree/messages?t=2",
+    "nodes/3/origin?layer=tree&fact=Parent",
+)
+
+
+@pytest.fixture(params=[False, True], ids=["one process", "processes"])
+def start(request, own_server):
+    return lambda **changes: own_server(processes=request.param, **changes)
+
+
+def watch(server, id):
+    return server.viewer({"ws": f"/ws/{id}"}, owner=False)
+
+
+def picture(viewer, t):
+    """The overlays and the inspector of node 3, once the viewer's run rests at time t."""
+    states = [viewer.all("welcome")[0]["run"], *viewer.all("run")]
+    if (states[-1]["t"], states[-1]["replaying"]) != (t, None):
+        viewer.seen = len(viewer.messages)
+        viewer.until(lambda m: kind(m) == "run" and (m["t"], m["replaying"]) == (t, None))
+    viewer.send(type="select", node="3", channel="c")
+    viewer.send(type="select", node="nobody")  # refused, after the answer to the first
+    viewer.until("error")
+    return viewer.mirror.state(), viewer.all("inspect")[-1], viewer.all("run")[-1]["counts"]
+
+
+def answers(server, id):
+    found = {route: server.http.get(f"/api/sessions/{id}/{route}") for route in ROUTES}
+    assert {response.status_code for response in found.values()} == {200}
+    found = {route: response.json() for route, response in found.items()}
+    for document in (found["scenario"], found["report"]["scenario"]):
+        del document["protocol"]["params"]  # a compared run has the sizes of its tables written out
+    return found, {**server.http.get(f"/api/sessions/{id}").json(), "id": None}
+
+
+def lines(viewer):
+    """The log. Of layers it has only the last change in each frame, so those lines are left out."""
+    return sorted(str(line) for log in viewer.all("log") for line in log["lines"] if line["kind"] != "layer")
+
+
+def test_a_track_shows_what_a_session_of_its_protocol_shows(start):
+    server = start(snapshots_mb=0)  # the inspector remembers messages back to the snapshot
+    alone, both = server.create(), server.create(protocol={"name": "flooding"}, compare=[PSVR])
+    with (
+        server.viewer(alone) as single,
+        server.viewer(both) as owner,
+        watch(server, both["id"] + ".1") as track,
+    ):
+
+        def compare(t):
+            seen = picture(track, t)
+            assert seen == picture(single, t)
+            assert answers(server, both["id"] + ".1") == answers(server, alone["id"])
+            return seen
+
+        for viewer in (single, owner):
+            play_to(viewer, 15.0)
+            viewer.command(1, do="publish", node="0", channel="c")
+            play_to(viewer, 17.0)
+            viewer.command(2, do="fail-node", node="1")
+            play_to(viewer, 18.0)
+        state, inspected, _ = compare(18.0)
+        assert any(track.mirror.positions), "it has a ring, though the main track has none"
+        assert inspected["messages"]
+        assert track.all("event") == single.all("event")
+        assert lines(track) == lines(single)
+        assert any("delivery" in line for line in lines(track))
+        assert any(line.get("layer") == "ring" for log in track.all("log") for line in log["lines"])
+
+        for viewer in (single, owner):
+            viewer.send(type="seek", t=16.0)
+            shown(viewer, 16.0)
+        earlier, inspected, _ = compare(16.0)
+        assert earlier != state
+        assert inspected["messages"]
+
+        for viewer in (single, owner):
+            ask(viewer, "undo", 3)
+        compare(17.0)
+        assert track.all("document") == single.all("document") != []
+        assert track.all("history")[-1]["wrong"] == single.all("history")[-1]["wrong"]
+
+
+def test_a_request_about_a_track_waits_until_it_is_there_and_wakes_its_session(start):
+    server = start(max_sessions=1)
+    body = {"from_s": 200, "play": False}
+    alone = server.create({"scenario": scenario(), **body})["id"]
+    digest = server.http.get(f"/api/sessions/{alone}/report").json()["digest"]
+    id = server.create({"scenario": scenario(**OTHERS[0], compare=[PSVR]), **body})["id"]
+    assert server.http.get(f"/api/sessions/{id}.1/report").json()["digest"] == digest
+    server.create()
+    assert server.http.get(f"/api/sessions/{id}").json()["parked"]
+    info = server.http.get(f"/api/sessions/{id}.1").json()
+    assert (info["protocol"], info["t"], info["digest"]) == ("psvr", 200, digest)
+    for unknown in (f"{id}.2", f"{id}.", "nobody.1"):
+        assert server.http.get(f"/api/sessions/{unknown}/scenario").status_code == 404
+
+
+def test_a_person_who_watches_four_tracks_takes_one_place(start):
+    server = start(max_viewers=2)
+    id = server.create(compare=OTHERS)["id"]
+    tracks = [id, f"{id}.1", f"{id}.2", f"{id}.3"]
+    with ExitStack() as stay:
+        first = [stay.enter_context(watch(server, track)) for track in tracks]
+        assert [viewer.all("welcome")[0]["run"]["viewers"] for viewer in first] == [1] * 4
+        with ExitStack() as second:
+            for track in tracks:
+                second.enter_context(watch(server, track))
+            for viewer in first:
+                viewer.until(lambda m: kind(m) == "run" and m["viewers"] == 2)
+            assert server.http.get(f"/api/sessions/{id}").json()["viewers"] == 2
+            wait_for(lambda: server.http.get("/api/health").json()["viewers"] == 2, "two people")
+            for track in tracks:
+                with Viewer(f"ws://127.0.0.1:{server.port}/ws/{track}") as third:
+                    assert third.until_closed()[1] == 1013
+        for viewer in first:
+            viewer.until(lambda m: kind(m) == "run" and m["viewers"] == 1)
+
+
+def test_somebody_who_watches_only_a_compared_track_is_a_viewer(server):
+    id = server.create({"scenario": scenario(compare=OTHERS[:1]), "play": True})["id"]
+    with watch(server, f"{id}.1") as viewer:
+        assert viewer.until(lambda m: kind(m) == "run" and m["t"] > 0)["viewers"] == 1
+
+
+def test_further_tracks_give_no_further_votes(server):
+    session = server.create(compare=OTHERS[:1])
+    id = session["id"]
+    with server.viewer(session) as presenter, watch(server, id) as main, watch(server, f"{id}.1") as other:
+        presenter.send(type="ask", question="Which node?", about="node")
+        poll = main.until("polled")["poll"]["id"]
+        assert (vote(main, poll, "a", "1"), vote(other, poll, "b", "1")) == ("", "vote")
+        presenter.send(type="close-poll")
+        assert result(presenter) == [{"answer": ["1"], "votes": 1}]
