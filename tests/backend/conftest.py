@@ -1,14 +1,35 @@
-"""A server shared by the tests that change nothing about it, and one of its own for those that do."""
+"""A server shared by the tests that change nothing about it, and one of its own for those that do.
+
+Its sessions play in this process, unless the test has the mark `hosts`. The mark of a test wins over that of its module.
+"""
 
 import signal
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from functools import cache
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from tests.backend.support import Serving, serving, settings_for
+
+
+def pytest_configure(config):
+    config.addinivalue_line("markers", 'hosts(*names): where sessions play: "local", "processes", or both')
+
+
+def pytest_generate_tests(metafunc):
+    mark = metafunc.definition.get_closest_marker("hosts")
+    if mark is not None and "processes" in metafunc.fixturenames:
+        uses_processes = {"local": False, "processes": True}
+        metafunc.parametrize("processes", [uses_processes[name] for name in mark.args], ids=mark.args)
+
+
+@pytest.fixture
+def processes():
+    """`Settings.processes` for the servers of this test."""
+    return False
 
 
 @pytest.fixture(autouse=True)
@@ -25,18 +46,35 @@ def own_data_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(scope="session")
-def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Serving]:
-    """A running server with the usual settings."""
-    with serving(settings_for(tmp_path_factory.mktemp("server"))) as here:
-        yield here
+def shared_server(tmp_path_factory):
+    """The server for a value of `processes`, started when a test first needs it."""
+    with ExitStack() as running:
+
+        @cache
+        def start(processes):
+            folder = tmp_path_factory.mktemp("server")
+            return running.enter_context(serving(settings_for(folder, processes=processes)))
+
+        yield start
 
 
 @pytest.fixture
-def own_server(tmp_path: Path) -> Iterator[Callable[..., Serving]]:
+def server(shared_server, processes) -> Iterator[Serving]:
+    """A running server with the usual settings. The test's sessions end with it, or they would play on."""
+    here = shared_server(processes)
+    yield here
+    for id in list(here.sessions.live):
+        here.http.delete(f"/api/work/{id}", headers=here.as_operator)
+
+
+@pytest.fixture
+def own_server(tmp_path: Path, processes: bool) -> Iterator[Callable[..., Serving]]:
     """Start a server with changed settings; on the same data folder each time it is called in one test."""
     with ExitStack() as running:
 
         def start(**changes: Any) -> Serving:
-            return running.enter_context(serving(settings_for(tmp_path, **changes)))
+            return running.enter_context(
+                serving(settings_for(tmp_path, **{"processes": processes, **changes}))
+            )
 
         yield start

@@ -85,6 +85,8 @@ def serving(settings: Settings, host: str = "127.0.0.1") -> Iterator[Serving]:
     here = Serving(server, sock.getsockname()[1], settings)
     try:
         wait_for(lambda: server.started, "the server to start")
+        if settings.processes:  # the first one may have to load the program
+            wait_for(here.sessions._next.done, "a process for sessions", 60)
         yield here
     finally:
         here.http.close()

@@ -14,7 +14,9 @@ from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
 from tests.backend.live.test_past import ask, play_to, shown
-from tests.backend.support import Serving, Viewer, kind, scenario
+from tests.backend.support import Serving, Viewer, kind, scenario, wait_for
+
+pytestmark = pytest.mark.hosts("local", "processes")
 
 FLOODING = {"protocol": {"name": "flooding", "params": {}}}
 SLOW = {"radio": {"kind": "ideal", "delay_s": 0.2, "loss": 0.1}}
@@ -118,8 +120,7 @@ def test_a_session_brings_its_compared_runs_back(own_server: Any) -> None:
         play_to(runs.owner, 5.0)
         before = runs.check()
         session = runs.session
-    while server.sessions.live:
-        pass
+    wait_for(lambda: not server.sessions.live, "the session to be parked")
     again = Two(server, session, SLOW)
     with again.owner, again.other:
         assert again.check()["digest"] == before["digest"]
@@ -168,6 +169,7 @@ def test_a_run_that_cannot_be_played_is_refused_and_changes_nothing(server: Serv
         runs.check()
 
 
+@pytest.mark.hosts("local")  # it looks into the session
 def test_a_long_way_is_played_by_the_compiled_engine(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -192,6 +194,7 @@ def test_a_long_way_is_played_by_the_compiled_engine(
     assert "compiled" in engines
 
 
+@pytest.mark.hosts("local")  # it looks into the session
 def test_a_run_that_cannot_go_on_holds_up_nobody(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     async def refuse(self: Follower, until: float) -> bool:
         raise ScenarioError("workload", 1, "less", "too much to do")

@@ -13,6 +13,8 @@ from backend.live.messages import Close
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, Viewer, kind, wait_for
 
+pytestmark = pytest.mark.hosts("local", "processes")
+
 
 @pytest.fixture(autouse=True)
 def _stays_up(server: Serving) -> Iterator[None]:
@@ -202,14 +204,14 @@ def test_a_viewer_that_stops_reading_stalls_nobody(own_server: Callable[..., Ser
     session = server.create({"example": "first-visit"})
     for listener in server.server.servers[0].sockets:  # the usual megabytes take long to fill
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 100_000)
-    lazy = _lazy(server, session)
+    lazy, info = _lazy(server, session), f"/api/sessions/{session['id']}"
     with server.viewer(session) as viewer:
         names = [m["name"] for m in viewer.all("welcome")[0]["protocol"]["messages"] if m["shape"] != "local"]
         viewer.send(type="speed", value=30)
-        wait_for(lambda: len(server.sessions.live[session["id"]].viewers) == 2, "both viewers")
+        wait_for(lambda: server.http.get(info).json()["viewers"] == 2, "both viewers")
         lazy.sendall(_masked(json.dumps({"type": "show", "messages": names})))
         wait_for(
-            lambda: viewer.receive() and len(server.sessions.live[session["id"]].viewers) == 1,
+            lambda: viewer.receive() and server.http.get(info).json()["viewers"] == 1,
             "the lazy one to be let go",
         )
         reached = viewer.mirror.t

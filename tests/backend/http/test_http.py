@@ -18,6 +18,8 @@ from engine.sweeps import load_sweep
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, scenario
 
+pytestmark = pytest.mark.hosts("local", "processes")
+
 LEIPZIG = {
     "version": 1,
     "topology": {"kind": "builtin", "name": "leipzig"},

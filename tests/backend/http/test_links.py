@@ -16,6 +16,8 @@ from tests.backend.decode import Frame
 from tests.backend.http.test_http import refused
 from tests.backend.support import Serving, kind, scenario, wait_for
 
+pytestmark = pytest.mark.hosts("local", "processes")
+
 
 def fragment(end_s: float = 20.0, engine: str = ENGINE_VERSION, digest: str | None = None) -> str:
     """A link to the small scenario, played for a while."""
@@ -126,6 +128,7 @@ def test_what_is_asked_for_during_a_replay_waits_for_its_end(server: Serving) ->
     ]
 
 
+@pytest.mark.hosts("local")  # it looks into the session
 def test_no_more_than_so_much_waits_for_a_replay(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("backend.live.session.MOST_WAITING", 1)
     monkeypatch.setattr("backend.live.sessions.REPLAY_WAIT_S", 0.1)
@@ -139,6 +142,7 @@ def test_no_more_than_so_much_waits_for_a_replay(server: Serving, monkeypatch: p
         assert server.http.get("/api/health").status_code == 200
 
 
+@pytest.mark.hosts("local")  # it looks into the session
 def test_a_replay_waits_while_nobody_is_there(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:

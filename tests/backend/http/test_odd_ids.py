@@ -10,10 +10,9 @@ from tests.backend.support import scenario, wait_for
 IDS = ["10.0.0.1/24", "a?b=c", "#1", "100%", "%2F", "a/../b", "/x/", "x/origin", "Küche 1+2", "..", "."]
 
 
-@pytest.mark.parametrize("processes", [False, True])
-def test_every_id_can_be_asked_about(own_server, processes):
-    server = own_server(processes=processes, create_rate=1e6, create_burst=10**6)
-    server.http.timeout = 60
+@pytest.mark.hosts("local", "processes")
+def test_every_id_can_be_asked_about(own_server):
+    server = own_server(create_rate=1e6, create_burst=10**6)
     topology = {"kind": "explicit", "nodes": [{"id": x} for x in IDS], "links": list(pairwise(IDS))}
     document = scenario(topology=topology, protocol={"name": "psvr"}, events=[])
     session = server.create({"scenario": document, "from_s": 5, "play": False})

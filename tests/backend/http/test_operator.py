@@ -16,6 +16,8 @@ from backend.cli.data_folder import CERTIFICATE
 from backend.live.messages import Close
 from tests.backend.support import Serving, Viewer, kind, scenario
 
+pytestmark = pytest.mark.hosts("local", "processes")
+
 RINGCAST = [sys.executable, "-m", "backend.cli"]
 
 

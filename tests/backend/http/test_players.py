@@ -2,40 +2,26 @@
 
 import os
 import signal
-import time
 from collections.abc import Callable
+from contextlib import closing
 from typing import Any
 
 import psutil
 import pytest
 
 from backend.live.messages import Close
+from backend.store import Store
 from tests.backend.decode import Frame
-from tests.backend.support import Serving, Viewer, kind, scenario, wait_for
+from tests.backend.support import Serving, Viewer, kind, scenario, serving, settings_for, wait_for
 
-
-@pytest.fixture
-def divided(own_server: Callable[..., Serving]) -> Callable[..., Serving]:
-    """Start a server whose sessions play in other processes."""
-
-    def start(**changes: Any) -> Serving:
-        server = own_server(processes=True, **changes)
-        server.http.timeout = 60  # the first process has to load the program
-        return server
-
-    return start
-
-
-def _players(server: Serving) -> Any:
-    return server.sessions
+pytestmark = pytest.mark.hosts("processes")
 
 
 def _pid(server: Serving, session: dict[str, Any]) -> int:
-    return int(_players(server).live[session["id"]].pid)
+    return int(server.sessions.live[session["id"]].pid)
 
 
-def test_a_session_elsewhere_answers_as_one_here(divided: Callable[..., Serving]) -> None:
-    server = divided()
+def test_a_session_elsewhere_answers_as_one_here(server: Serving) -> None:
     session, other = server.create(), server.create()
     assert len({_pid(server, session), _pid(server, other), os.getpid()}) == 3
     with server.viewer(session) as viewer, server.viewer(session, owner=False) as watcher:
@@ -58,8 +44,8 @@ def test_a_session_elsewhere_answers_as_one_here(divided: Callable[..., Serving]
     assert (refused.status_code, refused.json()["error"]["path"]) == (422, "seed")
 
 
-def test_one_that_hangs_is_ended_and_the_others_go_on(divided: Callable[..., Serving]) -> None:
-    server = divided(step_s=3.0)
+def test_one_that_hangs_is_ended_and_the_others_go_on(own_server: Callable[..., Serving]) -> None:
+    server = own_server(step_s=3.0)
     session, other = server.create(), server.create()
     with server.viewer(session) as viewer, server.viewer(other) as bystander:
         for each in (viewer, bystander):
@@ -84,8 +70,8 @@ def test_one_that_hangs_is_ended_and_the_others_go_on(divided: Callable[..., Ser
     assert server.http.get(f"/api/sessions/{session['id']}/scenario").json()["name"] == "a line of five"
 
 
-def test_one_that_grows_is_refused_with_a_sentence(divided: Callable[..., Serving]) -> None:
-    server = divided(session_mb=200.0)
+def test_one_that_grows_is_refused_with_a_sentence(own_server: Callable[..., Serving]) -> None:
+    server = own_server(session_mb=200.0)
     large = scenario(topology={"kind": "gnp", "n": 15_000, "mean_degree": 12.0})
     response = server.http.post("/api/sessions", json={"scenario": large}, timeout=60)
     assert response.status_code == 422, response.text
@@ -94,8 +80,7 @@ def test_one_that_grows_is_refused_with_a_sentence(divided: Callable[..., Servin
         assert kind(viewer.command(1, do="fail-node", node="1")) == "done"
 
 
-def test_a_killed_process_loses_no_confirmed_command(divided: Callable[..., Serving]) -> None:
-    server = divided()
+def test_a_killed_process_loses_no_confirmed_command(server: Serving) -> None:
     session = server.create()
     with server.viewer(session) as viewer:
         for ref in range(3):
@@ -106,38 +91,32 @@ def test_a_killed_process_loses_no_confirmed_command(divided: Callable[..., Serv
         assert viewer.all("welcome")[0]["run"]["undoable"] == 3
 
 
-def test_a_process_ends_when_its_session_is_on_disk(divided: Callable[..., Serving]) -> None:
-    server = divided(park_s=0.01)
+def test_a_process_ends_when_its_session_is_on_disk(own_server: Callable[..., Serving]) -> None:
+    server = own_server(park_s=0.01)
     session = server.create()
     pid = _pid(server, session)
-    wait_for(lambda: session["id"] not in _players(server).live, "the session to be parked")
+    wait_for(lambda: session["id"] not in server.sessions.live, "the session to be parked")
     wait_for(lambda: not psutil.pid_exists(pid), "the process to end")
     assert server.http.get(f"/api/sessions/{session['id']}").json()["parked"] is True
     with server.viewer(session) as viewer:
         assert viewer.all("welcome")[0]["set_back"] is None
 
 
-def test_the_one_alone_for_longest_makes_room(divided: Callable[..., Serving]) -> None:
-    server = divided(max_sessions=2)
-    first, second = server.create(), server.create()
-    with server.viewer(first):
-        third = server.create()
-        assert set(_players(server).live) == {first["id"], third["id"]}
-        with server.viewer(third):
-            assert server.http.post("/api/sessions", json={"scenario": scenario()}).status_code == 503
-            with Viewer(f"ws://127.0.0.1:{server.port}{second['ws']}") as refused:
-                assert refused.until_closed()[1] == Close.FULL
-
-
-def test_a_stop_puts_all_on_disk(divided: Callable[..., Serving]) -> None:
-    server = divided()
-    session = server.create()
-    with server.viewer(session) as viewer:
-        viewer.send(type="play")
-        viewer.until(lambda m: isinstance(m, Frame) and m.t > 0.5)
-        began = time.monotonic()
-        server.server.should_exit = True
-        bye, code = viewer.until_closed()
-        assert code == Close.RESTARTING
-        assert bye is not None
-        assert time.monotonic() - began < 10
+def test_a_stop_puts_all_on_disk(tmp_path):
+    # A stop that waits for its time limit never ends.
+    with serving(settings_for(tmp_path, processes=True, stop_s=1e6)) as server:
+        session = server.create()
+        pid = _pid(server, session)
+        with server.viewer(session) as viewer:
+            viewer.send(type="play")
+            viewer.until(lambda m: isinstance(m, Frame) and m.t > 0.5)
+            server.server.should_exit = True
+            bye, code = viewer.until_closed()
+            assert code == Close.RESTARTING
+            assert bye is not None
+    assert not psutil.pid_exists(pid)
+    with closing(Store(tmp_path / "data")) as store:
+        parked = store.load(session["id"])
+    assert parked.t >= viewer.mirror.t
+    assert parked.snapshot is not None
+    assert not parked.interrupted

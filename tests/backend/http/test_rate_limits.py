@@ -1,28 +1,49 @@
 """Every route counts against the rate limit as the API's description says, whichever process answers it."""
 
-from collections.abc import Callable
-from typing import Any
-
 import pytest
 
-from tests.backend.support import Serving
+from backend.http.app import ROUTERS
+from backend.http.policy import Cost, Where
 
-BODIES: dict[str, dict[str, Any]] = {
-    "/api/sessions": {"example": "psvr-fig5"},
-    "/api/mobility": {"text": "0 0 0"},
-    "/api/links": {"fragment": "s1.x"},
-    "/api/unlink": {"fragment": "s1.x"},
-    "/api/moments": {"fragment": "s1.x"},
-    "/api/lessons/{name}/results": {"fragment": "s1.x"},
-}
-"""A route counts a request only if its body has the right form."""
+pytestmark = pytest.mark.hosts("local", "processes")
 
 
-@pytest.mark.parametrize("processes", [False, True])
-def test_exactly_the_routes_that_declare_a_limit_have_one(
-    own_server: Callable[..., Serving], processes: bool
-) -> None:
-    server = own_server(processes=processes, create_burst=1, create_rate=1e-6)
+def test_every_route_declares_where_it_runs_and_what_it_costs():
+    for router in ROUTERS:
+        assert [route for route, _, _ in router.declared] == router.api.routes
+        for route, where, cost in router.declared:
+            assert "{id}" in route.path or where not in (Where.SESSION, Where.SESSION_OR_DISK), route
+            assert where is Where.SERVER or cost is not Cost.UNLESS_CACHED, route
+
+
+def test_the_api_has_no_other_routes(server):
+    paths = server.http.get("/api/openapi.json").json()["paths"]
+    declared = {
+        (route.path_format, method.lower())
+        for router in ROUTERS
+        for route, _, _ in router.declared
+        if getattr(route, "include_in_schema", False)
+        for method in route.methods
+    }
+    assert {(path, method) for path, methods in paths.items() for method in methods} == declared
+
+
+@pytest.mark.parametrize(
+    ("method", "path", "status"),
+    [
+        ("GET", "/api/sessions/{id}/layers/tree/messages?t=0", 200),
+        ("GET", "/api/sessions/unknown/layers/tree/messages?t=0", 404),
+        ("POST", "/api/sessions", 422),
+    ],
+)
+def test_a_request_counts_once(own_server, method, path, status):
+    server = own_server(create_burst=3, create_rate=0.001)
+    path = path.format(id=server.create()["id"])
+    assert [server.http.request(method, path).status_code for _ in range(6)] == [status] * 2 + [429] * 4
+
+
+def test_exactly_the_routes_that_declare_a_limit_have_one(own_server):
+    server = own_server(create_burst=1, create_rate=1e-6)
     session = server.create()  # uses up the burst
     declared, limited = set(), set()
     for path, operations in server.http.get("/api/openapi.json").json()["paths"].items():
@@ -30,11 +51,15 @@ def test_exactly_the_routes_that_declare_a_limit_have_one(
             required = [p for p in operation.get("parameters", []) if p["required"]]
             names = {p["name"]: "0" for p in required if p["in"] == "path"} | {"id": session["id"]}
             query = {p["name"]: "0" for p in required if p["in"] == "query"}
-            body = BODIES.get(path, {}) if "requestBody" in operation else None
+            body = {} if "requestBody" in operation else None
             response = server.http.request(method, path.format_map(names), params=query, json=body)
             if response.status_code == 429:
                 limited.add((method, path))
             if "429" in operation["responses"]:
                 declared.add((method, path))
-    assert ("get", "/api/sessions/{id}/layers/{layer}/messages") in declared
     assert limited == declared
+    assert {path.removeprefix("/api/") for _, path in limited} >= {
+        *("networks", "mobility", "scenarios/check", "links", "lessons/{name}", "lessons/{name}/results"),
+        *("sessions", "sessions/{id}/publications/{number}/why", "sessions/{id}/nodes/{node}/origin"),
+        *("sessions/{id}/layers/{layer}/messages", "sweeps", "sweeps/estimate", "sweeps/values"),
+    }

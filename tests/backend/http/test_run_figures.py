@@ -1,6 +1,10 @@
 """The figures of a session, asked over HTTP."""
 
+import pytest
+
 from tests.backend.support import Serving, scenario, wait_for
+
+pytestmark = pytest.mark.hosts("local", "processes")
 
 EVENTS = [
     {"t": 1, "do": "subscribe", "node": "4", "channel": "c"},

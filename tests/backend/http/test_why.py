@@ -2,7 +2,11 @@
 
 from typing import Any
 
+import pytest
+
 from tests.backend.support import Serving, scenario, wait_for
+
+pytestmark = pytest.mark.hosts("local", "processes")
 
 EVENTS = [
     {"t": 1, "do": "subscribe", "node": "4", "channel": "c"},
@@ -46,6 +50,7 @@ def test_the_way_of_a_publication_and_why_another_was_lost(server: Serving) -> N
     assert second["hops"][row["way"][-1]]["outcome"] == "dead-link"
 
 
+@pytest.mark.hosts("local")  # it looks into the session
 def test_the_same_question_is_answered_once(server: Serving) -> None:
     session = server.create({"scenario": scenario(events=EVENTS), "from_s": 24, "play": False})
     ask(server, session, 1)

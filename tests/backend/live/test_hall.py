@@ -7,6 +7,8 @@ import pytest
 
 from tests.backend.support import Serving, Viewer, kind, wait_for
 
+pytestmark = pytest.mark.hosts("local", "processes")
+
 
 def vote(viewer: Viewer, poll: str, voter: str, *answer: str) -> str:
     """Vote, and wait until the session has handled it; the path of the error, if any."""

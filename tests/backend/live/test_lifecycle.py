@@ -6,8 +6,8 @@ import signal
 import sqlite3
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +16,8 @@ import pytest
 from backend.live.messages import Close
 from tests.backend.decode import Frame
 from tests.backend.support import PATIENCE_S, Serving, Viewer, kind, scenario, serving, settings_for, wait_for
+
+pytestmark = pytest.mark.hosts("local", "processes")
 
 
 def play_a_while(server: Serving, session: dict[str, Any]) -> dict[str, Any]:
@@ -43,10 +45,8 @@ def test_a_session_alone_pauses_and_then_parks(own_server: Callable[..., Serving
     with server.viewer(session) as viewer:
         viewer.send(type="play")
         viewer.until(lambda m: isinstance(m, Frame) and m.t > 0)
-    live = server.sessions.live
-    wait_for(
-        lambda: session["id"] not in live or not live[session["id"]].playback.playing, "the session to pause"
-    )
+    live, path = server.sessions.live, f"/api/sessions/{session['id']}"
+    wait_for(lambda: not server.http.get(path).json()["playing"], "the session to pause")
     wait_for(lambda: session["id"] not in live, "the session to be parked")
     info = server.http.get(f"/api/sessions/{session['id']}").json()
     assert info["parked"] is True
@@ -98,8 +98,8 @@ def test_branches_and_what_was_undone_come_back_too(own_server: Callable[..., Se
         assert welcome["run"]["digest"] == digests[3]
 
 
-def test_a_session_survives_a_restart_of_the_server(tmp_path: Path) -> None:
-    with serving(settings_for(tmp_path)) as server:
+def test_a_session_survives_a_restart_of_the_server(tmp_path: Path, processes: bool) -> None:
+    with serving(settings_for(tmp_path, processes=processes)) as server:
         session = server.create()
         before = play_a_while(server, session)
         with server.viewer(session, owner=False) as watcher:
@@ -108,7 +108,7 @@ def test_a_session_survives_a_restart_of_the_server(tmp_path: Path) -> None:
             assert code == Close.RESTARTING
             assert bye is not None
             assert "comes back" in bye["message"]
-    with serving(settings_for(tmp_path)) as server:
+    with serving(settings_for(tmp_path, processes=processes)) as server:
         assert server.http.get("/api/health").json()["sessions"] == 0
         with server.viewer(session) as viewer:
             welcome = viewer.all("welcome")[0]
@@ -121,27 +121,29 @@ def test_a_session_survives_a_restart_of_the_server(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "damage", ["snapshot = NULL", "snapshot = x'0011'", "engine = '0.1.0', snapshot = NULL", "digest = 'no'"]
 )
-def test_without_a_good_snapshot_the_document_is_replayed(tmp_path: Path, damage: str) -> None:
-    with serving(settings_for(tmp_path)) as server:
+def test_without_a_good_snapshot_the_document_is_replayed(
+    tmp_path: Path, processes: bool, damage: str
+) -> None:
+    with serving(settings_for(tmp_path, processes=processes)) as server:
         session = server.create()
         before = play_a_while(server, session)
     with sqlite3.connect(tmp_path / "data" / "ringcast.sqlite3") as db:
         assert db.execute(f"UPDATE sessions SET {damage}").rowcount == 1
     db.close()
-    with serving(settings_for(tmp_path)) as server, server.viewer(session) as viewer:
+    with serving(settings_for(tmp_path, processes=processes)) as server, server.viewer(session) as viewer:
         welcome = viewer.all("welcome")[0]
         run = viewer.until(lambda m: kind(m) == "run" and m["replaying"] is None)
         same(run, before)
         assert ("0.1.0" in (welcome["note"] or "")) == ("0.1.0" in damage)
 
 
-def test_a_session_parked_while_replaying_goes_on_replaying(tmp_path: Path) -> None:
-    with serving(settings_for(tmp_path)) as server:
+def test_a_session_parked_while_replaying_goes_on_replaying(tmp_path: Path, processes: bool) -> None:
+    with serving(settings_for(tmp_path, processes=processes)) as server:
         session = server.create()
         before = play_a_while(server, session)
         link = server.http.get(f"/api/sessions/{session['id']}/link").json()["fragment"]
         shared = server.create({"link": link})
-    with serving(settings_for(tmp_path)) as server, server.viewer(shared) as viewer:
+    with serving(settings_for(tmp_path, processes=processes)) as server, server.viewer(shared) as viewer:
         run = viewer.until(lambda m: kind(m) == "run" and m["verified"] is not None)
         assert (run["verified"], run["digest"]) == (True, before["digest"])
 
@@ -167,25 +169,56 @@ def test_when_all_places_are_taken_the_longest_alone_makes_room(own_server: Call
         assert viewer.all("welcome")[0]["role"] == "owner"
 
 
-def test_a_disk_that_refuses_costs_no_session(
-    own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
-) -> None:
+@contextmanager
+def refusing_disk(server):
+    """The database takes no session, whichever process writes."""
+    store = server.server.state.store
+    with store.database() as db:
+        db.execute(
+            "CREATE TRIGGER full BEFORE INSERT ON sessions BEGIN SELECT raise(FAIL, 'disk is full'); END"
+        )
+    yield
+    with store.database() as db:
+        db.execute("DROP TRIGGER full")
+
+
+def test_a_disk_that_refuses_costs_no_session(own_server, monkeypatch):
     server = own_server(park_s=0.01)
+    park, parked = server.sessions.park, []
 
-    def full(*args: object) -> None:
-        raise sqlite3.OperationalError("database or disk is full")
+    async def noted(id):
+        await park(id)
+        parked.append(id not in server.sessions.live)
 
-    with monkeypatch.context() as patched:
-        patched.setattr(server.server.state.store, "save", full)
+    monkeypatch.setattr(server.sessions, "park", noted)
+    with refusing_disk(server):
         session = server.create()
-        wait_for(lambda: caplog.text.count("disk is full") > 1, "the session to be parked in vain")
+        wait_for(lambda: parked, "the session to be parked in vain")
         with server.viewer(session) as viewer:
             assert kind(viewer.command(1, do="fail-node", node="2")) == "done"
-    wait_for(lambda: session["id"] not in server.sessions.live, "the session to be parked")
+        assert not any(parked)
+    wait_for(lambda: parked[-1], "the session to be parked")
     with server.viewer(session) as viewer:
         assert viewer.all("welcome")[0]["run"]["undoable"] == 1
 
 
+def test_a_session_that_cannot_be_parked_keeps_its_place(own_server):
+    server = own_server(max_sessions=1)
+    session = server.create()
+    with refusing_disk(server):
+        response = server.http.post("/api/sessions", json={"scenario": scenario()})
+        assert (response.status_code, list(server.sessions.live)) == (503, [session["id"]])
+    assert [server.create()["id"]] == list(server.sessions.live)
+
+
+def test_only_people_who_watch_count_as_viewers(server):
+    session = server.create()
+    with Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False), server.viewer(session):
+        health = server.http.get("/api/health").json()
+        assert (health["sessions"], health["viewers"]) == (1, 1)
+
+
+@pytest.mark.hosts("local")  # it looks into the session
 def test_a_mistake_of_ours_ends_one_session_with_a_number_and_it_comes_back(
     server: Serving, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -215,7 +248,8 @@ def test_a_mistake_of_ours_ends_one_session_with_a_number_and_it_comes_back(
 def process(tmp_path: Path) -> Iterator[Callable[..., tuple[subprocess.Popen[str], int]]]:
     """Start `ringcast serve` and read where it serves."""
     started: list[subprocess.Popen[str]] = []
-    env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data")}
+    # A stop that waits for its time limit never ends.
+    env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data"), "RINGCAST_STOP_S": "1e6"}
 
     def start() -> tuple[subprocess.Popen[str], int]:
         command = [sys.executable, "-m", "backend.cli", "serve", "--port", "0"]
@@ -254,11 +288,9 @@ def test_sessions_survive_the_end_of_the_process(
         viewer.command(1, do="fail-node", node="2")
         viewer.send(type="pause")
         held = viewer.until(lambda m: kind(m) == "run" and not m["playing"])
-        began = time.monotonic()
         made.send_signal(signal.SIGTERM)
-        made.wait(PATIENCE_S)
-        assert time.monotonic() - began < 5, "a stop must be quick"
-        assert made.communicate() == ("", "")
+        assert viewer.until_closed()[1] == Close.RESTARTING
+        assert made.communicate(timeout=PATIENCE_S) == ("", ""), "nothing was killed or timed out"
 
     made, port = process()
     with Viewer(f"ws://127.0.0.1:{port}{session['ws']}", session["token"]) as viewer:

@@ -10,6 +10,8 @@ from backend.live import messages
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, kind, scenario
 
+pytestmark = pytest.mark.hosts("local", "processes")
+
 FIG5 = {"example": "psvr-fig5", "play": False, "from_s": 0}
 
 
@@ -340,9 +342,8 @@ def test_a_wrong_command_says_what_is_allowed_and_changes_nothing(server: Servin
 
 def test_the_first_visit_is_alive_at_once(server: Serving) -> None:
     session = server.create({"example": "first-visit"})
-    assert not server.sessions.live[session["id"]].playback.playing, (
-        "time must not pass before anybody watches"
-    )
+    info = server.http.get(f"/api/sessions/{session['id']}").json()
+    assert not info["playing"], "time must not pass before anybody watches"
     with server.viewer(session) as viewer:
         welcome = viewer.all("welcome")[0]
         assert len(welcome["world"]["ids"]) == 210

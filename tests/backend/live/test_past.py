@@ -12,6 +12,8 @@ from engine.scenario.scenario import load_scenario
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, Viewer, kind, scenario
 
+pytestmark = pytest.mark.hosts("local", "processes")
+
 
 def play_to(viewer: Viewer, t: float) -> dict[str, Any]:
     """Play until then, and hold; how the run stands."""
@@ -213,6 +215,7 @@ def test_a_look_at_the_present_is_answered_too(server: Serving) -> None:
             assert moment(viewer.until("run")) == moment(now)
 
 
+@pytest.mark.hosts("local")  # it looks into the session
 def test_many_seeks_at_once_cost_no_more_than_few(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     sought: list[float | None] = []
     seek = Session.seek
@@ -316,6 +319,7 @@ def test_nobody_waits_for_what_is_not_there(server: Serving, what: str) -> None:
         assert viewer.until("error")["path"] == "until.name"
 
 
+@pytest.mark.hosts("local")  # it looks into the session
 def test_a_long_way_is_played_by_the_compiled_engine(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
