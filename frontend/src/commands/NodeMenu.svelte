@@ -41,9 +41,9 @@
   })
 
   function close(): void {
-    const byKeyboard = box?.contains(document.activeElement)
+    const pane = box?.contains(document.activeElement) ? box.parentElement : null
     ui.menu = null
-    if (byKeyboard) document.querySelector<HTMLElement>('[data-picture=network]')?.focus()
+    pane?.querySelector<HTMLElement>('[data-picture]')?.focus()
   }
 
   function keys(e: KeyboardEvent): void {
