@@ -7,7 +7,6 @@ from contextlib import asynccontextmanager
 from fastapi import FastAPI
 from starlette.types import ASGIApp
 
-from backend import examples
 from backend.errors import ErrorBody
 from backend.http import errors
 from backend.http.guard import Guard, policy
@@ -21,7 +20,6 @@ from backend.live.sessions import Sessions
 from backend.settings import Settings
 from backend.store import Store
 from engine import ENGINE_VERSION
-from engine.scenario.scenario import load_scenario
 
 ABOUT = "See, break and measure publish/subscribe protocols for wireless ad-hoc networks. The socket: docs/wire.md."
 ROUTERS = [routes.router for routes in (catalogue, sessions, lessons, links, socket, sweeps, operator, page)]
@@ -38,7 +36,7 @@ def create_app(
 ) -> ASGIApp:
     """The server as an ASGI application. `host`: where it listens.
 
-    `plays_for`: the id of a server in another process, which does all but playing sessions.
+    `plays_for`: the id of a server in another process, which counts requests and does all but playing sessions.
     Raises: ScenarioError when the data folder cannot be used.
     """
     settings = settings or Settings.from_env()
@@ -56,10 +54,6 @@ def create_app(
             await state.jobs.start()
             if settings.compile_ahead:
                 precompiler.start()
-        if settings.compile_ahead and not settings.processes:  # else the first process does it
-            first = examples.ORDER[0]
-            scenario = load_scenario(examples.scenario(first))
-            here.prepare(first, scenario, examples.from_s(first))
         yield
         await asyncio.gather(state.close(), precompiler.close())
         await asyncio.to_thread(store.close)
@@ -84,7 +78,5 @@ def create_app(
 
         state.session_host = players = Players(settings, store, app, host)
         forward = players.forward
-    dispatched = (
-        app if plays_for else Dispatcher(app, ROUTERS, state.rates, forward)
-    )  # its server has counted
+    dispatched = app if plays_for else Dispatcher(app, ROUTERS, state.rates, forward)
     return Guard(dispatched, state, policy(settings.dist / "index.html"))

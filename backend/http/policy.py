@@ -21,7 +21,7 @@ class Where(Enum):
     CHECKER = "one that all requests with a heavy document share"
     NEW_SESSION = "a new one, which keeps the session that it makes"
     SESSION = "that of the session `{id}`, which is woken for it"
-    SESSION_OR_DISK = "that of the session `{id}`; the server's own while it is parked"
+    SESSION_OR_DISK = "that of the session `{id}`; the server's own while its run is on disk"
 
 
 class Cost(Enum):

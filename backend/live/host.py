@@ -6,7 +6,6 @@ A session is in memory (`live`) or on disk, never in both: whatever moves it bet
 
 import asyncio
 import logging
-import sqlite3
 import time
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator
@@ -37,7 +36,6 @@ class SessionHost(ABC, Generic[Live]):
         self._closing = False
         self._opening = 0  # sessions that will be in `live` soon
         self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
-        self._janitor: asyncio.Task[None] | None = None
 
     @abstractmethod
     def viewers_by_session(self) -> dict[str, int]:
@@ -69,8 +67,6 @@ class SessionHost(ABC, Generic[Live]):
 
     def start(self, prune: bool = True) -> None:
         """Begin to look after the sessions; inside a running event loop. `prune`: and after those on disk."""
-        if prune:
-            self._prune()
         self._janitor = asyncio.create_task(self._look_after(prune), name="janitor")
 
     async def visit(self, id: str) -> Live:
@@ -95,8 +91,7 @@ class SessionHost(ABC, Generic[Live]):
     async def close(self) -> None:
         """Put all sessions on disk, and refuse new ones."""
         self._closing = True
-        if self._janitor is not None:
-            self._janitor.cancel()
+        self._janitor.cancel()
         await self._park_all()
         await asyncio.to_thread(self.saving.close)
 
@@ -132,26 +127,20 @@ class SessionHost(ABC, Generic[Live]):
             self._opening -= 1
 
     async def _look_after(self, prune: bool) -> None:
-        pruned = time.monotonic()
+        s, pruned = self.settings, float("-inf")
+        limits = s.keep_links_days, s.keep_sessions_days, s.max_parked
         while True:
-            await asyncio.sleep(JANITOR_S)
             now = time.monotonic()
             try:
-                while (alone := self._unwatched()) and now - alone[0][0] > self.settings.park_s:
-                    await self.park(alone[0][1])
-                await self._save(now)
                 if prune and now - pruned >= PRUNE_S:
                     pruned = now
-                    await asyncio.to_thread(self._prune)
+                    await asyncio.to_thread(self.store.prune, *limits)
+                while (alone := self._unwatched()) and now - alone[0][0] > s.park_s:
+                    await self.park(alone[0][1])
+                await self._save(now)
             except Exception as error:  # the next round may do better
                 log.error("looking after the sessions failed", exc_info=error)
-
-    def _prune(self) -> None:
-        s = self.settings
-        try:
-            self.store.prune(s.keep_links_days, s.keep_sessions_days, s.max_parked)
-        except sqlite3.Error as error:
-            log.error("old sessions and links could not be deleted: %s", error)
+            await asyncio.sleep(JANITOR_S)
 
 
 def unknown(id: str) -> Refusal:

@@ -12,6 +12,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TypeVar
 
+from backend import examples
 from backend.errors import Refusal
 from backend.live import limits
 from backend.live.actor import Stopped
@@ -50,7 +51,13 @@ class Sessions(SessionHost[Session]):
         self.prepared = Prepared(settings.data / "prepared", int(settings.prepared_mb * 1e6))
         self.answers = Answers(self.load)
         self._saved_at = time.monotonic()
-        self._preparing: asyncio.Task[object] | None = None
+
+    def start(self, prune: bool = True) -> None:
+        super().start(prune)
+        if self.settings.compile_ahead:  # so that the first visitor need not wait
+            first = examples.ORDER[0]
+            scenario, start = load_scenario(examples.scenario(first)), Start(goal=examples.from_s(first))
+            self._preparing = asyncio.create_task(self._begin(scenario, start, first))
 
     def viewers_by_session(self) -> dict[str, int]:
         return {id: len(session.viewers) for id, session in self.live.items()}
@@ -90,13 +97,6 @@ class Sessions(SessionHost[Session]):
             return await self.load.build(build), start, key
         run, curves = await self.load.build(found.resume)
         return run, replace(start, curves=curves), None
-
-    def prepare(self, example: str, scenario: Scenario, t: float) -> None:
-        """Play an example to where its sessions begin, in the background, so that the first visitor need not wait."""
-        build = partial(limits.build, scenario, self.settings)
-        self._preparing = asyncio.create_task(
-            self.load.build(partial(self.prepared.example, example, t, build))
-        )
 
     async def _wake(self, id: str) -> Session:
         parked = await asyncio.to_thread(self.store.load, id)

@@ -31,7 +31,6 @@ class Players(SessionHost[PlayerProcess]):
         self.app, self.host = app, host
         self._all: set[PlayerProcess] = set()
         self._free: list[PlayerProcess] = []  # they have no session
-        self._next: asyncio.Task[PlayerProcess] | None = None  # one more, started before it is needed
         self._checker: PlayerProcess | None = None
         self._faults: dict[str, list[tuple[float, str]]] = {}
 
@@ -69,23 +68,23 @@ class Players(SessionHost[PlayerProcess]):
         self._faults = {id: faults for id, faults in self._faults.items() if now - faults[-1][0] <= FORGIVE_S}
 
     async def _park_all(self) -> None:
-        if self._next is not None:
-            await asyncio.wait([self._next])
+        await asyncio.wait([self._next])
         await asyncio.gather(*(process.stop() for process in list(self._all)))
 
     # --- processes
 
     def start(self, prune: bool = True) -> None:
         super().start(prune)
-        self._next = asyncio.create_task(self._start())
+        self._next = asyncio.create_task(self._start())  # always one more, started before it is needed
 
     async def _start(self) -> PlayerProcess:
         """A new process. The first one prepares the first example, and none parks its session by itself."""
         prepares = self.settings.compile_ahead and not self._all
         changes = {"processes": False, "compile_ahead": prepares, "park_s": float("inf")}
-        process = PlayerProcess(self.settings.model_copy(update=changes), self._forget)
+        process = PlayerProcess(self.settings.model_copy(update=changes))
         await process.start(self.host, self.store.server)
         self._all.add(process)
+        process.task.add_done_callback(lambda _: self._forget(process))
         return process
 
     async def _take_process(self) -> PlayerProcess:
@@ -94,7 +93,7 @@ class Players(SessionHost[PlayerProcess]):
             if (process := self._free.pop()) in self._all:
                 return process
         taken, self._next = self._next, asyncio.create_task(self._start())
-        process = await (taken or self._start())
+        process = await taken
         return process if process in self._all else await self._start()
 
     def _forget(self, process: PlayerProcess) -> None:
@@ -112,13 +111,12 @@ class Players(SessionHost[PlayerProcess]):
         if scope["type"] == "websocket":
             await self._socket(id, scope, receive, send)
             return
+        request, response = Request(scope, receive), self.app
         try:
             if where is Where.NEW_SESSION:
-                response: ASGIApp = await self._create(scope, await Request(scope, receive).body())
+                response = await self._create(request)
             elif (process := await self._process_for(where, id)) is not None:
-                response = await process.request(scope, await Request(scope, receive).body())
-            else:
-                response = self.app
+                response = await process.request(request)
         except Ended as ended:
             path, allowed = ("session", "the same in a moment") if id else ("scenario", "a smaller scenario")
             problem = Problem(path=path, value="", allowed=allowed, message=str(ended))
@@ -143,10 +141,11 @@ class Players(SessionHost[PlayerProcess]):
         process.left_at = time.monotonic()
         return process
 
-    async def _create(self, scope: Scope, body: bytes) -> Response:
+    async def _create(self, request: Request) -> Response:
+        await request.body()  # a slow sender must not hold a place
         async with self._place():
             process = await self._take_process()
-            made = await process.request(scope, body)
+            made = await process.request(request)
             if made.status_code == 201:
                 self._admit(json.loads(bytes(made.body))["id"], process)
             else:

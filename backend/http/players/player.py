@@ -82,19 +82,16 @@ class Player:
         """Until the server asks to stop."""
         asyncio.get_running_loop().set_exception_handler(_on_error)
         try:
-            await self._work(sock)
+            self._pipe = await Pipe.on(sock)
+            await self._server.start()
+            if sys.platform != "win32":  # as when the system stops, which tells all processes at once
+                asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, self._begin_to_stop)
+            if sys.platform == "linux":
+                _check_reserve()
+            async for name, *arguments in self._pipe.messages():
+                self._handle(name, arguments)
         except MemoryError:
             os._exit(EXIT_NO_MEMORY)
-
-    async def _work(self, sock: socket.socket) -> None:
-        self._pipe = await Pipe.on(sock)
-        await self._server.start()
-        if sys.platform != "win32":  # as when the system stops, which tells all processes at once
-            asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, self._begin_to_stop)
-        if sys.platform == "linux":
-            _check_reserve()
-        async for name, *arguments in self._pipe.messages():
-            self._handle(name, arguments)
         os._exit(0 if self._stopping else 1)  # `_stop` has closed the pipe, or the server has died
 
     def _begin_to_stop(self) -> None:

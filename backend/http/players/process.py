@@ -1,22 +1,20 @@
 """A player process as the server sees it: starts it, passes requests and connections to it, and ends it if it hangs."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket
 import sys
 import time
-from collections.abc import Callable
 from contextlib import suppress
 from itertools import count
 from typing import Any, TypeAlias
 
 import psutil
+from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
-from backend.http.players import fork_server
+from backend.http.players.fork_server import start_player
 from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
 from backend.live.messages import Bye, Close
 from backend.live.viewer import close_reason
@@ -28,10 +26,9 @@ PING_S = 1.0
 PATIENCE_S = 2.0
 """Beyond `Settings.stop_s`, for a process that puts its session on disk."""
 ON_DISK = "the session was just put on disk"
+TOO_LARGE = "this run needs more than {:,g} MB of memory, so the server has ended it"
 NO_MEMORY = 507
 """The status of an answer that needed too much."""
-HEADERS = ("content-type",)
-"""What the application needs to know of a request. Who may ask was checked before."""
 
 Messages: TypeAlias = "asyncio.Queue[tuple[str, str | bytes, int]]"
 """What is to be done for a connection: `open`, `message` or `close` it, or it has `ended` or is `gone`."""
@@ -41,53 +38,34 @@ class Ended(Exception):
     """The process was ended, or has died. The message says why."""
 
 
-def _used_mb(pid: int | None) -> float:
-    """The memory that a process holds; 0 if it has ended."""
-    try:
-        return psutil.Process(pid).memory_info().rss / 1e6
-    except psutil.Error:
-        return 0.0
-
-
 class PlayerProcess:
-    """One process. `on_end` is called when there is none any more."""
+    """One process. Its `task` is done when it has ended."""
 
-    def __init__(self, settings: Settings, on_end: Callable[[PlayerProcess], None]) -> None:
-        self.settings, self.on_end = settings, on_end
+    def __init__(self, settings: Settings) -> None:
+        self.settings = settings
         self.fault = ""  # why it was ended, or died; empty: it was asked to stop
+        self._too_large = TOO_LARGE.format(settings.session_mb)
         self._close_code = Close.GOING_AWAY
         self._viewers = 0  # as it has reported
         self.sockets: dict[int, Messages] = {}
         self.left_at = time.monotonic()  # when the last viewer went, or somebody asked for the run
         self._requests: dict[int, asyncio.Future[Response]] = {}
         self._ids = count(1)
-        self._heard_at = time.monotonic()
         self._stopping = self._started = False
 
     async def start(self, host: str, server: str) -> None:
         """Start it for the server of this address and id. Raises OSError."""
         here, there = socket.socketpair()
         with there:
-            self._process = await asyncio.to_thread(
-                fork_server.start_player, there, self.settings, host, server
-            )
+            self._process = await asyncio.to_thread(start_player, there, self.settings, host, server)
         self._pipe = await Pipe.on(here)
-        self._heard_at = time.monotonic()
-        self.task = asyncio.create_task(self._follow(), name=f"player {self._process.pid}")
+        self.pid, self._heard_at = self._process.pid, time.monotonic()
+        self.task = asyncio.create_task(self._follow(), name=f"player {self.pid}")
         self._watcher = asyncio.create_task(self._watch())
-
-    @property
-    def pid(self) -> int | None:
-        return self._process.pid
 
     @property
     def viewers(self) -> int:
         return min(self._viewers, len(self.sockets))  # it reports late that one has gone
-
-    @property
-    def _too_large(self) -> str:
-        most = self.settings.session_mb
-        return f"this run needs more than {most:,g} MB of memory, so the server has ended it"
 
     # --- its life
 
@@ -113,7 +91,6 @@ class PlayerProcess:
                 future.set_exception(Ended(self.fault or ON_DISK))
         for queue in self.sockets.values():
             queue.put_nowait(("ended", self.fault or ON_DISK, self._close_code))
-        self.on_end(self)
 
     def _note_state(self, empty: bool, viewers: int, out_of_memory: bool) -> None:
         """It has answered. `empty`: it has no session in memory."""
@@ -125,20 +102,22 @@ class PlayerProcess:
 
     async def _watch(self) -> None:
         """End it when one step of its session takes too long, or it has too much memory and the system allows that."""
+        most_bytes = self.settings.session_mb * 1e6
         while True:
             self._pipe.send("ping")
             await asyncio.sleep(PING_S)
             limit = self.settings.step_s if self._started else self.settings.answer_s
             if time.monotonic() - self._heard_at > limit + PING_S:
                 self.end(f"one step of this run took more than {limit:g} s, so the server has ended it")
-            if sys.platform != "linux" and _used_mb(self.pid) > self.settings.session_mb:
-                self.end(self._too_large)
+            with suppress(psutil.Error):  # it has ended
+                if sys.platform != "linux" and psutil.Process(self.pid).memory_info().rss > most_bytes:
+                    self.end(self._too_large)
             if sys.platform == "win32" and not self._started and not self._process.is_alive():
                 self._pipe.abort()  # the other end stays open in the server until the process has fetched it
 
     def end(self, fault: str, close_code: int = Close.GOING_AWAY) -> None:
         """Kill it. Its viewers are told why."""
-        if not self.fault:
+        if not (self.fault or self.task.done()):
             self.fault, self._close_code = fault, close_code
             log.error("player %s was killed: %s", self.pid, fault)
             self._process.kill()
@@ -153,9 +132,8 @@ class PlayerProcess:
 
     async def stop(self) -> None:
         """Have it put its sessions on disk and end, or kill it after a while."""
-        if not self._stopping:
-            self._stopping = True
-            self._pipe.send("stop")
+        self._stopping = True
+        self._pipe.send("stop")
         _, late = await asyncio.wait([self.task], timeout=self.settings.stop_s + PATIENCE_S)
         if late:
             self.end("the server could not wait for it any longer")
@@ -163,9 +141,12 @@ class PlayerProcess:
 
     # --- requests
 
-    async def request(self, scope: Scope, body: bytes) -> Response:
-        """Pass a request on. Raises Ended, also if the answer takes too long."""
-        return await self._ask("request", scope["method"], _address(scope), body, _headers(scope))
+    async def request(self, request: Request) -> Response:
+        """Pass a request on; who may ask was checked before. Raises Ended, also if the answer takes too long."""
+        headers = [("content-type", kind) for kind in request.headers.getlist("content-type")]
+        return await self._ask(
+            "request", request.method, _address(request.scope), await request.body(), headers
+        )
 
     async def _ask(self, name: str, *arguments: Any) -> Response:
         if self.task.done():
@@ -193,7 +174,7 @@ class PlayerProcess:
         self.sockets[id] = queue
         if self.task.done():
             queue.put_nowait(("ended", self.fault or ON_DISK, self._close_code))
-        self._pipe.send("open", id, _address(scope), _headers(scope))
+        self._pipe.send("open", id, _address(scope))
         listener = asyncio.create_task(self._listen(id, receive, queue))
         try:
             while True:
@@ -240,8 +221,3 @@ def _address(scope: Scope) -> str:
     query = scope["query_string"].decode("latin-1")
     path = scope["raw_path"].decode("latin-1")
     return f"{path}?{query}" if query else path
-
-
-def _headers(scope: Scope) -> list[tuple[str, str]]:
-    named = ((name.decode("latin-1"), value.decode("latin-1")) for name, value in scope["headers"])
-    return [(name, value) for name, value in named if name in HEADERS]

@@ -37,6 +37,8 @@ from engine.scenario.scenario import load_scenario
 
 router = Router(prefix="/api", tags=["catalogue"])
 Name = Annotated[str, Path(max_length=100)]
+BINARY = {"application/octet-stream": {"schema": {"type": "string", "format": "binary"}}}
+FILE_BODY = {"requestBody": {"required": True, "description": "the file as it is", "content": BINARY}}
 
 
 @router.get("/health", Where.SERVER, Cost.FREE)
@@ -75,19 +77,7 @@ async def formats() -> list[file_formats.NetworkFormat]:
     return file_formats.listed()
 
 
-@router.post(
-    "/networks",
-    Where.CHECKER,
-    Cost.COUNTED,
-    responses=refusals(413),
-    openapi_extra={
-        "requestBody": {
-            "required": True,
-            "description": "the file as it is",
-            "content": {"application/octet-stream": {"schema": {"type": "string", "format": "binary"}}},
-        }
-    },
-)
+@router.post("/networks", Where.CHECKER, Cost.COUNTED, responses=refusals(413), openapi_extra=FILE_BODY)
 async def read_network(
     server: Server,
     request: Request,

@@ -37,6 +37,7 @@ from backend.live.viewer import close_reason
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
 
+KNOWN = {"model": Job, "description": "The same sweep is here already."}
 MESSAGE_INTERVAL_S = 0.2
 """Least time between two messages on the socket."""
 
@@ -66,16 +67,7 @@ async def values(
     return await try_values(document, path, server.settings)
 
 
-@router.post(
-    "",
-    Where.SERVER,
-    Cost.COUNTED,
-    status_code=201,
-    responses={
-        200: {"model": Job, "description": "The same sweep is here already."},
-        **refusals(413, 503),
-    },
-)
+@router.post("", Where.SERVER, Cost.COUNTED, status_code=201, responses={**refusals(413, 503), 200: KNOWN})
 async def create(
     server: Server, request: Request, response: Response, document: SweepDocument, visitor: Visitor = None
 ) -> Job:
@@ -124,25 +116,25 @@ async def delete(server: Server, id: Id, visitor: Visitor = None) -> SweepGone:
 # --- results
 
 
-def _answers(model: Any) -> dict[int | str, dict[str, Any]]:
+def _answers(model: Any) -> dict[str, Any]:
     """The answers of a route that serialises in a thread, since they may be long."""
-    return {200: {"model": model}, **refusals(404)}
+    return {"responses": {200: {"model": model}, **refusals(404)}, "response_model": None}
 
 
-@router.get("/{id}/document", Where.SERVER, Cost.FREE, responses=_answers(SweepDocument), response_model=None)
+@router.get("/{id}/document", Where.SERVER, Cost.FREE, **_answers(SweepDocument))
 async def document(server: Server, id: Id) -> Response:
     """The sweep document, in its canonical form."""
     return _json(await server.jobs.read(id, folders.read_document))
 
 
-@router.get("/{id}/summary", Where.SERVER, Cost.FREE, responses=_answers(SweepSummary), response_model=None)
+@router.get("/{id}/summary", Where.SERVER, Cost.FREE, **_answers(SweepSummary))
 async def summary(server: Server, id: Id) -> Response:
     """Statistics of the runs finished so far, by point, and differences between points that are compared."""
     summary = await server.jobs.read(id, folders.read_summary)
     return _json(SweepSummary(truncated=False).model_dump_json() if summary is None else summary)
 
 
-@router.get("/{id}/dots", Where.SERVER, Cost.FREE, responses=_answers(SweepDots), response_model=None)
+@router.get("/{id}/dots", Where.SERVER, Cost.FREE, **_answers(SweepDots))
 async def dots(
     server: Server,
     id: Id,
@@ -153,15 +145,13 @@ async def dots(
     return _json(await server.jobs.read(id, _as_json(results.dots), metric, limit))
 
 
-@router.get("/{id}/runs/{run}", Where.SERVER, Cost.FREE, responses=_answers(SweepRun), response_model=None)
+@router.get("/{id}/runs/{run}", Where.SERVER, Cost.FREE, **_answers(SweepRun))
 async def run(server: Server, id: Id, run: int) -> Response:
     """One run, and the document that replays it."""
     return _json(await server.jobs.read(id, _as_json(results.run), run))
 
 
-@router.get(
-    "/{id}/runs/{run}/network", Where.SERVER, Cost.FREE, responses=_answers(SweepNetwork), response_model=None
-)
+@router.get("/{id}/runs/{run}/network", Where.SERVER, Cost.FREE, **_answers(SweepNetwork))
 async def network(server: Server, id: Id, run: int) -> Response:
     """The network at the start of a run, with its tree if that does not depend on the run."""
     return _json(await server.jobs.read(id, _as_json(networks.network), run))
@@ -177,31 +167,28 @@ async def failures(
     return await server.jobs.read(id, results.failures, limit)
 
 
-def _file(kind: str) -> dict[int | str, dict[str, Any]]:
+def _file(kind: str) -> dict[str, Any]:
     schema = {"type": "string", "format": "binary"} if "parquet" in kind else {"type": "string"}
-    return {200: {"content": {kind: {"schema": schema}}, "description": "The file."}, **refusals(404)}
+    file = {"content": {kind: {"schema": schema}}, "description": "The file."}
+    return {"responses": {200: file, **refusals(404)}, "response_class": StreamingResponse}
 
 
 CSV, PARQUET = "text/csv", "application/vnd.apache.parquet"
 
 
-@router.get("/{id}/rows.csv", Where.SERVER, Cost.FREE, responses=_file(CSV), response_class=StreamingResponse)
+@router.get("/{id}/rows.csv", Where.SERVER, Cost.FREE, **_file(CSV))
 async def rows_csv(server: Server, id: Id) -> Response:
     """All finished runs, one per line."""
     return await _rows(server, id, "csv", CSV)
 
 
-@router.get(
-    "/{id}/rows.parquet", Where.SERVER, Cost.FREE, responses=_file(PARQUET), response_class=StreamingResponse
-)
+@router.get("/{id}/rows.parquet", Where.SERVER, Cost.FREE, **_file(PARQUET))
 async def rows_parquet(server: Server, id: Id) -> Response:
     """All finished runs in one Parquet file."""
     return await _rows(server, id, "parquet", PARQUET)
 
 
-@router.get(
-    "/{id}/summary.csv", Where.SERVER, Cost.FREE, responses=_file(CSV), response_class=StreamingResponse
-)
+@router.get("/{id}/summary.csv", Where.SERVER, Cost.FREE, **_file(CSV))
 async def summary_csv(server: Server, id: Id) -> Response:
     """The statistics, a line for each point and metric."""
     return _attachment(await server.jobs.read(id, results.export_summary), CSV, f"sweep-{id}-summary.csv")

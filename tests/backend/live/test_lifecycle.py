@@ -7,12 +7,13 @@ import sqlite3
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from backend.http.precompile import Precompiler
 from backend.live.messages import Close
 from tests.backend.decode import Frame
 from tests.backend.support import PATIENCE_S, Serving, Viewer, kind, scenario, serving, settings_for, wait_for
@@ -146,6 +147,22 @@ def test_a_session_parked_while_replaying_goes_on_replaying(tmp_path: Path, proc
     with serving(settings_for(tmp_path, processes=processes)) as server, server.viewer(shared) as viewer:
         run = viewer.until(lambda m: kind(m) == "run" and m["verified"] is not None)
         assert (run["verified"], run["digest"]) == (True, before["digest"])
+
+
+def test_a_server_that_starts_deletes_old_sessions(tmp_path, processes):
+    with serving(settings_for(tmp_path)) as server:
+        old, recent = server.create()["id"], server.create()["id"]
+    with closing(sqlite3.connect(tmp_path / "data" / "ringcast.sqlite3")) as db, db:
+        db.execute("UPDATE sessions SET touched = 0 WHERE id = ?", (old,))
+    with serving(settings_for(tmp_path, processes=processes)) as server:
+        wait_for(lambda: server.http.get(f"/api/sessions/{old}").status_code == 404, "the old one to go")
+        assert server.http.get(f"/api/sessions/{recent}").status_code == 200
+
+
+def test_the_first_example_is_prepared_before_anybody_asks(own_server, monkeypatch):
+    monkeypatch.setattr(Precompiler, "start", lambda self: None)
+    prepared = own_server(compile_ahead=True).server.state.sessions.prepared
+    wait_for(prepared._file("example", "first-visit").exists, "the prepared run", 120)
 
 
 def test_when_all_places_are_taken_the_longest_alone_makes_room(own_server: Callable[..., Serving]) -> None:
