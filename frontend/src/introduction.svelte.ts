@@ -2,6 +2,8 @@
  * The first minute: a visitor switches off a router and sees the others heal. Then the parts of the page appear, one
  * after the other.
  */
+import { inBrowser, saveText } from './storage'
+
 export type Chapter = 'fault' | 'healing' | 'layers' | 'overlay'
 
 const CHAPTERS: readonly Chapter[] = ['fault', 'healing', 'layers', 'overlay']
@@ -32,11 +34,7 @@ class Introduction {
   end(): void {
     if (!this.chapter) return
     this.chapter = null
-    try {
-      localStorage.setItem(KEY, '1')
-    } catch {
-      // it will appear again
-    }
+    saveText(inBrowser, KEY, '1')
   }
 
   /** Whether the page has got so far. */

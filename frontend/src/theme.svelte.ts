@@ -1,16 +1,13 @@
 /** Light or dark: as chosen on the page, else as the system says. */
 import { embedding, type ThemeName } from './embed/embedding'
+import { inBrowser, readText, saveText } from './storage'
 
 const KEY = 'ringcast.theme'
 const system = matchMedia('(prefers-color-scheme: dark)')
 
 function stored(): ThemeName | null {
-  try {
-    const value = localStorage.getItem(KEY)
-    return value === 'light' || value === 'dark' ? value : null
-  } catch {
-    return null
-  }
+  const value = readText(inBrowser, KEY)
+  return value === 'light' || value === 'dark' ? value : null
 }
 
 class Theme {
@@ -27,11 +24,7 @@ class Theme {
 
   toggle(): void {
     this.chosen = this.name === 'dark' ? 'light' : 'dark'
-    try {
-      localStorage.setItem(KEY, this.chosen)
-    } catch {
-      // not saved: lasts for this visit
-    }
+    saveText(inBrowser, KEY, this.chosen)
     applyTheme()
   }
 }

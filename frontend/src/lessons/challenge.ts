@@ -1,4 +1,5 @@
 /** The best results of this browser, by lesson. */
+import { inBrowser, readJson, saveText } from '../storage'
 import type { Result } from '../wire/messages.gen'
 
 const key = (lesson: string): string => `ringcast.challenge.${lesson}`
@@ -7,12 +8,8 @@ const key = (lesson: string): string => `ringcast.challenge.${lesson}`
 export const solved = (lesson: string): string => ownBest(lesson)?.text ?? ''
 
 export function ownBest(lesson: string): Pick<Result, 'value' | 'text'> | null {
-  try {
-    const found: unknown = JSON.parse(localStorage.getItem(key(lesson)) ?? 'null')
-    return isResult(found) ? found : null
-  } catch {
-    return null // not allowed, or written by something else
-  }
+  const found = readJson(inBrowser, key(lesson))
+  return isResult(found) ? found : null
 }
 
 function isResult(value: unknown): value is Pick<Result, 'value' | 'text'> {
@@ -25,11 +22,7 @@ function isResult(value: unknown): value is Pick<Result, 'value' | 'text'> {
 export function keep(lesson: string, { value, text }: Result, lessIsBetter: boolean): void {
   const before = ownBest(lesson)
   if (before && !isBetter(value, before.value, lessIsBetter)) return
-  try {
-    localStorage.setItem(key(lesson), JSON.stringify({ value, text }))
-  } catch {
-    // it will be forgotten
-  }
+  saveText(inBrowser, key(lesson), JSON.stringify({ value, text }))
 }
 
 export const isBetter = (value: number, than: number, lessIsBetter: boolean): boolean =>

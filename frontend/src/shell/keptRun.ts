@@ -1,4 +1,5 @@
 /** The run of a page without a server ends when the page is closed. Its link is kept, so that a reload opens it again. */
+import { inTab, readJson, saveText } from '../storage'
 import { api } from '../wire/api'
 import { run } from '../run/run.svelte'
 
@@ -13,12 +14,8 @@ export interface KeptRun {
 }
 
 export function readKeptRun(address: string): KeptRun | null {
-  try {
-    const kept = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as KeptRun | null
-    return kept?.address === address ? kept : null
-  } catch {
-    return null // forbidden: a reload opens the address
-  }
+  const kept = readJson(inTab, KEY) as KeptRun | null
+  return kept?.address === address ? kept : null
 }
 
 /** Keeps the run from now on. Returns a function that ends this. */
@@ -32,9 +29,9 @@ export function keepRun(): () => void {
     try {
       const { fragment } = await api.link(run.session)
       const kept: KeptRun = { fragment, address: location.hash, playing }
-      sessionStorage.setItem(KEY, JSON.stringify(kept))
+      saveText(inTab, KEY, JSON.stringify(kept))
     } catch {
-      // busy, too long or forbidden: the one before stays
+      // busy or too long: the one before stays
     }
   }
   const timer = setInterval(() => void keep(), EVERY_MS)

@@ -37,20 +37,20 @@ describe('an address', () => {
 describe('the session of a reload', () => {
   it('comes back', () => {
     const tab = storage()
-    saveSession({ id: '2', token: 'y', from: '#s1.a' }, tab)
-    expect(readSavedSession(tab)).toEqual({ id: '2', token: 'y', from: '#s1.a' })
-    saveSession(null, tab)
-    expect(readSavedSession(tab)).toBeNull()
+    saveSession({ id: '2', token: 'y', from: '#s1.a' }, () => tab)
+    expect(readSavedSession(() => tab)).toEqual({ id: '2', token: 'y', from: '#s1.a' })
+    saveSession(null, () => tab)
+    expect(readSavedSession(() => tab)).toBeNull()
   })
 
   it('is absent where storage is forbidden or holds something else', () => {
     const broken = storage(true)
-    saveSession({ id: '1', token: 'x', from: '' }, broken)
-    expect(readSavedSession(broken)).toBeNull()
+    saveSession({ id: '1', token: 'x', from: '' }, () => broken)
+    expect(readSavedSession(() => broken)).toBeNull()
     const other = storage()
     for (const text of ['{', '[]', '{"id":1}', '"x"', 'null']) {
       other.setItem('ringcast.session', text)
-      expect(readSavedSession(other)).toBeNull()
+      expect(readSavedSession(() => other)).toBeNull()
     }
   })
 })

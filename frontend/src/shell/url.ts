@@ -1,6 +1,7 @@
 /** Reads addresses, and saves this tab's session. Links hold the run after the #, out of server logs. */
 
 import { embedding } from '../embed/embedding'
+import { inTab, readJson, readText, saveText, type Store } from '../storage'
 import { inPage } from '../wire/connection'
 
 export type Address =
@@ -76,14 +77,9 @@ export interface SavedSession {
 
 const KEY = 'ringcast.session'
 
-/** Reads the saved session. Browsers may forbid storage. */
-export function readSavedSession(store: Storage | null = storage()): SavedSession | null {
-  try {
-    const saved: unknown = JSON.parse(store?.getItem(KEY) ?? 'null')
-    return isSavedSession(saved) ? saved : null
-  } catch {
-    return null // another format, or not readable
-  }
+export function readSavedSession(store = storage): SavedSession | null {
+  const saved = readJson(store, KEY)
+  return isSavedSession(saved) ? saved : null
 }
 
 function isSavedSession(value: unknown): value is SavedSession {
@@ -92,41 +88,20 @@ function isSavedSession(value: unknown): value is SavedSession {
   return typeof id === 'string' && typeof token === 'string' && typeof from === 'string'
 }
 
-export function saveSession(saved: SavedSession | null, store: Storage | null = storage()): void {
-  try {
-    if (saved) store?.setItem(KEY, JSON.stringify(saved))
-    else store?.removeItem(KEY)
-  } catch {
-    // full or forbidden: a reload will not resume the session
-  }
+export function saveSession(saved: SavedSession | null, store = storage): void {
+  saveText(store, KEY, saved && JSON.stringify(saved))
 }
 
 const WATCHED = 'ringcast.watched'
 
 /** Where this tab watched a run before it made a copy; null: nowhere. */
 export function readWatched(): string | null {
-  try {
-    return sessionStorage.getItem(WATCHED)
-  } catch {
-    return null // forbidden
-  }
+  return readText(inTab, WATCHED)
 }
 
 export function saveWatched(path: string): void {
-  try {
-    tabStorage()?.setItem(WATCHED, path)
-  } catch {
-    // full: a reload forgets it
-  }
+  saveText(inTab, WATCHED, path)
 }
 
 /** null: its sessions end with the page, or it is embedded, and all frames of a tab would share one. */
-const storage = (): Storage | null => (inPage || embedding ? null : tabStorage())
-
-function tabStorage(): Storage | null {
-  try {
-    return sessionStorage
-  } catch {
-    return null
-  }
-}
+const storage: Store = () => (inPage || embedding ? null : inTab())

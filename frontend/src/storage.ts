@@ -1,0 +1,34 @@
+/** Values that the browser keeps. Its storage may be forbidden or full; then nothing is kept. */
+
+/** A function, because even naming a forbidden storage throws. null: none. */
+export type Store = () => Storage | null
+
+export const inBrowser: Store = () => localStorage
+export const inTab: Store = () => sessionStorage
+
+export function readText(store: Store, key: string): string | null {
+  try {
+    return store()?.getItem(key) ?? null
+  } catch {
+    return null
+  }
+}
+
+/** null: there is none, or it is not JSON. */
+export function readJson(store: Store, key: string): unknown {
+  try {
+    return JSON.parse(readText(store, key) ?? 'null')
+  } catch {
+    return null
+  }
+}
+
+/** null removes the key. */
+export function saveText(store: Store, key: string, text: string | null): void {
+  try {
+    if (text === null) store()?.removeItem(key)
+    else store()?.setItem(key, text)
+  } catch {
+    // It lasts for this visit only.
+  }
+}
