@@ -2,12 +2,12 @@
  * The picture of the network. The socket updates the columns given to `setState`; `frame` paints what has
  * changed.
  */
-import type { Flights, MessageKind, Places, State, World } from '../run/model'
+import type { Places, World } from '../run/model'
 import type { Box } from './camera'
 import { neighbourInDirection } from './direction'
 import type { GestureTarget } from './gestures'
 import { Grid } from './grid'
-import { Paths } from './paths'
+import { Picture } from './picture'
 import { Surface } from './surface'
 import { readTheme } from './theme'
 import { nearestRouter, type Carried } from './map/clients'
@@ -18,28 +18,22 @@ import { Painter, type Moment } from './map/painter'
 import { centremost, pickAt } from './map/pick'
 import { createScene, project, type Scene } from './map/scene'
 import { Viewpoint } from './map/viewpoint'
-import type { Direction, Hit, Padding, Picture, Point, TopologyOptions, Via } from './types'
+import type { Direction, Hit, Padding, Point, TopologyOptions, Via } from './types'
 
 const PADDING: Padding = { top: 36, right: 40, bottom: 58, left: 40 }
 
-export class TopologyView implements Picture {
-  private readonly stage: Surface
+export class TopologyView extends Picture {
+  protected readonly stage: Surface
   private readonly painter: Painter
   private readonly view: Viewpoint
-  private readonly paths = new Paths()
-  private theme = readTheme(null)
-  private world: World | null = null
-  private state: State | null = null
   private scene: Scene | null = null
-  private flights: Flights | null = null
-  private kinds: readonly MessageKind[] = []
   private grid = new Grid([], [], 0)
   private selected: Hit | null = null
   private hovered: Hit | null = null
   private carried: Carried | null = null
   /** Where the pointer has moved to since the last frame; null: away. */
   private pointer: Point | null | undefined
-  private seen = { state: -1, paths: -1 }
+  protected seen = { state: -1, paths: -1 }
   private places: Places | null = null
   /** What was painted last. */
   private moment: Moment | null = null
@@ -48,6 +42,7 @@ export class TopologyView implements Picture {
     host: HTMLElement,
     private readonly options: TopologyOptions = {},
   ) {
+    super()
     this.stage = new Surface(host, this.gestures(), (e) => this.key(e))
     this.view = new Viewpoint(
       { ...PADDING, ...options.padding },
@@ -70,21 +65,6 @@ export class TopologyView implements Picture {
     this.scene = null
     this.paths.forget()
     this.painter.replaceNames()
-  }
-
-  setState(state: State): void {
-    this.state = state
-    this.seen.state = -1
-  }
-
-  setFlights(flights: Flights, kinds: readonly MessageKind[]): void {
-    this.flights = flights
-    this.kinds = kinds
-    this.paths.forget()
-  }
-
-  setKinds(kinds: readonly MessageKind[]): void {
-    this.kinds = kinds
   }
 
   setTheme(): void {
@@ -112,18 +92,6 @@ export class TopologyView implements Picture {
     if (node === null && this.hovered && 'link' in this.hovered) return
     this.hovered = node === null ? null : { node }
     this.painter.refocus()
-  }
-
-  setPublication(publication: number | null): void {
-    this.paths.choose(publication)
-  }
-
-  deliver(node: number, publication: number): void {
-    this.paths.deliver(node, publication)
-  }
-
-  forget(): void {
-    this.paths.forget()
   }
 
   /** Shows the whole network. */
@@ -212,10 +180,6 @@ export class TopologyView implements Picture {
   /** Size of the picture, px. */
   get size(): { width: number; height: number } {
     return this.stage.size()
-  }
-
-  destroy(): void {
-    this.stage.remove()
   }
 
   private absorb(): void {

@@ -1,6 +1,6 @@
 /** The picture of a structure that a protocol builds. The lower canvas has what is built, the upper one all that moves. */
 import { Attachments } from '../run/attachments'
-import { FLAG, type Flights, type MessageKind, type State, type World } from '../run/model'
+import { FLAG, type State, type World } from '../run/model'
 import { Camera } from './camera'
 import { arrowDirection, neighbourInDirection } from './direction'
 import { Layer } from './layer'
@@ -10,10 +10,10 @@ import { Marks } from './overlay/nodes'
 import { paintParts, placeParts, ROW, type SmallPart } from './overlay/parts'
 import { partsOf, type Part } from './overlay/positions'
 import { paintMessages, paintPaths, type Moment, type Picture as Shown } from './overlay/traffic'
-import { Paths } from './paths'
+import { Picture } from './picture'
 import { Surface } from './surface'
 import { readTheme } from './theme'
-import type { Direction, Hit, Padding, Picture, PictureOptions, Point, Via } from './types'
+import type { Direction, Hit, Padding, PictureOptions, Point, Via } from './types'
 
 const PADDING: Padding = { top: 48, right: 12, bottom: 48, left: 12 }
 /** How far from a seat the pointer may be, px. */
@@ -24,21 +24,15 @@ export interface OverlayOptions extends PictureOptions {
   padding?: Partial<Padding>
 }
 
-export class OverlayView implements Picture {
-  private readonly stage: Surface
-  private readonly paths = new Paths()
+export class OverlayView extends Picture {
+  protected readonly stage: Surface
   private readonly sprites = new MessageSprites(300)
   private readonly ground: Layer
   private readonly live: Layer
   /** Layers need a camera, though this picture does not pan or zoom. */
   private readonly camera = new Camera()
   private readonly padding: Padding
-  private theme = readTheme(null)
   private wrongMask = FLAG.anyWrong
-  private world: World | null = null
-  private state: State | null = null
-  private flights: Flights | null = null
-  private kinds: readonly MessageKind[] = []
   private shown: (Shown & { marks: Marks }) | null = null
   private parts: Part[] = []
   private small: SmallPart[] = []
@@ -49,7 +43,7 @@ export class OverlayView implements Picture {
   private seat = -1
   private pointer: Point | null | undefined
   private stale = { drawing: true, ground: true, live: true }
-  private seen = { state: -1, paths: -1, now: NaN }
+  protected seen = { state: -1, paths: -1, now: NaN }
   private painted = 0
 
   constructor(
@@ -57,6 +51,7 @@ export class OverlayView implements Picture {
     private readonly overlay: Overlay,
     private readonly options: OverlayOptions = {},
   ) {
+    super()
     this.padding = { ...PADDING, ...options.padding }
     this.stage = new Surface(
       host,
@@ -84,21 +79,6 @@ export class OverlayView implements Picture {
     this.seen.state = -1
   }
 
-  setState(state: State): void {
-    this.state = state
-    this.seen.state = -1
-  }
-
-  setFlights(flights: Flights, kinds: readonly MessageKind[]): void {
-    this.flights = flights
-    this.kinds = kinds
-    this.paths.forget()
-  }
-
-  setKinds(kinds: readonly MessageKind[]): void {
-    this.kinds = kinds
-  }
-
   setTheme(): void {
     this.theme = readTheme(this.stage.theme)
     this.stale.drawing = true
@@ -120,18 +100,6 @@ export class OverlayView implements Picture {
   hover(node: number | null): void {
     this.hovered = node ?? -1
     this.stale.live = true
-  }
-
-  setPublication(publication: number | null): void {
-    this.paths.choose(publication)
-  }
-
-  deliver(node: number, publication: number): void {
-    this.paths.deliver(node, publication)
-  }
-
-  forget(): void {
-    this.paths.forget()
   }
 
   pick(x: number, y: number, via: Via = 'mouse'): Hit | null {
@@ -172,10 +140,6 @@ export class OverlayView implements Picture {
       this.stale.live = true
     }
     this.paintLive(this.shown, { now, speed, reducedMotion: this.stage.reducedMotion })
-  }
-
-  destroy(): void {
-    this.stage.remove()
   }
 
   private absorb(world: World, state: State, width: number, height: number): void {

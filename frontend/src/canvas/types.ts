@@ -1,5 +1,5 @@
 /** Types of the pictures. Coordinates are CSS pixels inside the picture's host. */
-import type { Flights, Mark, MessageKind, State, World } from '../run/model'
+import type { Mark } from '../run/model'
 
 export interface Point {
   x: number
@@ -37,29 +37,6 @@ export interface TopologyOptions extends PictureOptions {
   /** The user moved the camera, for the first time or again. */
   onMove?: () => void
   padding?: Partial<Padding>
-}
-
-/** The interface of both pictures. */
-export interface Picture {
-  setWorld(world: World): void
-  setState(state: State): void
-  setFlights(flights: Flights, kinds: readonly MessageKind[]): void
-  /** Changes which messages are drawn, and keeps paths and deliveries. */
-  setKinds(kinds: readonly MessageKind[]): void
-  /** Reads the colours again after a change of the theme. */
-  setTheme(): void
-  select(node: number | null): void
-  hover(node: number | null): void
-  /** The publication whose path and deliveries are shown; null: the latest one seen. */
-  setPublication(publication: number | null): void
-  /** A subscriber got publication `publication` (wire section 10, or the `publication` message). */
-  deliver(node: number, publication: number): void
-  /** Forgets paths and deliveries, when another moment is shown. */
-  forget(): void
-  pick(x: number, y: number, via?: Via): Hit | null
-  /** Paints what is needed at virtual time `now`; `speed` is virtual seconds per second. */
-  frame(now: number, speed?: number): void
-  destroy(): void
 }
 
 export type Direction = 'left' | 'right' | 'up' | 'down'

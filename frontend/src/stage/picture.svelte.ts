@@ -1,5 +1,5 @@
 /** What the pictures of the network and of its ring have in common: they follow the run and the theme. */
-import type { Picture } from '../canvas/types'
+import type { Picture } from '../canvas/picture'
 import { onTick } from '../animationLoop'
 import { introduction } from '../introduction.svelte'
 import type { MessageKind } from '../run/model'
