@@ -7,3 +7,9 @@ export function submit(action: () => unknown): (event: SubmitEvent) => void {
     action()
   }
 }
+
+/** The value of the number field that an event comes from; null: not a number. */
+export function numberOf(event: Event): number | null {
+  const { valueAsNumber } = event.currentTarget as HTMLInputElement
+  return Number.isFinite(valueAsNumber) ? valueAsNumber : null
+}

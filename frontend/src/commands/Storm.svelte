@@ -13,7 +13,7 @@
   import Icon from '../ui/Icon.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import SchemaForm from '../ui/SchemaForm.svelte'
-  import { submit } from '../forms'
+  import { numberOf, submit } from '../forms'
   import { capitalise } from '../format'
 
   let { onstart }: { onstart: () => void } = $props()
@@ -54,11 +54,6 @@
     onstart()
     await act({ do: 'storm', ...changed(fields, values) })
   }
-
-  const number = (e: Event): number | null => {
-    const { valueAsNumber } = e.currentTarget as HTMLInputElement
-    return Number.isFinite(valueAsNumber) ? valueAsNumber : null
-  }
 </script>
 
 <form class="storm" bind:this={form} onsubmit={submit(start)}>
@@ -77,7 +72,7 @@
         step="any"
         value={values['duration_s']}
         aria-invalid={duration && checkField(duration, values['duration_s']) !== null}
-        oninput={(e) => (values = { ...values, duration_s: number(e) })}
+        oninput={(e) => (values = { ...values, duration_s: numberOf(e) })}
       />
     </label>
     <label>
@@ -90,7 +85,7 @@
         step="1"
         value={values['seed']}
         aria-invalid={seed && checkField(seed, values['seed']) !== null}
-        oninput={(e) => (values = { ...values, seed: number(e) })}
+        oninput={(e) => (values = { ...values, seed: numberOf(e) })}
       />
     </label>
     <button

@@ -1,5 +1,7 @@
 <!-- A number, or the least and the largest of a range. -->
 <script lang="ts">
+  import { numberOf } from '../forms'
+
   interface Props {
     id: string
     title: string
@@ -9,11 +11,6 @@
   }
   let { id, title, value, wrong, onset }: Props = $props()
   const ends = $derived((Array.isArray(value) ? value : [value, null]) as [number | null, number | null])
-
-  const read = (e: Event): number | null => {
-    const { valueAsNumber } = e.currentTarget as HTMLInputElement
-    return Number.isFinite(valueAsNumber) ? valueAsNumber : null
-  }
 
   function set(least: number | null, most: number | null): void {
     onset(least === null || most === null ? (least ?? most) : [least, most])
@@ -30,7 +27,7 @@
     value={ends[0]}
     aria-invalid={wrong}
     aria-describedby="{id}-help"
-    oninput={(e) => set(read(e), ends[1])}
+    oninput={(e) => set(numberOf(e), ends[1])}
   />
   <span class="mute">to</span>
   <input
@@ -42,7 +39,7 @@
     aria-label="{title}: the largest"
     value={ends[1]}
     aria-invalid={wrong}
-    oninput={(e) => set(ends[0], read(e))}
+    oninput={(e) => set(ends[0], numberOf(e))}
   />
 </div>
 

@@ -1,6 +1,7 @@
 <!-- The form for a part of a document, built from its schema. -->
 <script lang="ts">
   import { capitalise } from '../format'
+  import { numberOf } from '../forms'
   import { rangeOf } from '../numberRange'
   import { checkField } from '../wire/schema'
   import type { SchemaField } from '../wire/schema'
@@ -17,12 +18,6 @@
 
   function set(name: string, value: unknown): void {
     values = { ...values, [name]: value }
-  }
-
-  /** The value of a number field; null: not a number. */
-  function number(e: Event): number | null {
-    const { valueAsNumber } = e.currentTarget as HTMLInputElement
-    return Number.isFinite(valueAsNumber) ? valueAsNumber : null
   }
 </script>
 
@@ -58,16 +53,9 @@
                 {choice.replaceAll('-', ' ')}
               </option>{/each}
           </select>
-        {:else if field.kind === 'nodes'}
-          <NodesField
-            id={at}
-            title={field.title}
-            {value}
-            wrong={wrong !== null}
-            onset={(v) => set(field.name, v)}
-          />
-        {:else if field.kind === 'range'}
-          <RangeField
+        {:else if field.kind === 'nodes' || field.kind === 'range'}
+          {const Field = $derived(field.kind === 'nodes' ? NodesField : RangeField)}
+          <Field
             id={at}
             title={field.title}
             {value}
@@ -84,7 +72,7 @@
             value={typeof value === 'number' ? value : null}
             aria-invalid={wrong !== null}
             aria-describedby="{at}-help"
-            oninput={(e) => set(field.name, number(e))}
+            oninput={(e) => set(field.name, numberOf(e))}
           />
         {/if}
       {/if}
