@@ -1,24 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { World } from '../run/model'
 import { Layout } from './layout'
+import { worldOf } from '../run/worldFixture'
 
 function world(places: Record<string, [number, number]>): World {
   const ids = Object.keys(places)
-  return {
-    epoch: 1,
-    n: ids.length,
-    m: 0,
-    ids,
-    names: ids,
+  return worldOf(ids, [], {
     x: Float32Array.from(ids, (id) => places[id]![0]),
     y: Float32Array.from(ids, (id) => places[id]![1]),
-    from: new Uint32Array(0),
-    to: new Uint32Array(0),
-    root: -1,
-    channels: [],
-    z: null,
-    quality: null,
-  }
+  })
 }
 
 describe('the layout', () => {

@@ -1,6 +1,7 @@
 /** Paints a network once, without animation or input. */
 import { fanOut } from '../run/fanOut'
 import { FLAG, LINK, createState, type State, type World } from '../run/model'
+import { emptyWorld } from '../run/network'
 import { Camera } from './camera'
 import { Layout } from './layout'
 import { Paths } from './paths'
@@ -37,18 +38,13 @@ function quiet(theme: Theme, tree: boolean): Theme {
 export function columnsOf({ x, y, links, parent, roots }: StaticNetwork): { world: World; state: State } {
   const [n, m] = [x.length, links.length / 2]
   const world: World = {
+    ...emptyWorld,
     epoch: 0,
     n,
     m,
-    ids: [],
-    names: [],
     ...fanOut({ x, y }),
     from: Uint32Array.from({ length: m }, (_, k) => links[2 * k]!),
     to: Uint32Array.from({ length: m }, (_, k) => links[2 * k + 1]!),
-    root: -1,
-    channels: [],
-    z: null,
-    quality: null,
   }
   const state = createState(n, m)
   state.link.fill(ACCEPTED)

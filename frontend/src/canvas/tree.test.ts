@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { createState, FLAG, LINK, type World } from '../run/model'
+import { createState, FLAG, LINK } from '../run/model'
 import { healingRegion, LinkKind, linkKind, subtreeSizes } from './tree'
+import { worldOf } from '../run/worldFixture'
 
 describe('subtree sizes', () => {
   it('count a node and all below it', () => {
@@ -21,21 +22,14 @@ describe('subtree sizes', () => {
   })
 })
 
-const world: World = {
-  epoch: 1,
-  n: 3,
-  m: 2,
-  ids: ['a', 'b', 'c'],
-  names: ['a', 'b', 'c'],
-  x: new Float32Array(3),
-  y: new Float32Array(3),
-  from: Uint32Array.from([0, 1]),
-  to: Uint32Array.from([1, 2]),
-  root: 0,
-  channels: [],
-  z: null,
-  quality: null,
-}
+const world = worldOf(
+  ['a', 'b', 'c'],
+  [
+    [0, 1],
+    [1, 2],
+  ],
+  { root: 0 },
+)
 const all = LINK.forth | LINK.back | LINK.acceptedForth | LINK.acceptedBack
 
 describe('kinds of links', () => {

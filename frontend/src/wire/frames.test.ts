@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { FrameError, MOST_SAMPLES, addSample, apply, decode } from './frames'
 import type { Model } from './frames'
 import { createCurves, createFlights, createState, flightSlot } from '../run/model'
+import { worldOf } from '../run/worldFixture'
 
 type Piece = ['u8' | 'u32' | 'i32' | 'f32' | 'f64', number[]]
 const SIZE = { u8: 1, u32: 4, i32: 4, f32: 4, f64: 8 }
@@ -67,21 +68,14 @@ function frame(head: Head, ...sections: Uint8Array[]): ArrayBuffer {
 /** Three nodes in a line, frame 0 seen. */
 function model(): Model {
   return {
-    world: {
-      epoch: 0,
-      n: 3,
-      m: 2,
-      ids: ['a', 'b', 'c'],
-      names: ['a', 'b', 'c'],
-      x: new Float32Array(3),
-      y: new Float32Array(3),
-      from: Uint32Array.of(0, 1),
-      to: Uint32Array.of(1, 2),
-      root: 0,
-      channels: ['c'],
-      z: null,
-      quality: null,
-    },
+    world: worldOf(
+      ['a', 'b', 'c'],
+      [
+        [0, 1],
+        [1, 2],
+      ],
+      { epoch: 0, root: 0, channels: ['c'] },
+    ),
     state: createState(3, 2),
     flights: createFlights(8),
     curves: createCurves(['tree', 'ring']),

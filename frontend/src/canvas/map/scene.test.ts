@@ -9,6 +9,7 @@ import { absorbState, noChanges } from './changes'
 import { treeWidth } from './links'
 import { namesToShow } from './names'
 import { createScene, LOOK, lookOf, nodeRadius, type Scene } from './scene'
+import { worldOf } from '../../run/worldFixture'
 
 describe('how a node looks', () => {
   const alive = FLAG.alive
@@ -48,21 +49,8 @@ describe('sizes', () => {
 /** A line of n nodes: 0 – 1 – 2 – … */
 function line(n: number): { world: World; scene: Scene; state: ReturnType<typeof createState> } {
   const ids = Array.from({ length: n }, (_, v) => `node-${v}`)
-  const world: World = {
-    epoch: 1,
-    n,
-    m: n - 1,
-    ids,
-    names: ids,
-    x: Float32Array.from(ids, (_, v) => v * 10),
-    y: new Float32Array(n),
-    from: Uint32Array.from({ length: n - 1 }, (_, k) => k),
-    to: Uint32Array.from({ length: n - 1 }, (_, k) => k + 1),
-    root: 0,
-    channels: [],
-    z: null,
-    quality: null,
-  }
+  const links = ids.slice(1).map((_, k) => [k, k + 1] as const)
+  const world = worldOf(ids, links, { x: Float32Array.from(ids, (_, v) => v * 10), root: 0 })
   const state = createState(n, n - 1)
   state.link.fill(LINK.forth | LINK.back | LINK.acceptedForth | LINK.acceptedBack)
   const camera = new Camera()

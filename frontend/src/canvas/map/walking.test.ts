@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createState, FLAG, LINK, type State, type World } from '../../run/model'
+import { createState, FLAG, LINK, type State } from '../../run/model'
 import { Camera } from '../camera'
 import { Layout } from '../layout'
 import { Paths } from '../paths'
@@ -7,25 +7,11 @@ import { readTheme } from '../theme'
 import { absorbState, noChanges } from './changes'
 import { createScene, LOOK, type Scene } from './scene'
 import { Walking } from './walking'
+import { worldOf } from '../../run/worldFixture'
 
 /** Two nodes that move in a field: broker b and its client s. */
 function pair(): { scene: Scene; state: State; absorb: () => number[] } {
-  const world: World = {
-    epoch: 1,
-    n: 2,
-    m: 1,
-    ids: ['b', 's'],
-    names: ['b', 's'],
-    x: Float32Array.of(0, 5),
-    y: Float32Array.of(0, 0),
-    z: null,
-    from: Uint32Array.of(0),
-    to: Uint32Array.of(1),
-    root: -1,
-    channels: [],
-    quality: null,
-    corners: [0, 0, 10, 10],
-  }
+  const world = worldOf(['b', 's'], [[0, 1]], { x: Float32Array.of(0, 5), corners: [0, 0, 10, 10] })
   const layout = new Layout()
   layout.setWorld(world, 0, false)
   const state = createState(2, 1)

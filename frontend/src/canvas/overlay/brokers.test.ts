@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import { Attachments } from '../../run/attachments'
-import { createState, type World } from '../../run/model'
+import { createState } from '../../run/model'
 import { readTheme } from '../theme'
 import { BROKERS } from './brokers'
 import type { Drawing } from './drawing'
+import { worldOf } from '../../run/worldFixture'
 
 /** A broker b and its clients, at second 20. */
 function drawn(clients: number): Drawing {
@@ -14,21 +15,7 @@ function drawn(clients: number): Drawing {
   state.t = 20
   const history = new Attachments()
   history.follow(state)
-  const world: World = {
-    epoch: 1,
-    n,
-    m: 0,
-    ids,
-    names: ids,
-    x: new Float32Array(n),
-    y: new Float32Array(n),
-    z: null,
-    from: new Uint32Array(0),
-    to: new Uint32Array(0),
-    root: -1,
-    channels: [],
-    quality: null,
-  }
+  const world = worldOf(ids, [])
   const box = { left: 0, top: 10, right: 400, bottom: 252 }
   const nodes = [...ids.keys()]
   return BROKERS.draw({ world, state, theme: readTheme(null), part: 0, nodes, history, wrongMask: 0, box })

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { createState, FLAG, LINK, type State, type World } from '../../run/model'
+import { createState, FLAG, LINK, type State } from '../../run/model'
 import { Circle } from './circle'
 import { along } from './curve'
 import { partsOf, ringOf, shortcuts, tickStep } from './positions'
 import { groupPositions } from './ring'
+import { worldOf } from '../../run/worldFixture'
 
 /** The worked example of PSVR, Fig. 1: r e c a c e d b d e, ten positions. */
 const TOUR = ['r', 'e', 'c', 'a', 'c', 'e', 'd', 'b', 'd', 'e']
@@ -17,21 +18,7 @@ const LINKS = [
   [2, 4],
 ] as const
 
-const world: World = {
-  epoch: 1,
-  n: 6,
-  m: 6,
-  ids: IDS,
-  names: IDS,
-  x: new Float32Array(6),
-  y: new Float32Array(6),
-  from: Uint32Array.from(LINKS, (l) => l[0]),
-  to: Uint32Array.from(LINKS, (l) => l[1]),
-  root: 0,
-  channels: [],
-  z: null,
-  quality: null,
-}
+const world = worldOf(IDS, LINKS, { root: 0 })
 
 function place(s: State, positions: readonly (readonly number[])[]): State {
   s.pos = Int32Array.from(positions.flat())

@@ -3,6 +3,7 @@ import type { Model } from '../../wire/frames'
 import { FLAG, createCurves, createFlights, createState, pushSample } from '../model'
 import { Stopwatch } from './stopwatch'
 import { summarise } from './summary'
+import { worldOf } from '../worldFixture'
 
 function model(): Model {
   const curves = createCurves(['tree', 'ring'])
@@ -15,26 +16,8 @@ function model(): Model {
   state.root.set([0, 0, 2, -1])
   state.part.set([0, 0, 1, -1])
   state.ringLength.fill(2)
-  const nothing = new Float32Array(4)
-  const world = {
-    epoch: 0,
-    n: 4,
-    m: 0,
-    ids: ['a', 'b', 'c', 'd'],
-    names: ['a', 'b', 'c', 'd'],
-    x: nothing,
-    y: nothing,
-  }
   return {
-    world: {
-      ...world,
-      from: new Uint32Array(),
-      to: new Uint32Array(),
-      root: 0,
-      channels: ['c'],
-      z: null,
-      quality: null,
-    },
+    world: worldOf(['a', 'b', 'c', 'd'], [], { epoch: 0, root: 0, channels: ['c'] }),
     state,
     flights: createFlights(1),
     curves,
