@@ -37,7 +37,7 @@
   {:else if about === 'node'}Choose a node on the map.
   {:else}Choose one.{/if}
 </p>
-<div class={{ column: about === 'option' }}>
+<div class={['buttons', { column: about === 'option' }]}>
   {#each offered as answer (answer)}
     {const given = $derived(answer.join() === vote.answer.join())}
     <button class={given ? 'solid' : 'outline'} aria-pressed={given} onclick={() => give(answer)}>
@@ -47,11 +47,6 @@
 </div>
 
 <style>
-  div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
   .column {
     flex-direction: column;
   }

@@ -143,10 +143,6 @@
   .problem {
     color: var(--verdict);
   }
-  ol {
-    list-style: none;
-    padding: 0;
-  }
   li button {
     display: grid;
     grid-template-columns: 26px 1fr auto;

@@ -54,7 +54,7 @@
   bind:this={field}
   value={text}></textarea>
 {#if problem}<ErrorMessage {problem} />{/if}
-<div class="files">
+<div class="buttons">
   <button class="outline" onclick={() => void copy()}>
     <Icon name={copied ? 'tick' : 'copy'} />{copied ? 'Copied' : 'Copy BibTeX'}
   </button>
@@ -69,9 +69,7 @@
     font-size: var(--t-1);
     white-space: pre-wrap;
   }
-  .files {
-    display: flex;
-    flex-wrap: wrap;
+  .buttons {
     gap: 6px;
   }
 </style>

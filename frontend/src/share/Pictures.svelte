@@ -11,7 +11,7 @@
 </script>
 
 {#if shownMaps.size === 0}<p class="help">Go back to the map first.</p>{/if}
-<div class="files">
+<div class="buttons">
   <button
     class="outline"
     disabled={shownMaps.size === 0}
@@ -43,9 +43,7 @@
 </p>
 
 <style>
-  .files {
-    display: flex;
-    flex-wrap: wrap;
+  .buttons {
     gap: 6px;
   }
   .clip {

@@ -21,7 +21,7 @@
       <summary>Details</summary>
       <p class="mute">{failure}</p>
     </details>
-    <div class="ways">
+    <div class="buttons">
       <button class="solid" onclick={() => location.reload()}>Load the page again</button>
       {#if location.pathname === OWN_PAGE}
         <button class="outline" onclick={() => location.assign(`/${location.hash}`)}>
@@ -35,7 +35,7 @@
     {#if obstacle.kind === 'needs-server'}
       <h2>Watching together needs a server</h2>
       <PageInfo />
-      <div class="ways">
+      <div class="buttons">
         <button class="solid" onclick={() => void opening.startExample()}>Start with an example</button>
       </div>
     {:else if obstacle.kind === 'other-version'}
@@ -58,7 +58,7 @@
         It may look different here: it was recorded with Ringcast {obstacle.made}, and this is {obstacle.here}.
       </p>
       {#if obstacle.note}<p class="mute">{obstacle.note}</p>{/if}
-      <div class="ways">
+      <div class="buttons">
         <button class="solid" onclick={() => void opening.openAsIs(obstacle.fragment, obstacle.address)}>
           Open it anyway
         </button>
@@ -84,7 +84,7 @@
         <h2>{obstacle.title}</h2>
         <ErrorMessage problem={obstacle.problem} />
       {/if}
-      <div class="ways">
+      <div class="buttons">
         {#if obstacle.kind === 'unreachable'}
           <button class="solid" onclick={() => void opening.start()}>Try again</button>
         {:else}
@@ -123,10 +123,7 @@
     color: var(--ink-2);
     max-width: 46ch;
   }
-  .ways {
-    display: flex;
-    gap: 8px;
+  .buttons {
     margin-top: 8px;
-    flex-wrap: wrap;
   }
 </style>

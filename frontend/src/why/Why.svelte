@@ -82,7 +82,7 @@
     <button class="ghost back" onclick={onleave}><Icon name="undo" />Back to the run</button>
     <RunChoice />
     {#if why}
-      <h1>{question(why)}</h1>
+      <h1 class="page-title">{question(why)}</h1>
       <p class="mute">
         {comparison.titleOf(run)}: {data ? `“${data}”` : `p${publication}`}, published at {momentText(why.t)} by
         {nameOf(why.node)}{#if fault},
@@ -169,12 +169,6 @@
   .back {
     align-self: start;
     margin-left: -12px;
-  }
-  h1 {
-    font-size: var(--t4);
-    font-weight: 650;
-    letter-spacing: -0.025em;
-    line-height: 1.15;
   }
   .seg {
     align-self: start;

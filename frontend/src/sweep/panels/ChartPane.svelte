@@ -91,23 +91,23 @@
       </g>
     </svg>
     {#if !result.job}
-      <h1>Loading the sweep</h1>
+      <h1 class="page-title">Loading the sweep</h1>
     {:else if result.job.state === 'failed'}
-      <h1>There are no results</h1>
+      <h1 class="page-title">There are no results</h1>
       <p>{capitalise(result.job.reason ?? 'The sweep failed before its first run was finished.')}</p>
     {:else if result.job.state === 'cancelled'}
-      <h1>Cancelled before the first run was finished</h1>
+      <h1 class="page-title">Cancelled before the first run was finished</h1>
       {#if !result.job.outdated}<p>You can resume it at any time.</p>{/if}
     {:else if result.job.state === 'queued'}
-      <h1>Waiting for its turn</h1>
+      <h1 class="page-title">Waiting for its turn</h1>
       <p>{result.job.reason ?? 'The chart appears with the first runs.'}</p>
     {:else}
-      <h1>The first runs are being played</h1>
+      <h1 class="page-title">The first runs are being played</h1>
       <p>The chart grows as they finish.</p>
     {/if}
   </div>
 {:else if view && spec}
-  <h1 data-testid="finding">{withoutBreaks(finding)}</h1>
+  <h1 class="page-title" data-testid="finding">{withoutBreaks(finding)}</h1>
   <p class="caption">
     {under}{thinned}{#if result.summary?.truncated}{' '}Only the first points are drawn; the export has all.{/if}
   </p>
@@ -118,10 +118,6 @@
 
 <style>
   h1 {
-    font-size: var(--t4);
-    font-weight: 650;
-    letter-spacing: -0.025em;
-    line-height: 1.15;
     text-wrap: balance;
   }
   .caption {

@@ -21,7 +21,7 @@
 </script>
 
 <header>
-  <h1>What should vary?</h1>
+  <h1 class="page-title">What should vary?</h1>
   <p>
     Click a parameter to vary it. Every combination runs with the same seeds: the same networks, faults and
     traffic.
@@ -85,12 +85,6 @@
     color: var(--ink-3);
     margin-top: 6px;
     max-width: 62ch;
-  }
-  h1 {
-    font-size: var(--t4);
-    font-weight: 650;
-    letter-spacing: -0.025em;
-    line-height: 1.15;
   }
   .search {
     position: relative;

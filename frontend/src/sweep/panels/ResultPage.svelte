@@ -18,9 +18,11 @@
 
 {#if result.problem}
   <div class="obstacle" data-testid="sweep-obstacle">
-    <h1>{result.missing ? 'This sweep no longer exists' : 'This sweep cannot be shown'}</h1>
+    <h1 class="page-title">
+      {result.missing ? 'This sweep no longer exists' : 'This sweep cannot be shown'}
+    </h1>
     <ErrorMessage problem={result.problem} />
-    <div class="ways">
+    <div class="buttons">
       <button class="solid" onclick={() => sweepPage.open(null)}>Make a new sweep</button>
       <button class="outline" onclick={() => result.retry()}>Try again</button>
     </div>
@@ -43,16 +45,6 @@
     justify-content: center;
     gap: 12px;
     padding: 26px max(24px, calc(50% - 260px));
-  }
-  h1 {
-    font-size: var(--t4);
-    font-weight: 650;
-    letter-spacing: -0.02em;
-  }
-  .ways {
-    display: flex;
-    gap: 8px;
-    flex-wrap: wrap;
   }
   .middle {
     position: relative;

@@ -155,7 +155,7 @@
     {/if}
   </section>
   {#if result.actionError}<ErrorMessage problem={result.actionError} />{/if}
-  <div class="ways">
+  <div class="buttons">
     {#if job.yours && !job.outdated && job.state !== 'done'}
       {#if active}
         <button class="outline" onclick={() => void result.cancel()}>Cancel</button>
@@ -215,14 +215,11 @@
   .bar i.stopped {
     background: var(--ink-3);
   }
-  .ways {
-    display: flex;
-    gap: 8px;
-    flex-wrap: wrap;
+  .buttons {
     position: relative;
   }
   /* The list of files spans the row: beside it the panel would cut it off. */
-  .ways :global(.popover) {
+  .buttons :global(.popover) {
     position: static;
   }
   .failed {
