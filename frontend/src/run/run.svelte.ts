@@ -44,7 +44,7 @@ export interface Viewer {
 }
 
 /** The id of a track, and the owner's token; null: a watcher. */
-export type Address = { id: string; token: string | null }
+export type TrackAddress = { id: string; token: string | null }
 
 /** Gets what the server sends before the run does. `again`: the same session welcomes after a lost connection. */
 export interface Listener {
@@ -111,7 +111,7 @@ export class Run {
   readonly node = $derived(this.selection && 'node' in this.selection ? this.selection.node : -1)
 
   /** Connects to a track, and closes the one before. */
-  open({ id, token }: Address, listener?: Listener): void {
+  open({ id, token }: TrackAddress, listener?: Listener): void {
     this.close()
     this.session = id
     this.socket = new Socket(`/ws/${encodeURIComponent(id)}`, token, {

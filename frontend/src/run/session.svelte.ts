@@ -21,7 +21,7 @@ import type { Curves, Mark } from './model'
 import { PendingCommands, type Outcome } from './pendingCommands'
 import { PresenterMap } from './presenterMap.svelte'
 import { ReplayClock } from './replay'
-import { run, type Address } from './run.svelte'
+import { run, type TrackAddress } from './run.svelte'
 import type { ScenarioEvent, Variant } from './scenario'
 
 /** What stands beside a lane of the time line. */
@@ -64,7 +64,7 @@ class Session {
   onLed: (session: string) => void = () => undefined
 
   /** Connects to a session, and closes the one before. */
-  open(address: Address): void {
+  open(address: TrackAddress): void {
     this.close()
     this.token = address.token
     this.diverged = false
