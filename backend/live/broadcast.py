@@ -7,7 +7,7 @@ first after it lagged. Such a frame has the state and what is still in the air; 
 While a moment of the past is shown, the history stays that of the present, and nothing is added to it.
 """
 
-from dataclasses import asdict, replace
+from dataclasses import replace
 from typing import Any
 
 from pydantic import BaseModel
@@ -16,18 +16,9 @@ from backend.live import event_log, messages, run_messages
 from backend.live.branches import Branches
 from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
-from backend.live.messages import (
-    MAX_LINES,
-    MAX_LOG,
-    By,
-    EventMessage,
-    Log,
-    RunState,
-    SharedMoment,
-    Welcome,
-)
-from backend.live.start import ExpectedDigest, Moment
-from backend.live.state_machine import Playback
+from backend.live.messages import MAX_LINES, MAX_LOG, By, EventMessage, Log, RunState, Welcome
+from backend.live.start import ExpectedDigest
+from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
 from backend.live.viewer import Viewer
 from backend.protocols import Protocol
@@ -109,18 +100,8 @@ class Broadcast:
 
     # --- viewers
 
-    def join(
-        self,
-        viewer: Viewer,
-        *,
-        session: str,
-        scenario: dict[str, Any],
-        note: str | None,
-        moment: Moment | None,
-        set_back: float | None,
-        compared: list[messages.ComparedInfo],
-    ) -> None:
-        """Send a viewer everything it needs to start."""
+    def join(self, viewer: Viewer, **about: Any) -> None:
+        """Send a viewer everything it needs to start. `about`: the fields of `Welcome` that the run does not know."""
         run = self.run
         self.emit(self._run_state_due)
         if not self.viewers:
@@ -129,10 +110,8 @@ class Broadcast:
         viewer.send(
             Welcome(
                 v=messages.VERSION,
-                session=session,
                 role=viewer.role,
                 engine=ENGINE_VERSION,
-                scenario=scenario,
                 protocol=Protocol.model_validate(describe(run.protocol)),
                 columns=list(self.frames.state.columns),
                 layers=run.layers,
@@ -142,10 +121,7 @@ class Broadcast:
                 branches=run_messages.branches(self.branches, self.present),
                 publications=self._latest_publications(),
                 expected_digest=None if self.expected is None else self.expected.digest,
-                note=note,
-                moment=None if moment is None else SharedMoment(**asdict(moment)),
-                set_back=set_back,
-                compared=compared,
+                **about,
             )
         )
         viewer.send_frame(self.frames.for_newcomers(), full=True)
@@ -153,8 +129,9 @@ class Broadcast:
 
     def leave(self, viewer: Viewer) -> None:
         """Send nothing more to a viewer."""
-        self.viewers.remove(viewer)
-        self.trace()
+        if viewer in self.viewers:
+            self.viewers.remove(viewer)
+            self.trace()
 
     def dismiss(self, message: str, code: int) -> None:
         """Say bye to everybody."""
@@ -204,17 +181,31 @@ class Broadcast:
 
     def run_state(self) -> RunState:
         """How the run stands."""
-        run, expected, main = self.run, self.expected, self.main
-        return run_messages.run_state(
-            run,
-            self.playback,
-            replaying=self.playback.goal if self.playback.replaying else self.goal,
+        run, playback, main = self.run, self.playback, self.main
+        recovery, travel = run_messages.recovery(run), run.travel if run.protocol.has_far_messages else {}
+        return RunState(
+            t=run.now,
+            present=None if playback.present is None else playback.present.t,
+            playing=playback.playing,
+            speed=playback.pace.speed,
+            achieved=round(playback.pace.achieved(), 3) if playback.state is State.PLAYING else 0.0,
+            digest=run.digest,
+            events=run.events,
+            viewers=playback.viewers,
             followers=sum(viewer.follows for viewer in main.viewers),
-            verified=None if expected is None else expected.verified,
+            counts=run.counts,
+            travel={name: messages.Travel(**parts) for name, parts in travel.items()},
+            dropped=views.dropped(run.simulation),
+            ended=playback.state is State.ENDED,
+            until=None if playback.breakpoint is None else playback.breakpoint.until,
+            replaying=playback.goal if playback.replaying else self.goal,
+            verified=None if self.expected is None else self.expected.verified,
             undoable=main.branches.undoable(main.present.scenario),
             redoable=len(main.branches.undone),
             jumps=self.jumps,
             saved=main.saved,
+            recovery=recovery,
+            repair=recovery,
             hunt=run_messages.hunt(self.present),
             warnings=self._latest_warnings(),
         )

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from backend.live import edits, limits
+from backend.live import edits, limits, time_controls
 from backend.live.messages import (
     WATCHERS_MAY,
     Ask,
@@ -72,24 +72,23 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 raise ScenarioError(message.type, session.run.now, "the same once it is done", problem)
             return
         match message:
-            case Play():
-                session.play()
+            case Play() | Pause():
+                time_controls.play(session, isinstance(message, Play))
             case Until():
-                session.play(message)
-            case Pause():
-                session.pause()
+                time_controls.play(session, until=message)
             case Speed(value=speed):
-                session.set_speed(speed)
+                session.playback.set_speed(speed)
+                session.send_state()
             case Seek(t=t):
                 if session.latest_seek in (None, message):
-                    await session.seek(t)
+                    await time_controls.seek(session, t)
             case Reset():
                 was_playing = session.playback.playing
-                await session.seek(0.0)
+                await time_controls.seek(session, 0.0)
                 if was_playing:
-                    session.play()
+                    time_controls.play(session)
             case Step(what=what, back=back):
-                await session.step(what, back)
+                await time_controls.step(session, what, back)
             case Command(event=event):
                 _check_limits(session, event)
                 done(await edits.command(session, event))

@@ -31,7 +31,7 @@ async def command(session: Session, event: dict[str, Any]) -> int:
     session.play_slice()  # up to this moment
     await asyncio.sleep(0)  # on a large network each of these takes a while
     index = main.run.command(event)
-    session.record.changed |= bool(main.branches.undone)
+    session.main.changed |= bool(main.branches.undone)
     main.branches.undone.clear()
     await asyncio.sleep(0)
     session.emit(at_once=True)
@@ -94,7 +94,7 @@ async def _go_to(
     session.look_up()
     session.playback.fire(Trigger.SWITCH, goal=branch.t)
     common = await _go_on(session, run, change)
-    session.on_arrival(lambda: done(common))
+    session.replay(on_arrival=lambda: done(common))
 
 
 async def _go_on(session: Session, run: Run, change: Callable[[], None]) -> int:
@@ -118,12 +118,12 @@ async def _go_on(session: Session, run: Run, change: Callable[[], None]) -> int:
 def rename(session: Session, id: int, name: str) -> None:
     """Name a branch, the current one or another."""
     session.main.branches.find(id).name = name.strip()
-    session.record.changed = True
+    session.main.changed = True
     session.main.broadcast.send_branches()
 
 
 def delete(session: Session, id: int) -> None:
     """Forget a branch for good."""
     session.main.branches.delete(session.main.branches.find(id))
-    session.record.changed = True
+    session.main.changed = True
     session.main.broadcast.send_branches()

@@ -119,7 +119,7 @@ class Follower:
 
     async def _advance(self, until: float) -> bool:
         await self.track.end_fast_forward(until)
-        return self.track.advance(until, until)
+        return self.track.advance(until)
 
 
 class Comparison:

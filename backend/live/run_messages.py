@@ -1,20 +1,10 @@
-"""The messages that describe a run: its network, a publication, a node from inside, and how the run stands."""
+"""The messages that describe a run: its network, a publication, a node from inside, and its branches."""
 
 from dataclasses import replace
 
 from backend.live import messages
 from backend.live.branches import Branch, Branches
-from backend.live.messages import (
-    Delivered,
-    Difference,
-    Inspect,
-    Publication,
-    Recovery,
-    RunState,
-    Travel,
-    World,
-)
-from backend.live.state_machine import Playback, State
+from backend.live.messages import Delivered, Difference, Inspect, Publication, Recovery, World
 from engine.networks.network import components
 from engine.run import deliveries, views
 from engine.run.hunt import hunt_of
@@ -49,57 +39,12 @@ def _short(x: float) -> float:
     return float(f"{x:.7g}")
 
 
-def run_state(
-    run: Run,
-    playback: Playback,
-    *,
-    replaying: float | None,
-    followers: int,
-    verified: bool | None,
-    undoable: int,
-    redoable: int,
-    jumps: int,
-    saved: bool,
-    hunt: messages.Hunt | None,
-    warnings: list[str],
-) -> RunState:
-    """How the run stands."""
-    recovery, round_s = run.recoveries.last, run.round_s
-    seconds = recovery.seconds()
-    latest = Recovery(
-        t=recovery.t,
-        caused_by=recovery.caused_by,
-        seconds=seconds,
-        rounds=[rounds(s, round_s) for s in seconds],
-    )
-    return RunState(
-        t=run.now,
-        present=None if playback.present is None else playback.present.t,
-        playing=playback.playing,
-        speed=playback.pace.speed,
-        achieved=round(playback.pace.achieved(), 3) if playback.state is State.PLAYING else 0.0,
-        digest=run.digest,
-        events=run.events,
-        viewers=playback.viewers,
-        followers=followers,
-        counts=run.counts,
-        travel={name: Travel(**parts) for name, parts in run.travel.items()}
-        if run.protocol.has_far_messages
-        else {},
-        dropped=views.dropped(run.simulation),
-        ended=playback.state is State.ENDED,
-        until=None if playback.breakpoint is None else playback.breakpoint.until,
-        replaying=replaying,
-        verified=verified,
-        undoable=undoable,
-        redoable=redoable,
-        jumps=jumps,
-        saved=saved,
-        recovery=latest,
-        repair=latest,
-        hunt=hunt,
-        warnings=warnings,
-    )
+def recovery(run: Run) -> Recovery:
+    """The latest fault, and how long the layers took after it."""
+    last = run.recoveries.last
+    seconds = last.seconds()
+    in_rounds = [rounds(s, run.round_s) for s in seconds]
+    return Recovery(t=last.t, caused_by=last.caused_by, seconds=seconds, rounds=in_rounds)
 
 
 def hunt(run: Run) -> messages.Hunt | None:

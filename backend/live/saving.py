@@ -33,7 +33,6 @@ class Record:
         self.token, self.main, self.hall, self._on_saved = token, main, hall, on_saved
         self.note, self.moment = start.note, start.moment
         self.saving: Saving | None = None  # None: it is not kept on disk
-        self.changed = True  # since it was last written
         self.sound = True  # False after an error of ours: what is on disk is better
         self.saved_progress: Progress | None = None
 
@@ -100,17 +99,17 @@ class Saving:
         event = record.main.present.scenario.events[index]
         plain = event.model_dump(mode="json", by_alias=True, exclude_none=True)
         if not await self._write([record], partial(self.store.add_command, record.progress(), index, plain)):
-            record.changed = True
+            record.main.changed = True
 
     async def everything(self, record: Record) -> bool:
         """Write a session that remains in memory. False when the disk refused."""
         if not record.sound:
             return True
-        record.changed = False
+        record.main.changed = False
         written = await self._write(
             [record], partial(self.store.save, record.parked(False), record.progress())
         )
-        record.changed |= not written
+        record.main.changed |= not written
         return written
 
     async def park(self, record: Record, snapshot: bool) -> bool:
@@ -141,7 +140,7 @@ class Saving:
             return False
         for record, reached in zip(records, progress, strict=True):
             record.saved_progress = reached
-            if not record.changed:  # else the rest will be written soon
+            if not record.main.changed:  # else the rest will be written soon
                 record.set_saved(True)
         return True
 

@@ -13,11 +13,12 @@ import secrets
 import time
 from collections import deque
 from collections.abc import Awaitable, Callable
+from dataclasses import asdict
+from math import inf
 
 from backend.errors import Refusal
 from backend.live import messages
 from backend.live.actor import Action, Actor, T
-from backend.live.breakpoint import Breakpoint
 from backend.live.clock import MAX_LAG_S, Load
 from backend.live.follow import Comparison
 from backend.live.hall import Hall
@@ -38,8 +39,6 @@ log = logging.getLogger("ringcast")
 REPLAY_FRAME_S = 0.25
 FOLLOW_S = 0.25
 """While another session replays for this one, too, it looks so often how far that is."""
-SEEK_S = 1.0
-"""Only a replay to a moment of the past that takes longer shows what is on the way."""
 MOST_WAITING = 200
 """Requests that wait for the end of a replay."""
 FRAME_SHARE = 4.0
@@ -155,7 +154,7 @@ class Session(Actor):
     async def _begin(self) -> None:
         """Open the other tracks, and find the quickest way to the goal of the first replay."""
         self.record.note = " ".join(filter(None, (self.note, *await self.comparison.open()))) or None
-        self.record.changed = True
+        self.main.changed = True
         while (key := self._replay_key) is not None:
             if await self.main.resume(key):
                 self._replay_key = None
@@ -207,10 +206,10 @@ class Session(Actor):
 
         return await self.call(lambda: action(self.track(id)), lambda act: self.post(lambda: attempt(act)))
 
-    def on_arrival(self, action: Callable[[], None]) -> None:
-        """Do this when the replay that has just begun is over, after its last frame."""
-        self._arrived = action
-        self._next_frame = self.clock() + REPLAY_FRAME_S
+    def replay(self, quiet_s: float = REPLAY_FRAME_S, on_arrival: Callable[[], None] | None = None) -> None:
+        """A replay has begun. It sends no frame for `quiet_s`, and calls `on_arrival` after its last one."""
+        self._arrived = on_arrival
+        self._next_frame = self.clock() + quiet_s
 
     # --- time
 
@@ -224,7 +223,7 @@ class Session(Actor):
             self.prepared.may_replay(self._replay_key, self.id)
         before, replayed, breakpoint = playback.state, playback.replaying, playback.breakpoint
         try:
-            done = self._advance(target)
+            done = self.main.advance(target, inf if breakpoint is None else breakpoint.next_look(run.now))
         except ScenarioError as error:
             self._block(error)
             return False
@@ -240,47 +239,39 @@ class Session(Actor):
             self.main.broadcast.take_in()
             if self._replay_key is not None:
                 self.main.keep(self._replay_key)  # for others that open the same link
-            self._arrive()
+            self.arrive()
         elif self.main.looks_back and run.now >= self.main.present.now:
             self.look_up()
         elif playback.state is not before:
             self.emit(at_once=True)
-        self.record.changed |= playback.state is not before
+        self.main.changed |= playback.state is not before
         return False
-
-    def _advance(self, until: float) -> bool:
-        """Play a slice; True when the run is there. Compares the digest where one is expected on the way."""
-        run, expected, breakpoint = self.run, self.main.broadcast.expected, self.playback.breakpoint
-        if expected is not None and not expected.is_due(run, until, self.main.shared.first_command):
-            expected = None
-        stop = until if expected is None else expected.t
-        if breakpoint is not None:
-            stop = min(stop, max(run.now, breakpoint.next_look(run.now)))
-        done = self.main.advance(stop, until)
-        if done and expected is not None and stop == expected.t:
-            expected.verified = run.digest == expected.digest
-            self.record.changed = True
-            self.send_state()
-        return done and stop >= until
 
     def _block(self, error: ScenarioError) -> None:
         """Pause before a command of the document that cannot take effect, as when the network grows too large."""
         replayed = self.playback.replaying
         self.playback.fire(Trigger.BLOCK)
-        self.record.changed = True
+        self.main.changed = True
         if replayed:
             self.main.broadcast.emit(self.clock())
-            self._arrive()
+            self.arrive()
         else:
             self.emit(at_once=True)
         self.main.broadcast.send(messages.ErrorMessage(ref=None, **error.as_dict()))
 
-    def _arrive(self) -> None:
+    def arrive(self) -> None:
         """A replay is over."""
         arrived, self._arrived, self._replay_key = self._arrived, None, None
         self.main.resync()
         if arrived is not None:
             arrived()
+
+    def look_up(self) -> None:
+        """Show the present, which goes on as it did."""
+        if self.main.looks_back:
+            self.main.look_up()
+            self.playback.look_up(self.run.now)
+            self.arrive()
 
     # --- viewers
 
@@ -305,99 +296,31 @@ class Session(Actor):
 
     def join(self, viewer: Viewer, track: Track) -> None:
         """Welcome a viewer, who has entered before; to be posted."""
-        if track not in self.tracks:
-            viewer.dismiss("the comparison has ended", messages.Close.UNKNOWN_SESSION)
-            return
-        count, is_main = len(self.viewers), track is self.main
-        track.broadcast.join(
-            viewer,
-            session=track.id,
-            scenario=track.document,
-            note=self.note if is_main else None,
-            moment=self.record.moment if is_main else None,
-            set_back=self.set_back if is_main else None,
-            compared=self.comparison.infos() if is_main else [],
-        )
-        if is_main:
+        count, record = len(self.viewers), self.record
+        if track is self.main:
+            moment = None if record.moment is None else asdict(record.moment)
+            track.join(
+                viewer, self.comparison.infos(), note=record.note, moment=moment, set_back=self.set_back
+            )
             self.hall.join(viewer)
-        if is_main or len(self.viewers) != count:
+        elif track in self.tracks:
+            track.join(viewer, [])
+        else:
+            viewer.dismiss("the comparison has ended", messages.Close.UNKNOWN_SESSION)
+        if track is self.main or len(self.viewers) != count:
             self.send_state()
 
     def leave(self, viewer: Viewer, track: Track) -> None:
         """A viewer is gone; to be posted."""
         count = self.playback.viewers
         self.playback.leave(self.clock(), track.id)
-        if viewer in track.broadcast.viewers:
-            track.broadcast.leave(viewer)
+        track.broadcast.leave(viewer)
         if track is self.main or self.playback.viewers != count:
             self.send_state()
 
     def notice(self) -> None:
         """Somebody asks for the run, though not as a viewer: a replay that waits goes on for a while."""
         self.playback.left_at = self.clock()
-
-    # --- what the owner does with time: each raises ScenarioError when it is not possible, and then changes nothing
-
-    def play(self, until: messages.Until | None = None) -> None:
-        """Let virtual time pass, perhaps only until something happens."""
-        self._change(Trigger.PLAY, None if until is None else Breakpoint(self.run, until))
-
-    def pause(self) -> None:
-        """Hold virtual time."""
-        self._change(Trigger.PAUSE)
-
-    def _change(self, trigger: Trigger, breakpoint: Breakpoint | None = None) -> None:
-        before = self.playback.state
-        self.playback.fire(trigger)
-        self.playback.breakpoint = breakpoint
-        if breakpoint is not None or self.playback.state is not before:
-            self.emit(at_once=True)
-
-    def set_speed(self, speed: float) -> None:
-        """Virtual seconds a second, from now on."""
-        self.playback.set_speed(speed)
-        self.send_state()
-
-    async def step(self, what: str, back: bool) -> None:
-        """Play one engine event, or begin to play one round or second, and pause; or go back by as much."""
-        main, run = self.main, self.run
-        seconds = {"event": 0.0, "round": run.round_s, "second": 1.0}[what]
-        if back and what != "event":
-            await self.seek(max(0.0, run.now - seconds))
-        elif back:
-            t, events = run.now, run.simulation.sim.events_before
-            if events >= 0:
-                self.playback.look_back(t, main.present.now)
-                await main.seek_event(t, events)
-                self.playback.reached(t)
-                self._arrive()
-        else:
-            self.playback.fire(Trigger.STEP, goal=run.now + seconds)
-            if what == "event":
-                run.step_event()
-                self.playback.reached(run.now)
-            self.record.changed = True
-            if main.looks_back and run.now >= main.present.now:
-                self.look_up()
-            else:
-                self.emit(at_once=True)
-
-    async def seek(self, t: float | None) -> None:
-        """Show another moment; None, or a time that is yet to come: the present."""
-        if t is None or t >= self.main.present.now:
-            self.look_up()
-            self.send_state()  # an answer, also if the present was shown already
-        else:
-            self.playback.look_back(t, self.main.present.now)
-            await self.main.seek(t)
-            self._next_frame = self.clock() + SEEK_S
-
-    def look_up(self) -> None:
-        """Show the present, which goes on as it did."""
-        if self.main.looks_back:
-            self.main.look_up()
-            self.playback.look_up(self.run.now)
-            self._arrive()
 
 
 keep_constants(__name__, "Settings.frame_s", FRAME_S=0.05)

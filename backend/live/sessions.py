@@ -207,7 +207,7 @@ class Sessions(SessionHost[Session]):
         if now - self._saved_at >= SAVE_S:
             self._saved_at = now
             for session in list(self.live.values()):
-                if session.record.changed:
+                if session.main.changed:
                     await self.saving.everything(session.record)
 
     async def _park_all(self) -> None:

@@ -9,16 +9,19 @@ import asyncio
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
+from math import inf
 from typing import Any
 
 from backend.live import stored_branches
 from backend.live.branches import Branch, Branches
 from backend.live.broadcast import Broadcast
 from backend.live.clock import Load, Slices, cpu_time
+from backend.live.messages import ComparedInfo
 from backend.live.prepared import Prepared, PreparedRun, key_of
 from backend.live.snapshots import LAST_S, Snapshots, is_fast_forwarding
 from backend.live.start import Start
 from backend.live.state_machine import Playback
+from backend.live.viewer import Viewer
 from backend.settings import Settings
 from engine.run.run import Run
 from engine.scenario.scenario import as_document
@@ -56,6 +59,7 @@ class Track:
         if run.now > 0.0:
             self.snapshots.played(START_S)
         self.slices = Slices(settings.slice_s, shared.load)
+        self.changed = True  # since it was last written to disk
         self._document = (run.scenario, as_document(run.scenario))
 
     @property
@@ -79,6 +83,10 @@ class Track:
             self._document = (self.present.scenario, as_document(self.present.scenario))
         return self._document[1]
 
+    def join(self, viewer: Viewer, compared: list[ComparedInfo], **about: Any) -> None:
+        """Welcome a viewer. `about`: further fields of `Welcome`."""
+        self.broadcast.join(viewer, session=self.id, scenario=self.document, compared=compared, **about)
+
     def current_branch(self) -> Branch:
         """The current branch, up to date."""
         branch, run = self.branches.current, self.present
@@ -90,15 +98,25 @@ class Track:
 
     # --- playing
 
-    def advance(self, until: float, goal: float) -> bool:
-        """Play a slice to `until` on the way to `goal`; True when the run is there. Raises ScenarioError."""
-        run = self.run
-        stop = min(until, goal - LAST_S) if is_fast_forwarding(run) else until
+    def advance(self, goal: float, stop: float = inf) -> bool:
+        """Play a slice towards `goal`, not beyond `stop`; True when the run is at the goal. Raises ScenarioError.
+
+        Compares the digest where one is expected on the way.
+        """
+        run, expected = self.run, self.broadcast.expected
+        if expected is not None and not expected.is_due(run, goal, self.shared.first_command):
+            expected = None
+        stop = min(max(run.now, stop), goal if expected is None else expected.t)
+        if is_fast_forwarding(run):
+            stop = min(stop, goal - LAST_S)
         before, start, cpu = run.events, time.perf_counter(), cpu_time()
         done = run.advance(stop, self.slices.budget)
         self.slices.learn(run.events - before, time.perf_counter() - start)
         self.snapshots.played(cpu_time() - cpu)
-        return done and stop == until
+        if done and expected is not None and stop == expected.t:
+            expected.verified, self.changed = run.digest == expected.digest, True
+            self.broadcast.send(self.broadcast.run_state(), "run")
+        return done and stop >= goal
 
     async def fast_forward(self, goal: float) -> None:
         """Let the compiled engine play the present towards `goal`, if that is a long way."""

@@ -115,11 +115,11 @@ class Visit:
     async def _watch(self, what: str, speed: float, seconds: float = WATCH_S) -> None:
         show_progress(what)
         session, frames = self.session, self.session.main.broadcast.frames
-        await session.call(lambda: session.set_speed(speed))
-        await session.call(session.play)
+        await self._ask(messages.Speed(type="speed", value=speed))
+        await self._ask(messages.Play(type="play"))
         begin, cpu, t, number = session.clock(), time.process_time(), session.run.now, frames.number
         await asyncio.sleep(seconds)
-        await session.call(session.pause)
+        await self._ask(messages.Pause(type="pause"))
         took = session.clock() - begin
         reached, load = (session.run.now - t) / took, (time.process_time() - cpu) / took
         self.rows.append(

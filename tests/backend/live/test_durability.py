@@ -138,7 +138,10 @@ def test_a_full_disk_is_said_and_stops_nothing(start: Callable[..., Process], tm
 def test_a_session_that_is_still_to_be_written_is_no_sign_of_a_full_disk(tmp_path: Path) -> None:
     told: list[bool] = []
     session: Any = SimpleNamespace(
-        changed=True, saved_progress=None, progress=lambda: Progress("s", 1.0, True), set_saved=told.append
+        main=SimpleNamespace(changed=True),
+        saved_progress=None,
+        progress=lambda: Progress("s", 1.0, True),
+        set_saved=told.append,
     )
     saving = Saving(Store(tmp_path))
     asyncio.run(saving.progress([session]))

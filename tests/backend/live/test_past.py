@@ -1,12 +1,14 @@
 """Looking at the past of a live session, and going on from there: exactly, for everybody, and without losing anything."""
 
 from copy import deepcopy
+from math import inf
 from typing import Any
 
 import pytest
 
-from backend.live import snapshots
+from backend.live import snapshots, time_controls
 from backend.live.session import Session
+from backend.live.track import Track
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.decode import Frame
@@ -218,13 +220,13 @@ def test_a_look_at_the_present_is_answered_too(server: Serving) -> None:
 @pytest.mark.hosts("local")  # it looks into the session
 def test_many_seeks_at_once_cost_no_more_than_few(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     sought: list[float | None] = []
-    seek = Session.seek
+    seek = time_controls.seek
 
     async def watched(self: Session, t: float | None) -> None:
         sought.append(t)
         await seek(self, t)
 
-    monkeypatch.setattr(Session, "seek", watched)
+    monkeypatch.setattr(time_controls, "seek", watched)
     with server.viewer(server.create()) as viewer:
         play_to(viewer, 20.0)
         for t in range(1, 41):
@@ -329,13 +331,13 @@ def test_a_long_way_is_played_by_the_compiled_engine(
     monkeypatch.setattr(snapshots, "LONG_EVENTS", 100)
     engines = []
 
-    def watched(self: Session, until: float) -> bool:
+    def watched(self: Track, goal: float, stop: float = inf) -> bool:
         if self.run.protocol.name == "flooding":  # not a session of another test
             engines.append(self.run.engine)
-        return advance(self, until)
+        return advance(self, goal, stop)
 
-    advance = Session._advance
-    monkeypatch.setattr(Session, "_advance", watched)
+    advance = Track.advance
+    monkeypatch.setattr(Track, "advance", watched)
     session = server.create(body)
     with server.viewer(session) as viewer:
         viewer.command(1, do="publish", node="0", channel="c")

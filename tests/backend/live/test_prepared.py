@@ -125,10 +125,10 @@ def test_shared_runs_have_bounded_room_and_leave_examples_alone(tmp_path: Path) 
 def test_a_compared_run_is_replayed_once(own_server, monkeypatch):
     server, replayed, advance = own_server(), set(), Track.advance
 
-    def watched(self, until, goal):
-        if self.run.now < until:
+    def watched(self, goal, *stop):
+        if self.run.now < goal:
             replayed.add(self.id)
-        return advance(self, until, goal)
+        return advance(self, goal, *stop)
 
     def at_20(seed):
         document = scenario(events=TALK, seed=seed, compare=[{"protocol": {"name": "shen"}}])

@@ -1,0 +1,58 @@
+"""What the owner does with a session's time.
+
+Each raises ScenarioError when it is not possible, and then changes nothing.
+"""
+
+from backend.live.breakpoint import Breakpoint
+from backend.live.messages import Until
+from backend.live.session import Session
+from backend.live.state_machine import Trigger
+
+SEEK_S = 1.0
+"""Only a replay to a moment of the past that takes longer shows what is on the way."""
+
+
+def play(session: Session, playing: bool = True, until: Until | None = None) -> None:
+    """Let virtual time pass, perhaps only until something happens, or hold it."""
+    playback, before = session.playback, session.playback.state
+    breakpoint = None if until is None else Breakpoint(session.run, until)
+    playback.fire(Trigger.PLAY if playing else Trigger.PAUSE)
+    playback.breakpoint = breakpoint
+    if breakpoint is not None or playback.state is not before:
+        session.emit(at_once=True)
+
+
+async def step(session: Session, what: str, back: bool) -> None:
+    """Play one engine event, or begin to play one round or second, and pause; or go back by as much."""
+    main, run = session.main, session.run
+    seconds = {"event": 0.0, "round": run.round_s, "second": 1.0}[what]
+    if back and what != "event":
+        await seek(session, max(0.0, run.now - seconds))
+    elif back:
+        t, events = run.now, run.simulation.sim.events_before
+        if events >= 0:
+            session.playback.look_back(t, main.present.now)
+            await main.seek_event(t, events)
+            session.playback.reached(t)
+            session.arrive()
+    else:
+        session.playback.fire(Trigger.STEP, goal=run.now + seconds)
+        if what == "event":
+            run.step_event()
+            session.playback.reached(run.now)
+        session.main.changed = True
+        if main.looks_back and run.now >= main.present.now:
+            session.look_up()
+        else:
+            session.emit(at_once=True)
+
+
+async def seek(session: Session, t: float | None) -> None:
+    """Show another moment; None, or a time that is yet to come: the present."""
+    if t is None or t >= session.main.present.now:
+        session.look_up()
+        session.send_state()  # an answer, also if the present was shown already
+    else:
+        session.playback.look_back(t, session.main.present.now)
+        await session.main.seek(t)
+        session.replay(SEEK_S)
