@@ -8,6 +8,8 @@ from tests.backend.live.test_hall import result, vote
 from tests.backend.live.test_past import ask, play_to, shown
 from tests.backend.support import LINE, Viewer, kind, scenario, wait_for
 
+pytestmark = pytest.mark.hosts("local", "processes")
+
 PSVR = {"protocol": LINE["protocol"]}
 OTHERS = [{"protocol": {"name": name}} for name in ("flooding", "shen", "sb")]
 ROUTES = (
@@ -18,11 +20,6 @@ ROUTES = (
     "layers/tree/messages?t=2",
     "nodes/3/origin?layer=tree&fact=Parent",
 )
-
-
-@pytest.fixture(params=[False, True], ids=["one process", "processes"])
-def start(request, own_server):
-    return lambda **changes: own_server(processes=request.param, **changes)
 
 
 def watch(server, id):
@@ -55,8 +52,8 @@ def lines(viewer):
     return sorted(str(line) for log in viewer.all("log") for line in log["lines"] if line["kind"] != "layer")
 
 
-def test_a_track_shows_what_a_session_of_its_protocol_shows(start):
-    server = start(snapshots_mb=0)  # the inspector remembers messages back to the snapshot
+def test_a_track_shows_what_a_session_of_its_protocol_shows(own_server):
+    server = own_server(snapshots_mb=0)  # the inspector remembers messages back to the snapshot
     alone, both = server.create(), server.create(protocol={"name": "flooding"}, compare=[PSVR])
     with (
         server.viewer(alone) as single,
@@ -98,8 +95,8 @@ def test_a_track_shows_what_a_session_of_its_protocol_shows(start):
         assert track.all("history")[-1]["wrong"] == single.all("history")[-1]["wrong"]
 
 
-def test_a_request_about_a_track_waits_until_it_is_there_and_wakes_its_session(start):
-    server = start(max_sessions=1)
+def test_a_request_about_a_track_waits_until_it_is_there_and_wakes_its_session(own_server):
+    server = own_server(max_sessions=1)
     body = {"from_s": 200, "play": False}
     alone = server.create({"scenario": scenario(), **body})["id"]
     digest = server.http.get(f"/api/sessions/{alone}/report").json()["digest"]
@@ -113,8 +110,8 @@ def test_a_request_about_a_track_waits_until_it_is_there_and_wakes_its_session(s
         assert server.http.get(f"/api/sessions/{unknown}/scenario").status_code == 404
 
 
-def test_a_person_who_watches_four_tracks_takes_one_place(start):
-    server = start(max_viewers=2)
+def test_a_person_who_watches_four_tracks_takes_one_place(own_server):
+    server = own_server(max_viewers=2)
     id = server.create(compare=OTHERS)["id"]
     tracks = [id, f"{id}.1", f"{id}.2", f"{id}.3"]
     with ExitStack() as stay:
