@@ -8,6 +8,7 @@ import errno
 import os
 import resource
 import sys
+from types import ModuleType  # loaded later, it would take the class below for that of all modules
 
 OURS = ("backend", "engine", "ringcast", "spark_batch")
 MOST_FILES = 10_240
@@ -19,7 +20,7 @@ def _package(frame):
     return spec.name.partition(".")[0] if spec else ""
 
 
-class _System(type(sys)):
+class _System(ModuleType):
     @property
     def platform(self):
         return "darwin" if _package(sys._getframe(1)) in (*OURS, "platformdirs") else "linux"
