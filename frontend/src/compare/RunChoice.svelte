@@ -17,10 +17,12 @@
 <style>
   .seg {
     flex: none;
+    flex-wrap: wrap;
     margin: var(--around, 0);
   }
   button {
-    min-width: 0;
+    flex-basis: auto;
+    min-width: 40%;
     padding: 0 6px;
     overflow: hidden;
     text-overflow: ellipsis;

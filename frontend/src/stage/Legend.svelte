@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Glyph } from '../canvas/glyphs'
   import { lossReasons } from '../run/measures/losses'
+  import { comparison } from '../compare/comparison.svelte'
   import { run } from '../run/run.svelte'
   import Popover from '../ui/Popover.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -13,17 +14,19 @@
     lossReasons.filter(({ reason, glyph }) => reason === glyph && (run.state?.dropped[reason] ?? 0) > 0),
   )
   const short = $derived.by<[Glyph, string][]>(() => {
+    const { runs } = comparison
+    const builds = (overlay: string): boolean => runs.some((one) => one.builds(overlay))
     const serves = run.offers('subscribe')
     const all: [Glyph, string | null][] = [
       ['subscriber', serves ? 'subscriber' : null],
-      run.builds('brokers') ? ['broker', 'broker'] : ['forwards', serves ? 'forwards' : 'node'],
+      builds('brokers') ? ['broker', 'broker'] : ['forwards', serves ? 'forwards' : 'node'],
       ['wrong', 'wrong'],
       ['pub', run.messageOf('publication')],
-      ['sub', run.messageOf('subscription')],
-      ['tree', run.builds('tree') ? 'tree' : null],
+      ['sub', runs.map((one) => one.messageOf('subscription')).find(Boolean) ?? null],
+      ['tree', builds('tree') ? 'tree' : null],
       run.world.quality
         ? ['quality', 'link quality']
-        : ['shortcut', run.builds('ring') ? 'shortcut' : run.builds('tree') ? 'other link' : 'link'],
+        : ['shortcut', builds('ring') ? 'shortcut' : builds('tree') ? 'other link' : 'link'],
     ]
     return all.filter((entry): entry is [Glyph, string] => entry[1] !== null)
   })

@@ -74,8 +74,20 @@
       flex-direction: column;
     }
   }
-  /* The two figures stand side by side, in the middle. */
+  /* The two figures stand side by side, in the middle. Of more, each stands below its title. */
   @media (min-width: 641px) and (orientation: landscape), (min-width: 1100px) {
+    .maps:not(.two) :global(header) {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      gap: 0;
+    }
+    .maps:not(.two) :global(.who p) {
+      -webkit-line-clamp: 1;
+      line-clamp: 1;
+    }
+    .maps:not(.two) :global(.figure) {
+      text-align: left;
+    }
     .two section + section > :global(header) {
       flex-direction: row-reverse;
     }
