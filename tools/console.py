@@ -19,6 +19,9 @@ _STARTED = time.monotonic()
 _LIVE = sys.stdout.isatty()
 _running: dict[str, float] = {}
 
+cpu_s: dict[str, float] = {}
+"""By the name of a command that has ended: its CPU time, with that of the processes that it waited for."""
+
 stopping = threading.Event()
 """Set when the user has had enough: every command that is running ends."""
 
@@ -79,11 +82,14 @@ def run_logged(
         started = _running[name] = time.monotonic()
         try:
             while not stopping.is_set():
-                try:
-                    return child.wait(timeout=0.5)
-                except subprocess.TimeoutExpired:
-                    if log:
-                        _status()
+                ended, status, usage = os.wait4(child.pid, os.WNOHANG)
+                if ended:
+                    cpu_s[name] = usage.ru_utime + usage.ru_stime
+                    child.returncode = os.waitstatus_to_exitcode(status)
+                    return child.returncode
+                time.sleep(0.1)
+                if log:
+                    _status()
                 if time.monotonic() - started > limit_s:
                     say(f"{name}: stopped after {limit_s:.0f} s")
                     return 124

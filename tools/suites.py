@@ -1,14 +1,14 @@
 """The test suites: what they run, how their results are counted, and in which order.
 
 A suite is one or more checks. A check is a command: one that writes a report is counted by its tests, any
-other counts as one. Checks run two at a time, the longest first. The browser tests have two workers, so they
-come last, without another of these. Servers and browsers often wait. Suites that only compute use those gaps:
-they run beside all this from the start, at a low priority.
+other counts as one. Checks whose tests have short timeouts run two at a time, the longest first. The browser tests
+have two workers, so they come last, without another of these. Servers and browsers often wait. Checks that only
+compute use those gaps: they run beside all this from the start, at a low priority. They also run the longest first,
+so the short ones keep both cores busy at the end.
 """
 
 from __future__ import annotations
 
-import json
 import os
 import threading
 import time
@@ -20,8 +20,9 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from tools import docs, parts, static_page
-from tools.console import CACHE, ROOT, Stop, run_logged, say, show, stopping
+from tools.console import CACHE, ROOT, Stop, cpu_s, run_logged, say, show, stopping
 from tools.install import build, prepare_spark
+from tools.reports import Counts, read_junit, read_playwright, read_vitest
 from tools.steps import COMPILED, LOGS, MODULES, VENV, environment
 
 REPORTS = CACHE / "report"
@@ -29,33 +30,14 @@ REPORTS = CACHE / "report"
 # No suite should come near this; it is there so that a hang ends as a failure with a log.
 LIMIT_S = 3000.0
 
+SLOWEST, SLOW_S = 10, 1.0
+"""So many checks and tests are named at the end, if they took at least so long."""
+
 _SETTINGS = {
     "RINGCAST_CACHE": str(COMPILED),
     "OPENBLAS_NUM_THREADS": "1",  # its threads spin in every process that imports numpy
     "NUMBA_DISABLE_ERROR_MESSAGE_HIGHLIGHTING": "1",  # numba colours even the errors that it catches itself
 }
-
-
-@dataclass
-class Counts:
-    """Numbers of tests."""
-
-    passed: int = 0
-    failed: int = 0
-    skipped: int = 0
-
-    def __str__(self) -> str:
-        skipped = f", {self.skipped} skipped" if self.skipped else ""
-        return f"{self.passed} passed, {self.failed} failed{skipped}"
-
-    def add(self, other: Counts) -> None:
-        """Add the numbers of another check."""
-        self.passed += other.passed
-        self.failed += other.failed
-        self.skipped += other.skipped
-
-
-Reader = Callable[[Path], Counts]
 
 
 @dataclass(frozen=True)
@@ -65,7 +47,7 @@ class Check:
     name: str
     command: Sequence[str | Path]
     report: Path | None = None
-    reader: Reader | None = None
+    reader: Callable[[Path], Counts] | None = None
     env: dict[str, str] = field(default_factory=dict)
     limit_s: float | None = None  # instead of LIMIT_S
 
@@ -80,33 +62,6 @@ class Suite:
     needs_spark: bool = False
     alone: bool = False
     background: bool = False  # none of its tests waits for anything with a short timeout
-
-
-def read_junit(report: Path) -> Counts:
-    """Count pytest's tests."""
-    total = Counts()
-    for suite in ElementTree.parse(report).iter("testsuite"):  # noqa: S314 (written by pytest, just now)
-        tests, skipped = int(suite.get("tests", 0)), int(suite.get("skipped", 0))
-        failed = int(suite.get("failures", 0)) + int(suite.get("errors", 0))
-        total.add(Counts(max(0, tests - failed - skipped), failed, skipped))
-    return total
-
-
-def read_vitest(report: Path) -> Counts:
-    """Count vitest's tests; a file that does not load counts as one that failed."""
-    results = json.loads(report.read_text())
-    files = results["testResults"]
-    broken = sum(1 for file in files if file["status"] == "failed" and not file["assertionResults"])
-    skipped = results["numPendingTests"] + results.get("numTodoTests", 0)
-    return Counts(results["numPassedTests"], results["numFailedTests"] + broken, skipped)
-
-
-def read_playwright(report: Path) -> Counts:
-    """Count Playwright's tests; one that passes only when tried again has failed."""
-    results = json.loads(report.read_text())
-    stats = results["stats"]
-    failed = stats["unexpected"] + stats["flaky"] + len(results["errors"])
-    return Counts(stats["expected"], failed, stats["skipped"])
 
 
 def _node(name: str) -> Path:
@@ -136,7 +91,7 @@ _COMPILED = [
     "tests/backend/cli/test_compile.py",
 ]
 _RESEARCH = ["tests/backend/research"]
-_LONGEST_FIRST = ["compiled", "pytest", "server", "spark", "quick"]
+_LONGEST_FIRST = ["compiled", "pytest", "research", "check", "server", "spark", "released", "quick"]
 
 _QUICK = [
     "tests/engine/core/test_event_queue.py",
@@ -176,6 +131,7 @@ SUITES = {
             Check("ruff format", [_python("ruff"), "format", "--check", "--output-format=concise", "."]),
             Check("prettier", [_node("prettier"), "--check", "--log-level", "warn", *_PRETTIER_CACHE, "."]),
         ],
+        background=True,
     ),
     "lint": Suite(
         "ruff and oxlint",
@@ -193,6 +149,7 @@ SUITES = {
             Check("svelte-check", [_node("svelte-check"), *_SVELTE_CHECK]),
             Check("tsc", [_node("tsc"), "--noEmit", "-p", "e2e/tsconfig.json"]),
         ],
+        background=True,
     ),
     "layers": Suite(
         "import-linter: which packages may import which",
@@ -281,6 +238,7 @@ def run(names: Sequence[str], extra: Sequence[str]) -> int:
     `extra` goes to the command of a suite that has only one, whose output is then shown as it comes.
     """
     total, bad, noting = Counts(), [], threading.Lock()
+    check_times: list[tuple[float, str]] = []
     aloud = sum(len(SUITES[name].checks) for name in names) == 1
     if extra and not aloud:
         raise Stop("arguments after -- need exactly one suite, which runs a single command")
@@ -289,6 +247,8 @@ def run(names: Sequence[str], extra: Sequence[str]) -> int:
         verdict = "FAIL" if counts.failed else "ok"
         with noting:
             total.add(counts)
+            cpu = f"  ({cpu_s[check.name]:.0f} s of CPU)" if check.name in cpu_s else ""
+            check_times.append((seconds, check.name + cpu))
             if counts.failed:
                 bad.append(check.name)
             if log and counts.failed:
@@ -322,11 +282,21 @@ def run(names: Sequence[str], extra: Sequence[str]) -> int:
                 pool.shutdown(wait=False, cancel_futures=True)
             raise
 
+    if not aloud:
+        _show_slowest("checks", check_times)
+    _show_slowest("tests", total.times)
     if bad:
         logs = "" if aloud else f"; see above, or {LOGS.relative_to(ROOT)}"
         say(f"Failed: {', '.join(bad)}{logs}")
     show(str(total))
     return 1 if total.failed else 0
+
+
+def _show_slowest(what: str, times: Sequence[tuple[float, str]]) -> None:
+    if slowest := sorted((entry for entry in times if entry[0] >= SLOW_S), reverse=True)[:SLOWEST]:
+        show(
+            "\n".join([f"Slowest {what}:", *(f"{seconds:8.1f} s  {name[:110]}" for seconds, name in slowest)])
+        )
 
 
 def _rank(check: Check) -> int:

@@ -1,6 +1,8 @@
 """The closing line tells the truth: what failed counts, and so does a suite that tested nothing."""
 
+import json
 import os
+import re
 import sys
 from collections.abc import Callable
 from dataclasses import replace
@@ -9,7 +11,8 @@ from pathlib import Path
 import pytest
 
 from tools import suites
-from tools.suites import Check, Counts, Suite, read_junit, read_playwright, read_vitest
+from tools.reports import Counts, read_junit, read_playwright, read_vitest
+from tools.suites import Check, Suite
 
 Run = Callable[..., tuple[int, list[str]]]
 
@@ -100,6 +103,34 @@ def test_a_report_and_its_command_must_both_be_good(
     run: Run, tmp_path: Path, text: str, code: int, closing: str
 ) -> None:
     assert run(a=reported(tmp_path / "r.xml", text, code), b=suite("pass"))[1][-1] == closing
+
+
+def test_the_slowest_tests_come_before_the_counts(run: Run, tmp_path: Path) -> None:
+    cases = "".join(f'<testcase classname="tests.a" name="t{i}" time="{i}.5"/>' for i in range(12))
+    text = f'<testsuites><testsuite tests="12">{cases}</testsuite></testsuites>'
+    _, lines = run(a=reported(tmp_path / "r.xml", text), b=suite("pass"))
+    slowest = [f"{i:6}.5 s  tests.a: t{i}" for i in range(11, 1, -1)]
+    assert lines[-12:] == ["Slowest tests:", *slowest, "13 passed, 0 failed"]
+
+
+def test_a_slow_check_is_named_with_its_cpu_time(run: Run) -> None:
+    _, lines = run(a=suite("import time\nwhile time.process_time() < 1: pass", "pass"))
+    assert re.search(r"Slowest checks:\n.* s  import time\nwhile ti  \(1 s of CPU\)", "\n".join(lines), re.S)
+
+
+def test_the_times_of_vitest_and_playwright_are_in_seconds(tmp_path: Path) -> None:
+    report = tmp_path / "report.json"
+    file = {
+        "status": "passed",
+        "assertionResults": [{"fullName": "a b", "duration": 1500}, {"fullName": "todo"}],
+    }
+    numbers = {"numPassedTests": 1, "numFailedTests": 0, "numPendingTests": 0}
+    report.write_text(json.dumps(numbers | {"testResults": [file]}))
+    assert read_vitest(report).times == [(1.5, "a b")]
+    spec = {"file": "a.spec.ts", "title": "b", "tests": [{"results": [{"duration": 2500}]}]}
+    stats = {"expected": 1, "unexpected": 0, "flaky": 0, "skipped": 0}
+    report.write_text(json.dumps({"stats": stats, "errors": [], "suites": [{"suites": [{"specs": [spec]}]}]}))
+    assert read_playwright(report).times == [(2.5, "a.spec.ts: b")]
 
 
 def test_yesterdays_report_does_not_count(run: Run, tmp_path: Path) -> None:
