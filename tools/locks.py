@@ -26,7 +26,7 @@ HOSTED = re.compile(r'^\s*"resolved":|--(extra-)?index-url|--find-links|@ (https
 
 def lock(*, upgrade: bool) -> None:
     """Lock Python's packages, then npm's; `upgrade` takes the newest versions that fit."""
-    install.install(tools=True)
+    install.install(tools=True, spark=False)
     newest = ["--upgrade"] if upgrade else []
     _compile("requirements-uv", *newest)
     # In this order: the second is held to the versions of the first.
