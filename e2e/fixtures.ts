@@ -30,7 +30,7 @@ function skipIntroduction(): void {
 }
 
 interface PerTest {
-  /** A server of the test's own, to be stopped and started at will: `await page.goto(ownServer.url)`. */
+  /** A server of the test's own, to be started and stopped at will: `await ownServer.up()`. */
   ownServer: Server
   /** Errors in the browser's console that belong to the test: `test.use({ expectedErrors: [/WebSocket/] })`. */
   expectedErrors: RegExp[]
@@ -93,7 +93,7 @@ export const test = base.extend<PerTest, PerWorker>({
   },
 
   ownServer: async ({}, use, info) => {
-    const server = await Server.start(WITHOUT_SPARK)
+    const server = await Server.create(WITHOUT_SPARK)
     await use(server)
     await server.dispose()
     await info.attach('own server', { body: server.log, contentType: 'text/plain' })

@@ -12,7 +12,7 @@ test.describe('a newcomer', () => {
 
   test('who opens a run of a sweep gets that run, and no introduction', async ({ page, ownServer }) => {
     await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
-    await ownServer.restart()
+    await ownServer.up()
     // The first example, which the page asks for at its start, comes after the sweep's run.
     let release: (() => void) | undefined
     const opened = new Promise<void>((done) => (release = done))
@@ -38,7 +38,7 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   ownServer,
 }) => {
   await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
-  await ownServer.restart()
+  await ownServer.up()
   await page.goto(`${ownServer.url}/sweep/${ID}`)
   const note = page.getByTestId('other-engine')
   await expect(note).toContainText('from engine 2.0.1 or older')

@@ -23,7 +23,7 @@ async function serve(server: Server, delivery = '$&'): Promise<void> {
   const file = join(server.data, 'mine.py')
   await writeFile(file, (await readFile(TEMPLATE, 'utf8')).replace(/net\.deliver.*/, delivery))
   server.flags = ['--plugin', file]
-  await server.restart()
+  await server.up()
   await writeFile(file, 'half an edit')
 }
 

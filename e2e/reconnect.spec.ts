@@ -4,6 +4,7 @@ import { clickNode, clickable, expect, grown, live, menuItem, openMesh, until } 
 test.use({ expectedErrors: [/WebSocket|ERR_CONNECTION|Failed to load resource/] })
 
 test('the run goes on after the server restarts', async ({ page, ownServer }) => {
+  await ownServer.up()
   await openMesh(page, ownServer.url)
   await grown(page)
   const victim = await clickable(page)
@@ -30,6 +31,7 @@ test('the run goes on after the server restarts', async ({ page, ownServer }) =>
 })
 
 test('a killed server sets the run back by a second, and says so', async ({ page, ownServer }) => {
+  await ownServer.up()
   await openMesh(page, ownServer.url)
   await until(page, () => window.ringcast.t > 3)
   const victim = await clickable(page)

@@ -32,10 +32,14 @@ export class Server {
     this.settings = settings
   }
 
-  /** A running server; `settings` are environment variables. */
+  /** A server that waits for `up()`; `settings` are environment variables. */
+  static async create(settings: Record<string, string> = {}): Promise<Server> {
+    return new Server(await freePort(), await mkdtemp(join(tmpdir(), 'ringcast-e2e-')), settings)
+  }
+
+  /** A running server. */
   static async start(settings: Record<string, string> = {}): Promise<Server> {
-    const data = await mkdtemp(join(tmpdir(), 'ringcast-e2e-'))
-    const server = new Server(await freePort(), data, settings)
+    const server = await Server.create(settings)
     await server.up()
     return server
   }

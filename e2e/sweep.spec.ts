@@ -4,8 +4,8 @@ import { conditions, expect, live, newRun, openNetworks, openScenario, speed, un
 import { Server } from './server.ts'
 
 /** Spark takes its time to start: once for all of these tests, on a server that no other test waits for. */
-const test = base.extend<object, { sweeping: Server }>({
-  sweeping: [
+const test = base.extend({
+  server: [
     async ({}, use) => {
       const server = await Server.start()
       await use(server)
@@ -15,7 +15,6 @@ const test = base.extend<object, { sweeping: Server }>({
     },
     { scope: 'worker' },
   ],
-  baseURL: async ({ sweeping }, use) => use(sweeping.url),
 })
 
 /** Small enough to be played by the interpreted engine, which needs no compiler. */
