@@ -1,8 +1,9 @@
 /**
  * Finds a Chromium to test with, so that nobody has to install one.
  *
- * In this order: the one that E2E_CHROMIUM names, Playwright's own, the system's, and the one inside the npm package
- * `@sparticuz/chromium`, which is unpacked once, with the libraries a bare system lacks. E2E_CHROMIUM=npm names that one.
+ * In this order: the one that E2E_CHROMIUM names, the one inside the npm package `@sparticuz/chromium`, Playwright's own,
+ * and the system's. The package has a locked version and no user interface, whose painting costs a third of a test. It is
+ * unpacked once, with the libraries a bare system lacks, and runs on Linux (x86-64) only. E2E_CHROMIUM=npm names it.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
@@ -41,11 +42,14 @@ export async function findBrowser(): Promise<Browser> {
     if (!existsSync(named)) throw new Error(`E2E_CHROMIUM=${named} does not exist`)
     return { executablePath: named }
   }
+  if (process.platform === 'linux' && process.arch === 'x64') {
+    const packaged = await unpacked()
+    if (answers(packaged)) return packaged
+  }
   const own = chromium.executablePath()
   if (existsSync(own)) return { executablePath: own }
   const system = findOnPath()
   if (system) return { executablePath: system }
-  if (process.platform === 'linux' && process.arch === 'x64') return unpacked()
   throw new Error(
     `No Chromium found: not at ${own}, nor ${SYSTEM.join(', ')} on the PATH. Install one ` +
       '(npx playwright install chromium, or apt install chromium) or name one: E2E_CHROMIUM=/path/to/chrome',
@@ -56,7 +60,11 @@ function findOnPath(): string | undefined {
   const folders = (process.env.PATH ?? '').split(delimiter)
   const found = SYSTEM.flatMap((name) => folders.map((folder) => join(folder, name))).filter(existsSync)
   // Ubuntu ships a `chromium-browser` that only asks for another package, so each has to answer.
-  return found.find((path) => spawnSync(path, ['--version'], { timeout: 20_000 }).status === 0)
+  return found.find((executablePath) => answers({ executablePath }))
+}
+
+function answers({ executablePath, env }: Browser): boolean {
+  return spawnSync(executablePath, ['--version'], { env, timeout: 20_000 }).status === 0
 }
 
 async function unpacked(): Promise<Browser> {
