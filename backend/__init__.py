@@ -17,7 +17,9 @@ MODULES = {
     "backend.figures.psvr_8": Moved(f"{_FIGURES}.psvr_8"),
     "backend.figures.psvr_11": Moved(f"{_FIGURES}.psvr_11"),
     "backend.wire": Moved("backend.live.messages", Repair="backend.live.messages:Recovery"),
+    "backend.http.players.player": Moved("backend.http.player"),
+    "backend.live.comparison": Moved("backend.live.follow"),
 }
-"""Modules of version 1.0.0, and where their names are now."""
+"""Modules of earlier versions, and where their names are now."""
 
 sys.meta_path.append(MovedModules(MODULES))

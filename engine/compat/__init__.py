@@ -1,4 +1,4 @@
-"""The modules of version 1.0.0, and where their names are now. See docs/compatibility.md."""
+"""The modules of earlier versions, and where their names are now. See docs/compatibility.md."""
 
 from engine.core.deprecation import Moved
 
@@ -14,6 +14,9 @@ MODULES = {
     "engine.core.agenda": Moved("engine.core.event_queue", Agenda="engine.core.event_queue:EventQueue"),
     "engine.core.exact": Moved("engine.core.portable_math"),
     "engine.core.fuse": Moved("engine.core.loop_fusion"),
+    "engine.networks.formats.edge_list": Moved("engine.networks.formats.tables.links"),
+    "engine.networks.formats.positions": Moved("engine.networks.formats.tables.positions"),
+    "engine.networks.formats.table": Moved("engine.networks.formats.tables.table"),
     "engine.oracle.delivery": Moved("engine.run.deliveries", Deliveries="engine.run.deliveries:DeliveryLog"),
     "engine.oracle.legitimacy": Moved("engine.run.legitimacy", Judge="engine.run.legitimacy:Legitimacy"),
     "engine.oracle.repairs": Moved(

@@ -11,7 +11,7 @@ from importlib import import_module
 from multiprocessing.process import BaseProcess
 from typing import Any
 
-PRELOADED = "backend.http.players.preload"
+PRELOADED = "backend.http.preload"
 
 
 def start() -> None:

@@ -5,7 +5,7 @@ import os
 import signal
 from importlib import import_module
 
-from backend.http.players import player
+from backend.http import player
 
 __all__ = ["player"]
 
