@@ -7,6 +7,7 @@ way, so it is as fast. The wrappers that numba makes for callers in C are not ne
 This replaces private methods of numba. With a numba whose internals may differ, everything is compiled plainly.
 """
 
+import gc
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pkgutil import resolve_name
@@ -117,9 +118,13 @@ def only(name: str) -> Iterator[None]:
     }
     with resolve_name(_LOCK):
         _set_methods(replacements)
+        collects = gc.isenabled()
+        gc.disable()  # nearly all that numba makes stays alive; looking through it takes a tenth of the time
         try:
             yield
         finally:
+            if collects:
+                gc.enable()
             _set_methods(_ORIGINALS)
 
 
