@@ -28,9 +28,9 @@ print(json.dumps({name: place.name for name, place in places.items()}))
 STACKS = {"flooding", "psvr", "aodv", "medium"}
 
 
-def keys(folder, edits):
+def keys(folder, edits, copy=shutil.copy2):
     """The keys in a copy of the engine, with lines added to its files."""
-    shutil.copytree(Path(engine.__file__).parent, folder / "engine", copy_function=shutil.copy)
+    shutil.copytree(Path(engine.__file__).parent, folder / "engine", copy_function=copy)
     for name, line in edits.items():
         path = folder / "engine" / name
         path.write_text(f"# moves all lines\n{path.read_text('utf-8')}\n{line}\n", "utf-8")
@@ -44,7 +44,7 @@ def another_body(function):
 
 @pytest.fixture(scope="module")
 def unchanged(tmp_path_factory):
-    return keys(tmp_path_factory.mktemp("unchanged"), {})
+    return keys(tmp_path_factory.mktemp("unchanged"), {}, shutil.copy)  # its files have other times
 
 
 @pytest.mark.parametrize(
