@@ -1,5 +1,7 @@
 """Small sweeps, and what a plain loop makes of them."""
 
+import os
+import subprocess
 import sys
 from pathlib import Path
 from typing import Any
@@ -53,6 +55,13 @@ def command(out: Folder) -> list[str]:
     """The command that plays the sweep of a folder into it."""
     document = str(out.path / "sweep.json")
     return [sys.executable, "-m", "spark_batch", "sweep", document, "--out", str(out.path)]
+
+
+def ringcast(*words: str, text: str | None = None, **env: str) -> subprocess.CompletedProcess[str]:
+    command = [sys.executable, "-m", "backend.cli", *words]
+    return subprocess.run(
+        command, check=False, input=text, capture_output=True, text=True, env=os.environ | env, timeout=600
+    )
 
 
 def plain_loop(of: Sweep) -> list[dict[str, Any]]:

@@ -1,9 +1,7 @@
 """`ringcast sweep`: from a document to a folder, and what it refuses."""
 
 import json
-import os
 import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
@@ -12,33 +10,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
 from spark_batch import java
-from tests.spark_batch.support import folder, plain_loop, rows, sweep
-
-
-def ringcast(*words: str, text: str | None = None, **env: str) -> subprocess.CompletedProcess[str]:
-    command = [sys.executable, "-m", "backend.cli", *words]
-    return subprocess.run(
-        command, check=False, input=text, capture_output=True, text=True, env=os.environ | env, timeout=600
-    )
-
-
-def test_a_document_becomes_a_folder_and_is_not_begun_twice(tmp_path: Path) -> None:
-    of = sweep(repetitions=2)
-    (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
-    out = str(tmp_path / "out")
-    words = ("sweep", str(tmp_path / "sweep.json"), "--out", out)
-    done = ringcast(*words, RINGCAST_MASTER="local[2]")
-    assert (done.returncode, done.stdout) == (
-        0,
-        f"16 runs of 8 points, 4 of them failed (column error says why): {out}\n",
-    )
-    assert rows(Folder(out)) == plain_loop(of)
-    again = ringcast(*words)
-    assert again.returncode == 2
-    assert "--resume" in again.stderr
-    changed = ringcast("sweep", "-", "--out", out, "--resume", text=json.dumps(sweep(repetitions=3).plain))
-    assert changed.returncode == 2
-    assert "it holds another sweep" in changed.stderr
+from tests.spark_batch.support import folder, ringcast, sweep
 
 
 def test_a_dry_run_tells_and_writes_nothing(tmp_path: Path) -> None:

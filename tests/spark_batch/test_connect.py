@@ -16,9 +16,10 @@ from tests.spark_batch.support import command, folder, plain_loop, rows, sweep
 SERVER = "org.apache.spark.sql.connect.service.SparkConnectServer"
 
 
-@pytest.fixture
-def server(tmp_path: Path) -> Iterator[str]:
+@pytest.fixture(scope="module")
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """A Connect server on two cores; it answers once its port is open."""
+    tmp_path = tmp_path_factory.mktemp("connect")
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         port = probe.getsockname()[1]

@@ -10,6 +10,7 @@ import pytest
 from backend.http import precompile
 from engine.sweeps import Folder
 from tests import served
+from tests.spark_batch.support import plain_loop, ringcast, rows, sweep
 
 ENV = {name: value for name, value in os.environ.items() if name != "PYTHONSAFEPATH"}
 
@@ -34,10 +35,20 @@ def test_a_server_with_its_sessions_and_its_sweeps(folder):
         assert served.sweep_to_its_end(http)["state"] == "done"
 
 
-def test_a_sweep_on_the_command_line(folder):
-    (folder / "sweep.json").write_text(json.dumps(served.SWEEP))
-    served.run("sweep", "sweep.json", "--out", "out", "--master", "local[1]", cwd=folder, env=ENV)
-    assert Folder(folder / "out").chunk(0).exists()
+def test_a_document_becomes_a_folder_and_is_not_begun_twice(folder):
+    of, out = sweep(repetitions=2), str(folder / "out")
+    (folder / "sweep.json").write_text(json.dumps(of.plain))
+    words = ("sweep", str(folder / "sweep.json"), "--out", out)
+    env = ENV | {"RINGCAST_MASTER": "local[2]"}
+    printed = served.run("sweep", "sweep.json", "--out", "out", cwd=folder, env=env)
+    assert printed == "16 runs of 8 points, 4 of them failed (column error says why): out\n"
+    assert rows(Folder(out)) == plain_loop(of)
+    again = ringcast(*words)
+    assert again.returncode == 2
+    assert "--resume" in again.stderr
+    changed = ringcast("sweep", "-", "--out", out, "--resume", text=json.dumps(sweep(repetitions=3).plain))
+    assert changed.returncode == 2
+    assert "it holds another sweep" in changed.stderr
 
 
 def test_the_compiler_in_the_background(folder):
