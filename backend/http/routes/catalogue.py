@@ -125,7 +125,7 @@ async def all_protocols() -> list[Protocol]:
 
 @router.post("/protocols/{name}/check", Where.SERVER, Cost.FREE, responses=refusals(404, 413))
 async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
-    """What these parameters will not do as one might expect; a refusal where they cannot work together.
+    """Warnings about these parameters; a refusal where they cannot work together.
 
     Parameters that name a node are taken as they are: which nodes there are, only a scenario says.
     """
