@@ -13,7 +13,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from backend.research.figures.parallel import play_runs
-from backend.research.figures.psvr_8 import FADING, NODES, Plan, document, line
+from backend.research.figures.psvr_8 import FADING, NODES, Plan, document, line, means, plot_line
 from backend.research.figures.radio_runs import (
     SETTLED,
     THREADS,
@@ -150,10 +150,6 @@ def _failure(network: Network) -> dict[str, Any]:
     return {"do": "fail-node", "node": network.ids[busiest]}
 
 
-def _means(cells: list[Cell]) -> str:
-    return ", ".join(f"{c.mean:.2f} ± {c.half:.2f}" for c in cells)
-
-
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
     degrees = ", ".join(f"{c.axes['degree']:.0f}" for c in line(cells, "PSVR", "ratio"))
     verdicts = []
@@ -163,8 +159,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             Verdict(
                 f"PSVR 2 delivers as much as Shen's approach{suffix}",
                 "docs/psvr2.md",
-                f"PSVR 2 less Shen, network by network, at degree {degrees}: {_means(apart)}; PSVR 2 "
-                f"{_means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR {_means(line(cells, f'PSVR{suffix}', 'ratio'))}",
+                f"PSVR 2 less Shen, network by network, at degree {degrees}: {means(apart)}; PSVR 2 "
+                f"{means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR {means(line(cells, f'PSVR{suffix}', 'ratio'))}",
                 agreement(all(c.mean >= -CLOSE for c in apart)),
                 f"agrees if the mean difference is at least -{CLOSE:g} at every density",
             )
@@ -175,7 +171,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             Verdict(
                 f"PSVR 2 heals at least twice as fast as PSVR after {fault}",
                 "docs/psvr2.md",
-                f"seconds at degree {degrees}: PSVR 2 {_means(new)}; PSVR {_means(old)}",
+                f"seconds at degree {degrees}: PSVR 2 {means(new)}; PSVR {means(old)}",
                 agreement(all(2 * a.mean <= b.mean for a, b in zip(new, old, strict=True))),
                 f"ideal radio, the protocols' own periods; more than {HEALING_S:g} s count as that",
             )
@@ -186,7 +182,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             Verdict(
                 f"PSVR 2 sends no more for upkeep than Shen's approach{suffix}",
                 "docs/psvr2.md",
-                f"messages of a node a second at degree {degrees}: PSVR 2 {_means(new)}; Shen {_means(tree)}",
+                f"messages of a node a second at degree {degrees}: PSVR 2 {means(new)}; Shen {means(tree)}",
                 agreement(all(a.mean <= b.mean for a, b in zip(new, tree, strict=True))),
                 "the means at every density, with the periods of Fig. 8",
             )
@@ -210,16 +206,5 @@ def _panel(axes: Axes, cells: list[Cell], metric: str, scale: float) -> None:
     for title, colour in COLOURS.items():
         for suffix, dashes in zip(RADIOS, ("-", "--"), strict=True):
             points = line(cells, title + suffix, metric)
-            axes.errorbar(
-                [c.axes["degree"] for c in points],
-                [scale * c.mean for c in points],
-                [scale * c.half for c in points],
-                color=colour,
-                linestyle=dashes,
-                marker="o",
-                markersize=4,
-                capsize=2,
-                elinewidth=0.8,
-                label=None if suffix else title,
-            )
+            plot_line(axes, points, scale, colour, dashes, None if suffix else title)
     style_axes(axes)

@@ -11,6 +11,7 @@ from collections.abc import Callable
 from statistics import fmean
 from typing import Any, NamedTuple
 
+from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from backend.research.figures.radio_runs import SETTLED, connected_networks, delivery_columns
@@ -128,7 +129,32 @@ def line(cells: list[Cell], series: str, metric: str) -> list[Cell]:
     return sorted(points, key=lambda c: c.axes["degree"])
 
 
-def _means(cells: list[Cell]) -> str:
+def plot_line(
+    axes: Axes,
+    points: list[Cell],
+    scale: float,
+    colour: str,
+    dashes: str,
+    label: str | None,
+    shift: float = 0.0,
+) -> None:
+    """Draw means and intervals by degree. `shift` moves the line sideways, so that intervals do not hide each other."""
+    axes.errorbar(
+        [c.axes["degree"] + shift for c in points],
+        [scale * c.mean for c in points],
+        [scale * c.half for c in points],
+        color=colour,
+        linestyle=dashes,
+        marker="o",
+        markersize=4,
+        capsize=2,
+        elinewidth=0.8,
+        label=label,
+    )
+
+
+def means(cells: list[Cell]) -> str:
+    """The means with their intervals, for a verdict."""
     return ", ".join(f"{c.mean:.2f} ± {c.half:.2f}" for c in cells)
 
 
@@ -147,8 +173,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             Verdict(
                 f"the throughput of both approaches is close to identical ({name})",
                 "PSVR §5, Fig. 8",
-                f"delivery ratio {places}: PSVR {_means(line(cells, ours, 'ratio'))}; Shen "
-                f"{_means(line(cells, theirs, 'ratio'))}; PSVR less Shen, network by network: {_means(apart)}",
+                f"delivery ratio {places}: PSVR {means(line(cells, ours, 'ratio'))}; Shen "
+                f"{means(line(cells, theirs, 'ratio'))}; PSVR less Shen, network by network: {means(apart)}",
                 agreement(all(abs(c.mean) <= CLOSE for c in apart)),
                 f"agrees if the mean difference is at most {CLOSE:g} at every density. Variables wrong when a run "
                 f"ends, on average: PSVR {_wrong(cells, ours)}; Shen {_wrong(cells, theirs)}",
@@ -165,7 +191,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "shorter routes compensate the handicap of maintaining the ring",
             "PSVR §5",
-            f"messages a publication {places}: PSVR {_means(sent)}; Shen {_means(on_tree)}",
+            f"messages a publication {places}: PSVR {means(sent)}; Shen {means(on_tree)}",
             agreement(all(fewer) and gap <= CLOSE),
             f"agrees if it takes fewer messages at every density and the ratio is at most {CLOSE:g} lower; but a "
             f"publication that gets lost takes fewer messages too. On average the ratio is {gap:.2f} lower. Forgetting "
@@ -175,7 +201,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "publications go over several hops",
             "needed for the comparison to say something",
-            f"depth of the tree {places}: {_means(depth)}",
+            f"depth of the tree {places}: {means(depth)}",
             agreement(all(c.mean > 1.5 for c in depth)),
             "from a central node; it is about half of the longest way",
         ),
@@ -185,19 +211,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 def _draw(figure: Figure, cells: list[Cell]) -> None:
     axes = figure.subplots()
     for k, (name, (colour, dashes)) in enumerate(STYLES.items()):
-        points = line(cells, name, "ratio")
-        axes.errorbar(
-            [c.axes["degree"] + 0.1 * (k - 3) for c in points],  # beside each other
-            [100 * c.mean for c in points],
-            [100 * c.half for c in points],
-            color=colour,
-            linestyle=dashes,
-            marker="o",
-            markersize=4,
-            capsize=2,
-            elinewidth=0.8,
-            label=name,
-        )
+        plot_line(axes, line(cells, name, "ratio"), 100, colour, dashes, name, shift=0.1 * (k - 3))
     axes.set(xlabel=f"mean number of neighbours ({NODES} nodes)", ylim=(0, 104))
     axes.set_ylabel("publications delivered (%)", color=GREY)
     style_axes(axes)
