@@ -1,9 +1,10 @@
 """The state, the messages and the constants (RFC 3561 §10) of AODV: see engine.layers.aodv."""
 
-from typing import Annotated, Any, NamedTuple, Protocol
+from typing import Annotated, NamedTuple, Protocol
 
-from engine.core.declare import NONE, Column, Env, Flag, Hops, Input, Int, Ints, NodeId, Seconds, Slot, Table
+from engine.core.declare import NONE, Column, Flag, Hops, Input, Int, Ints, NodeId, Seconds, Slot, Table
 from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED, TOPIC
+from engine.layers.stack_state import StackState
 
 NEVER = -1000.0
 ACTIVE_ROUTE_S, NODE_TRAVERSAL_S, PATH_DISCOVERY_S = 3.0, 0.04, 5.6
@@ -135,12 +136,8 @@ class Echo(NamedTuple):
     reply: Annotated[int, Flag("reply")]
 
 
-class AodvState(Protocol):
+class AodvState(StackState, Protocol):
     """A protocol's state with this layer."""
 
-    @property
-    def env(self) -> Env: ...
-    @property
-    def par(self) -> Any: ...
     @property
     def aodv(self) -> Aodv: ...

@@ -16,7 +16,6 @@ from engine.core.declare import (
     ALL_NODES,
     NONE,
     Column,
-    Env,
     Flag,
     Hops,
     Input,
@@ -33,6 +32,7 @@ from engine.core.declare import (
     Table,
 )
 from engine.core.errors import ScenarioError
+from engine.layers.stack_state import StackState
 
 ROUNDS = 1 << 28
 NEVER = -1000.0
@@ -69,13 +69,9 @@ class NewParent(NamedTuple):
     before: Annotated[int, Slot("parent before")]
 
 
-class OverlayState(Protocol):
+class OverlayState(StackState, Protocol):
     """A protocol's state with this layer."""
 
-    @property
-    def env(self) -> Env: ...
-    @property
-    def par(self) -> Any: ...
     @property
     def overlay(self) -> Overlay: ...
 

@@ -3,9 +3,9 @@
 Filters and events are numbers; `st.content` says which match. Protocols with `requests=by_content.REQUESTS` have it.
 """
 
-from typing import Annotated, Any, NamedTuple
+from typing import Annotated, Any, NamedTuple, Protocol
 
-from engine.core.declare import NONE, Int, Message
+from engine.core.declare import NONE, Content, Int, Message
 
 MOST = 1 << 20  # filters, events, or subscriptions
 
@@ -34,6 +34,13 @@ REQUESTS = (
     Message(Unsubscribe, "unsubscribe", "local", "The application unsubscribes."),
     Message(Publish, "publish", "local", "The application publishes."),
 )
+
+
+class ContentState(Protocol):
+    """A stack whose subscriptions are filters."""
+
+    @property
+    def content(self) -> Content: ...
 
 
 def matches(st: Any, f: int, event: int) -> bool:

@@ -26,7 +26,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 from engine.core.declare import (
     NONE,
     Column,
-    Env,
     Input,
     Int,
     Judge,
@@ -40,6 +39,7 @@ from engine.core.declare import (
     Table,
 )
 from engine.layers.lone_peers import ALONE, SEARCHES, can_ask, counted
+from engine.layers.stack_state import StackState
 from engine.layers.truth import Truth
 
 BITS = 32
@@ -100,13 +100,9 @@ class Found(NamedTuple):
     finger: Annotated[int, Int("finger", 0, BITS - 1)]
 
 
-class ChordState(Protocol):
+class ChordState(StackState, Protocol):
     """A stack with Chord."""
 
-    @property
-    def env(self) -> Env: ...
-    @property
-    def par(self) -> Any: ...
     @property
     def chord(self) -> Chord: ...
 

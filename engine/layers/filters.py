@@ -11,7 +11,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 from engine.core.declare import (
     NONE,
     Column,
-    Content,
     Input,
     Int,
     Judge,
@@ -23,7 +22,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
-from engine.layers.by_content import MOST, Publish, covers, matches
+from engine.layers.by_content import MOST, ContentState, Publish, covers, matches
 from engine.layers.neighbourhood import slots
 from engine.layers.records import (
     end_of_records,
@@ -51,6 +50,20 @@ class Filters(NamedTuple):
     waits: Annotated[Column[int], Input("waits for the first tree (only SF)", 0, 1)]
 
 
+class Sub(NamedTuple):
+    """Node `who` wants a filter."""
+
+    who: Annotated[int, NodeId("subscriber")]
+    filter: Annotated[int, Int("filter", 0, MOST)]
+
+
+class Unsub(NamedTuple):
+    """Node `who` no longer wants it."""
+
+    who: Annotated[int, NodeId("subscriber")]
+    filter: Annotated[int, Int("filter", 0, MOST)]
+
+
 class Pub(NamedTuple):
     """An event, and the hops it made."""
 
@@ -59,11 +72,9 @@ class Pub(NamedTuple):
     hops: Annotated[int, Int("hops", 0, "n")]
 
 
-class FiltersState(TreeState, Protocol):
+class FiltersState(TreeState, ContentState, Protocol):
     """A stack with filters on its tree."""
 
-    @property
-    def content(self) -> Content: ...
     @property
     def filters(self) -> Filters: ...
 
@@ -193,4 +204,6 @@ def table(st: Any, v: int, event: int, now: float) -> dict[str, Any]:
     return record_table(st, st.filters, v, event, [("towards", "node")], cells)
 
 
+SUB = Message(Sub, "SUB", "subscription", "A filter, and who wants it.")
+UNSUB = Message(Unsub, "UNSUB", "subscription", "A filter, and who no longer wants it.")
 MESSAGE = Message(Pub, "PUB", "publication", "An event on its way over the tree.", shown=("hops",))

@@ -17,7 +17,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 from engine.core.declare import (
     NONE,
     Column,
-    Env,
     Flag,
     Input,
     Int,
@@ -33,6 +32,7 @@ from engine.core.declare import (
     Table,
 )
 from engine.core.errors import ScenarioError
+from engine.layers.stack_state import StackState
 from engine.layers.truth import Truth
 
 NEVER = -1000.0
@@ -65,13 +65,9 @@ class Hello(NamedTuple):
     heard: Annotated[Ints, Int("node and choice", 0, "pairs")]
 
 
-class HoodState(Protocol):
+class HoodState(StackState, Protocol):
     """A stack with a neighbourhood."""
 
-    @property
-    def env(self) -> Env: ...
-    @property
-    def par(self) -> Any: ...
     @property
     def hood(self) -> Hood: ...
 

@@ -1,11 +1,10 @@
 """What a peer knows of the zones: its place, its zone and its contacts. The rules are in `engine.layers.zones`."""
 
-from typing import Annotated, Any, NamedTuple, Protocol
+from typing import Annotated, NamedTuple, Protocol
 
 from engine.core.declare import (
     NONE,
     Column,
-    Env,
     Input,
     Int,
     NodeId,
@@ -17,6 +16,7 @@ from engine.core.declare import (
 )
 from engine.layers.lone_peers import ALONE
 from engine.layers.rectangles import SIDE, UP, Area, is_behind
+from engine.layers.stack_state import StackState
 
 PLACES, JOINED = range(2)  # of the choice `zones`
 HANDOVER = Param(
@@ -60,13 +60,9 @@ class Zones(NamedTuple):
     broken: Annotated[Table[int], "1", Int("hellos with a gap or an overlap", 0, SIDE, needs="zones")]
 
 
-class ZonesState(Protocol):
+class ZonesState(StackState, Protocol):
     """A stack with zones."""
 
-    @property
-    def env(self) -> Env: ...
-    @property
-    def par(self) -> Any: ...
     @property
     def zones(self) -> Zones: ...
 

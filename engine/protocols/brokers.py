@@ -61,6 +61,7 @@ from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe
 from engine.layers.filters import (
     FiltersState,
     Pub,
+    Sub,
     count_stale,
     count_wrong,
     forward,
@@ -105,13 +106,6 @@ class Flood(NamedTuple):
     event: Annotated[int, Int("event", 0, MOST)]
     publication: Annotated[int, Int("publication", 0, 0)]
     hops: Annotated[int, Int("hops", 0, "n")]
-
-
-class Sub(NamedTuple):
-    """Node `who` wants a filter."""
-
-    who: Annotated[int, NodeId("subscriber")]
-    filter: Annotated[int, Int("filter", 0, MOST)]
 
 
 def on_subscribe(st: FiltersState, net: Net, v: int, j: int, m: Subscribe) -> None:
@@ -237,7 +231,7 @@ LEASED_FILTERS = Layer(
     },
     messages=(
         filters.MESSAGE,
-        Message(Sub, "SUB", "subscription", "A filter, and who wants it."),
+        filters.SUB,
         Message(Adv, "ADV", "subscription", "What a node publishes.", optional=True),
         Message(
             Flood,

@@ -28,7 +28,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 from engine.core.declare import (
     NONE,
     Column,
-    Content,
     Flag,
     Input,
     Int,
@@ -47,7 +46,7 @@ from engine.core.declare import (
 )
 from engine.core.promises import Promises
 from engine.layers import application, by_content, receipts
-from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, key_of, matches
+from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, key_of, matches
 from engine.layers.lattice import SIDES, beside, broker_of, candidate, next_slot
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots
 from engine.layers.receipts import (
@@ -155,11 +154,9 @@ class Event(NamedTuple):
     publication: Annotated[int, Int("publication", 0, 0)]
 
 
-class HashState(HoodState, Protocol):
+class HashState(HoodState, ContentState, Protocol):
     """The complete state, as rules see it."""
 
-    @property
-    def content(self) -> Content: ...
     @property
     def broker(self) -> Broker: ...
 

@@ -21,7 +21,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 from engine.core.declare import (
     NONE,
     Column,
-    Content,
     Flag,
     Input,
     Int,
@@ -39,7 +38,7 @@ from engine.core.declare import (
 )
 from engine.core.promises import Promises
 from engine.layers import application, by_content
-from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, key_of, matches
+from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, key_of, matches
 from engine.layers.chord import CHORD, LONGEST, ChordState, are_connected, is_other, next_peer, works
 from engine.layers.records import (
     LARGEST,
@@ -117,11 +116,9 @@ class Note(NamedTuple):
     targets: Annotated[Ints, NodeId("subscriber")]
 
 
-class RbState(ChordState, Protocol):
+class RbState(ChordState, ContentState, Protocol):
     """The complete state, as rules see it."""
 
-    @property
-    def content(self) -> Content: ...
     @property
     def rendezvous(self) -> Rendezvous: ...
 

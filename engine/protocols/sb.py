@@ -21,7 +21,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 from engine.core.declare import (
     NONE,
     Column,
-    Content,
     Input,
     Int,
     Ints,
@@ -40,8 +39,8 @@ from engine.core.declare import (
 from engine.core.demand import Size
 from engine.core.promises import Promises
 from engine.layers import application, by_content, filters
-from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, matches
-from engine.layers.filters import keep
+from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
+from engine.layers.filters import Sub, Unsub, keep
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots, up
 from engine.layers.records import (
     LEASES,
@@ -80,20 +79,6 @@ class Paths(NamedTuple):
     ended_heard: Annotated[Table[float], "endings", Seconds("its last SUB")]
 
 
-class Sub(NamedTuple):
-    """Node `who` wants a filter."""
-
-    who: Annotated[int, NodeId("subscriber")]
-    filter: Annotated[int, Int("filter", 0, MOST)]
-
-
-class Unsub(NamedTuple):
-    """Node `who` no longer wants it."""
-
-    who: Annotated[int, NodeId("subscriber")]
-    filter: Annotated[int, Int("filter", 0, MOST)]
-
-
 class Cbr(NamedTuple):
     """An event on its way back to these subscribers, and the hops it made."""
 
@@ -104,11 +89,9 @@ class Cbr(NamedTuple):
     targets: Annotated[Ints, NodeId("subscriber")]
 
 
-class SbState(HoodState, Protocol):
+class SbState(HoodState, ContentState, Protocol):
     """The complete state, as rules see it."""
 
-    @property
-    def content(self) -> Content: ...
     @property
     def filters(self) -> Paths: ...
 
@@ -278,8 +261,8 @@ PATHS = Layer(
     },
     messages=(
         Message(Cbr, "CBR", "publication", "An event on its way back to subscribers.", shown=("hops",)),
-        Message(Sub, "SUB", "subscription", "A filter, and who wants it."),
-        Message(Unsub, "UNSUB", "subscription", "A filter, and who no longer wants it."),
+        filters.SUB,
+        filters.UNSUB,
     ),
     judge=Judge(everywhere=judge, cached=True),
     facts=filters.facts,

@@ -15,13 +15,13 @@ Weakness, kept on purpose: nothing is said twice. After a lost SUB or a change o
 stay wrong. `brokers` mends that with leases.
 """
 
-from typing import Annotated, Any, NamedTuple
+from typing import Any
 
-from engine.core.declare import NONE, Int, Judge, Layer, Message, Net, NodeId, Param, ProtocolSpec
+from engine.core.declare import NONE, Judge, Layer, Net, Param, ProtocolSpec
 from engine.core.promises import Promise, Promises
 from engine.layers import by_content, filters, on_tree
-from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, covers
-from engine.layers.filters import Filters, FiltersState, Pub, count_wrong, keep
+from engine.layers.by_content import Publish, Subscribe, Unsubscribe, covers
+from engine.layers.filters import Filters, FiltersState, Pub, Sub, Unsub, count_wrong, keep
 from engine.layers.neighbourhood import slots
 from engine.layers.records import (
     RECORDS,
@@ -33,20 +33,6 @@ from engine.layers.records import (
 )
 from engine.layers.spanning_tree import is_tree
 from engine.layers.truth import Truth
-
-
-class Sub(NamedTuple):
-    """Node `who` wants a filter."""
-
-    who: Annotated[int, NodeId("subscriber")]
-    filter: Annotated[int, Int("filter", 0, MOST)]
-
-
-class Unsub(NamedTuple):
-    """Node `who` no longer wants it."""
-
-    who: Annotated[int, NodeId("subscriber")]
-    filter: Annotated[int, Int("filter", 0, MOST)]
 
 
 def on_subscribe(st: FiltersState, net: Net, v: int, j: int, m: Subscribe) -> None:
@@ -167,8 +153,8 @@ FORWARDED_FILTERS = Layer(
     },
     messages=(
         filters.MESSAGE,
-        Message(Sub, "SUB", "subscription", "A filter, and who wants it."),
-        Message(Unsub, "UNSUB", "subscription", "A filter, and who no longer wants it."),
+        filters.SUB,
+        filters.UNSUB,
     ),
     judge=Judge(everywhere=judge, cached=True),
     facts=filters.facts,

@@ -23,7 +23,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 from engine.core.declare import (
     NONE,
     Column,
-    Content,
     Input,
     Int,
     Ints,
@@ -40,7 +39,7 @@ from engine.core.declare import (
 )
 from engine.core.promises import Promises
 from engine.layers import application, by_content
-from engine.layers.by_content import MOST, Publish, Subscribe, Unsubscribe, matches
+from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
 from engine.layers.records import (
     LARGEST,
     LEASES,
@@ -139,11 +138,9 @@ class Cbr(NamedTuple):
     targets: Annotated[Ints, NodeId("subscriber")]
 
 
-class SpineState(ZonesState, Protocol):
+class SpineState(ZonesState, ContentState, Protocol):
     """The complete state, as rules see it."""
 
-    @property
-    def content(self) -> Content: ...
     @property
     def paths(self) -> Paths: ...
 
