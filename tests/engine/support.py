@@ -1,5 +1,7 @@
 """Small networks, a fake `net`, and a stack to poke at."""
 
+from collections.abc import Iterable
+from itertools import product
 from typing import Any
 
 from engine.core.declare import NONE, ProtocolSpec
@@ -12,6 +14,8 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
 Path = list[list[float]]  # (s, x, y)
+THREE_BROKERS = {"b1": [0.0, 0.0], "b2": [10.0, 0.0], "b3": [20.0, 0.0], "s": [-5.0, 0.0], "p": [20.0, 5.0]}
+SHORT_LEASES = {"lease_s": 3.0, "forget_s": 8.0}
 
 
 class FakeNet:
@@ -60,19 +64,26 @@ def stack(links: list[tuple[int, int]], n: int, spec: ProtocolSpec = PSVR, **par
     return sim.st
 
 
-def scenario(
-    topology: dict[str, Any], events: list[dict[str, Any]], duration: float = 60.0, **more: Any
+def document_of(
+    protocol: str, topology: dict[str, Any], events: list[dict[str, Any]], duration: float, /, **more: Any
 ) -> dict[str, Any]:
-    """A scenario document for PSVR; `params`, `radio`, `seed` and `root` may be given."""
-    params = {"lease_s": 3.0, "forget_s": 8.0, **more.pop("params", {})}
+    """A scenario document; `more` are the protocol's `params`, and further fields such as `seed`."""
     return {
         "version": 1,
         "topology": topology,
-        "protocol": {"name": "psvr", "params": params},
+        "protocol": {"name": protocol, "params": more.pop("params", {})},
         "events": events,
         "duration_s": duration,
         **more,
     }
+
+
+def scenario(
+    topology: dict[str, Any], events: list[dict[str, Any]], duration: float = 60.0, **more: Any
+) -> dict[str, Any]:
+    """A scenario document for PSVR; `params`, `radio`, `seed` and `root` may be given."""
+    params = {**SHORT_LEASES, **more.pop("params", {})}
+    return document_of("psvr", topology, events, duration, params=params, **more)
 
 
 def walkers(
@@ -94,6 +105,13 @@ def walkers(
     }
 
 
+def subscriber_away(until: float, protocol: str = "mft") -> dict[str, Any]:
+    """Subscriber s is out of reach from 21 s on; it comes back to another broker."""
+    path: Path = [[20, -5, 0], [21, 0, 90], [until - 1, 20, 90], [until, 25, 0]]
+    events = [subscribe("s", t=10), *(publish("p", t) for t in range(15, 60))]
+    return walkers(THREE_BROKERS, {"s": path}, protocol, events=events)
+
+
 def play(document: dict[str, Any], until: float | None = None, **options: Any) -> Run:
     """The run of a document, played to `until` or its end."""
     run = Run(load_scenario(document), **options)
@@ -109,6 +127,31 @@ def subscribe(node: str, channel: str = "c", t: float = 0.0) -> dict[str, Any]:
 def publish(node: str, t: float, channel: str = "c") -> dict[str, Any]:
     """A publish event."""
     return {"t": t, "do": "publish", "node": node, "channel": channel}
+
+
+def messages_of(kinds: Iterable[str], run: Run, *commands: dict[str, Any]) -> dict[str, int]:
+    """How many messages of these kinds the commands cause."""
+    before = dict(run.counts)
+    for command in commands:
+        run.command(command)
+    run.advance(run.now + 0.9)
+    return {name: run.counts[name] - before[name] for name in kinds}
+
+
+def publish_from(run: Run, nodes: Iterable[str], channels: Iterable[str]) -> None:
+    """Every node publishes on every channel; each publication must arrive exactly once at each subscriber."""
+    for node, channel in product(nodes, channels):
+        run.command({"do": "publish", "node": node, "channel": channel})
+    run.advance(run.now + 1.0)
+    for p in run.publications:
+        assert p.delivered.keys() == p.expected, f"{p.id} reached {p.delivered.keys()}, not {p.expected}"
+        assert p.duplicates == 0, f"{p.id} was delivered twice"
+
+
+def reached(run: Run) -> list[list[str]]:
+    """By publication: who got it. Nobody may get one twice."""
+    assert not any(p.duplicates for p in run.publications)
+    return [sorted(run.network.ids[v] for v in p.delivered) for p in run.publications]
 
 
 def rings(truth: Any) -> list[list[int]]:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.engine.support import play, publish, subscribe
+from tests.engine.support import document_of, play, publish, subscribe
 
 
 @pytest.mark.parametrize("seed", range(3))
@@ -10,14 +10,8 @@ from tests.engine.support import play, publish, subscribe
 def test_two_peers_among_a_hundred_nodes_find_each_other(protocol, seed):
     nodes = [{"id": str(k), "x": k, "y": 0} for k in range(100)]
     a, b = ("c0", "c1") if protocol == "spine" else ("0", "1")
-    document = {
-        "version": 1,
-        "seed": seed,
-        "topology": {"kind": "explicit", "nodes": nodes, "links": [["0", "1"]]},
-        "protocol": {"name": protocol},
-        "events": [subscribe(a), publish(b, 50)],
-        "duration_s": 51,
-    }
+    topology = {"kind": "explicit", "nodes": nodes, "links": [["0", "1"]]}
+    document = document_of(protocol, topology, [subscribe(a), publish(b, 50)], 51, seed=seed)
     if protocol == "spine":
         document["clients"] = {"at": ["0", "1"]}
     assert len(play(document, judged=False).publications[0].delivered) == 1
@@ -27,7 +21,6 @@ def test_a_peer_whose_closest_contact_is_a_dead_end_finds_its_other_neighbours()
     """After the partition, node 3 borders on 4 and 6. It knows only 2 and 5, and the closer of them knows nobody else."""
     cut = {"t": 34, "do": "partition", "nodes": ["0", "1", "7"]}
     topology = {"kind": "gnp", "n": 8, "mean_degree": 5}
-    document = {"version": 1, "seed": 56, "topology": topology, "protocol": {"name": "spine"}}
-    run = play({**document, "events": [cut], "duration_s": 114})
+    run = play(document_of("spine", topology, [cut], 114, seed=56))
     assert set(run.simulation.sim.st.zones.contact[3]) - {-1} == {2, 4, 5, 6}
     assert None not in run.since

@@ -8,6 +8,7 @@ from engine.core.declare import NONE
 from engine.protocols.source_trees import judge
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of
 
 
 def judged(truth: Any, st: Any) -> list[int]:
@@ -51,8 +52,7 @@ def test_wrong_entries_are_counted_and_subscriptions_leave_the_trees_alone(
     seed: int,
 ) -> None:
     topology = {"kind": "geometric", "n": 30, "mean_degree": 5}
-    document = {"version": 1, "seed": seed, "topology": topology, "protocol": {"name": "source-trees"}}
-    run = Run(load_scenario({**document, "events": [], "duration_s": 60}))
+    run = Run(load_scenario(document_of("source-trees", topology, [], 60, seed=seed)))
     ids = run.network.ids
     run.command({"do": "fail-node", "node": ids[seed]})
     run.command({"do": "fail-link", "link": [ids[x] for x in run.network.links[seed]]})

@@ -10,6 +10,7 @@ from engine.core.errors import ScenarioError
 from engine.mobility.places import Places
 from engine.scenario.scenario import Scenario, canonical, load_scenario
 from engine.scenario.share_link import Shared, decode, encode
+from tests.engine.support import document_of
 
 WAYPOINT = {"kind": "waypoint", "speed_m_per_s": 8, "width_m": 110, "height_m": 90}
 PATHS = {"s1": [[0, 12.5, 40], [30, 80, 44]], "s2": [[5, 0, 0]]}
@@ -17,17 +18,8 @@ PATHS = {"s1": [[0, 12.5, 40], [30, 80, 44]], "s2": [[5, 0, 0]]}
 
 def scenario(mobility: dict[str, Any], **topology: Any) -> Scenario:
     """Four nodes in two groups, some of which move."""
-    return load_scenario(
-        {
-            "version": 1,
-            "seed": 7,
-            "topology": {"kind": "geometric", "groups": {"s": 3, "p": 1}, "side_m": 80, "range_m": 38}
-            | topology,
-            "mobility": mobility,
-            "protocol": {"name": "psvr"},
-            "duration_s": 10,
-        }
-    )
+    groups = {"kind": "geometric", "groups": {"s": 3, "p": 1}, "side_m": 80, "range_m": 38}
+    return load_scenario(document_of("psvr", groups | topology, [], 10, seed=7, mobility=mobility))
 
 
 def places(given: Scenario, times: list[float]) -> list[dict[str, tuple[float, float]]]:

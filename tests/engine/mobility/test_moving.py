@@ -16,7 +16,7 @@ from engine.radios.unit_disk import UnitDisk
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import play, publish, subscribe
+from tests.engine.support import document_of, play, publish, subscribe
 
 WALK = {"kind": "waypoint", "speed_m_per_s": 8, "width_m": 110, "height_m": 110}
 GROUPS = {"kind": "geometric", "groups": {"b": 6, "s": 6, "p": 1}, "side_m": 110, "range_m": 45}
@@ -29,15 +29,8 @@ AWAY_AND_BACK = {"kind": "trace", "paths": {"c": [[10, 20, 0], [11, 90, 0], [20,
 
 
 def document(mobility: dict[str, Any], **more: Any) -> dict[str, Any]:
-    return {
-        "version": 1,
-        "seed": 7,
-        "topology": GROUPS,
-        "mobility": mobility,
-        "protocol": {"name": "flooding"},
-        "workload": {"publishers": "p*", "subscribers": "s*", "rate_per_s": 1, "start_s": 2},
-        "duration_s": 30,
-    } | more
+    workload = {"publishers": "p*", "subscribers": "s*", "rate_per_s": 1, "start_s": 2}
+    return document_of("flooding", GROUPS, [], 30, seed=7, mobility=mobility, workload=workload) | more
 
 
 def line(events: list[dict[str, Any]], **more: Any) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from engine.core.errors import ScenarioError
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import play, publish, subscribe
+from tests.engine.support import document_of, play, publish, subscribe
 
 ROUTERS = {
     "kind": "explicit",
@@ -22,15 +22,8 @@ WALK = {"kind": "waypoint", "speed_m_per_s": 20, "width_m": 200, "height_m": 40}
 
 def document(protocol: str, mobility: dict[str, Any] = ALONG, **more: Any) -> dict[str, Any]:
     """Five routers in a row, with a client at the first and one that walks along."""
-    return {
-        "version": 1,
-        "seed": 3,
-        "topology": ROUTERS,
-        "clients": {"at": ["r0"], "count": 2},
-        "mobility": mobility,
-        "protocol": {"name": protocol},
-        "duration_s": 40,
-    } | more
+    clients = {"at": ["r0"], "count": 2}
+    return document_of(protocol, ROUTERS, [], 40, seed=3, clients=clients, mobility=mobility) | more
 
 
 def test_a_client_is_with_the_nearest_router_in_reach() -> None:

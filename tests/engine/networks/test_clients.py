@@ -7,13 +7,13 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of
 
 GEOMETRIC: dict[str, Any] = {"kind": "geometric", "n": 12, "mean_degree": 5}
 
 
 def document(clients: dict[str, Any], topology: dict[str, Any] = GEOMETRIC, **more: Any) -> dict[str, Any]:
-    made = {"version": 1, "seed": 3, "topology": topology, "clients": clients, "protocol": {"name": "hash"}}
-    return {**made, "duration_s": 60, **more}
+    return document_of("hash", topology, [], 60, seed=3, clients=clients) | more
 
 
 def homes(*args: Any, **more: Any) -> list[str]:

@@ -14,6 +14,7 @@ from engine.networks.builtin import Builtin
 from engine.networks.formats.registry import FORMATS, write_network
 from engine.networks.network import Network, sorted_links
 from engine.scenario.read_file import read_network_file
+from tests.engine.support import document_of
 
 WRITTEN = [form.name for form in FORMATS if form.write is not None]
 WITH_LINKS = [name for name in WRITTEN if name != "csv"]
@@ -245,12 +246,7 @@ def test_where_no_sensible_range_joins_all_the_offer_says_so() -> None:
 
 
 def test_a_scenario_is_recognised_and_gives_the_network_it_starts_on() -> None:
-    scenario = {
-        "version": 1,
-        "topology": {"kind": "ring", "n": 5},
-        "protocol": {"name": "psvr"},
-        "duration_s": 9,
-    }
+    scenario = document_of("psvr", {"kind": "ring", "n": 5}, [], 9)
     data = json.dumps(scenario).encode()
     found = read_network_file(data)
     assert (found.format, len(found.topology.links)) == ("scenario", 5)

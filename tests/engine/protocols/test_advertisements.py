@@ -2,21 +2,14 @@
 
 import pytest
 
-from tests.engine.support import legitimate, play, publish, subscribe
+from tests.engine.support import document_of, legitimate, play, publish, subscribe
 
 
 def on_a_line(events, until):
     """Of seven nodes, node 4 subscribes to what node 1 publishes, and node 6 to what nobody does."""
-    return play(
-        {
-            "version": 1,
-            "topology": {"kind": "line", "n": 7},
-            "protocol": {"name": "brokers", "params": {"advertisements": 1}},
-            "events": [subscribe("4"), subscribe("6", "other"), publish("1", 20), *events],
-            "duration_s": 150,
-        },
-        until,
-    )
+    events = [subscribe("4"), subscribe("6", "other"), publish("1", 20), *events]
+    line = {"kind": "line", "n": 7}
+    return play(document_of("brokers", line, events, 150, params={"advertisements": 1}), until)
 
 
 def records(run):

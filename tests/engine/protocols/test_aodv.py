@@ -13,20 +13,14 @@ from engine.layers.application import Publish
 from engine.protocols.aodv import AODV, UNICASTS
 from engine.run import views
 from engine.run.run import Run
-from tests.engine.support import play, publish, subscribe
+from tests.engine.support import document_of, play, publish, subscribe
 
 
 def document(
     topology: dict[str, Any], subscribers: list[str], events: list[dict[str, Any]]
 ) -> dict[str, Any]:
     """Events are published to these subscribers, who want them from the beginning."""
-    return {
-        "version": 1,
-        "topology": topology,
-        "protocol": {"name": "aodv"},
-        "events": [*map(subscribe, subscribers), *events],
-        "duration_s": 40,
-    }
+    return document_of("aodv", topology, [*map(subscribe, subscribers), *events], 40)
 
 
 def route(run: Run, v: int, w: int) -> list[int]:

@@ -6,7 +6,7 @@ from engine.core.declare import NONE
 from engine.layers.aodv import AODV_LAYER
 from engine.layers.aodv_routes import has_route
 from engine.layers.aodv_state import Data, Echo, Rerr, Rrep, Rreq, Search, Send
-from tests.engine.support import FakeNet, play, publish, subscribe
+from tests.engine.support import FakeNet, document_of, play, publish, subscribe
 
 ORIGIN, TARGET, LARGEST = 4, 5, 2**31 - 1
 
@@ -16,17 +16,7 @@ def played(topology, events, duration=60, params=None, **more):
     if isinstance(topology, str):
         nodes = [{"id": name, "x": k, "y": 0} for k, name in enumerate(sorted(set(topology) - {" "}))]
         topology = {"kind": "explicit", "nodes": nodes, "links": list(map(list, topology.split()))}
-    protocol = {"name": "aodv", "params": params or {}}
-    return play(
-        {
-            "version": 1,
-            "topology": topology,
-            "protocol": protocol,
-            "events": events,
-            "duration_s": duration,
-            **more,
-        }
-    )
+    return play(document_of("aodv", topology, events, duration, params=params or {}, **more))
 
 
 def deliveries(run):

@@ -15,7 +15,7 @@ from engine.run import views
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import FakeNet, publish, subscribe
+from tests.engine.support import FakeNet, document_of, play, publish, subscribe
 
 ALL = (FLOODING, SINGLE_TREE, SOURCE_TREES)
 by_name = pytest.mark.parametrize("spec", ALL, ids=lambda spec: spec.name)
@@ -23,9 +23,7 @@ by_name = pytest.mark.parametrize("spec", ALL, ids=lambda spec: spec.name)
 
 def a_run(spec: ProtocolSpec, topology: dict[str, Any], events: list[dict[str, Any]], **more: Any) -> Run:
     """A run of the protocol, not played yet."""
-    protocol = {"name": spec.name, "params": more.pop("params", {})}
-    document = {"version": 1, "topology": topology, "protocol": protocol, "events": events, "duration_s": 90}
-    return Run(load_scenario({**document, **more}))
+    return Run(load_scenario(document_of(spec.name, topology, events, 90, **more)))
 
 
 # --- weaknesses
@@ -133,8 +131,6 @@ def test_report_and_inspector_show_its_layers(spec: ProtocolSpec) -> None:
 def test_a_report_names_no_receiver_of_a_broadcast():
     line = {"kind": "line", "n": 3}
     events = [{"t": 9, "do": "publish", "node": "0", "channel": "c"}]
-    document = {"version": 1, "topology": line, "protocol": {"name": "flooding"}, "events": events}
-    run = Run(load_scenario({**document, "duration_s": 10}))
-    run.advance(10)
+    run = play(document_of("flooding", line, events, 10))
     sends = run_report(run)["publications"][0]["sends"]
     assert [(send["from"], send["to"]) for send in sends] == [("0", None), ("1", None), ("2", None)]

@@ -7,7 +7,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
-from tests.engine.support import legitimate, play, publish, subscribe
+from tests.engine.support import document_of, legitimate, play, publish, reached, subscribe
 
 ALL = ["mft", "phoenix", "simple-routing"]
 MOBILE = ["mft", "phoenix"]
@@ -21,21 +21,11 @@ CASES = [
 ]
 
 
-def reached(run):
-    assert not any(p.duplicates for p in run.publications)
-    return [sorted(run.network.ids[v] for v in p.delivered) for p in run.publications]
-
-
 def scenario(protocol, links, events, **params):
     """`links` such as "ab bc"."""
     nodes = [{"id": node} for node in sorted(set(links) - {" "})]
-    return {
-        "version": 1,
-        "topology": {"kind": "explicit", "nodes": nodes, "links": list(map(list, links.split()))},
-        "protocol": {"name": protocol, "params": params},
-        "events": events,
-        "duration_s": max(event["t"] for event in events) + 2,
-    }
+    topology = {"kind": "explicit", "nodes": nodes, "links": list(map(list, links.split()))}
+    return document_of(protocol, topology, events, max(event["t"] for event in events) + 2, params=params)
 
 
 def join(node, to, t):

@@ -8,6 +8,7 @@ from engine.core.errors import ScenarioError
 from engine.registry import protocols
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of
 
 by_name = pytest.mark.parametrize("protocol", [spec.name for spec in protocols().values() if spec.by_content])
 
@@ -20,9 +21,7 @@ def begin(
     **params: Any,
 ) -> Run:
     """A run that is about to begin."""
-    chosen = {"name": protocol, "params": params}
-    document = {"version": 1, "topology": topology, "protocol": chosen, "events": events, "duration_s": 30}
-    return Run(load_scenario(document), engine=engine)
+    return Run(load_scenario(document_of(protocol, topology, events, 30, params=params)), engine=engine)
 
 
 @by_name

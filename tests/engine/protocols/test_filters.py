@@ -10,7 +10,7 @@ import pytest
 
 from engine.run.report import run_report
 from engine.run.run import Run
-from tests.engine.support import legitimate, play, publish, subscribe
+from tests.engine.support import document_of, legitimate, play, publish, subscribe
 
 LEASES = {"lease_s": 3.0, "forget_s": 8.0}
 ONCE: dict[str, dict[str, Any]] = {
@@ -27,14 +27,7 @@ def document(
     name: str, topology: dict[str, Any], events: list[dict[str, Any]], duration: float = 30.0, **more: Any
 ) -> dict[str, Any]:
     """A scenario document for one of the protocols."""
-    return {
-        "version": 1,
-        "topology": topology,
-        "protocol": {"name": name, "params": more.pop("params", ONCE[name])},
-        "events": events,
-        "duration_s": duration,
-        **more,
-    }
+    return document_of(name, topology, events, duration, params=more.pop("params", ONCE[name]), **more)
 
 
 def messages(run: Run) -> dict[str, int]:

@@ -10,9 +10,8 @@ from engine.documents.content import key
 from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.scenario.scenario import load_scenario
 from engine.sweeps.metrics import metrics_of
-from tests.engine.support import publish, subscribe
+from tests.engine.support import document_of, play, publish, subscribe
 
 Z = 4
 ZONES = range(Z * Z)
@@ -48,17 +47,8 @@ def route(a: int, b: int) -> set[tuple[int, int]]:
 
 
 def played(events: list[dict[str, Any]], clients: int = 0, **params: Any) -> Run:
-    document = {
-        "version": 1,
-        "seed": 4,
-        "topology": {"kind": "zones", "Z": Z, "clients": clients},
-        "protocol": {"name": "hash", "params": {"renewal": "never", **params}},
-        "events": events,
-        "duration_s": 20,
-    }
-    run = Run(load_scenario(document))
-    run.advance(20)
-    return run
+    zones = {"kind": "zones", "Z": Z, "clients": clients}
+    return play(document_of("hash", zones, events, 20, seed=4, params={"renewal": "never", **params}))
 
 
 @pytest.mark.parametrize("copies", [0, 1])

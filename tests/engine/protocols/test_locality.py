@@ -15,7 +15,7 @@ from engine.run import simulation
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.locality import violations
-from tests.engine.support import Guarded, publish, subscribe
+from tests.engine.support import Guarded, document_of, publish, subscribe
 
 LAYERS = {id(layer): layer for spec in protocols().values() for layer in spec.layers}
 
@@ -33,13 +33,8 @@ def test_no_rule_touches_another_node(protocol: str, monkeypatch: pytest.MonkeyP
     requests = [subscribe("c1", t=9.0), publish("c0", 12.0)] if protocols()[protocol].services else []
     # Corruption fills a store of events, and its rules search all of it for each event.
     params = {p.name: 64 for p in protocols()[protocol].all_params() if p.name == "store"}
-    document = {
-        "version": 1,
-        "topology": {"kind": "zones", "Z": 3, "clients": 3},
-        "protocol": {"name": protocol, "params": params},
-        "events": [{"t": 1, "do": "corrupt", "node": "*", "layer": "*"}, *requests],
-        "duration_s": 13,
-    }
+    events = [{"t": 1, "do": "corrupt", "node": "*", "layer": "*"}, *requests]
+    document = document_of(protocol, {"kind": "zones", "Z": 3, "clients": 3}, events, 13, params=params)
     run = Run(load_scenario(document))
     Guarded.sim = run.simulation.sim
     run.advance(13.0)

@@ -14,7 +14,7 @@ from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.sweeps.metrics import with_ratios
-from tests.engine.support import FakeNet, Path, legitimate, play, publish, subscribe, walkers
+from tests.engine.support import FakeNet, Path, legitimate, play, publish, subscribe, subscriber_away, walkers
 
 Document = dict[str, Any]
 
@@ -47,17 +47,9 @@ def test_a_migration_that_comes_back_takes_no_subscriber_away(mode: str) -> None
     assert st.routes.next[b3][s] == there
 
 
-def away(until: float) -> Document:
-    """Subscriber s is out of reach from 21 s on; it comes back to another broker."""
-    places = {"b1": [0.0, 0.0], "b2": [10.0, 0.0], "b3": [20.0, 0.0], "s": [-5.0, 0.0], "p": [20.0, 5.0]}
-    path: Path = [[20, -5, 0], [21, 0, 90], [until - 1, 20, 90], [until, 25, 0]]
-    events = [subscribe("s", t=10), *(publish("p", t) for t in range(15, 60))]
-    return walkers(places, {"s": path}, events=events)
-
-
 @pytest.mark.parametrize("until", [23.0, 50.0])
 def test_who_comes_back_gets_everything_once(until: float) -> None:
-    run = play(away(until))
+    run = play(subscriber_away(until))
     index = run.network.index("s")
     latest = max(p.delivered[index][0] - p.t for p in run.publications)
     assert sum(p.duplicates for p in run.publications) == 0
@@ -67,7 +59,8 @@ def test_who_comes_back_gets_everything_once(until: float) -> None:
 @pytest.mark.parametrize(("choice", "kept"), [("again", 1), ("once", 0)])
 def test_what_is_lost_on_the_way_is_kept_again(choice: str, kept: int) -> None:
     run = play(
-        away(50.0) | {"protocol": {"name": "mft", "params": {"brokers": "b*", "replay": choice}}}, 15.0
+        subscriber_away(50.0) | {"protocol": {"name": "mft", "params": {"brokers": "b*", "replay": choice}}},
+        15.0,
     )
     st, (b1, s) = run.simulation.sim.st, map(run.network.index, ("b1", "s"))
     rep_back(st, FakeNet(), b1, st.routes.next[b1][s], Rep(0, 1, s))
@@ -77,7 +70,7 @@ def test_what_is_lost_on_the_way_is_kept_again(choice: str, kept: int) -> None:
 
 
 def test_readers_see_what_a_broker_keeps_for_whom() -> None:
-    run = play(away(50.0), 30.5)
+    run = play(subscriber_away(50.0), 30.5)
     b1, s = run.network.index("b1"), run.network.index("s")
     kept = run.simulation.sim.st.routes.owed[b1].count(s)
     assert kept >= 8
@@ -89,7 +82,7 @@ def test_readers_see_what_a_broker_keeps_for_whom() -> None:
 
 
 def test_readers_see_who_is_with_which_broker() -> None:
-    run, seen = play(away(50.0), 20.0), []
+    run, seen = play(subscriber_away(50.0), 20.0), []
     for t in (20.0, 40.0, 70.0):
         run.advance(t)
         brokers = views.node_columns(run.simulation)["broker"]
@@ -122,8 +115,9 @@ def test_protocols_that_know_no_subscribers_do_not_count_them() -> None:
     assert "routed" not in results(run)
 
 
-def test_subscriptions_are_corrected_where_brokers_missed_them() -> None:
-    run = play(away(50.0), 30.0)
+@pytest.mark.parametrize("protocol", ["mft", "phoenix"])
+def test_subscriptions_are_corrected_where_brokers_missed_them(protocol: str) -> None:
+    run = play(subscriber_away(50.0, protocol), 30.0)
     run.command({"do": "unsubscribe", "node": "s", "channel": "c"})
     run.command({"do": "subscribe", "node": "s", "channel": "other"})
     run.advance(65.0)

@@ -6,22 +6,12 @@ import pytest
 
 from engine.core.declare import NONE
 from engine.run import views
-from engine.run.run import Run
-from tests.engine.support import Path, legitimate, play, publish, subscribe, walkers
-
-PLACES = {"b1": [0.0, 0.0], "b2": [10.0, 0.0], "b3": [20.0, 0.0], "s": [-5.0, 0.0], "p": [20.0, 5.0]}
-
-
-def away(until: float) -> Run:
-    """Subscriber s is out of reach from 21 s on; it comes back to another broker."""
-    path: Path = [[20, -5, 0], [21, 0, 90], [until - 1, 20, 90], [until, 25, 0]]
-    events = [subscribe("s", t=10), *(publish("p", t) for t in range(15, 60))]
-    return play(walkers(PLACES, {"s": path}, "phoenix", events=events), 20.0)
+from tests.engine.support import Path, legitimate, play, publish, subscribe, subscriber_away, walkers
 
 
 @pytest.mark.parametrize("until", [23.0, 50.0])
 def test_who_comes_back_gets_everything_once(until: float) -> None:
-    run = away(until)
+    run = play(subscriber_away(until, "phoenix"), 20.0)
     migrations = run.counts["MIG"]
     run.advance(100.0)
     assert [len(p.delivered) for p in run.publications] == [1] * 45
@@ -31,24 +21,12 @@ def test_who_comes_back_gets_everything_once(until: float) -> None:
 
 
 def test_only_the_broker_that_a_subscriber_has_left_keeps_its_events() -> None:
-    run = away(50.0)
+    run = play(subscriber_away(50.0, "phoenix"), 20.0)
     run.advance(30.5)
     assert views.node_columns(run.simulation)["kept"] == [10, 0, 0, 0, 0]
     table = views.inspect(run.simulation, run.network.index("b1"))["table"]
     assert table["columns"] == ["subscriber", "channels", "next hop", "moved at", "events kept"]
     assert [row["cells"][-1] for row in table["rows"]] == ["10"]
-
-
-def test_a_subscriber_changes_its_mind_while_it_is_away() -> None:
-    run = away(50.0)
-    run.advance(30.0)
-    run.command({"do": "unsubscribe", "node": "s", "channel": "c"})
-    run.command({"do": "subscribe", "node": "s", "channel": "other"})
-    run.advance(65.0)
-    run.command({"do": "publish", "node": "p", "channel": "other"})
-    run.command({"do": "publish", "node": "p", "channel": "c"})
-    run.advance(70.0)
-    assert [len(p.delivered) for p in run.publications[-2:]] == [1, 0]
 
 
 @pytest.mark.parametrize("seed", range(5))

@@ -12,22 +12,14 @@ from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.cases import differences, seen
-from tests.engine.support import FakeNet, converge, play, publish, stack, subscribe
+from tests.engine.support import FakeNet, converge, document_of, play, publish, stack, subscribe
 
 GRID = {"kind": "grid", "rows": 3, "cols": 3}
 FIG_5 = {"kind": "builtin", "name": "psvr-fig5"}
 
 
 def scenario(topology: dict[str, Any], events: list[dict[str, Any]], **more: Any) -> dict[str, Any]:
-    protocol = {"name": "psvr2", "params": more.pop("params", {})}
-    return {
-        "version": 1,
-        "topology": topology,
-        "protocol": protocol,
-        "events": events,
-        "duration_s": 20.0,
-        **more,
-    }
+    return document_of("psvr2", topology, events, 20.0, **more)
 
 
 def middle_of_three() -> Any:

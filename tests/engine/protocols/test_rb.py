@@ -1,6 +1,7 @@
 """RB: messages take as few hops as Chord promises, and the circle closes over peers that fail."""
 
 from bisect import bisect_left
+from functools import partial
 from math import log2
 from typing import Any
 
@@ -10,7 +11,7 @@ from engine.core.declare import NONE
 from engine.layers.chord import BITS, SIZE, id_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import converge, subscribe
+from tests.engine.support import SHORT_LEASES, converge, document_of, messages_of, subscribe
 
 LATTICE = {"kind": "zones", "Z": 4}
 FILTER = {"room": "3", "temp": [20, 30]}
@@ -19,18 +20,11 @@ EVENT = {"room": "3", "temp": 24, "tags": ["fire", "east"]}
 
 def begin(topology: dict[str, Any], events: list[dict[str, Any]], seed: int = 1, **params: Any) -> Run:
     """A run that is about to begin."""
-    protocol = {"name": "rb", "params": {"lease_s": 3.0, "forget_s": 8.0, **params}}
-    document = {"version": 1, "seed": seed, "topology": topology, "protocol": protocol, "events": events}
-    return Run(load_scenario({**document, "duration_s": 300}))
+    document = document_of("rb", topology, events, 300, seed=seed, params=SHORT_LEASES | params)
+    return Run(load_scenario(document))
 
 
-def sent(run: Run, *commands: dict[str, Any]) -> dict[str, int]:
-    """Overlay messages that these commands cause."""
-    before = dict(run.counts)
-    for command in commands:
-        run.command(command)
-    run.advance(run.now + 0.9)
-    return {name: run.counts[name] - before[name] for name in ("SUB", "PUB", "NOTE")}
+sent = partial(messages_of, ("SUB", "PUB", "NOTE"))
 
 
 def publish_from_everywhere(run: Run, **about: Any) -> None:

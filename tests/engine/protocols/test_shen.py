@@ -29,7 +29,16 @@ from engine.registry import as_tuple, parameters
 from engine.run import views
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import FakeNet, converge, legitimate, play, publish, scenario, subscribe
+from tests.engine.support import (
+    FakeNet,
+    converge,
+    legitimate,
+    play,
+    publish,
+    publish_from,
+    scenario,
+    subscribe,
+)
 
 FEW = settings(max_examples=12, deadline=None, suppress_health_check=list(HealthCheck))
 
@@ -60,17 +69,6 @@ def networks(draw: Callable[..., Any]) -> tuple[dict[str, Any], list[str]]:
         topology = {"kind": "gnp", "n": n, "mean_degree": degree, "allow_disconnected": apart}
     chosen = draw(some.lists(some.integers(0, n - 1), max_size=8, unique=True))
     return topology, [str(v) for v in chosen]
-
-
-def publish_from_everywhere(run: Run, channels: str) -> None:
-    """Every node publishes on every channel; each publication must arrive exactly once at each subscriber."""
-    for node in run.network.ids:
-        for channel in channels:
-            run.command({"do": "publish", "node": node, "channel": channel})
-    run.advance(run.now + 1.0)
-    for p in run.publications:
-        assert p.delivered.keys() == p.expected, f"{p.id} reached {p.delivered.keys()}, not {p.expected}"
-        assert p.duplicates == 0, f"{p.id} was delivered twice"
 
 
 # --- rules
@@ -249,7 +247,7 @@ def test_publications_take_the_links_of_the_pruned_tree_and_arrive_exactly_once(
         load_scenario(shen(topology, [subscribe(v, "xy"[k % 2]) for k, v in enumerate(nodes)], seed=seed))
     )
     converge(run, 60.0)
-    publish_from_everywhere(run, "xy")
+    publish_from(run, run.network.ids, ["x", "y"])
     truth, messages = run.simulation.truth(), run.publications
     assert [p.messages for p in messages] == [subtree(truth, {p.node, *p.expected}) for p in messages]
 
@@ -292,15 +290,7 @@ def test_tables_follow_the_tree(network: tuple[dict[str, Any], list[str]], data:
     for a, b in data.draw(some.lists(some.sampled_from(links), max_size=4, unique=True)) if links else []:
         run.command({"do": "fail-link", "link": [ids[a], ids[b]]})
     converge(run, 150.0)
-    publish_from_live_nodes(run)
-
-
-def publish_from_live_nodes(run: Run) -> None:
-    for v, node in enumerate(run.network.ids):
-        if run.simulation.sim.alive[v]:
-            run.command({"do": "publish", "node": node, "channel": "c"})
-    run.advance(run.now + 1.0)
-    assert all(p.delivered.keys() == p.expected and p.duplicates == 0 for p in run.publications)
+    publish_from(run, [node for v, node in enumerate(ids) if run.simulation.sim.alive[v]], ["c"])
 
 
 def test_a_node_that_is_switched_on_again_subscribes_anew() -> None:

@@ -1,8 +1,7 @@
 """Simple Routing: subscriptions go to every broker once, events to each next hop, and nobody hears of who walks away."""
 
 from engine.run import views
-from engine.run.run import Run
-from tests.engine.support import Path, legitimate, play, publish, subscribe, walkers
+from tests.engine.support import Path, legitimate, play, publish, reached, subscribe, walkers
 
 PLACES = {
     "b1": [0.0, 0.0],
@@ -12,11 +11,6 @@ PLACES = {
     "t": [-5.0, 5.0],
     "p": [25.0, 0.0],
 }
-
-
-def reached(run: Run) -> list[list[str]]:
-    """By publication: who got it."""
-    return [sorted(run.network.ids[v] for v in p.delivered) for p in run.publications]
 
 
 def test_a_subscription_floods_the_brokers_and_an_event_takes_one_copy_for_each_next_hop() -> None:

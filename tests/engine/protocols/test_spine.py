@@ -1,6 +1,7 @@
 """SPINE: zones tile the area, rows and columns meet, and costs are those of the closed forms."""
 
 from collections.abc import Callable
+from functools import partial
 from itertools import combinations
 from statistics import mean
 from typing import Any
@@ -14,7 +15,16 @@ from engine.layers.rectangles import DOWN, LEFT, RIGHT, SIDE, UP, Area, cut, dis
 from engine.layers.zone_state import zone_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import converge, legitimate, play, subscribe
+from tests.engine.support import (
+    SHORT_LEASES,
+    converge,
+    document_of,
+    legitimate,
+    messages_of,
+    play,
+    publish_from,
+    subscribe,
+)
 
 Z = 5
 LATTICE = {"kind": "zones", "Z": Z}
@@ -32,18 +42,11 @@ def begin(
     **params: Any,
 ) -> Run:
     """A run that is about to begin."""
-    protocol = {"name": "spine", "params": {"lease_s": 3.0, "forget_s": 8.0, **params}}
-    document = {"version": 1, "seed": seed, "topology": topology, "protocol": protocol, "events": events}
-    return Run(load_scenario({**document, "duration_s": 300}), engine=engine)
+    document = document_of("spine", topology, events, 300, seed=seed, params=SHORT_LEASES | params)
+    return Run(load_scenario(document), engine=engine)
 
 
-def sent(run: Run, *commands: dict[str, Any]) -> dict[str, int]:
-    """Overlay messages that these commands cause."""
-    before = dict(run.counts)
-    for command in commands:
-        run.command(command)
-    run.advance(run.now + 0.9)
-    return {name: run.counts[name] - before[name] for name in ("SUB", "UNSUB", "PUB", "CBR")}
+sent = partial(messages_of, ("SUB", "UNSUB", "PUB", "CBR"))
 
 
 # --- zones
@@ -152,17 +155,7 @@ def test_clients_at_one_router_share_a_zone() -> None:
     topology = {"kind": "zones", "Z": 3, "clients": 8}
     run = begin(topology, [subscribe("c1", "x"), subscribe("c3", "y"), subscribe("c6", "x")])
     converge(run, 60.0)
-    publish_from_everywhere_by(run, [f"c{k}" for k in range(8)])
-
-
-def publish_from_everywhere_by(run: Run, clients: list[str]) -> None:
-    """Every client publishes; each publication must arrive exactly once."""
-    for client in clients:
-        run.command({"do": "publish", "node": client, "channel": "x"})
-    run.advance(run.now + 1.0)
-    for p in run.publications:
-        assert p.delivered.keys() == p.expected
-        assert p.duplicates == 0
+    publish_from(run, [f"c{k}" for k in range(8)], ["x"])
 
 
 # --- zones as joined
@@ -191,7 +184,7 @@ def test_zones_as_joined_are_shared_at_one_router_and_alike_in_both_engines() ->
     for run in runs:
         run.advance(31.0)
         converge(run, 60.0)
-        publish_from_everywhere_by(run, [f"c{k}" for k in range(12)])
+        publish_from(run, [f"c{k}" for k in range(12)], ["x"])
     assert runs[0].digest == runs[1].digest
 
 
@@ -202,7 +195,7 @@ def test_a_neighbour_merges_the_zone_of_a_failed_peer():
     run.advance(19.9)
     before = zones_now(run)
     run.advance(60)
-    publish_from_everywhere_by(run, list(others))
+    publish_from(run, list(others), ["x"])
     assert sum(len(p.delivered) for p in run.publications) == 56
     assert_tiled(run)
     for v, zone in zones_now(run).items():
@@ -235,18 +228,13 @@ FAULTS = {
 
 @pytest.mark.parametrize("fault", FAULTS)
 def test_zones_as_joined_tile_the_area_again_in_both_engines(fault):
-    document = {
-        "version": 1,
-        "topology": {"kind": "grid", "n": 9},
-        "clients": {"count": 13, "at": list("012345678")},
-        "protocol": {"name": "spine", "params": {"zones": "joined"}},
-        "events": [subscribe(v, "x") for v in ("c0", "c5", "c7")] + FAULTS[fault],
-        "duration_s": 80,
-    }
+    events = [subscribe(v, "x") for v in ("c0", "c5", "c7")] + FAULTS[fault]
+    clients, params = {"count": 13, "at": list("012345678")}, {"zones": "joined"}
+    document = document_of("spine", {"kind": "grid", "n": 9}, events, 80, clients=clients, params=params)
     run = play(document, judged=False)
     assert play(document, engine="compiled").digest == run.digest
     assert_tiled(run)
-    publish_from_everywhere_by(run, ["c0", "c2", "c6", "c7", "c8"])
+    publish_from(run, ["c0", "c2", "c6", "c7", "c8"], ["x"])
 
 
 # --- hand-over
@@ -260,14 +248,9 @@ def test_a_client_takes_a_new_place_after_a_tenth_of_the_side(params, places):
         "nodes": [{"id": str(k), "x": 10 * k, "y": 0} for k in range(16)],
         "range_m": 11,
     }
-    document = {
-        "version": 1,
-        "topology": row,
-        "clients": {"at": ["0", "15"]},
-        "protocol": {"name": "spine", "params": params},
-        "events": [subscribe("c0", "x")],
-        "duration_s": 60,
-    }
+    document = document_of(
+        "spine", row, [subscribe("c0", "x")], 60, clients={"at": ["0", "15"]}, params=params
+    )
     run = play(document)
     for router, place in enumerate(places, 1):
         run.command({"do": "attach", "node": "c0", "to": str(router)})
@@ -275,4 +258,4 @@ def test_a_client_takes_a_new_place_after_a_tenth_of_the_side(params, places):
         known_to_the_other = run.simulation.sim.st.zones.contact_x[17][0]
         assert known_to_the_other == run.network.place(place)[0]
         assert legitimate(run)
-        publish_from_everywhere_by(run, ["c1"])
+        publish_from(run, ["c1"], ["x"])

@@ -16,16 +16,16 @@ from engine.run import views
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.engine.support import FakeNet, legitimate, rings
+from tests.engine.support import FakeNet, document_of, legitimate, rings
 
 FAST = {"hello_s": 0.5, "hello_timeout_s": 1.6, "beacon_s": 0.5, "number_s": 0.5, "tell_s": 0.2}
 
 
 def token_ring(topology: dict[str, Any], events: list[dict[str, Any]], **more: Any) -> Run:
     """A run of the protocol, its clocks twice as fast as usual."""
-    protocol = {"name": "token-ring", "params": {**FAST, **more.pop("params", {})}}
-    document = {"version": 1, "topology": topology, "protocol": protocol, "events": events, "duration_s": 60}
-    return Run(load_scenario({**document, **more}), trace="all")
+    params = {**FAST, **more.pop("params", {})}
+    document = document_of("token-ring", topology, events, 60, params=params, **more)
+    return Run(load_scenario(document), trace="all")
 
 
 def holders(run: Run) -> list[int]:

@@ -5,6 +5,7 @@ import pytest
 from engine.registry import BUILT_IN
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of
 
 BY_CONTENT = [(name, {}) for name, spec in BUILT_IN.items() if spec.by_content]
 BY_CONTENT += [
@@ -23,10 +24,8 @@ def request(t, do, node, text, field="channel"):
 
 
 def scenario(name, events, params=None, **more):
-    topology = {"kind": "line", "n": 6}
-    protocol = {"name": name, "params": params or {}}
-    document = {"version": 1, "topology": topology, "protocol": protocol, "events": events, "duration_s": 50}
-    return load_scenario(document | more)
+    line = {"kind": "line", "n": 6}
+    return load_scenario(document_of(name, line, events, 50, params=params or {}, **more))
 
 
 def played(document, engine="interpreted"):

@@ -11,17 +11,12 @@ from engine.networks.network import Network
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, canonical, load_event, load_scenario
 from engine.scenario.workload import expand
+from tests.engine.support import document_of
 
 
 def document(workload: dict[str, Any], **more: Any) -> dict[str, Any]:
-    return {
-        "version": 1,
-        "seed": 7,
-        "topology": {"kind": "grid", "rows": 5, "cols": 10},
-        "protocol": {"name": "psvr"},
-        "workload": workload,
-        "duration_s": 100.0,
-    } | more
+    grid = {"kind": "grid", "rows": 5, "cols": 10}
+    return document_of("psvr", grid, [], 100.0, seed=7, workload=workload) | more
 
 
 def written(workload: dict[str, Any], **more: Any) -> list[Any]:
