@@ -7,14 +7,14 @@ at the same time whenever somebody looks.
 """
 
 from collections.abc import Callable, Sequence
-from itertools import count
+from itertools import zip_longest
 
 from backend.live import limits, messages
 from backend.live.adapted_document import AdaptedDocument
 from backend.live.branches import common_events
 from backend.live.prepared import key_of
 from backend.live.snapshots import LAST_S
-from backend.live.start import Start
+from backend.live.start import Start, TrackNumbers
 from backend.live.state_machine import State
 from backend.live.track import Track
 from engine.core.errors import ScenarioError
@@ -125,10 +125,9 @@ class Follower:
 class Comparison:
     """The followers of a main track, at first none. Only the session's task calls the methods."""
 
-    def __init__(self, main: Track) -> None:
-        self.main = main
+    def __init__(self, main: Track, numbers: TrackNumbers) -> None:
+        self.main, self._numbers = main, numbers
         self.followers: list[Follower] = []
-        self._numbers = count(1)
         self._waiting: list[Callable[[], object]] = []
 
     def infos(self) -> list[messages.ComparedInfo]:
@@ -151,9 +150,10 @@ class Comparison:
     async def open(self) -> list[str]:
         """Begin with those of the main track's document; in words, which of them cannot be played."""
         problems = []
-        for variant in () if self.followers else self.main.present.scenario.compare:
+        variants = () if self.followers else self.main.present.scenario.compare
+        for variant, number in zip_longest(variants, self._numbers.compared[: len(variants)]):
             try:
-                self.followers.append(await self._made(variant))
+                self.followers.append(await self._made(variant, number))
             except ScenarioError as error:
                 problems.append(f"One of the runs to compare cannot be played: {error}.")
         self._write()
@@ -171,7 +171,7 @@ class Comparison:
         self._write()
         return [follower.track for follower in before]
 
-    async def _made(self, variant: Variant) -> Follower:
+    async def _made(self, variant: Variant, number: int | None = None) -> Follower:
         """A new follower, at its start. Raises ScenarioError."""
         main, shared, source = self.main, self.main.shared, self.main.present.scenario
         document = AdaptedDocument(source, variant)
@@ -179,7 +179,9 @@ class Comparison:
             lambda: document.playable(source, lambda own: limits.build(own, shared.settings))
         )
         document.settle(run)
-        track = Track(f"{main.id}.{next(self._numbers)}", run, shared, Start(), main.broadcast)
+        if number is None:
+            number = self._numbers.highest = self._numbers.highest + 1
+        track = Track(f"{main.id}.{number}", run, shared, Start(), main.broadcast)
         return Follower(main, track, document)
 
     def note_in(self, scenario: Scenario) -> Scenario:
@@ -188,6 +190,7 @@ class Comparison:
         return scenario if scenario.compare == variants else scenario.model_copy(update={"compare": variants})
 
     def _write(self) -> None:
+        self._numbers.compared = [int(follower.track.id.rpartition(".")[2]) for follower in self.followers]
         for run in {self.main.run, self.main.present}:
             run.scenario = self.note_in(run.scenario)
 

@@ -31,7 +31,7 @@ class Record:
         self, token: str, start: Start, main: Track, hall: Hall, on_saved: Callable[[], None]
     ) -> None:
         self.token, self.main, self.hall, self._on_saved = token, main, hall, on_saved
-        self.note, self.moment = start.note, start.moment
+        self.note, self.moment, self.tracks = start.note, start.moment, start.tracks
         self.saving: Saving | None = None  # None: it is not kept on disk
         self.sound = True  # False after an error of ours: what is on disk is better
         self.saved_progress: Progress | None = None
@@ -73,6 +73,7 @@ class Record:
             led=self.hall.led,
             curves=main.current_branch().curves,
             branches=stored_branches.store(main.branches),
+            tracks=self.tracks,
         )
         resumable = snapshot and not replaying and run.engine == "interpreted"
         return Parked(

@@ -76,7 +76,7 @@ class Session(Actor):
         shared = Shared(self.playback, clock, settings, self.load, self.prepared, first)
         self.main = Track(id, run, shared, start)
         self.snapshots, self._slices = self.main.snapshots, self.main.slices
-        self.comparison = Comparison(self.main)
+        self.comparison = Comparison(self.main, start.tracks)
         self.hall = Hall(self.main.broadcast, start.led)
         self.record = Record(token, start, self.main, self.hall, lambda: self.post(self.send_state))
         self.set_back: float | None = None  # where it was found after the server had been killed

@@ -37,6 +37,14 @@ class Moment:
 
 
 @dataclass
+class TrackNumbers:
+    """The k of `ID.k` for each compared run, and the highest so far. A number never names another run."""
+
+    compared: list[int] = field(default_factory=list)
+    highest: int = 0
+
+
+@dataclass
 class Start:
     """`goal`: a virtual time to replay to first. `play`: play from there as soon as somebody watches.
 
@@ -54,6 +62,7 @@ class Start:
     led: Led | None = None
     curves: Curves = field(default_factory=Curves)
     branches: StoredBranches = field(default_factory=StoredBranches)
+    tracks: TrackNumbers = field(default_factory=TrackNumbers)
 
 
 PLAIN_START = TypeAdapter(Start)

@@ -146,3 +146,27 @@ def test_further_tracks_give_no_further_votes(server):
         assert (vote(main, poll, "a", "1"), vote(other, poll, "b", "1")) == ("", "vote")
         presenter.send(type="close-poll")
         assert result(presenter) == [{"answer": ["1"], "votes": 1}]
+
+
+def test_the_id_of_a_track_never_names_another_run(own_server):
+    server = own_server(max_sessions=1, pause_s=0.1)
+    session = server.create({"scenario": scenario(compare=OTHERS), "play": False})
+    id = session["id"]
+
+    def protocols():
+        found = [server.http.get(f"/api/sessions/{id}.{k}").json() for k in range(1, 5)]
+        return [info.get("protocol") for info in found]
+
+    def compare(runs):
+        with server.viewer(session) as owner:
+            owner.send(type="compare", ref=1, runs=runs)
+            owner.until("compared")
+        wait_for(
+            lambda: server.http.post("/api/sessions", json={"scenario": scenario()}).is_success, "a place"
+        )
+        assert server.http.get(f"/api/sessions/{id}").json()["parked"]
+
+    compare(OTHERS[1:2])
+    assert protocols() == [None, "shen", None, None]
+    compare(OTHERS[:2])
+    assert protocols() == [None, "shen", None, "flooding"]
