@@ -35,16 +35,16 @@ class AddLink(Command):
             allowed = f"two nodes without a link; {registry.neighbours_of(self.link[0])}"
             raise ScenarioError(f"{path}.link", list(self.link), allowed, "these are linked already")
 
-    def check_state(self, world: World, path: str) -> None:
-        world.check_room(path, [world.network.index(node) for node in self.link])
+    def check_state(self, simulation: World, path: str) -> None:
+        simulation.check_room(path, [simulation.network.index(node) for node in self.link])
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.cables.add(registry.pair(*self.link))
         registry.removed.discard(registry.pair(*self.link))
         registry.cut -= directions(self.link, oneway=False)
 
-    def apply(self, world: World, index: int) -> None:
-        world.add_link(*map(world.network.index, self.link))
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.add_link(*map(simulation.network.index, self.link))
 
 
 class RemoveLink(Command):
@@ -67,8 +67,8 @@ class RemoveLink(Command):
         registry.removed.add(registry.pair(*self.link))
         registry.cables.discard(registry.pair(*self.link))
 
-    def apply(self, world: World, index: int) -> None:
-        world.remove_link(*map(world.network.index, self.link))
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.remove_link(*map(simulation.network.index, self.link))
 
 
 def _check_ends(registry: NodeRegistry, link: tuple[str, str], path: str) -> None:

@@ -50,13 +50,15 @@ class AddNode(Command):
             raise ScenarioError(at, self.id, "other nodes", "a link from a node to itself")
         registry.check_nodes(self.links, f"{path}.links")
 
-    def check_state(self, world: World, path: str) -> None:
-        world.check_room(path, [world.network.index(node) for node in self.links], joins=True)
+    def check_state(self, simulation: World, path: str) -> None:
+        simulation.check_room(path, [simulation.network.index(node) for node in self.links], joins=True)
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.joined[self.id] = frozenset(self.links)
         registry.moved[self.id] = (self.x, self.y)
         registry.heights[self.id] = self.z or 0.0
 
-    def apply(self, world: World, index: int) -> None:
-        world.add_node(self.id, self.x, self.y, self.z or 0.0, list(map(world.network.index, self.links)))
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.add_node(
+            self.id, self.x, self.y, self.z or 0.0, list(map(simulation.network.index, self.links))
+        )

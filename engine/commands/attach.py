@@ -36,11 +36,11 @@ class Attach(Command):
                 f"{path}.node", self.node, allowed, "this client changes its router by moving"
             )
 
-    def check_state(self, world: World, path: str) -> None:
-        world.check_room(path)
+    def check_state(self, simulation: World, path: str) -> None:
+        simulation.check_room(path)
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.router[self.node] = self.to
 
-    def apply(self, world: World, index: int) -> None:
-        world.attach(world.network.index(self.node), world.network.index(self.to))
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.attach(simulation.network.index(self.node), simulation.network.index(self.to))

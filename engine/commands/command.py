@@ -146,10 +146,10 @@ class Command(Part):
         assert isinstance(nodes, tuple)
         return nodes
 
-    def check_state(self, world: World, path: str) -> None:
+    def check_state(self, simulation: World, path: str) -> None:
         """Refuse what the running network has no room for. Raises ScenarioError."""
 
-    def check_live(self, world: World, path: str) -> None:
+    def check_live(self, simulation: World, path: str) -> None:
         """Refuse a live command that would do nothing now; in a document it may. Raises ScenarioError."""
 
     def expand(
@@ -164,6 +164,6 @@ class Command(Part):
     def follow(self, registry: NodeRegistry) -> None:
         """Note in the registry what exists, works or is subscribed to after this command."""
 
-    def apply(self, world: World, index: int) -> None:
+    def apply(self, simulation: World, index: int) -> None:
         """Take effect now; the command has been checked. Whatever is random comes from a stream of its `index`."""
         raise NotImplementedError

@@ -66,39 +66,39 @@ class Corrupt(NodeCommand):
         if self.node != ANY:
             super().check_network(registry, path)
 
-    def check_state(self, world: World, path: str) -> None:
+    def check_state(self, simulation: World, path: str) -> None:
         """Refuse a value that the variable cannot hold. Raises ScenarioError."""
         if self.value is None:
             return
-        kind = self._kind(world)
+        kind = self._kind(simulation)
         if kind.name == "seconds":
             if isinstance(self.value, tuple):
                 raise ScenarioError(f"{path}.value", self.value, "seconds", "not a number")
             return
-        low, high = kind.lo, kind.top(world.env)
+        low, high = kind.lo, kind.top(simulation.env)
         if kind.name == "slot":
-            nodes = range(world.env.n) if self.node == ANY else self._indices(world)
-            high = min(len(world.peers(v)) for v in nodes) - 1
+            nodes = range(simulation.env.n) if self.node == ANY else self._indices(simulation)
+            high = min(len(simulation.peers(v)) for v in nodes) - 1
         if isinstance(self.value, tuple) or self.value != int(self.value) or not low <= self.value <= high:
             allowed = f"a whole number from {low} to {high}"
             raise ScenarioError(f"{path}.value", self.value, allowed, f"outside what {self.field} can hold")
 
-    def apply(self, world: World, index: int) -> None:
+    def apply(self, simulation: World, index: int) -> None:
         value = self.value
-        if isinstance(value, float) and self._kind(world).name != "seconds":
+        if isinstance(value, float) and self._kind(simulation).name != "seconds":
             value = int(value)
         if self.node == ANY:
-            nodes = [v for v in range(world.env.n) if world.is_alive(v)]
+            nodes = [v for v in range(simulation.env.n) if simulation.is_alive(v)]
         else:
-            nodes = self._indices(world)
+            nodes = self._indices(simulation)
         layer = None if self.layer == ANY else self.layer
-        stream = Stream(world.seed, "corrupt", index)
-        world.corrupt(stream, nodes, layer=layer, field_name=self.field, value=value)
+        stream = Stream(simulation.seed, "corrupt", index)
+        simulation.corrupt(stream, nodes, layer=layer, field_name=self.field, value=value)
 
-    def _indices(self, world: World) -> list[int]:
-        return [world.network.index(node) for node in self.ids]
+    def _indices(self, simulation: World) -> list[int]:
+        return [simulation.network.index(node) for node in self.ids]
 
-    def _kind(self, world: World) -> Kind:
+    def _kind(self, simulation: World) -> Kind:
         """What the variable `field` can hold."""
-        declared = fields(world.spec.layer(self.layer).state)
+        declared = fields(simulation.spec.layer(self.layer).state)
         return next(f.kind for f in declared if f.name == self.field)

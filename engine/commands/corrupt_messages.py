@@ -27,5 +27,5 @@ class CorruptMessages(Command):
     def corrupts(self) -> bool:
         return True
 
-    def apply(self, world: World, index: int) -> None:
-        world.corrupt_messages(Stream(world.seed, "corrupt-messages", index), self.share)
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.corrupt_messages(Stream(simulation.seed, "corrupt-messages", index), self.share)

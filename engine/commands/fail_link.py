@@ -25,9 +25,9 @@ class FailLink(Command):
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut |= directions(self.link, self.oneway)
 
-    def apply(self, world: World, index: int) -> None:
-        a, b = map(world.network.index, self.link)
-        world.fail_links([(a, b)], oneway=self.oneway)
+    def apply(self, simulation: World, index: int) -> None:
+        a, b = map(simulation.network.index, self.link)
+        simulation.fail_links([(a, b)], oneway=self.oneway)
 
 
 class RestoreLink(Command):
@@ -45,6 +45,6 @@ class RestoreLink(Command):
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut -= directions(self.link, self.oneway)
 
-    def apply(self, world: World, index: int) -> None:
-        a, b = map(world.network.index, self.link)
-        world.restore_link((a, b), oneway=self.oneway)
+    def apply(self, simulation: World, index: int) -> None:
+        a, b = map(simulation.network.index, self.link)
+        simulation.restore_link((a, b), oneway=self.oneway)

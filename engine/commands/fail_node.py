@@ -21,9 +21,9 @@ class FailNode(NodeCommand):
     def follow(self, registry: NodeRegistry) -> None:
         registry.failed.update(self.ids)
 
-    def apply(self, world: World, index: int) -> None:
+    def apply(self, simulation: World, index: int) -> None:
         for node in self.ids:
-            world.fail_node(world.network.index(node))
+            simulation.fail_node(simulation.network.index(node))
 
 
 class RestoreNode(NodeCommand):
@@ -39,6 +39,6 @@ class RestoreNode(NodeCommand):
     def follow(self, registry: NodeRegistry) -> None:
         registry.failed.difference_update(self.ids)
 
-    def apply(self, world: World, index: int) -> None:
+    def apply(self, simulation: World, index: int) -> None:
         for node in self.ids:
-            world.restore_node(world.network.index(node))
+            simulation.restore_node(simulation.network.index(node))

@@ -19,8 +19,8 @@ class _Walking(Command):
             allowed = "a scenario with mobility"
             raise ScenarioError(f"{path}.do", self.do, allowed, "nobody moves by themselves here")
 
-    def apply(self, world: World, index: int) -> None:
-        world.set_standing(self.stands)
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.set_standing(self.stands)
 
 
 class Halt(_Walking):

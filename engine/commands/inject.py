@@ -49,17 +49,17 @@ class Inject(Command):
             allowed, problem = registry.neighbours_of(self.to), f"no neighbour of {self.to!r}"
             raise ScenarioError(f"{path}.from", self.from_, allowed, problem)
 
-    def check_state(self, world: World, path: str) -> None:
+    def check_state(self, simulation: World, path: str) -> None:
         """Refuse fields that the message does not have, and values that they cannot hold. Raises ScenarioError."""
-        self._message(world, path)
+        self._message(simulation, path)
 
-    def apply(self, world: World, index: int) -> None:
-        to, sender = world.network.index(self.to), world.network.index(self.from_)
-        world.inject(to, self._message(world, "event"), sender)
+    def apply(self, simulation: World, index: int) -> None:
+        to, sender = simulation.network.index(self.to), simulation.network.index(self.from_)
+        simulation.inject(to, self._message(simulation, "event"), sender)
 
-    def _message(self, world: World, path: str) -> Any:
+    def _message(self, simulation: World, path: str) -> Any:
         """The message; fields that are not given have their lowest value that is not negative."""
-        message = next(m for m in world.spec.messages if m.name == self.message)
+        message = next(m for m in simulation.spec.messages if m.name == self.message)
         declared = {f.name: f.kind for f in fields(message.type)}
         if unknown := [name for name in self.fields if name not in declared]:
             at = f"{path}.fields.{unknown[0]}"
@@ -70,7 +70,7 @@ class Inject(Command):
             is_list = name == list_field
             value = self.fields.get(name, () if is_list else max(kind.lo, 0))
             entries = value if isinstance(value, tuple) else (value,)
-            low, high = kind.lo, kind.top(world.env)
+            low, high = kind.lo, kind.top(simulation.env)
             if is_list != isinstance(value, tuple) or not all(low <= x <= high for x in entries):
                 what = "a list of whole numbers" if is_list else "a whole number"
                 allowed = f"{what} from {low} to {high}"

@@ -6,13 +6,14 @@ Loss bursts may overlap, also with the loss that was set: the worst counts.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Literal, TypeVar
+from typing import Any, Literal, TypeVar
 
 from pydantic import Field, model_validator
 
 from engine.commands.command import Command, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import Burst, Pair, World, directions
+from engine.core.deprecation import deprecated
 from engine.documents.field_types import Boolean, Duration, Fraction, Link, invalid
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.node_choice import NodeChoice
@@ -42,8 +43,10 @@ class SetLoss(Command):
     def _way(self) -> SetLoss:
         return _with_link(self)
 
-    def apply(self, world: World, index: int) -> None:
-        world.set_loss(self.loss, None if self.link is None else _directed(world, self.link, self.oneway))
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.set_loss(
+            self.loss, None if self.link is None else _directed(simulation, self.link, self.oneway)
+        )
 
 
 class LossBurst(Command):
@@ -84,10 +87,10 @@ class LossBurst(Command):
         end = min(self.t + self.duration_s, MAX_TIME_S)
         return [LossBurstOver.at(end, burst=index)]
 
-    def apply(self, world: World, index: int) -> None:
-        nodes = frozenset(map(world.network.index, self.node_ids))
-        links = frozenset(() if self.link is None else _directed(world, self.link, self.oneway))
-        world.begin_burst(index, Burst(self.loss, nodes, links))
+    def apply(self, simulation: World, index: int) -> None:
+        nodes = frozenset(map(simulation.network.index, self.node_ids))
+        links = frozenset(() if self.link is None else _directed(simulation, self.link, self.oneway))
+        simulation.begin_burst(index, Burst(self.loss, nodes, links))
 
 
 class LossBurstOver(Command):
@@ -100,8 +103,8 @@ class LossBurstOver(Command):
     do: Literal["loss-burst-over"]
     burst: int
 
-    def apply(self, world: World, index: int) -> None:
-        world.end_burst(self.burst)
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.end_burst(self.burst)
 
 
 Losing = TypeVar("Losing", SetLoss, LossBurst)
@@ -113,6 +116,16 @@ def _with_link(command: Losing) -> Losing:
     return command
 
 
-def _directed(world: World, link: Link, oneway: bool) -> set[Pair]:
-    a, b = map(world.network.index, link)
+def _directed(simulation: World, link: Link, oneway: bool) -> set[Pair]:
+    a, b = map(simulation.network.index, link)
     return directions((a, b), oneway)
+
+
+def link_loss(simulation: Any, v: int, w: int) -> Any:
+    deprecated("link_loss()", "simulation.losses.of(v, w)")
+    return simulation.losses.of(v, w)
+
+
+def set_losses(simulation: Any) -> None:
+    deprecated("set_losses()", "simulation.set_loss(…)")
+    simulation.losses.apply(simulation.sim, simulation.network.links)

@@ -32,11 +32,11 @@ class MoveNode(Command):
             allowed = "a node that stands, or another choice of nodes in the scenario's mobility"
             raise ScenarioError(f"{path}.node", self.node, allowed, "this node moves by itself")
 
-    def check_state(self, world: World, path: str) -> None:
-        world.check_room(path)
+    def check_state(self, simulation: World, path: str) -> None:
+        simulation.check_room(path)
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.moved[self.node] = (self.x, self.y)
 
-    def apply(self, world: World, index: int) -> None:
-        world.move_node(world.network.index(self.node), self.x, self.y)
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.move_node(simulation.network.index(self.node), self.x, self.y)

@@ -22,5 +22,5 @@ class Note(Command):
     do: Literal["note"]
     text: Annotated[str, Text(300, shortest=1)] = Field(description="the remark, which the event log shows")
 
-    def apply(self, world: World, index: int) -> None:
+    def apply(self, simulation: World, index: int) -> None:
         pass

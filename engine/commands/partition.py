@@ -26,10 +26,10 @@ class Partition(Command):
             if (a in inside) != (b in inside):
                 registry.cut |= {(a, b), (b, a)}
 
-    def apply(self, world: World, index: int) -> None:
-        inside = {world.network.index(node) for node in self.node_ids}
-        between = [(a, b) for a, b in world.network.links if (a in inside) != (b in inside)]
-        world.fail_links(between)
+    def apply(self, simulation: World, index: int) -> None:
+        inside = {simulation.network.index(node) for node in self.node_ids}
+        between = [(a, b) for a, b in simulation.network.links if (a in inside) != (b in inside)]
+        simulation.fail_links(between)
 
 
 class RestoreAll(Command):
@@ -44,5 +44,5 @@ class RestoreAll(Command):
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut.clear()
 
-    def apply(self, world: World, index: int) -> None:
-        world.restore_all_links()
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.restore_all_links()

@@ -49,8 +49,8 @@ class Plant(Command):
     def follow(self, registry: NodeRegistry) -> None:
         self._command().follow(registry)
 
-    def apply(self, world: World, index: int) -> None:
-        self._command(_table_layer(world.spec)).apply(world, index)
+    def apply(self, simulation: World, index: int) -> None:
+        self._command(_table_layer(simulation.spec)).apply(simulation, index)
 
     def _command(self, table_layer: str = "") -> Command:
         """The same fault, not hidden."""
@@ -78,7 +78,7 @@ class Guess(Command):
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         _check_place(self.where, registry, path)
 
-    def apply(self, world: World, index: int) -> None:
+    def apply(self, simulation: World, index: int) -> None:
         pass
 
 

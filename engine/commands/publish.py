@@ -29,8 +29,8 @@ class Publish(Request):
         description="a text that the report keeps with the publication; it changes no frame's size",
     )
 
-    def number(self, world: World) -> int:
-        return world.topics.event(self.about)
+    def number(self, simulation: World) -> int:
+        return simulation.topics.event(self.about)
 
-    def ask(self, world: World, v: int, number: int) -> None:
-        world.publish(v, number, self.data)
+    def ask(self, simulation: World, v: int, number: int) -> None:
+        simulation.publish(v, number, self.data)

@@ -34,5 +34,5 @@ class RemoveNode(Command):
         registry.removed_nodes.add(self.node)
         registry.failed.add(self.node)
 
-    def apply(self, world: World, index: int) -> None:
-        world.remove_node(world.network.index(self.node))
+    def apply(self, simulation: World, index: int) -> None:
+        simulation.remove_node(simulation.network.index(self.node))

@@ -77,26 +77,26 @@ class Request(Command):
             allowed = f"a channel with protocol {spec.name}, or another protocol"
             raise ScenarioError(f"{path}.content", self.content, allowed, f"{spec.title} knows only channels")
 
-    def check_state(self, world: World, path: str) -> None:
-        if not world.serves(world.network.index(self.node)):
-            problem = f"where a network has clients, {world.spec.title} serves only them"
+    def check_state(self, simulation: World, path: str) -> None:
+        if not simulation.serves(simulation.network.index(self.node)):
+            problem = f"where a network has clients, {simulation.spec.title} serves only them"
             raise ScenarioError(f"{path}.node", self.node, "a client", problem)
 
-    def check_live(self, world: World, path: str) -> None:
-        if not world.is_alive(world.network.index(self.node)):
+    def check_live(self, simulation: World, path: str) -> None:
+        if not simulation.is_alive(simulation.network.index(self.node)):
             allowed, problem = "a node that works; switch it on first", "this node has failed"
             raise ScenarioError(f"{path}.node", self.node, allowed, problem)
 
-    def apply(self, world: World, index: int) -> None:
-        v = world.network.index(self.node)
-        number = self.number(world)
-        if world.is_alive(v):
-            self.ask(world, v, number)
+    def apply(self, simulation: World, index: int) -> None:
+        v = simulation.network.index(self.node)
+        number = self.number(simulation)
+        if simulation.is_alive(v):
+            self.ask(simulation, v, number)
 
-    def number(self, world: World) -> int:
+    def number(self, simulation: World) -> int:
         """The number of what it is about."""
-        return world.topics.filter(self.about)
+        return simulation.topics.filter(self.about)
 
-    def ask(self, world: World, v: int, number: int) -> None:
+    def ask(self, simulation: World, v: int, number: int) -> None:
         """Node v gets the request about this number."""
         raise NotImplementedError

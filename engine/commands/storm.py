@@ -103,7 +103,7 @@ class Storm(Command):
         """The faults in order. A storm without a seed of its own draws from the scenario's, by its `index`."""
         return _Writer(self, registry, seed, index, set(taken)).write()
 
-    def apply(self, world: World, index: int) -> None:
+    def apply(self, simulation: World, index: int) -> None:
         """Nothing: its faults are commands of their own."""
 
 

@@ -28,13 +28,13 @@ class _Subscription(Request):
     def follow(self, registry: NodeRegistry) -> None:
         registry.subscribe(self.node, self.subject, self.on)
 
-    def check_state(self, world: World, path: str) -> None:
-        super().check_state(world, path)
+    def check_state(self, simulation: World, path: str) -> None:
+        super().check_state(simulation, path)
         if self.on:
-            world.check_records()
+            simulation.check_records()
 
-    def ask(self, world: World, v: int, number: int) -> None:
-        world.subscribe(v, number, self.on)
+    def ask(self, simulation: World, v: int, number: int) -> None:
+        simulation.subscribe(v, number, self.on)
 
 
 class Subscribe(_Subscription):

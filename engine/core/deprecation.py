@@ -18,9 +18,9 @@ T = TypeVar("T", bound=Callable[..., Any])
 DECLARATIONS = "engine.compat.declarations"
 
 
-def deprecated(old: str, new: str) -> None:
-    """Warn whoever called the function that calls this one."""
-    warnings.warn(f"{old} is deprecated; use {new}", DeprecationWarning, stacklevel=3)
+def deprecated(old: str, new: str, depth: int = 1) -> None:
+    """Warn whoever called the function that calls this one, or that is `depth` calls above it."""
+    warnings.warn(f"{old} is deprecated; use {new}", DeprecationWarning, stacklevel=2 + depth)
 
 
 class Moved:

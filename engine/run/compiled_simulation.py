@@ -107,9 +107,9 @@ class CompiledSimulation(Simulation):
         super().world_changed()
         self.sim.structure_valid = False
 
-    def publish(self, v: int, topic: int, data: str) -> None:
-        self.sim.add_publication(len(self.deliveries.all) + 1, v)
-        super().publish(v, topic, data)
+    def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
+        self.sim.add_publication(number, v)
+        super().expect(v, channel, data, number)
 
     def reshape(self, change: Callable[[Simulator], object]) -> None:
         self._overlays.clear()

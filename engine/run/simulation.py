@@ -16,7 +16,8 @@ from engine.core.storage import columns
 from engine.core.trace import SEND, Record
 from engine.layers.truth import structure
 from engine.run.deliveries import DeliveryLog, Publication
-from engine.run.environment import Environment, Model
+from engine.run.deprecated_simulation import DeprecatedSimulation
+from engine.run.environment import Model
 from engine.run.legitimacy import Legitimacy
 
 
@@ -28,7 +29,7 @@ class Trees(NamedTuple):
     dist: list[int]
 
 
-class Simulation(Environment):
+class Simulation(DeprecatedSimulation):
     """An environment under observation. Its two subclasses read what the engines keep in different forms."""
 
     compiled = False
@@ -156,12 +157,17 @@ class Simulation(Environment):
         return tuple(self.legitimacy.judge(sim.st, sim.peers, self._counted(), sim.alive))
 
     def publish(self, v: int, topic: int, data: str) -> None:
-        """The application of node v publishes. The log notes the subscribers, and who of them can get it now."""
-        part, alive, number = self.part(), self.sim.alive, len(self.deliveries.all) + 1
-        subscribers = self.topics.matching(topic) - {v}
-        expected = {w for w in subscribers if alive[w] and part[w] == part[v] != NONE}
-        self.deliveries.published(self.sim.now, v, topic, data, expected, subscribers - expected, number)
+        """The application of node v publishes."""
+        number = len(self.deliveries.all) + 1
+        self.expect(v, topic, data, number)
         self.sim.inject(v, self.spec.services["publish"](topic, number))
+
+    def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
+        """Node v is about to publish: the log notes the subscribers, and who of them can get it now."""
+        part, alive = self.part(), self.sim.alive
+        subscribers = self.topics.matching(channel) - {v}
+        expected = {w for w in subscribers if alive[w] and part[w] == part[v] != NONE}
+        self.deliveries.published(self.sim.now, v, channel, data, expected, subscribers - expected, number)
 
     def delivery_log(self) -> DeliveryLog:
         """What has become of every publication so far. Call `list_sends` before reading `sends`."""

@@ -5,6 +5,7 @@ from typing import Any, Literal
 import pytest
 
 from engine.commands.command import Command
+from engine.commands.losses import SetLoss, link_loss, set_losses
 from engine.core.errors import ScenarioError
 from engine.run import views
 from engine.run.report import run_report
@@ -322,3 +323,23 @@ def test_a_note_changes_nothing() -> None:
     plain, noted = (play(scenario(LINE, [subscribe("1", "a"), *more]), 20.0) for more in ([], [note]))
     assert noted.applied == [0, 1]
     assert (noted.events, noted.counts, noted.recoveries.last.t) == (plain.events, plain.counts, 0.0)
+
+
+def test_a_command_of_an_earlier_version_sets_losses_as_set_loss_does():
+    document = {
+        "version": 1,
+        "topology": {"kind": "line", "n": 4},
+        "protocol": {"name": "psvr"},
+        "duration_s": 10,
+    }
+    own, ours = Run(load_scenario(document)), Run(load_scenario(document))
+    SetLoss.at(0, loss=0.4).apply(simulation=ours.simulation, index=0)
+    with pytest.deprecated_call(match="losses.base") as warned:
+        own.simulation.base_loss = 0.4
+    assert warned[0].filename == __file__
+    with pytest.deprecated_call():
+        set_losses(own.simulation)
+    for run in (own, ours):
+        run.advance(10)
+    with pytest.deprecated_call():
+        assert (own.simulation.digest(), link_loss(own.simulation, 0, 1)) == (ours.digest, 0.4)
