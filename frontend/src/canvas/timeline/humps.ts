@@ -13,8 +13,8 @@ export interface Hump {
 /**
  * The humps of `wrong` over the ascending times `t`, between `from` and `to`.
  *
- * Of samples closer than `resolution` seconds only the largest is kept. A hump starts where the first wrong sample is
- * and ends at the first sample that is right again; between samples it is drawn straight.
+ * A hump starts at the first wrong sample and ends at the first that is right again. A value holds until the next
+ * sample, so the curve has steps. Samples closer than `resolution` seconds are one step, by way of their largest value.
  */
 export function humps(
   t: ArrayLike<number>,
@@ -33,17 +33,19 @@ export function humps(
     const value = wrong[i]!
     if (!hump && time > to) break
     if (value > 0) {
-      hump ??= { t: [time], wrong: [0], peak: 0, open: true }
+      hump ??= { t: [], wrong: [], peak: 0, open: true }
       const n: number = hump.t.length - 1
-      if (n > 1 && time - hump.t[n]! < resolution && i < last) hump.wrong[n] = Math.max(hump.wrong[n]!, value)
-      else {
-        hump.t.push(time)
-        hump.wrong.push(value)
+      if (n > 0 && time - hump.t[n]! < resolution) {
+        hump.wrong[n - 1] = Math.max(hump.wrong[n - 1]!, value)
+        hump.wrong[n] = value
+      } else {
+        hump.t.push(time, time, time)
+        hump.wrong.push(hump.wrong[n] ?? 0, value, value)
       }
       hump.peak = Math.max(hump.peak, value)
     } else if (hump) {
-      hump.t.push(time)
-      hump.wrong.push(0)
+      hump.t.push(time, time)
+      hump.wrong.push(hump.wrong.at(-1)!, 0)
       hump.open = false
       out.push(hump)
       hump = null

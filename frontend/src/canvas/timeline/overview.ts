@@ -28,13 +28,14 @@ export class Bins {
       this.first = first
     }
     // Read the last sample again, since its time may have changed.
+    const total = (i: number): number => curves.wrong.reduce((sum, layer) => sum + layer[i]!, 0)
     for (let i = Math.max(0, this.read - 1); i < curves.size; i++) {
-      let total = 0
-      for (const w of curves.wrong) total += w[i]!
-      const from = Math.floor((i ? curves.t[i - 1]! : curves.t[i]!) * scale)
+      const before = Math.max(0, i - 1)
+      const from = Math.floor(curves.t[before]! * scale)
       const to = Math.floor(curves.t[i]! * scale)
+      // A value holds until the next sample.
       for (let x = Math.max(0, Math.min(from + 1, to)); x <= to && x < this.most.length; x++)
-        this.most[x] = Math.max(this.most[x]!, total)
+        this.most[x] = Math.max(this.most[x]!, total(x < to ? before : i))
     }
     this.read = curves.size
     return this.most

@@ -151,15 +151,25 @@ describe('humps', () => {
 
   it('rise at the first wrong sample and end at the first right one', () => {
     const [first, second] = humps(t, wrong, 7, 0, 10, 0)
-    expect(first).toEqual({ t: [2, 2, 3, 4], wrong: [0, 4, 9, 0], peak: 9, open: false })
-    expect(second).toMatchObject({ t: [6, 6], peak: 3, open: true })
+    expect(first).toEqual({
+      t: [2, 2, 2, 3, 3, 3, 4, 4],
+      wrong: [0, 4, 4, 4, 9, 9, 9, 0],
+      peak: 9,
+      open: false,
+    })
+    expect(second).toMatchObject({ t: [6, 6, 6], peak: 3, open: true })
+  })
+
+  it('hold a value until the next sample, also after a peak within one pixel', () => {
+    const [hump] = humps([40, 40.01, 40.02, 44.5], [2, 30, 1, 55], 4, 0, 50, 0.1)
+    expect(hump).toMatchObject({ t: [40, 40, 40, 44.5, 44.5, 44.5], wrong: [0, 30, 1, 1, 55, 55] })
   })
 
   it('merge samples that share a pixel, keeping the peak', () => {
     const many = Array.from({ length: 1000 }, (_, i) => i / 1000)
     const value = many.map((_, i) => (i === 500 ? 70 : 1))
     const [hump] = humps(many, value, 1000, 0, 1, 0.1)
-    expect(hump!.t.length).toBeLessThan(20)
+    expect(new Set(hump!.t).size).toBeLessThan(20)
     expect(Math.max(...hump!.wrong)).toBe(70)
     expect(hump!.peak).toBe(70)
   })
@@ -217,6 +227,13 @@ describe('the overview', () => {
     bins.update(c, 10, 10)
     pushSample(c, 7, [2])
     expect([...bins.update(c, 10, 10)]).toEqual([4, 4, 4, 4, 4, 4, 4, 2, 0, 0])
+  })
+
+  it('does not rise before the sample that tells of a fault', () => {
+    const c = createCurves(['a'])
+    pushSample(c, 0, [1])
+    pushSample(c, 4, [9])
+    expect([...new Bins().update(c, 5, 5)]).toEqual([1, 1, 1, 1, 9])
   })
 
   it('starts over with another run', () => {
