@@ -24,6 +24,12 @@ describe('fitting', () => {
     expect(right - left).toBeCloseTo(740)
   })
 
+  it('keeps the box inside a pane that is smaller than its padding', () => {
+    const f = fitFrame(box, 390, 30, pad)
+    expect(f.y + box.top * f.scale * f.ay).toBeGreaterThan(0)
+    expect(f.y + box.bottom * f.scale * f.ay).toBeLessThan(30)
+  })
+
   it('stretches the looser side, but not beyond the limit', () => {
     const f = fitFrame({ left: 0, top: 0, right: 100, bottom: 10 }, 200, 200, {
       top: 0,

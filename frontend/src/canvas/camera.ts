@@ -21,8 +21,16 @@ export interface Frame {
 
 /** Largest stretch to fill the pane. */
 export const STRETCH = 1.5
+/** The largest share of a pane's width or height that padding takes. */
+const MOST_PADDING = 0.4
 const CLOSER = 24
 const FARTHER = 0.6
+
+/** The start and the length of what padding leaves of `size`. In a small pane the padding shrinks. */
+function inner(size: number, before: number, after: number): [number, number] {
+  const share = Math.min(1, (MOST_PADDING * size) / Math.max(1, before + after))
+  return [before * share, Math.max(1, size - (before + after) * share)]
+}
 
 /** The frame that shows `box` inside `width` × `height` less `pad`, and the stretch that fills it. */
 export function fitFrame(
@@ -32,8 +40,8 @@ export function fitFrame(
   pad: Padding,
   stretch = STRETCH,
 ): Frame & { ax: number; ay: number } {
-  const w = Math.max(40, width - pad.left - pad.right)
-  const h = Math.max(40, height - pad.top - pad.bottom)
+  const [left, w] = inner(width, pad.left, pad.right)
+  const [top, h] = inner(height, pad.top, pad.bottom)
   const bw = Math.max(1e-6, box.right - box.left)
   const bh = Math.max(1e-6, box.bottom - box.top)
   const sx = w / bw
@@ -45,8 +53,8 @@ export function fitFrame(
     scale,
     ax,
     ay,
-    x: pad.left + w / 2 - ((box.left + box.right) / 2) * scale * ax,
-    y: pad.top + h / 2 - ((box.top + box.bottom) / 2) * scale * ay,
+    x: left + w / 2 - ((box.left + box.right) / 2) * scale * ax,
+    y: top + h / 2 - ((box.top + box.bottom) / 2) * scale * ay,
   }
 }
 

@@ -24,7 +24,10 @@
   }
 </script>
 
-<div class={['maps', runs.length === 2 && 'two']} data-testid={compares ? 'comparison' : null}>
+<div
+  class={['maps', runs.length === 2 && 'two', runs.length > 2 && 'many']}
+  data-testid={compares ? 'comparison' : null}
+>
   {#each runs as shown, k (shown)}
     {const overlay = $derived(overlays ? overlayOf(shown) : undefined)}
     <section aria-label={compares ? comparison.titleOf(shown) : null}>
@@ -110,6 +113,29 @@
     section + section {
       border-left: 0;
       border-top: 1px solid var(--line);
+    }
+  }
+  /* Three or four rows would leave a phone no room for the maps. */
+  @media (max-width: 640px) and (orientation: portrait) {
+    .many {
+      --t3: var(--t1);
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+    .many section:nth-child(even) {
+      border-left: 1px solid var(--line);
+    }
+    .many section:nth-child(2) {
+      border-top: 0;
+    }
+    .many :global(header) {
+      display: block;
+      padding-inline: 10px;
+    }
+    .many :global(.title) {
+      min-height: 24px;
+    }
+    .maps.many :global(.figure b) {
+      font-size: 22px;
     }
   }
 </style>

@@ -186,7 +186,7 @@
     display: none;
   }
   .compares {
-    grid-template-rows: 52px minmax(0, 1fr) 48px;
+    grid-template-rows: minmax(52px, auto) minmax(0, 1fr) 48px;
   }
   .below > :global(nav) {
     margin-left: auto;
