@@ -1,6 +1,8 @@
-<!-- The layers of the last minute as thin lines, for a projector. -->
+<!-- The last minute as thin lines, for a projector: one for each layer, or for each compared run. -->
 <script lang="ts">
-  import { run } from '../run/run.svelte'
+  import { humps } from '../canvas/timeline/humps'
+  import { comparison } from '../compare/comparison.svelte'
+  import { run, type Run } from '../run/run.svelte'
 
   const WINDOW_S = 60
 
@@ -10,50 +12,63 @@
   const at = (t: number): number => (100 * Math.max(0, t - from)) / Math.max(1, now - from)
 
   /** By layer: the times during which something was wrong, as left and right ends in %. */
-  const layers = $derived(
-    run.model.curves.wrong.map((wrong) => {
-      const { t, size } = run.model.curves
-      const spans: [number, number][] = []
-      let start = -1
-      for (let k = 0; k < size; k++) {
-        if (t[k]! < from) continue
-        if (wrong[k]! > 0 && start < 0) start = t[k]!
-        if ((wrong[k] === 0 || k === size - 1) && start >= 0) {
-          spans.push([at(start), at(k === size - 1 && wrong[k]! > 0 ? now : t[k]!)])
-          start = -1
-        }
-      }
-      return spans
-    }),
-  )
+  function spansOf({ model, summary }: Run): [number, number][][] {
+    void summary // curves are not reactive
+    const { t, wrong, size } = model.curves
+    return wrong.map((layer) =>
+      humps(t, layer, size, from, now, Infinity).map((hump) => [
+        at(hump.t[0]!),
+        at(hump.open ? now : Math.min(now, hump.t.at(-1)!)),
+      ]),
+    )
+  }
+  const { compares, runs, titles } = $derived(comparison)
+  const lanes = $derived(compares ? runs.map((one) => spansOf(one).flat()) : spansOf(run))
   const fault = $derived(
     now > 0 ? run.measures.marks.findLast(({ effect, t }) => effect === 'fault' && t >= from) : null,
   )
 </script>
 
-<div class="strip" aria-hidden="true">
-  {#each layers as spans, layer (layer)}
+<div class="strip" aria-hidden="true" data-testid="present-strip">
+  {#each lanes as spans, k (k)}
+    {#if compares}<span>{titles[k]}</span>{/if}
     <div class="lane">
-      {#each spans as [left, right] (left)}<i style:left="{left}%" style:width="{right - left}%"></i>{/each}
+      {#each spans as [left, right], i (i)}<i style:left="{left}%" style:width="{right - left}%"></i>{/each}
     </div>
   {/each}
-  {#if fault}<b
-      style:left={at(fault.t) < 60 ? `${at(fault.t)}%` : null}
-      style:right={at(fault.t) < 60 ? null : `${100 - at(fault.t)}%`}
-    >
-      {fault.label}
-    </b>{/if}
+  <p>
+    {#if fault}<b
+        style:left={at(fault.t) < 60 ? `${at(fault.t)}%` : null}
+        style:right={at(fault.t) < 60 ? null : `${100 - at(fault.t)}%`}
+      >
+        {fault.label}
+      </b>{/if}
+  </p>
 </div>
 
 <style>
   .strip {
     flex: 1;
     display: grid;
-    gap: 3px;
+    grid-template-columns: fit-content(30%) minmax(0, 1fr);
+    align-items: center;
+    row-gap: 3px;
+  }
+  span {
+    padding-right: 12px;
+    font-size: var(--t0);
+    line-height: 1.15;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  p {
+    grid-column: 2;
     position: relative;
-    padding-bottom: 26px;
+    height: 23px;
   }
   .lane {
+    grid-column: 2;
     position: relative;
     height: 6px;
     background: color-mix(in srgb, var(--legit) 34%, var(--paper));
