@@ -220,3 +220,33 @@ test('the second run has its own ring, events, messages and inspector', async ({
   await page.keyboard.press('Shift+Home')
   await expect(log).not.toContainText('p1')
 })
+
+const FOUR_TRACKS = {
+  ...TWO_TRACKS,
+  topology: { kind: 'grid', rows: 3, cols: 3 },
+  compare: [
+    { protocol: { name: 'psvr' } },
+    { protocol: { name: 'shen' } },
+    { radio: { kind: 'ideal', loss: 0.1 } },
+  ],
+  events: [],
+}
+
+test('four runs fit the table, the projector and a phone', async ({ page }) => {
+  await openSession(page, FOUR_TRACKS)
+  const columns = page.getByTestId('figures').getByRole('columnheader')
+  await expect(columns.nth(3)).toBeInViewport({ ratio: 1 })
+  await page.keyboard.press('t')
+  await expect(page.getByTestId('present-strip').locator('span')).toHaveText([
+    /^Flooding/,
+    /^PSVR/,
+    /^Shen/,
+    /^Flooding/,
+  ])
+
+  const watcher = await watcherOf(page)
+  await watcher.setViewportSize({ width: 390, height: 844 })
+  const map = watcher.getByRole('application', { name: 'Network with Shen' })
+  await expect.poll(async () => (await map.boundingBox())?.width).toBeLessThan(200)
+  expect((await map.boundingBox())?.height).toBeGreaterThan(120)
+})

@@ -29,7 +29,7 @@
 <section class="figures" data-testid="figures" aria-label="Figures">
   {#if finding}<h2>{withoutBreaks(finding)}</h2>{/if}
   <div class="scroll">
-    <table>
+    <table class={[runs.length > 2 && 'many']} style:--runs={runs.length}>
       <thead>
         <tr>
           <td></td>
@@ -105,6 +105,26 @@
   th[scope='col'] {
     font-weight: 600;
     color: var(--ink);
+  }
+  /* The name of a row stands above its values, which share the whole width. */
+  .many tr {
+    display: grid;
+    grid-template-columns: repeat(var(--runs), minmax(0, 1fr));
+    column-gap: 8px;
+    padding: 6px 0;
+    border-bottom: 1px solid var(--line);
+  }
+  .many :is(th, td) {
+    padding: 0;
+    border: 0;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  .many th[scope='row'] {
+    grid-column: 1 / -1;
+  }
+  .many thead td {
+    display: none;
   }
   th.run1 {
     color: var(--run-b);

@@ -4,6 +4,7 @@
   import { SPEEDS, redo, undo, undoes, untilText } from './timeActions'
   import { TimelineView } from '../canvas/timeline'
   import type { TimelineGeometry } from '../canvas/types'
+  import { comparison } from '../compare/comparison.svelte'
   import { durationText, clock, count, plural, percentOf, times } from '../format'
   import { onTick } from '../animationLoop'
   import { exposeTimes } from '../hook'
@@ -209,8 +210,12 @@
         <button class="ghost" onclick={() => view?.follow()}>Follow the run</button>
       {/if}
       {#if run.state}
-        <span class="mute facts desk">
-          {plural(run.state.events, 'event')}{#if run.state.viewers > 1}, {plural(
+        {const { events, digest } = $derived(comparison.inspected.state ?? { events: 0, digest: '' })}
+        <span class="mute facts desk" data-testid="events">
+          {comparison.compares ? `${comparison.titleOf(comparison.inspected)}: ` : ''}{plural(
+            events,
+            'event',
+          )}{#if run.state.viewers > 1}, {plural(
               run.state.viewers,
               'viewer',
             )}{/if}{#if session.owner && run.state.followers}, {run.state.followers} follow your map{/if}
@@ -219,7 +224,7 @@
           class="mono mute facts wide"
           title="Digest of all messages so far: the same digest means the same run"
         >
-          {run.state.digest}
+          {digest}
         </span>
       {/if}
     </div>
@@ -333,6 +338,10 @@
   }
   .speed:hover {
     background: var(--sunk);
+  }
+  .facts:not(.mono) {
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .facts {
     white-space: nowrap;
