@@ -229,13 +229,14 @@ const FOUR_TRACKS = {
     { protocol: { name: 'shen' } },
     { radio: { kind: 'ideal', loss: 0.1 } },
   ],
-  events: [],
+  events: [{ t: 0, do: 'subscribe', node: '2', channel: 'news' }],
 }
 
 test('four runs fit the table, the projector and a phone', async ({ page }) => {
   await openSession(page, FOUR_TRACKS)
   const columns = page.getByTestId('figures').getByRole('columnheader')
   await expect(columns.nth(3)).toBeInViewport({ ratio: 1 })
+  await page.getByRole('button', { name: 'Play' }).click()
   await page.keyboard.press('t')
   await expect(page.getByTestId('present-strip').locator('span')).toHaveText([
     /^Flooding/,
@@ -249,4 +250,21 @@ test('four runs fit the table, the projector and a phone', async ({ page }) => {
   const map = watcher.getByRole('application', { name: 'Network with Shen' })
   await expect.poll(async () => (await map.boundingBox())?.width).toBeLessThan(200)
   expect((await map.boundingBox())?.height).toBeGreaterThan(120)
+})
+
+test.describe(() => {
+  test.use({ expectedErrors: [/WebSocket|ERR_CONNECTION|Failed to load resource/] })
+
+  test('the inspector stays on its run when the server restarts', async ({ page, ownServer }) => {
+    await ownServer.up()
+    await openSession(page, FOUR_TRACKS, ownServer.url)
+    await page.getByRole('button', { name: 'Compare no longer with PSVR' }).click()
+    await expect(page.getByTestId('compared')).toHaveCount(3)
+    await page.getByRole('button', { name: 'Shen', exact: true }).click()
+    await ownServer.restart()
+    await live(page)
+    await page.getByRole('button', { name: 'Play' }).click()
+    await expect(page.getByTestId('events')).toHaveText(/Shen: [1-9][\d,]{2,} events/)
+    await expect(page.getByRole('button', { name: 'Shen', exact: true, pressed: true })).toBeVisible()
+  })
 })
