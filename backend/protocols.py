@@ -79,6 +79,13 @@ class Protocol(Declared):
     title: str
     summary: str
     source: str
+    full_name: str
+    family: str = Field(description="the title of a group of protocols for the same kind of network")
+    how: str = Field(description="how it works, in a few sentences")
+    assumes: list[str] = Field(description="what it is given for free, a sentence each")
+    weaknesses: dict[str, str] = Field(
+        description="the promises that it does not make, such as link-fails, with the reason; it makes all others"
+    )
     stabilises: bool
     compiled: bool = Field(description="whether the compiled engine can run it")
     services: list[Literal["subscribe", "unsubscribe", "publish"]] = Field(

@@ -3,6 +3,7 @@
 import re
 from collections import namedtuple
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from functools import cache
 from os import PathLike
 from pathlib import Path
@@ -10,6 +11,8 @@ from typing import Any
 
 from engine.core.declare import Param, ProtocolSpec, Role, fields
 from engine.core.errors import PluginError, ScenarioError
+from engine.core.profile import Family, Profile
+from engine.core.underlay import ASSUMES_ROUTES
 from engine.documents.field_types import as_id
 from engine.documents.validation import load_part
 from engine.documents.wording import did_you_mean
@@ -232,13 +235,33 @@ def as_tuple(spec: ProtocolSpec, values: Mapping[str, Any]) -> Any:
     return namedtuple("Par", numbers.keys())(**numbers)  # fields are known only here
 
 
+def profile_of(spec: ProtocolSpec) -> Profile:
+    """Its profile, with the defaults filled in. A changed copy of a built-in protocol does not inherit the profile."""
+    inherited = any(spec.profile is other.profile and spec.name != name for name, other in BUILT_IN.items())
+    own = Profile() if inherited or spec.profile is None else spec.profile
+    assumes = own.assumes or (ASSUMES_ROUTES,) * spec.has_far_messages
+    return replace(own, full_name=own.full_name or spec.title, how=own.how or spec.summary, assumes=assumes)
+
+
+def families() -> dict[Family, list[ProtocolSpec]]:
+    """All protocols by family."""
+    specs = protocols().values()
+    return {family: [spec for spec in specs if profile_of(spec).family == family] for family in Family}
+
+
 def describe(spec: ProtocolSpec) -> dict[str, Any]:
     """The protocol's declaration as a document: parameters, layers with their state, messages, overlays."""
+    profile = profile_of(spec)
     return {
         "name": spec.name,
         "title": spec.title,
         "summary": spec.summary,
         "source": spec.source,
+        "full_name": profile.full_name,
+        "family": str(profile.family),
+        "how": profile.how,
+        "assumes": list(profile.assumes),
+        "weaknesses": {str(promise): reason for promise, reason in spec.promised.weaknesses.items()},
         "stabilises": spec.stabilises,
         "compiled": spec.compiled,
         "services": list(spec.services),

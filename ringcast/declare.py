@@ -27,6 +27,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD
@@ -35,8 +36,8 @@ from engine.layers.subscriptions import SUBSCRIPTIONS, is_subscribed
 
 __all__ = [
     "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "SUBSCRIPTIONS",
-    "Annotated", "Column", "Cube", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message", "NamedTuple", "Net",
-    "NodeId", "Param", "Period", "Position", "Promise", "Promises", "ProtocolSpec", "Publish", "Role", "RoutedNet",
-    "Seconds", "Slot", "Subscribe", "Table", "TooSmall", "Unsubscribe",
+    "Annotated", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message",
+    "NamedTuple", "Net", "NodeId", "Param", "Period", "Position", "Profile", "Promise", "Promises", "ProtocolSpec",
+    "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Subscribe", "Table", "TooSmall", "Unsubscribe",
     "is_subscribed", "on_the_ring",
 ]  # fmt: skip

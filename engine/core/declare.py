@@ -34,6 +34,7 @@ from engine.core.demand import Size
 from engine.core.deprecation import takes_old_arguments
 from engine.core.errors import ProtocolBug
 from engine.core.origin import Origin
+from engine.core.profile import Profile
 from engine.core.promises import Promises, undeclared
 from engine.core.rng import Stream
 
@@ -414,12 +415,15 @@ class ProtocolSpec:
     check: Check | None = None
     promises: Promises | None = None
     origin: Origin | None = None
+    profile: Profile | None = None
 
     def __post_init__(self) -> None:
         layers: Any = self.layers
         if not (isinstance(layers, tuple | list) and all(isinstance(layer, Layer) for layer in layers)):
             remedy = "Write layers=(LOWER, UPPER), with a comma even after a single one"
             raise ProtocolBug("`layers` is not a tuple of Layer", remedy=remedy)
+        if not isinstance(self.profile, Profile | None):
+            raise ProtocolBug("`profile` is not a Profile", remedy='Write profile=Profile(full_name="…")')
         summary = layers[-1].summary if layers else ""
         _fill(self, title=self.name, summary=summary, requests=tuple(m for x in layers for m in x.requests))
 

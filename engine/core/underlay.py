@@ -16,6 +16,9 @@ from engine.core.declare import NONE
 
 # Of `travel`: messages sent by `net.send`, their hops between routers, and to or from clients.
 ROUTED, HOPS, ACCESS = range(3)
+ASSUMES_ROUTES = (
+    "Routing is given for free: a message to any node takes a shortest path, also right after a fault."
+)
 
 
 def access_slot(w: int) -> int:

@@ -36,6 +36,7 @@ from engine.layers.stack_state import StackState
 
 ROUNDS = 1 << 28
 NEVER = -1000.0
+ASSUMES_BROKERS = "Each node is told whether it is a broker or a client. By default all routers are brokers."
 
 
 class Overlay(NamedTuple):

@@ -2,6 +2,7 @@
 
 from engine.core.declare import NONE, Layer, Param, ProtocolSpec, Role
 from engine.core.deprecation import keep_old_constants, takes_old_arguments
+from engine.core.profile import Profile
 from engine.layers import on_tree
 from engine.layers.neighbourhood import slots, up
 from engine.layers.spanning_tree import is_tree
@@ -23,9 +24,10 @@ SHORTCUTS = Param(
 
 
 @takes_old_arguments
-def on_the_ring(name: str, layer: Layer, source: str) -> ProtocolSpec:
+def on_the_ring(name: str, layer: Layer, source: str, profile: Profile | None = None) -> ProtocolSpec:
     """A protocol of one self-stabilising layer on the virtual ring, with the layer's title and summary."""
-    return ProtocolSpec(name, layer.title, layer.summary, source, (*LAYERS, layer), True, (on_tree.ROOT,))
+    layers, params = (*LAYERS, layer), (on_tree.ROOT,)
+    return ProtocolSpec(name, layer.title, layer.summary, source, layers, True, params, profile=profile)
 
 
 def towards(st: RingState, v: int, goal: int) -> int:

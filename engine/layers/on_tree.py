@@ -16,6 +16,9 @@ ROOT = Param(
     "The dedicated root of the tree. Empty: a node at the centre of the network.",
     role=Role.ROOT,
 )
+ASSUMES_ROOT = (
+    "One node is told that it is the root. Where it cannot be reached, the smallest node takes over."
+)
 
 
 def has_child(st: TreeState, v: int) -> bool:

@@ -33,6 +33,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Table,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application
 from engine.layers.aodv import AODV_LAYER, AodvState, Arrived, Send
@@ -116,4 +117,15 @@ AODV = ProtocolSpec(
     requests=application.REQUESTS,
     stabilises=False,
     promises=Promises(settle_s=40.0, deliver_s=25.0),
+    profile=Profile(
+        full_name="Ad hoc On-Demand Distance Vector (AODV)",
+        family=Family.MOVING,
+        how="The publisher sends a copy of its own to each subscriber. If it has no route, it floods a request, "
+        "and the reply leaves a route on its way back. A broken route is reported, and looked for again "
+        "when it is needed.",
+        assumes=(
+            "Publishers know all subscribers at once, and this costs no message.",
+            "For quick repair, the radio tells a sender that a message was not acknowledged.",
+        ),
+    ),
 )

@@ -40,6 +40,7 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application, by_content, filters, on_tree
 from engine.layers.advertisements import (
@@ -260,4 +261,15 @@ BROKERS = ProtocolSpec(
     requests=by_content.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=70.0),
+    profile=Profile(
+        full_name="Brokers with leases",
+        family=Family.MESH,
+        how="Every node is a broker on a spanning tree, and keeps each subscription for a limited time: its "
+        "lease. Subscribers send their subscriptions over the whole tree again and again, and publications "
+        "follow them back. So missing entries return, and wrong ones expire.",
+        assumes=(
+            on_tree.ASSUMES_ROOT,
+            "Every node has room for all subscriptions of the network.",
+        ),
+    ),
 )

@@ -15,6 +15,7 @@ from typing import Annotated, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Column, Input, Int, Layer, Message, Net, Param, ProtocolSpec, Table
 from engine.core.demand import Size
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application
 from engine.layers.application import Publish, Subscribe, Unsubscribe
@@ -131,4 +132,14 @@ FLOODING = ProtocolSpec(
     requests=application.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=8.0, deliver_s=1.0),
+    profile=Profile(
+        full_name="Flooding",
+        family=Family.TREES,
+        how="The publisher broadcasts to its neighbours. Every node that hears a publication for the first time "
+        "broadcasts it once more, and delivers it if it subscribes. There are no routes that could be "
+        "wrong, but each publication costs one message for every node.",
+        assumes=(
+            "Each publication has a number of its own, and nodes remember all that are still under way.",
+        ),
+    ),
 )

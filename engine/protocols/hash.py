@@ -44,7 +44,9 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
+from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content, receipts
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, key_of, matches
 from engine.layers.lattice import SIDES, beside, broker_of, candidate, next_slot
@@ -475,4 +477,15 @@ HASH = ProtocolSpec(
     requests=by_content.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=35.0),
+    profile=Profile(
+        full_name="Hash: one broker for each topic",
+        family=Family.MESH,
+        how="The hash of a topic says which router is its broker. Subscriptions and publications both travel to "
+        "that router, which sends each publication on to the subscribers that match. Its neighbours keep "
+        "copies of the subscriptions, and one of them takes over when it fails.",
+        assumes=(
+            ASSUMES_ROUTES,
+            "Every router knows how the area is divided into zones, and which router has each zone.",
+        ),
+    ),
 )

@@ -51,6 +51,7 @@ from engine.core.declare import (
     Table,
 )
 from engine.core.demand import Size
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.layers import by_content, undelivered
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO, set_filter
@@ -73,6 +74,7 @@ from engine.layers.broker_routes import (
     tell_brokers,
 )
 from engine.layers.broker_tree import (
+    ASSUMES_BROKERS,
     BROKER_TREE,
     NEVER,
     NewParent,
@@ -620,5 +622,17 @@ MFT = ProtocolSpec(
             Promise.CORRUPTION: "A broker with too high a sequence number refuses the subscriber's news (MFT §5).",
         },
         settle_s=25.0,
+    ),
+    profile=Profile(
+        full_name="MFT-PubSub: brokers move too",
+        family=Family.MOVING,
+        how="Brokers elect a leader and keep rebuilding a tree under it while they move. A subscriber or a "
+        "broker with a new place in the tree reports it, and sequence numbers tell which route is the newer "
+        "one. A broker that cannot reach a subscriber keeps the publication, and sends it when there is a "
+        "route again.",
+        assumes=(
+            ASSUMES_BROKERS,
+            "Links work both ways, and a subscriber keeps its sequence number when it restarts.",
+        ),
     ),
 )

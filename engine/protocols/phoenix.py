@@ -20,6 +20,7 @@ from collections import Counter
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Column, Int, Layer, Message, Net, NodeId, ProtocolSpec, Table
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import by_content, static_brokers, undelivered
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO
@@ -39,7 +40,7 @@ from engine.layers.broker_routes import (
     facts,
     subscriber_table,
 )
-from engine.layers.broker_tree import BROKER_TREE, NewParent, in_tree, is_broker
+from engine.layers.broker_tree import ASSUMES_BROKERS, BROKER_TREE, NewParent, in_tree, is_broker
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
 from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED
 from engine.layers.records import RECORDS
@@ -171,4 +172,15 @@ PHOENIX = ProtocolSpec(
     requests=by_content.REQUESTS,
     stabilises=False,
     promises=Promises(static_brokers.WEAKNESSES, settle_s=10.0),
+    profile=Profile(
+        full_name="Phoenix: clients move",
+        family=Family.MOVING,
+        how="Subscriptions flood a tree of brokers once, and publications follow them back. When a subscriber "
+        "has walked away, its broker keeps the publications for it. The new broker reports it to the old "
+        "one, which turns the routes between them and brings what was kept.",
+        assumes=(
+            ASSUMES_BROKERS,
+            "Brokers stand, and their tree does not change.",
+        ),
+    ),
 )

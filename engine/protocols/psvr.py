@@ -40,6 +40,7 @@ from engine.core.declare import (
     Seconds,
     Table,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application, next_subscribers, on_ring, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe, renewed
@@ -295,4 +296,13 @@ PSVR = ProtocolSpec(
     requests=application.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=120.0),
+    profile=Profile(
+        full_name="PSVR: publish/subscribe on a virtual ring",
+        family=Family.RINGS,
+        how="A walk around a spanning tree gives each node one or more positions on a ring. Subscribers send a "
+        "SUB over the tree again and again, so each node knows the next subscriber after each of its "
+        "positions. A PUB follows the ring, splits where a node has several positions, and takes shortcuts "
+        "that skip no subscriber.",
+        assumes=(on_tree.ASSUMES_ROOT,),
+    ),
 )

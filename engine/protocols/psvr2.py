@@ -48,6 +48,7 @@ from engine.core.declare import (
     Table,
     with_defaults,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application, fallback_flood, next_subscribers, on_ring, on_tree, quiet_ring
 from engine.layers.application import Publish, Subscribe, Unsubscribe
@@ -340,4 +341,15 @@ PSVR2 = ProtocolSpec(
     requests=application.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=90.0),
+    profile=Profile(
+        full_name="PSVR 2: PSVR with quick repair",
+        family=Family.RINGS,
+        how="The ring and the way of a publication are those of PSVR. Nothing has to expire: neighbours in "
+        "the tree tell each other how many steps away the next subscriber is, whenever that changes. A "
+        "node floods a publication if it finds no way on, or if its links keep changing.",
+        assumes=(
+            on_tree.ASSUMES_ROOT,
+            "For quick repair, the radio tells a sender that a message was not acknowledged.",
+        ),
+    ),
 )

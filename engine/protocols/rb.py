@@ -36,7 +36,9 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
+from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, key_of, matches
 from engine.layers.chord import CHORD, LONGEST, ChordState, are_connected, is_other, next_peer, works
@@ -364,4 +366,15 @@ RB = ProtocolSpec(
     requests=by_content.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=80.0),
+    profile=Profile(
+        full_name="Rendezvous on a Chord ring (RB)",
+        family=Family.MESH,
+        how="All nodes form a Chord ring, ordered by the hashes of their numbers. Subscriptions and "
+        "publications travel along it to the node that the hash of an attribute leads to: the rendezvous. "
+        "That node notifies the subscribers, however far from them it stands in the network.",
+        assumes=(
+            ASSUMES_ROUTES,
+            "Every node can ask some other node to let it join the ring.",
+        ),
+    ),
 )

@@ -31,6 +31,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Seconds,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.layers import application, next_subscribers, on_ring, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe, renewed
@@ -231,5 +232,13 @@ RINGPS = ProtocolSpec(
             Promise.CHURN: "An entry that expires has no candidate, so the next SUB can skip a subscriber (PSVR §4.3)."
         },
         settle_s=120.0,
+    ),
+    profile=Profile(
+        full_name="RingPS: one walk around the ring",
+        family=Family.RINGS,
+        how="A walk around a spanning tree gives each node one or more positions on a ring. Each subscriber's "
+        "SUB goes around the ring again and again, so every position knows the next subscriber. A "
+        "publication makes one round without splitting, and takes shortcuts that skip no subscriber.",
+        assumes=(on_tree.ASSUMES_ROOT,),
     ),
 )

@@ -37,6 +37,7 @@ from engine.core.declare import (
     TooSmall,
 )
 from engine.core.demand import Size
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application, by_content, filters
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
@@ -307,4 +308,12 @@ SB = ProtocolSpec(
     requests=by_content.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=35.0, deliver_s=1.0),
+    profile=Profile(
+        full_name="Flooded subscriptions (SB)",
+        family=Family.MESH,
+        how="Each subscription floods the network, and every node notes the neighbour from which it first heard "
+        "it. So a publisher finds the matching subscribers in its own table. The publication follows the "
+        "noted neighbours back, and uses a shared link only once.",
+        assumes=("Every node has room for all subscriptions of the network.",),
+    ),
 )

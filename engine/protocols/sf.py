@@ -18,6 +18,7 @@ stay wrong. `brokers` mends that with leases.
 from typing import Any
 
 from engine.core.declare import NONE, Judge, Layer, Net, Param, ProtocolSpec
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.layers import by_content, filters, on_tree
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe, covers
@@ -202,5 +203,16 @@ SF = ProtocolSpec(
         },
         settle_s=25.0,
         deliver_s=1.0,
+    ),
+    profile=Profile(
+        full_name="Subscription forwarding (SF)",
+        family=Family.MESH,
+        how="A subscription is sent once over every link of a spanning tree. Each node notes the link that it "
+        "came from, and passes publications over the links where a filter matches. Nothing is ever sent "
+        "again, so there is no upkeep of subscriptions and no repair.",
+        assumes=(
+            on_tree.ASSUMES_ROOT,
+            "Nodes are told when the tree first stands. After that it does not change, and no SUB gets lost.",
+        ),
     ),
 )

@@ -34,6 +34,7 @@ from engine.core.declare import (
     ProtocolSpec,
     Table,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.layers import application, branches, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe
@@ -250,5 +251,13 @@ SHEN = ProtocolSpec(
             Promise.CORRUPTION: "Subscriptions are not renewed, so entries lost at the same time stay lost (PSVR §2)."
         },
         settle_s=90.0,
+    ),
+    profile=Profile(
+        full_name="Shen's routing tables on a tree",
+        family=Family.TREES,
+        how="A subscription floods the spanning tree once, and each node notes the branch that it came from. "
+        "Publications go only into the branches that are noted. Neighbours exchange their tables regularly, "
+        "which mends what one of them has lost, but not what both have lost.",
+        assumes=(on_tree.ASSUMES_ROOT,),
     ),
 )

@@ -15,6 +15,7 @@ walked to another one, and events for it are lost. `phoenix` mends that for clie
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Column, Layer, Net, ProtocolSpec, Table
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
 from engine.layers import by_content, static_brokers
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO
@@ -36,7 +37,7 @@ from engine.layers.broker_routes import (
     receive,
     subscriber_table,
 )
-from engine.layers.broker_tree import BROKER_TREE, NewParent
+from engine.layers.broker_tree import ASSUMES_BROKERS, BROKER_TREE, NewParent
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
 from engine.layers.records import RECORDS
 from engine.layers.static_brokers import REPORTED, SHARED, SINCE, SUB, Sub
@@ -114,5 +115,16 @@ SIMPLE_ROUTING = ProtocolSpec(
             Promise.CLIENT_MOVES: "A client is bound to one broker for good (MFT §3.1).",
         },
         settle_s=10.0,
+    ),
+    profile=Profile(
+        full_name="Simple Routing: nobody moves",
+        family=Family.MOVING,
+        how="Brokers form a tree, and each client attaches to a broker that it hears. A subscription floods the "
+        "tree once, so every broker knows the next hop to every subscriber. Publications follow these "
+        "routes, which stay as they are when somebody moves.",
+        assumes=(
+            ASSUMES_BROKERS,
+            "Brokers stand, their tree does not change, and clients stay with their first broker.",
+        ),
     ),
 )

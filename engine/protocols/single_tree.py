@@ -14,6 +14,7 @@ from collections.abc import Callable
 from typing import Annotated, Any, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Column, Input, Int, Layer, Message, Net, Period, ProtocolSpec, Table
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application, branches, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe
@@ -164,4 +165,12 @@ SINGLE_TREE = ProtocolSpec(
     requests=application.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=70.0),
+    profile=Profile(
+        full_name="One spanning tree for all (T_S)",
+        family=Family.TREES,
+        how="All nodes share one spanning tree. Each keeps telling its neighbours in the tree which channels "
+        "are wanted on its side. A publication goes only into branches with subscribers, and never uses a "
+        "link outside the tree.",
+        assumes=(on_tree.ASSUMES_ROOT,),
+    ),
 )

@@ -35,6 +35,7 @@ from engine.core.declare import (
     Slot,
     Table,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application
 from engine.layers.application import Publish, Subscribe, Unsubscribe
@@ -339,4 +340,12 @@ SOURCE_TREES = ProtocolSpec(
     requests=application.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=50.0),
+    profile=Profile(
+        full_name="A tree for each publisher (T_D)",
+        family=Family.TREES,
+        how="Each node keeps telling its neighbours its distance to every other node, which gives each "
+        "publisher a tree of shortest paths. Children tell their parents which channels are wanted below "
+        "them. A publication goes down its publisher's tree, only into branches with subscribers.",
+        assumes=("Nodes know how many nodes there are, and a message has room for two numbers about each.",),
+    ),
 )

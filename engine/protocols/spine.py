@@ -37,7 +37,9 @@ from engine.core.declare import (
     Table,
     TooSmall,
 )
+from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
+from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
 from engine.layers.records import (
@@ -471,4 +473,15 @@ SPINE = ProtocolSpec(
     requests=by_content.REQUESTS,
     stabilises=True,
     promises=Promises(settle_s=80.0),
+    profile=Profile(
+        full_name="SPINE: rows meet columns",
+        family=Family.MESH,
+        how="The nodes divide the area into rectangular zones, by where they stand. A subscription runs along "
+        "its row of zones and a publication along its column, so the two always cross. From the crossing "
+        "the publication follows the subscription's way back.",
+        assumes=(
+            ASSUMES_ROUTES,
+            "Every node knows where its router stands, and can ask some other node to let it join.",
+        ),
+    ),
 )

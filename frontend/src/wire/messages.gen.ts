@@ -785,6 +785,15 @@ export interface Protocol {
   title: string;
   summary: string;
   source: string;
+  full_name: string;
+  /** the title of a group of protocols for the same kind of network */
+  family: string;
+  /** how it works, in a few sentences */
+  how: string;
+  /** what it is given for free, a sentence each */
+  assumes: string[];
+  /** the promises that it does not make, such as link-fails, with the reason; it makes all others */
+  weaknesses: Record<string, string>;
   stabilises: boolean;
   /** whether the compiled engine can run it */
   compiled: boolean;

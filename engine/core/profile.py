@@ -1,0 +1,51 @@
+"""How a protocol introduces itself, in the page and in the documentation. Nothing here changes a run."""
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+from engine.core.errors import ProtocolBug
+
+
+class Family(StrEnum):
+    """Protocols for the same kind of network, in the order in which they are listed."""
+
+    RINGS = "Virtual rings"
+    TREES = "Trees and flooding"
+    MESH = "Mesh networks"
+    MOVING = "Moving nodes"
+    OTHERS = "Others"
+
+
+SUMMARIES = {
+    Family.RINGS: "A walk around a spanning tree numbers the nodes. Publications follow the numbers, and take shortcuts.",
+    Family.TREES: "What the rings are compared with: simpler ways to reach the same subscribers.",
+    Family.MESH: "Routers stand, and subscriptions are filters on content.",
+    Family.MOVING: "Nodes move, and publications have to follow them.",
+    Family.OTHERS: "What fits no other family, and plug-ins that name none.",
+}
+
+
+@dataclass(frozen=True)
+class Profile:
+    """A protocol for somebody who meets it for the first time.
+
+    full_name: without abbreviations that it does not explain. By default the title.
+    how: how it works, in three sentences. By default the summary.
+    assumes: what it is given for free, a sentence each.
+    """
+
+    full_name: str = ""
+    family: Family = Family.OTHERS
+    how: str = ""
+    assumes: tuple[str, ...] = ()
+
+    def __post_init__(self) -> None:
+        if self.family not in list(Family):
+            raise ProtocolBug(
+                f"there is no family {self.family!r}", remedy=f"Use one of: {', '.join(Family)}"
+            )
+        assumes: object = self.assumes
+        if not isinstance(assumes, tuple | list):
+            raise ProtocolBug("`assumes` is not a tuple", remedy="Write a comma even after a single sentence")
+        if not all(isinstance(text, str) for text in (self.full_name, self.how, *assumes)):
+            raise ProtocolBug("a Profile holds something other than text", remedy="Write sentences in quotes")
