@@ -300,6 +300,7 @@ class Message:
     over: str = ""  # a broadcast meant for: "tree", or every neighbour
     shown: tuple[str, ...] = ()  # fields a report lists
     optional: bool = False  # only an option sends it; it is numbered last, so digests without the option stay
+    only_for: str = ""  # the field with the one subscriber that this copy of a publication can reach
 
     @property
     def is_far(self) -> bool:
@@ -344,7 +345,8 @@ class Layer:
 
     `overlays` names the fields that are drawn: neighbourhood (up), tree (root, depth, parent), ring (length, size,
     positions), zones (peer, left, right, top, bottom), brokers (is_broker: all others are clients of their parent in the
-    tree), subscriptions (wants), store (kept_for); any may have `contacts`, the nodes that a node sends to. `place(v)` is
+    tree), subscriptions (wants), store and queue (publication, kept_for: see engine.run.copies); any may have `contacts`,
+    the nodes that a node sends to. `place(v)` is
     where node v stands on a circle, 0 to 2^20. A layer without a `judge` is not judged: reports and the stopwatch leave it
     out.
 

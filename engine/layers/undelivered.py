@@ -88,7 +88,9 @@ class Resend(NamedTuple):
     retry: Annotated[int, Flag("there are no news of it")]
 
 
-REP = Message(Rep, "REP", "publication", "An event that was kept for a subscriber.", shown=("s",))
+REP = Message(
+    Rep, "REP", "publication", "An event that was kept for a subscriber.", shown=("s",), only_for="s"
+)
 TO_ONESELF = (
     Message(More, "more", "local", "More of what is kept."),
     Message(Resend, "resend", "local", "What is kept for the next subscriber."),

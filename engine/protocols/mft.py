@@ -573,7 +573,7 @@ ROUTES = Layer(
         ),
         *undelivered.TO_ONESELF,
     ),
-    overlays={"store": {"kept_for": "owed"}},
+    overlays={"store": {"kept_for": "owed", "publication": "kept"}},
     judge=JUDGE,
     counts_routed=True,
     facts=facts,

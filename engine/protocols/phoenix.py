@@ -153,7 +153,7 @@ ROUTES = Layer(
         Message(Mig, "MIG", "subscription", "A subscriber has another broker.", shown=("s", "moved")),
         *undelivered.TO_ONESELF,
     ),
-    overlays={"store": {"kept_for": "owed"}},
+    overlays={"store": {"kept_for": "owed", "publication": "kept"}},
     judge=JUDGE,
     counts_routed=True,
     facts=facts,

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Sequence
 from itertools import pairwise
 from math import inf
+from operator import attrgetter
 from typing import Any
 
 import numpy as np
@@ -12,7 +13,7 @@ from engine.compiled.lazy_rows import lazy
 from engine.compiled.signals import hear
 from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
-from engine.core.declare import Layer
+from engine.core.declare import NONE, Layer
 from engine.core.simulator import Simulator
 from engine.run.deliveries import DeliveryLog, Publication
 from engine.run.environment import Model
@@ -184,6 +185,26 @@ class CompiledSimulation(Simulation):
             p.sends = []
         for number, t, v, w, m in self.sim.publication_sends(list(behind)):
             behind[number].sends.append((t, v, w, m))
+
+    def pending_messages(self, kinds: Collection[int]) -> list[Any]:
+        sim, wanted = self.sim, list(kinds)
+        net, k = sim.net, sim.k
+        frames = net.frame[np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)]
+        queued = np.isin(net.local[:, kernel.E_KIND], wanted)  # also the frames of a shared medium
+        queued[net.free[: k[kernel.FREE]] - k[kernel.TIMERS]] = False
+        frames = frames[np.isin(frames[:, kernel.F_KIND], wanted)]
+        rows = [(row[kernel.F_KIND], row[kernel.F_FIELDS :]) for row in frames.tolist()]
+        rows += [(row[kernel.E_KIND], row[kernel.E_SIZE + 1 :]) for row in net.local[queued].tolist()]
+        types, fields = self.spec.message_types, sim.stack.fields
+        return [types[kind](*row[: len(fields[kind])], *[()] * sim.listed[kind]) for kind, row in rows]
+
+    def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
+        keys, values = attrgetter(key, value)(self.sim.st)
+        nodes = places = np.flatnonzero(keys.data != NONE)
+        for offsets in reversed(keys.offsets):
+            nodes = np.searchsorted(offsets, nodes, side="right") - 1
+        places = places[self.sim.net.alive[nodes] != 0]
+        return list(zip(values.data[places].tolist(), keys.data[places].tolist(), strict=True))
 
     def last_sent(self, v: int) -> Publication | None:
         self.last_send = self.sim.last_sent([v])

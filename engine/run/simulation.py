@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from bisect import bisect_left
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from itertools import chain
+from operator import attrgetter
 from typing import Any, NamedTuple
 
 from engine.core import checkpoint
@@ -176,6 +178,14 @@ class Simulation(DeprecatedSimulation):
     def list_sends(self, publications: Sequence[Publication]) -> None:
         """Bring the `sends` of these publications up to date. Only the compiled engine does not by itself."""
 
+    @abstractmethod
+    def pending_messages(self, kinds: Collection[int]) -> list[Any]:
+        """The messages of these kinds that are yet to be handled, in any order. Their lists may be left out."""
+
+    @abstractmethod
+    def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
+        """(value, key) of two fields `layer.field` of the same shape, where the key is not NONE and the node is on."""
+
     def last_sent(self, v: int) -> Publication | None:
         """The publication that node v has sent last, with its `sends`."""
         found = self.delivery_log().get(self.last_send.get(v, NONE))
@@ -268,6 +278,26 @@ class InterpretedSimulation(Simulation):
 
     def receivers(self, v: int) -> list[int]:
         return self.sim.receiver_nodes[v]
+
+    def pending_messages(self, kinds: Collection[int]) -> list[Any]:
+        sim = self.sim
+        events = chain(sim.frames_in_flight, sim.event_queue)
+        found = [event[5] for event in events if event[5] is not None and event[4] in kinds]
+        if sim.radio is not None:
+            found += [m for m in sim.radio.messages if m is not None and sim.kinds[type(m)] in kinds]
+        return found
+
+    def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
+        def in_use(keys: Any, values: Any) -> Iterator[tuple[int, int]]:
+            if not isinstance(keys, list):
+                yield from [(values, keys)] if keys != NONE else []
+            elif keys.count(NONE) < len(keys):
+                for pair in zip(keys, values, strict=True):
+                    if pair[0] != NONE:
+                        yield from in_use(*pair)
+
+        rows = zip(self.sim.alive, *attrgetter(key, value)(self.sim.st), strict=True)
+        return [entry for alive, keys, values in rows if alive for entry in in_use(keys, values)]
 
     def link_states(self) -> bytes:
         sim, network = self.sim, self.network

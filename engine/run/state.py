@@ -8,6 +8,7 @@ from engine.commands.command import Command
 from engine.core.simulator import JITTER
 from engine.registry import warnings
 from engine.run import views
+from engine.run.copies import Copies, find_copies
 from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries
 from engine.run.setup import Setup
@@ -36,6 +37,7 @@ class RunState:
         self.since: list[float | None] = [None] * len(self.layers)
         self.recoveries = Recoveries(len(self.layers), len(self.protocol.messages))
         self.applied: list[int] = []  # commands that have taken effect, in order: see `event`
+        self._copies: tuple[tuple[int, int, float], dict[int, Copies]] | None = None
 
     @property
     def engine(self) -> str:
@@ -66,6 +68,14 @@ class RunState:
     def publications(self) -> list[Publication]:
         """All publications, the first first."""
         return self.simulation.delivery_log().all
+
+    @property
+    def copies(self) -> dict[int, Copies]:
+        """The copies of publications, by number; `engine.run.delivery_states` says what follows from them."""
+        moment = self.events, len(self.applied), self.now
+        if self._copies is None or self._copies[0] != moment:
+            self._copies = moment, find_copies(self.simulation)
+        return self._copies[1]
 
     @property
     def counts(self) -> dict[str, int]:

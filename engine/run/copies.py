@@ -1,0 +1,49 @@
+"""Where copies of publications are right now: in messages that are yet to be handled, and in the state of nodes.
+
+A message is a copy if it has a field `publication`, whether it is in the air, in a radio's queue, on its way back to its
+sender, or a node's message to itself. State holds copies where a layer says so, by the overlays `queue` and `store`.
+"""
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+
+from engine.core.declare import NONE
+from engine.run.simulation import Simulation
+
+ANYBODY = NONE
+
+
+@dataclass
+class Copies:
+    """Whom the copies of one publication are for: subscribers, or ANYBODY.
+
+    `travelling`: in messages, or in a node's `queue`. `kept`: in a node's `store`, until the subscriber can be reached.
+    """
+
+    travelling: set[int] = field(default_factory=set)
+    kept: set[int] = field(default_factory=set)
+
+
+def find_copies(simulation: Simulation) -> dict[int, Copies]:
+    """The copies of every publication that has any, by its number."""
+    spec, found = simulation.spec, defaultdict[int, Copies](Copies)
+    only_for = {m.type: m.only_for for m in spec.messages}
+    kinds = {k for k, message in enumerate(spec.message_types) if "publication" in message.__annotations__}
+    for m in simulation.pending_messages(kinds):
+        name = only_for[type(m)]
+        found[m.publication].travelling.add(getattr(m, name) if name else ANYBODY)
+    for number, subscriber in _held(simulation, "queue"):
+        found[number].travelling.add(subscriber)
+    for number, subscriber in _held(simulation, "store"):
+        found[number].kept.add(subscriber)
+    return dict(found)
+
+
+def _held(simulation: Simulation, overlay: str) -> list[tuple[int, int]]:
+    """(publication, subscriber) in the state of nodes. A node that is off holds nothing: it will start empty."""
+    parts = simulation.spec.overlays.get(overlay, {})
+    if "publication" not in parts:
+        return []
+    if "kept_for" in parts:
+        return simulation.entries_in_use(parts["kept_for"], parts["publication"])
+    return [(number, ANYBODY) for number, _ in simulation.entries_in_use(*[parts["publication"]] * 2)]

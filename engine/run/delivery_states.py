@@ -1,0 +1,77 @@
+"""The state of a delivery: on its way, arrived, kept or missed. Everything that speaks of a miss asks here.
+
+States follow from where the copies of a publication are (`engine.run.copies`), not from its age. A subscriber has missed
+it when no copy is left that could reach it. That is final, unless a later command forges a message or a stored copy.
+
+A plug-in may hold publications in state that it does not declare as a `queue` or `store`. If it declares neither, a
+publication counts as on its way until it has been quiet for longer than the protocol's promises allow.
+"""
+
+from enum import StrEnum
+
+from engine.registry import BUILT_IN
+from engine.run.copies import ANYBODY, Copies
+from engine.run.deliveries import Publication
+from engine.run.state import RunState
+
+_NOWHERE = Copies()
+
+
+class DeliveryState(StrEnum):
+    """What has become of a publication for one subscriber. ARRIVED and MISSED are final."""
+
+    ON_ITS_WAY = "on-its-way"
+    ARRIVED = "arrived"
+    KEPT = "kept"  # a node stores it until the subscriber can be reached, which may be never
+    MISSED = "missed"
+
+
+def states(run: RunState, publication: Publication) -> dict[int, DeliveryState]:
+    """The state for each subscriber, whether expected or out of reach."""
+    copies, found = _copies(run, publication), {}
+    for v in publication.expected | publication.out_of_reach:
+        found[v] = DeliveryState.ARRIVED if v in publication.delivered else _state(copies, v)
+    return found
+
+
+def missed(run: RunState, publication: Publication) -> set[int]:
+    """The expected subscribers that will never get it."""
+    missing = publication.missing()
+    copies = _copies(run, publication) if missing else _NOWHERE
+    return {v for v in missing if _state(copies, v) is DeliveryState.MISSED}
+
+
+def is_travelling(run: RunState, publication: Publication) -> bool:
+    """Whether a copy is on its way. One that is kept is not."""
+    return bool(_copies(run, publication).travelling)
+
+
+def is_final(run: RunState, publication: Publication) -> bool:
+    """Whether nothing more will happen to it: no delivery, no duplicate, no send. Never while a copy is kept."""
+    return _copies(run, publication) == _NOWHERE
+
+
+def _state(copies: Copies, v: int) -> DeliveryState:
+    if v in copies.travelling:
+        return DeliveryState.ON_ITS_WAY
+    if v in copies.kept:
+        return DeliveryState.KEPT
+    if ANYBODY in copies.travelling:
+        return DeliveryState.ON_ITS_WAY
+    return DeliveryState.KEPT if ANYBODY in copies.kept else DeliveryState.MISSED
+
+
+def _copies(run: RunState, publication: Publication) -> Copies:
+    found = run.copies.get(publication.number, _NOWHERE)
+    if _may_hide_copies(run):
+        quiet_s = run.protocol.promised.deliver_s + run.round_s + run.scenario.radio.slow_hop_s
+        if run.now < publication.last + quiet_s:
+            return Copies(found.travelling | {ANYBODY}, found.kept)
+    return found
+
+
+def _may_hide_copies(run: RunState) -> bool:
+    spec = run.protocol
+    if spec.name in BUILT_IN:
+        return False
+    return not any("publication" in spec.overlays.get(name, {}) for name in ("queue", "store"))
