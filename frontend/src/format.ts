@@ -55,6 +55,10 @@ export const plural = (n: number, one: string, more = `${one}s`): string =>
 /** 0.1×, 1×, 100× */
 export const times = (x: number): string => `${x < 1 ? x.toFixed(1) : Math.round(x * 10) / 10}×`
 
+/** "a, b and c" */
+export const andList = (names: readonly string[]): string =>
+  names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : (names[0] ?? '')
+
 /** "a, b and 3 more" */
 export function nameList(names: readonly string[], most = 2): string {
   if (names.length <= most + 1) return names.join(', ')

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { SweepDifference, SweepSpread, SweepSummary } from '../wire/messages.gen'
+import type { Answer } from './answer'
 import { asSweep } from './document'
 import { findingOf } from './finding'
 import { measureOf, formatMeasure, formatShort, formatMean } from './measures'
@@ -60,13 +61,20 @@ const find = (
   series: Dimension | null = protocol,
   x: Dimension | null = degree,
   differences: SweepDifference[] = [],
-): string => findingOf({ cells, measure, x, series, differences })
+): string =>
+  whole(findingOf({ cells, measure, x, series, differences, compared: series?.key ?? null, progress }))
+const progress = { state: 'final', runs: 60, done: 60, failed: 0, truncated: false } as const
+const whole = ({ headline, details }: Answer): string => [headline, ...details].join(' | ')
 
 describe('a comparison', () => {
   const apart = [cell(0, 0, 6), cell(0, 1, 6.1), cell(2, 0, 2), cell(2, 1, 4)]
 
   it('tells where the series are furthest apart, in per cent', () =>
-    expect(find(apart)).toBe('At mean degree 30, PSVR has 50 % fewer hops per delivery than Shen'))
+    expect(find(apart).split(' | ')).toEqual([
+      'Hops per delivery: at mean degree 8 the intervals do not tell yet; PSVR is best at mean degree 30',
+      'At mean degree 30, PSVR has 50 % fewer hops per delivery than Shen.',
+      'Higher mean degree lowers hops per delivery with every protocol.',
+    ]))
 
   it('names no winner while the means leave out runs that did not heal', () => {
     const lucky = { ...cell(0, 0, 1), spread: { ...around(1, 0.1, 5), unhealed: 55 } }
@@ -79,7 +87,7 @@ describe('a comparison', () => {
 
   it('leaves out what reaches too few subscribers', () => {
     const few = apart.map((c) => ({ ...c, biased: c.xi === 2 }))
-    expect(find(few)).toMatch(/^No clear difference/)
+    expect(find(few)).toMatch(/do not tell yet; too few subscribers are reached to tell at mean degree 30/)
     expect(find(few.map((c) => ({ ...c, biased: true })))).toBe(
       'Hops per delivery: too few subscribers are reached to tell',
     )
@@ -87,7 +95,9 @@ describe('a comparison', () => {
 
   it('knows which way is better, and shares as they are', () => {
     const cells = [cell(1, 0, 0.97, 0.01), cell(1, 1, 0.82, 0.01)]
-    expect(find(cells, ratio)).toBe('At mean degree 16, PSVR has a delivery ratio of 97.0 %, Shen 82.0 %')
+    expect(find(cells, ratio)).toContain(
+      'At mean degree 16, PSVR has a delivery ratio of 97.0 %, Shen 82.0 %',
+    )
   })
 
   it('says at once that everything arrived', () => {
@@ -97,7 +107,7 @@ describe('a comparison', () => {
 
   it('says how much shorter a time is', () => {
     const time = measureOf('stabilised_s.ring')
-    expect(find([cell(0, 0, 3), cell(0, 1, 4)], time)).toBe(
+    expect(find([cell(0, 0, 3), cell(0, 1, 4)], time)).toContain(
       'At mean degree 8, PSVR has a 25 % shorter time until the ring is stable than Shen',
     )
   })
@@ -112,23 +122,23 @@ describe('a comparison', () => {
     })
     const networks = named('topology', 'Network', ['Grid', 'Leipzig mesh', 'Star'])
     const radios = named('radio', 'Radio', ['Ideal', 'Unit disk', 'CC2420'])
-    expect(find(apart, hops, radios, networks)).toBe(
+    expect(find(apart, hops, radios, networks)).toContain(
       'On Star, Ideal has 50 % fewer hops per delivery than Unit disk',
     )
-    expect(find(apart, hops, networks, radios)).toMatch(/^With CC2420, Grid has/)
+    expect(find(apart, hops, networks, radios)).toMatch(/With CC2420, Grid has/)
     const alike = [0, 1, 2].map((s) => cell(0, s, 6, 1))
-    expect(find(alike, hops, networks, null)).toContain('among 3 networks')
+    expect(find(alike, hops, networks, null)).toContain('do not tell yet which network is best')
   })
 
   it('claims nothing that the intervals do not', () => {
-    expect(find([cell(0, 0, 6, 0.5), cell(0, 1, 6.2, 0.5)])).toBe(
-      'No clear difference between PSVR and Shen in hops per delivery',
+    expect(find([cell(0, 0, 6, 0.5), cell(0, 1, 6.2, 0.5)])).toMatch(
+      /^The intervals do not tell yet which protocol is best in hops per delivery/,
     )
     expect(find([cell(0, 0, 6, 0, 1), cell(0, 1, 9, 0, 1)])).toContain('too few runs')
   })
 
-  it('waits until series meet at a place', () =>
-    expect(find([cell(0, 0, 6), cell(1, 1, 9)])).toContain('too few runs'))
+  it('compares only at the same place', () =>
+    expect(find([cell(0, 0, 6), cell(1, 1, 9)])).toContain('only PSVR can be compared at mean degree 8'))
 
   it('lets paired differences decide where there are some', () => {
     const pair = (low: number, high: number): SweepDifference => ({
@@ -143,11 +153,11 @@ describe('a comparison', () => {
     const wide = [cell(0, 0, 6, 2), cell(0, 1, 8, 2)]
     expect(find(wide, hops, protocol, degree, [pair(1.5, 2.5)])).toContain('25 % fewer')
     const narrow = [cell(0, 0, 6, 0.1), cell(0, 1, 8, 0.1)]
-    expect(find(narrow, hops, protocol, degree, [pair(-1, 5)])).toContain('No clear difference')
+    expect(find(narrow, hops, protocol, degree, [pair(-1, 5)])).toContain('do not tell yet')
   })
 
   it('of next to nothing says how much it is', () =>
-    expect(find([cell(0, 0, 5), cell(0, 1, 8420)])).toBe(
+    expect(find([cell(0, 0, 5), cell(0, 1, 8420)])).toContain(
       'At mean degree 8, PSVR has 5.00 hops per delivery, Shen 8,420',
     ))
 
@@ -156,10 +166,12 @@ describe('a comparison', () => {
 
   it('along an axis without numbers compares its values', () => {
     const cells = [cell(0, 0, 4), cell(1, 0, 8)]
-    expect(find(cells, hops, null, protocol)).toBe('PSVR has 50 % fewer hops per delivery than Shen')
+    expect(find(cells, hops, null, protocol)).toBe(
+      'PSVR is best in hops per delivery | PSVR has 50 % fewer hops per delivery than Shen.',
+    )
   })
 
-  it('of several small charts tells about the first, and says so', () => {
+  it('of several small charts says where the best changes', () => {
     const cells = [cell(0, 0, 4), cell(0, 1, 8), { ...cell(0, 0, 9), fi: 1 }, { ...cell(0, 1, 1), fi: 1 }]
     const text = findingOf({
       cells,
@@ -167,13 +179,26 @@ describe('a comparison', () => {
       x: null,
       series: protocol,
       facet: degree,
+      compared: 'protocol',
       differences: [],
+      progress,
     })
-    expect(text).toBe('PSVR has 50 % fewer hops per delivery than Shen (mean degree 8)')
+    expect(text.headline).toBe(
+      'Hops per delivery: PSVR is best at mean degree 8; Shen is best at mean degree 16',
+    )
+  })
+
+  it('holds a third axis at its first value, and says so', () => {
+    const cells = [cell(0, 0, 4), cell(0, 1, 8), { ...cell(0, 0, 9), fi: 1 }, { ...cell(0, 1, 1), fi: 1 }]
+    const facet = { ...degree, key: 'topology.n', title: 'Nodes' }
+    const shown = { cells, measure: hops, x: degree, series: protocol, facet, differences: [], progress }
+    expect(findingOf({ ...shown, compared: 'protocol' }).headline).toBe(
+      'PSVR is best in hops per delivery at mean degree 8 (nodes 8)',
+    )
   })
 
   it('passes over what was not measured', () =>
-    expect(find([cell(0, 0, null), cell(0, 1, null)])).toBe('Hops per delivery: nothing measured yet'))
+    expect(find([cell(0, 0, null), cell(0, 1, null)])).toBe('Hops per delivery: nothing measured'))
 })
 
 describe('a single line', () => {
@@ -183,17 +208,20 @@ describe('a single line', () => {
     [[7.3, 5, 3.8], 'Hops per delivery fall from 7.30 to 3.80 as mean degree grows from 8 to 30'],
     [[3, 3.5, 4], 'Hops per delivery rise from 3.00 to 4.00 as mean degree grows from 8 to 30'],
     [[4, 4.05, 4.1], 'Hops per delivery hardly change as mean degree grows from 8 to 30'],
+    [[4, 4.25, 4.1], 'Hops per delivery move between 4.00 and 4.25 as mean degree grows from 8 to 30'],
     [[4, 2, 5], 'Hops per delivery are lowest at mean degree 16: 2.00'],
     [[4, 9, 5], 'Hops per delivery are highest at mean degree 16: 9.00'],
   ])('%j', (means, text) => expect(find(line(...means), hops, null)).toBe(text))
 
   it('that may have changed by much is not said to be the same', () =>
     expect(find([cell(0, 0, 2.78, 0.93), cell(1, 0, 1.94, 0.14)], hops, null)).toBe(
-      'No clear change in hops per delivery as mean degree grows from 8 to 16',
+      'The intervals do not tell yet how hops per delivery change as mean degree grows from 8 to 16',
     ))
 
-  it('a single point says its mean', () =>
-    expect(find([cell(0, 0, 4)], hops, null)).toBe('Hops per delivery: 4.00 ± 0.10 over 60 runs'))
+  it('a single point says how much its runs differ', () =>
+    expect(find([cell(0, 0, 4)], hops, null, null)).toBe(
+      'Hops per delivery: from 3.00 to 5.00 in 60 runs | The mean is 4.00 ± 0.10.',
+    ))
 })
 
 describe('from the summary to a chart', () => {

@@ -13,9 +13,10 @@ class SweepPage {
     addEventListener('popstate', () => (this.sweep = readSweepPath(location.pathname)))
   }
 
-  open(id: string | null): void {
+  /** `chart`: its settings, as the hash of the address. */
+  open(id: string | null, chart = ''): void {
     if (!this.sweep) this.run = here()
-    this.go(id === null ? '/sweep' : `/sweep/${id}`)
+    this.go(id === null ? '/sweep' : `/sweep/${id}${chart && `#${chart}`}`)
   }
 
   leave(): void {

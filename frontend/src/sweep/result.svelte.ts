@@ -17,6 +17,8 @@ import type { ChartTheme } from './charts/style'
 import { asSweep } from './document'
 import type { SweepDocument } from './document'
 import { fieldsToVary, titleOfPath } from './fields'
+import type { Progress } from './finding'
+import { sweepPage } from './page.svelte'
 import { measureOf, defaultMeasures } from './measures'
 import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, rolesOf } from './results'
@@ -26,6 +28,7 @@ import { parseView, formatView } from './chartUrl'
 /** The server thins out more dots. */
 export const MOST_DOTS = 5000
 const RETRY_MS = [500, 1000, 2000, 4000, 8000]
+const FEWEST_SEEDS = 12
 const GONE = 4004
 /** Size of the cache of networks. */
 const MOST_NETWORKS = 200
@@ -67,7 +70,7 @@ export class Result {
   private tries = 0
   private timer: ReturnType<typeof setTimeout> | undefined
   private closed = false
-  private summaryVersion = -1
+  private summaryVersion = $state(-1)
   private fetching = false
   private dotsMetric = ''
 
@@ -96,6 +99,19 @@ export class Result {
     this.shownSummary && this.view ? cellsOf(this.shownSummary, this.dims, this.view) : [],
   )
   readonly roles = $derived(this.view ? rolesOf(this.view) : { x: '', series: '', facet: '' })
+  readonly progress = $derived.by((): Progress => {
+    const { state = 'queued', runs = 0, done = 0, failed = 0 } = this.job ?? {}
+    // The last summary arrives after the news that the sweep is done.
+    const complete = state === 'done' && this.summaryVersion === this.job?.summary_version
+    const stopped = state === 'failed' || state === 'cancelled'
+    const truncated = this.summary?.truncated ?? false
+    return { state: complete ? 'final' : stopped ? 'stopped' : 'pending', runs, done, failed, truncated }
+  })
+  /** Twice the seeds, or a higher multiple: a handful gives intervals that tell little. */
+  readonly moreSeeds = $derived.by(() => {
+    const seeds = this.document?.repetitions ?? 1
+    return seeds * Math.max(2, Math.ceil(FEWEST_SEEDS / seeds))
+  })
 
   constructor(readonly id: string) {
     void this.load()
@@ -288,6 +304,14 @@ export class Result {
     } catch (error) {
       this.actionError = asProblem(error)
     }
+  }
+
+  /** Starts the same sweep with more seeds, and opens it with the same chart. */
+  async addSeeds(): Promise<void> {
+    const id = await this.startAgain(this.moreSeeds / (this.document?.repetitions ?? 1))
+    if (id === null || this.closed || !this.document) return
+    const first = defaultView(this.document, this.dims, this.metrics)
+    sweepPage.open(id, formatView(this.view ?? first, first, this.dims, null))
   }
 
   /** Starts the same sweep with so many times the seeds. Returns its id; null: refused. */

@@ -1,19 +1,16 @@
 /** The default title of a sweep: the question that it answers. */
-import { capitalise } from '../format'
+import { andList, capitalise } from '../format'
 
 /** `axes`: titles of all axes; `compared`: title of the compared one; `measure`: title of the first measure. */
 export function defaultTitle(axes: readonly string[], compared: string | null, measure: string): string {
   const varied = axes.filter((title) => title !== compared).map(inside)
-  const along = list(varied)
+  const along = andList(varied)
   if (compared !== null && along)
     return `Which ${compared.toLowerCase()} is best in ${measure}, and does ${along} matter?`
   if (compared !== null) return `Which ${compared.toLowerCase()} is best in ${measure}?`
   if (along) return capitalise(`how ${varied.length > 1 ? 'do' : 'does'} ${along} change ${measure}?`)
   return `How much do runs differ in ${measure}?`
 }
-
-const list = (names: readonly string[]): string =>
-  names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : (names[0] ?? '')
 
 /** A scenario has one of each, so they get an article. */
 const ONE = new Set(['network', 'radio', 'protocol'])

@@ -1,6 +1,8 @@
 <!-- The finding, the chart with its settings, and its figures as a table. -->
 <script lang="ts">
   import { plural, capitalise } from '../../format'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import type { Problem } from '../../wire/messages.gen'
   import { specOf } from '../charts/spec'
   import { caption, findingOf, unhealedRuns } from '../finding'
   import { valueName } from '../dimensions'
@@ -36,6 +38,8 @@
       x,
       series,
       facet,
+      compared: result.document?.compare ?? null,
+      progress: result.progress,
       differences: result.summary?.differences ?? [],
     }),
   )
@@ -69,6 +73,17 @@
       return ` ${plural(dots.run.length, 'dot')} of ${plural(dots.of, 'run')}.`
     return ` ${plural(dots.of - dots.run.length, 'run')} without a value.`
   })
+  let adding = $state(false)
+  let refused = $state.raw<Problem | null>(null)
+
+  /** A refusal stands beside this button, for on a phone the panel with the other errors is far below. */
+  async function addSeeds(): Promise<void> {
+    const asked = result
+    adding = true
+    await asked.addSeeds()
+    ;[adding, refused, asked.actionError] = [false, asked.actionError, null]
+  }
+
   const empty = $derived(!result.shownSummary?.points.length)
 </script>
 
@@ -107,18 +122,44 @@
     {/if}
   </div>
 {:else if view && spec}
-  <h1 class="page-title" data-testid="finding">{withoutBreaks(finding)}</h1>
+  <h1 class="page-title" data-testid="finding">{withoutBreaks(finding.headline)}</h1>
+  {#if finding.details.length || finding.open}
+    <div class="answer">
+      <p data-testid="finding-details">{finding.details.join(' ')}</p>
+      {#if finding.open}
+        <button class="solid" disabled={adding} onclick={() => void addSeeds()}>
+          Run with {plural(result.moreSeeds, 'seed')}
+        </button>
+      {/if}
+    </div>
+    {#if refused}<ErrorMessage problem={refused} />{/if}
+  {/if}
   <p class="caption">
     {under}{thinned}{#if result.summary?.truncated}{' '}Only the first points are drawn; the export has all.{/if}
   </p>
   <ChartControls {result} {view} />
-  <Chart {result} {spec} title={finding} caption="{under} Engine {result.job?.engine}." />
+  <Chart {result} {spec} title={finding.headline} caption="{under} Engine {result.job?.engine}." />
   <ResultTable {result} />
 {/if}
 
 <style>
   h1 {
     text-wrap: balance;
+  }
+  .answer {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 16px;
+    margin-top: 6px;
+    font-size: var(--t2);
+    color: var(--ink-2);
+  }
+  .answer p {
+    flex: 1 1 300px;
+  }
+  .answer p:empty {
+    display: none;
   }
   .caption {
     font-size: var(--t2);
@@ -139,6 +180,7 @@
     h1 {
       font-size: 22px;
     }
+    .answer,
     .caption {
       font-size: var(--t1);
       margin-top: 3px;

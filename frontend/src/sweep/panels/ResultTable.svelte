@@ -1,6 +1,7 @@
 <!-- The means of the chart with their confidence intervals, one row per series. -->
 <script lang="ts">
   import { outline, styleOf } from '../charts/style'
+  import { blocksOf } from '../columns'
   import { formatMean } from '../measures'
   import { fullNames } from '../dimensions'
   import type { Result } from '../result.svelte'
@@ -27,6 +28,16 @@
   const palette = $derived(result.chart?.theme)
   const unit = $derived(result.measure.unit ? `, ${result.measure.unit}` : '')
 
+  /** Columns that do not fit go into further blocks below. */
+  const CHARACTER_PX = 8
+  let width = $state(0)
+  const labels_px = $derived(Math.min(160, Math.round(width / 3)))
+  const column_px = $derived.by(() => {
+    const texts = rows.flatMap((row) => columns.flatMap((xi) => figures(row, xi) ?? []))
+    return Math.max(72, CHARACTER_PX * (3 + texts.reduce((most, text) => Math.max(most, text.length), 0)))
+  })
+  const blocks = $derived(width ? blocksOf(columns, width - labels_px, column_px) : [columns])
+
   function figures(row: (typeof rows)[number], xi: number): [string, string] | null {
     const cell = row.cells.get(xi)
     if (!cell || cell.spread.mean === null) return null
@@ -37,56 +48,60 @@
 
 {#if rows.length}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="table scroll" tabindex="0" role="region" aria-label="The figures">
-    <table>
-      <thead>
-        <tr>
-          <th scope="col">mean ± 95 % CI{unit}, {n}</th>
-          {#each columns as xi (xi)}<th scope="col" class="r">{x?.names[xi] ?? ''}</th>{/each}
-        </tr>
-      </thead>
-      <tbody>
-        {#each rows as row (`${row.fi}/${row.si}`)}
-          {const style = $derived(palette && styleOf(palette, row.si))}
+  <div class="table scroll" tabindex="0" role="region" aria-label="The figures" bind:offsetWidth={width}>
+    {#each blocks as block, k (k)}
+      <table>
+        <thead>
           <tr>
-            <th scope="row">
-              {#if style && result.view?.chart !== 'heat'}<svg width="26" height="12" aria-hidden="true">
-                  <path
-                    d="M1 6h24"
-                    stroke={style.color}
-                    stroke-width="2.4"
-                    stroke-dasharray={style.dash || 'none'}
-                  />
-                  <path d={outline(style.shape, 13, 6, 3.4)} fill={style.color} stroke="var(--paper)" />
-                </svg>{/if}{[
-                facet && fullNames(facet)[row.fi],
-                series ? fullNames(series)[row.si] : result.measure.title,
-              ]
-                .filter(Boolean)
-                .join(', ')}
-            </th>
-            {#each columns as xi (xi)}
-              {const found = $derived(figures(row, xi))}
-              {const spread = $derived(row.cells.get(xi)?.spread)}
-              <td class="r">
-                {#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1]}<span class="mute">
-                      {' '}± {found[1]}
-                    </span>{/if}{:else}–{/if}
-                {#if spread?.unhealed}
-                  <button
-                    class="unhealed"
-                    title="Select the first of them"
-                    onclick={() => void result.select(spread.worst_run)}
-                  >
-                    {spread.unhealed} did not heal
-                  </button>
-                {/if}
-              </td>
-            {/each}
+            <th scope="col" style:width="{labels_px}px">mean ± 95 % CI{unit}, {n}</th>
+            {#each block as xi (xi)}<th scope="col" class="r">{x?.names[xi] ?? ''}</th>{/each}
           </tr>
-        {/each}
-      </tbody>
-    </table>
+        </thead>
+        <tbody>
+          {#each rows as row (`${row.fi}/${row.si}`)}
+            {const style = $derived(palette && styleOf(palette, row.si))}
+            <tr>
+              <th scope="row">
+                {#if style && result.view?.chart !== 'heat'}<svg width="26" height="12" aria-hidden="true">
+                    <path
+                      d="M1 6h24"
+                      stroke={style.color}
+                      stroke-width="2.4"
+                      stroke-dasharray={style.dash || 'none'}
+                    />
+                    <path d={outline(style.shape, 13, 6, 3.4)} fill={style.color} stroke="var(--paper)" />
+                  </svg>{/if}{[
+                  facet && fullNames(facet)[row.fi],
+                  series ? fullNames(series)[row.si] : result.measure.title,
+                ]
+                  .filter(Boolean)
+                  .join(', ')}
+              </th>
+              {#each block as xi (xi)}
+                {const found = $derived(figures(row, xi))}
+                {const spread = $derived(row.cells.get(xi)?.spread)}
+                <td class="r">
+                  {#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1]}{' '}<span
+                        class="mute"
+                      >
+                        ± {found[1]}
+                      </span>{/if}{:else}–{/if}
+                  {#if spread?.unhealed}
+                    <button
+                      class="unhealed"
+                      title="Select the first of them"
+                      onclick={() => void result.select(spread.worst_run)}
+                    >
+                      {spread.unhealed} did not heal
+                    </button>
+                  {/if}
+                </td>
+              {/each}
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    {/each}
   </div>
 {/if}
 
@@ -99,6 +114,13 @@
   table {
     width: 100%;
     border-collapse: collapse;
+    table-layout: fixed;
+    overflow-wrap: anywhere;
+  }
+  table + table {
+    margin-top: 10px;
+  }
+  td span {
     white-space: nowrap;
   }
   th {
@@ -113,14 +135,6 @@
     top: 0;
     background: var(--paper);
   }
-  tbody th {
-    position: sticky;
-    left: 0;
-    background: var(--paper);
-    max-width: 240px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
   svg {
     display: inline-block;
     vertical-align: middle;
@@ -133,7 +147,7 @@
     border: 0;
   }
   td {
-    padding: 5px 8px;
+    padding: 5px 0 5px 4px;
   }
   .unhealed {
     display: block;
@@ -143,9 +157,11 @@
   }
   .r {
     text-align: right;
+    padding-inline: 4px 0;
   }
-  td:last-child,
-  th:last-child {
-    padding-right: 0;
+  @media (max-width: 900px) {
+    .table {
+      max-height: none;
+    }
   }
 </style>

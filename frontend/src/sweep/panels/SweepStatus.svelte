@@ -62,11 +62,6 @@
     draft.copyDocument(result.document)
     sweepPage.open(null)
   }
-
-  async function seeds(): Promise<void> {
-    const id = await result.startAgain(2)
-    if (id !== null) sweepPage.open(id)
-  }
 </script>
 
 <header>
@@ -165,8 +160,8 @@
     {/if}
     {#if !active}<button
         class="outline"
-        title="The same with {count(2 * (result.document?.repetitions ?? 0))} seeds, as a new sweep"
-        onclick={() => void seeds()}
+        title="The same with {count(result.moreSeeds)} seeds, as a new sweep"
+        onclick={() => void result.addSeeds()}
       >
         Add seeds
       </button>{/if}

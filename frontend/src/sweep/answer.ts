@@ -1,0 +1,39 @@
+/** A sweep's answer to its question, and the words that all kinds of answers share. */
+import { andList } from '../format'
+import type { Dimension } from './dimensions'
+import { valueName } from './dimensions'
+import { isComposite } from './fields'
+
+export interface Answer {
+  headline: string
+  /** Sentences below it. */
+  details: string[]
+  /** The intervals do not tell yet; more seeds may. */
+  open: boolean
+}
+
+export const answer = (headline: string, open = false): Answer => ({ headline, details: [], open })
+
+export const NOT_YET = 'the intervals do not tell yet'
+
+/** "At" a value, but "on" a network. */
+const AMID: Record<string, string> = { topology: 'on', radio: 'with', protocol: 'with' }
+export const amid = (dim: Dimension): string => AMID[dim.key] ?? 'at'
+
+/** "loss", but "the network". */
+export const named = ({ key, title }: Dimension): string =>
+  `${isComposite(key) ? 'the ' : ''}${title.toLowerCase()}`
+
+/** "protocols", "values of lease" */
+export const kinds = ({ key, title }: Dimension): string =>
+  isComposite(key) ? `${title.toLowerCase()}s` : `values of ${title.toLowerCase()}`
+
+/** "at every loss", "at loss 0 to 0.2", "on Grid and Star". `at`: ascending indices. */
+export function where(dim: Dimension, at: readonly number[]): string {
+  const [first = 0, ...rest] = at
+  if (rest.length && at.length === dim.values.length) return `${amid(dim)} every ${dim.title.toLowerCase()}`
+  const names = [valueName(dim, first), ...rest.map((i) => dim.names[i] ?? '')]
+  const ascending = dim.numeric && dim.values.every((v, i) => !i || Number(v) > Number(dim.values[i - 1]))
+  const range = ascending && at.length > 2 && at.every((i, k) => i === first + k)
+  return `${amid(dim)} ${range ? `${names[0]} to ${names.at(-1)}` : andList(names)}`
+}

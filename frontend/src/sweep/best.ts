@@ -1,0 +1,171 @@
+/** Answers "Which is best?". In these cells `si` is the compared value and `xi` the place along the other axis. */
+import { andList, capitalise } from '../format'
+import { NOT_YET, kinds, named, where } from './answer'
+import type { Answer } from './answer'
+import { valueName } from './dimensions'
+import type { Dimension } from './dimensions'
+import { equal, few, groupsOf, mean } from './intervals'
+import type { Relate } from './intervals'
+import { formatMeasure } from './measures'
+import type { Measure } from './measures'
+import type { Cell } from './results'
+
+/** The outcome at one place. */
+interface Ranking {
+  at: number
+  /** `alone`: only one value can be compared; `none`: not even one. */
+  kind: 'winner' | 'tie' | 'open' | 'alone' | 'none'
+  /** Those with the best mean, and those that are not clearly worse. */
+  leaders: Cell[]
+  /** The others, the best first. */
+  beaten: Cell[]
+}
+
+/** A headline has room for so many outcomes. */
+const MOST_CLAUSES = 3
+
+function ranked(cells: readonly Cell[], measure: Measure, relate: Relate): Ranking {
+  const at = cells[0]?.xi ?? 0
+  const sign = measure.better === 'less' ? 1 : -1
+  const fair = cells.filter(({ biased }) => !biased)
+  const sorted = fair.toSorted((a, b) => sign * (mean(a) - mean(b)))
+  const [top] = sorted
+  if (!top || fair.length < 2) return { at, kind: top ? 'alone' : 'none', leaders: fair, beaten: [] }
+  const tops = fair.filter((c) => equal(mean(c), mean(top)))
+  const beaten = sorted.filter((c) => !tops.includes(c) && tops.some((t) => relate(t, c) === 'apart'))
+  const leaders = fair.filter((c) => !beaten.includes(c))
+  const tied = leaders.every((c) => c === top || relate(top, c) === 'same')
+  return { at, kind: leaders.length === 1 ? 'winner' : tied ? 'tie' : 'open', leaders, beaten }
+}
+
+export function whichIsBest(
+  cells: readonly Cell[],
+  measure: Measure,
+  compared: Dimension,
+  along: Dimension | null,
+  relate: Relate,
+): Answer {
+  const rankings = groupsOf(cells, (c) => c.xi).map((here) => ranked(here, measure, relate))
+  const best = measure.better ? 'best' : 'highest'
+  const who = (of: readonly Cell[]): string => andList(of.map((c) => valueName(compared, c.si)))
+  const there = (group: readonly Ranking[]): string =>
+    along
+      ? ` ${where(
+          along,
+          group.map((r) => r.at),
+        )}`
+      : ''
+  const everybody = (of: readonly Cell[]): boolean => of.length === compared.values.length
+
+  /** `topic`: " in delivery ratio", unless that is said before. */
+  function clause(group: Group, topic = ''): string {
+    const [{ kind, leaders }] = group
+    if (kind === 'winner') return `${who(leaders)} is ${best}${topic}${there(group)}`
+    if (kind === 'alone') return `only ${who(leaders)} can be compared${topic}${there(group)}`
+    if (kind === 'none') return `too few subscribers are reached to tell${there(group)}`
+    if (kind === 'open')
+      return topic
+        ? `${NOT_YET} which ${compared.title.toLowerCase()} is ${best}${topic}`
+        : `${there(group).trim()} ${NOT_YET}`
+    if (!everybody(leaders)) return `${who(leaders)} tie for ${best}${topic}${there(group)}`
+    const all = leaders.length > 2 ? `all ${leaders.length} ${kinds(compared)}` : who(leaders)
+    return `${all} tie${topic}${there(group)}`
+  }
+
+  const groups = alikeIn(rankings, (r) => (r.kind === 'open' ? 'open' : outcome(r)))
+  const clauses = groups.map((group) => clause(group)).join('; ')
+  const details: string[] = []
+  let headline = `${measure.title}: ${clauses}`
+  if (groups[0] && groups.length === 1) headline = clause(groups[0], ` in ${measure.title}`)
+  else if (along && groups.length > MOST_CLAUSES) {
+    headline = changes(rankings)
+      ? `the ${best} ${compared.title.toLowerCase()} in ${measure.title} depends on ${named(along)}`
+      : `no ${compared.title.toLowerCase()} is clearly ${best} in ${measure.title} everywhere`
+    details.push(clauses)
+  }
+
+  const open = rankings.filter(({ kind }) => kind === 'open')
+  const narrowed = alikeIn(
+    open.filter(({ beaten }) => beaten.length),
+    outcome,
+  )
+  if (narrowed.length <= MOST_CLAUSES)
+    for (const group of narrowed) details.push(`${who(group[0].leaders)} may be ${best}${there(group)}`)
+  const lead = widestLead(rankings)
+  if (lead) {
+    const [a, b] = [who([lead.first]), who([lead.second])]
+    const place = along ? `${where(along, [lead.first.xi])}, ` : ''
+    details.push(place + leadText(lead, a, b, measure))
+  }
+  if (cells.some(({ biased }) => biased) && rankings.some(({ kind }) => kind !== 'none'))
+    details.push('values with * are left out')
+  if (open.length === rankings.length && cells.some(few))
+    headline = `${measure.title}: too few runs to tell yet`
+  return {
+    headline: capitalise(headline),
+    details: details.map((text) => `${capitalise(text)}.`),
+    open: open.length > 0,
+  }
+}
+
+type Group = [Ranking, ...Ranking[]]
+
+const outcome = ({ kind, leaders }: Ranking): string => `${kind} ${leaders.map((c) => c.si).join()}`
+
+function alikeIn(rankings: readonly Ranking[], key: (ranking: Ranking) => string): Group[] {
+  const groups = new Map<string, Group>()
+  for (const ranking of rankings) {
+    const group = groups.get(key(ranking))
+    if (group) group.push(ranking)
+    else groups.set(key(ranking), [ranking])
+  }
+  return [...groups.values()]
+}
+
+/** Whether there are two places without a common leader. */
+function changes(rankings: readonly Ranking[]): boolean {
+  const sets = rankings.filter(({ beaten }) => beaten.length).map((r) => r.leaders.map((c) => c.si))
+  return sets.some((a) => sets.some((b) => !a.some((si) => b.includes(si))))
+}
+
+interface Lead {
+  first: Cell
+  second: Cell
+  relative: number
+}
+
+/** Where a winner is furthest ahead of the next. */
+function widestLead(rankings: readonly Ranking[]): Lead | undefined {
+  const leads = rankings.flatMap(({ kind, leaders: [first], beaten: [second] }): Lead[] => {
+    if (kind !== 'winner' || !first || !second) return []
+    return [
+      {
+        first,
+        second,
+        relative: Math.abs(mean(first) - mean(second)) / (Math.abs(mean(second)) || Infinity),
+      },
+    ]
+  })
+  return leads.toSorted((a, b) => b.relative - a.relative)[0]
+}
+
+function leadText({ first, second, relative }: Lead, a: string, b: string, measure: Measure): string {
+  const percent = Math.round(relative * 100)
+  // Avoid "100 % fewer" when something is left.
+  const little = percent === 100 && mean(first) > 0 && mean(first) < mean(second)
+  if (measure.unit === '%' || percent < 1 || little || percent > 500)
+    return `${a} has ${amount(first, measure)}, ${b} ${formatMeasure(mean(second), measure)}`
+  return `${a} has ${bySo(percent, measure)} than ${b}`
+}
+
+function bySo(percent: number, { better, counted, unit, title }: Measure): string {
+  const more = better !== 'less'
+  if (counted) return `${percent} % ${more ? 'more' : 'fewer'} ${title}`
+  const word = unit === 's' ? (more ? 'longer' : 'shorter') : more ? 'higher' : 'lower'
+  return `a ${percent} % ${word} ${title}`
+}
+
+const amount = (cell: Cell, measure: Measure): string =>
+  measure.counted
+    ? `${formatMeasure(mean(cell), measure)} ${measure.title}`
+    : `a ${measure.title} of ${formatMeasure(mean(cell), measure)}`

@@ -1,0 +1,93 @@
+/** Answers "How does it change the measure?" and "Does it matter?". In these cells `xi` is the place along the axis. */
+import { capitalise } from '../format'
+import { NOT_YET, amid, answer, kinds, named, where } from './answer'
+import type { Answer } from './answer'
+import { valueName } from './dimensions'
+import type { Dimension } from './dimensions'
+import { alike, below, few, groupsOf, mean } from './intervals'
+import { formatMeasure } from './measures'
+import type { Measure } from './measures'
+import type { Cell } from './results'
+
+type Shape = 'rise' | 'fall' | 'lowest' | 'highest' | 'vary' | 'flat' | 'open'
+
+const ordered = (line: readonly Cell[], x: Dimension): Cell[] =>
+  line.toSorted((a, b) => (Number(x.values[a.xi]) || 0) - (Number(x.values[b.xi]) || 0))
+
+const byMean = (line: readonly Cell[]): Cell[] => line.toSorted((a, b) => mean(a) - mean(b))
+
+function shapeOf(line: readonly Cell[], x: Dimension): Shape {
+  if (!line.some((a) => line.some((b) => below(a, b)))) return alike(line) ? 'flat' : 'open'
+  const [along, sorted] = [ordered(line, x), byMean(line)]
+  const [first, last, lowest, highest] = [along[0], along.at(-1), sorted[0], sorted.at(-1)]
+  if (!x.numeric || !first || !last || !lowest || !highest) return 'vary'
+  if (below(lowest, first) && below(lowest, last)) return 'lowest'
+  if (below(first, highest) && below(last, highest)) return 'highest'
+  const ever = (step: (a: Cell, b: Cell) => boolean): boolean =>
+    along.some((a, i) => along.slice(i + 1).some((b) => step(a, b)))
+  if (below(first, last) && !ever((a, b) => below(b, a))) return 'rise'
+  return below(last, first) && !ever(below) ? 'fall' : 'vary'
+}
+
+/** "Hops fall", but "the delivery ratio falls". */
+const verb = (word: string, { counted }: Measure): string => (counted ? word : `${word}s`)
+
+/** Describes how a single line changes with a number. */
+export function trend(line: readonly Cell[], measure: Measure, x: Dimension): Answer {
+  const name = capitalise(measure.title)
+  const [along, sorted] = [ordered(line, x), byMean(line)]
+  const [first, last, lowest, highest] = [along[0], along.at(-1), sorted[0], sorted.at(-1)]
+  if (!first || !last || !lowest || !highest) return answer(name)
+  const value = (cell: Cell): string => formatMeasure(mean(cell), measure)
+  const range = `as ${named(x)} grows from ${x.names[first.xi]} to ${x.names[last.xi]}`
+  const shape = shapeOf(line, x)
+  switch (shape) {
+    case 'lowest':
+    case 'highest': {
+      const extreme = shape === 'lowest' ? lowest : highest
+      const is = measure.counted ? 'are' : 'is'
+      return answer(`${name} ${is} ${shape} at ${valueName(x, extreme.xi)}: ${value(extreme)}`)
+    }
+    case 'rise':
+    case 'fall':
+      return answer(`${name} ${verb(shape, measure)} from ${value(first)} to ${value(last)} ${range}`)
+    case 'vary':
+      return answer(
+        `${name} ${verb('move', measure)} between ${value(lowest)} and ${value(highest)} ${range}`,
+      )
+    case 'flat':
+      return answer(`${name} hardly ${verb('change', measure)} ${range}`)
+    case 'open':
+      if (line.some(few)) return answer(`${name}: too few runs to tell yet`, true)
+      return answer(`${capitalise(NOT_YET)} how ${measure.title} ${verb('change', measure)} ${range}`, true)
+  }
+}
+
+/** What `x` does to the measure, over the lines of the `other` axis: "more loss lowers it with 6 of 8 protocols". */
+export function effectOf(
+  cells: readonly Cell[],
+  x: Dimension,
+  other: Dimension,
+  it: string,
+): { text: string; open: boolean } {
+  const lines = groupsOf(cells, (c) => c.si)
+    .filter((line) => line.length > 1)
+    .map((line) => ({ at: line[0]?.si ?? 0, shape: shapeOf(line, x) }))
+  if (!lines.length) return { text: `too few values can be compared along ${named(x)}`, open: false }
+  const there = (some: typeof lines): string =>
+    some.length > 2 && some.length < other.values.length
+      ? `${amid(other)} ${some.length} of ${other.values.length} ${kinds(other)}`
+      : where(
+          other,
+          some.map(({ at }) => at),
+        )
+  const clear = lines.filter(({ shape }) => shape !== 'flat' && shape !== 'open')
+  if (!clear.length)
+    return lines.every(({ shape }) => shape === 'flat')
+      ? { text: `${named(x)} hardly changes ${it} ${there(lines)}`, open: false }
+      : { text: `${NOT_YET} whether ${named(x)} matters`, open: true }
+  const all = (shape: Shape): boolean => clear.every((line) => line.shape === shape)
+  const way = all('rise') ? 'raises' : all('fall') ? 'lowers' : ''
+  const does = way ? `higher ${named(x)} ${way}` : `${named(x)} changes`
+  return { text: `${does} ${it} ${there(clear)}`, open: false }
+}

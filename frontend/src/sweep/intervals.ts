@@ -1,0 +1,54 @@
+/** What the confidence intervals of a sweep's points allow one to say about them. */
+import type { SweepDifference } from '../wire/messages.gen'
+import type { Cell } from './results'
+
+export const mean = (cell: Cell): number => cell.spread.mean ?? 0
+
+/** Too few runs for an interval. */
+export const few = ({ spread: s }: Cell): boolean => s.n < 2 || s.ci95_low === null || s.ci95_high === null
+
+/** Equal but for rounding errors. */
+export const equal = (a: number, b: number): boolean =>
+  Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(a), Math.abs(b))
+
+/** The intervals do not overlap, and the first is the lower one. */
+export const below = (low: Cell, high: Cell): boolean =>
+  (low.spread.ci95_high ?? Infinity) < (high.spread.ci95_low ?? -Infinity) && !equal(mean(low), mean(high))
+
+/** All intervals together span less than a tenth of the value. */
+export function alike(cells: readonly Cell[]): boolean {
+  const low = Math.min(...cells.map((c) => c.spread.ci95_low ?? -Infinity))
+  const high = Math.max(...cells.map((c) => c.spread.ci95_high ?? Infinity))
+  return high - low <= 0.1 * Math.max(...cells.map((c) => Math.abs(mean(c))))
+}
+
+/** `same`: in every run. `open`: more runs may tell. */
+export type Relation = 'apart' | 'same' | 'open'
+export type Relate = (a: Cell, b: Cell) => Relation
+
+const constant = ({ spread: s }: Cell): boolean => s.min !== null && s.max !== null && equal(s.min, s.max)
+
+/** Relates two points by their paired difference if there is one, else by the intervals of their means. */
+export function relating(differences: readonly SweepDifference[], metric: string): Relate {
+  const pairs = new Map(
+    differences.filter((d) => d.metric === metric).map((d) => [`${d.point_a} ${d.point_b}`, d]),
+  )
+  return (a, b) => {
+    if (few(a) || few(b)) return 'open'
+    const pair = pairs.get(`${a.point} ${b.point}`) ?? pairs.get(`${b.point} ${a.point}`)
+    if (pair && pair.ci95_low !== null && pair.ci95_high !== null) {
+      if (equal(pair.ci95_low, 0) && equal(pair.ci95_high, 0)) return 'same'
+      // Runs without a value have no partner, so the pairs may contradict the means.
+      const grows = mean(b) > mean(a) === (pair.point_a === a.point)
+      return (grows ? pair.ci95_low > 0 : pair.ci95_high < 0) ? 'apart' : 'open'
+    }
+    if (constant(a) && constant(b) && equal(mean(a), mean(b))) return 'same'
+    return below(a, b) || below(b, a) ? 'apart' : 'open'
+  }
+}
+
+/** The cells with the same key, in the order of the keys. */
+export function groupsOf(cells: readonly Cell[], key: (cell: Cell) => number): Cell[][] {
+  const keys = [...new Set(cells.map(key))].toSorted((a, b) => a - b)
+  return keys.map((k) => cells.filter((cell) => key(cell) === k))
+}
