@@ -306,6 +306,6 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
 
 def _param(p: Param, layer: str) -> dict[str, Any]:
     choices = [{"value": value, "title": title} for value, title in p.choices]
-    plain = {name: value for name, value in p._asdict().items() if name != "size"}
+    plain = {name: value for name, value in p._asdict().items() if name not in ("size", "voids")}
     plain["title"] = p.title or p.name
     return {**plain, "layer": layer, "kind": p.kind, "role": p.role or "", "choices": choices}

@@ -8,6 +8,7 @@ from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World, directions
 from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
 from engine.documents.field_types import Link
 
 
@@ -17,6 +18,7 @@ class AddLink(Command):
     title = "Link"
     wording = Wording("{link}", "are linked", "were linked", "links are added")
     symbol, effect = "join", "change"
+    covered_by = (Promise.JOIN,)
     edits_network = True
     reshapes = True
     menu = Menu("node", "k", when="router")
@@ -53,6 +55,7 @@ class RemoveLink(Command):
     title = "Remove"
     wording = Wording("{link}", "is removed", "was removed", "links are removed")
     symbol, effect = "cross", "fault"
+    covered_by = (Promise.LINK_FAILS,)
     edits_network = True
     menu = Menu("link", "delete")
 

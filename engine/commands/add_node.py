@@ -8,6 +8,7 @@ from engine.commands.command import ANY, Command, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
 from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
 from engine.documents.field_types import Coordinate, NodeId
 from engine.documents.limits import MAX_NODES, most_nodes
 
@@ -18,6 +19,7 @@ class AddNode(Command):
     title = "Add a node"
     wording = Wording("{id}", "joins", "joined", "nodes join")
     symbol, effect = "join", "change"
+    covered_by = (Promise.JOIN,)
     edits_network = True
     reshapes = True
 

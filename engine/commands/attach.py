@@ -8,6 +8,7 @@ from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
 from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
 from engine.documents.field_types import NodeId
 
 
@@ -17,6 +18,7 @@ class Attach(Command):
     title = "Attach to a router"
     wording = Wording("{node}", "moves to {to}", "moved to {to}", "clients move")
     symbol, effect = "move", "change"
+    covered_by = (Promise.CLIENT_MOVES,)
     edits_network = True
     reshapes = True
     menu = Menu("node", "m", when="client")

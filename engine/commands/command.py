@@ -11,6 +11,7 @@ from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
 from engine.core.rng import Stream
 from engine.documents.field_types import Part, Time
 from engine.networks.node_choice import draw
@@ -60,6 +61,10 @@ class Command(Part):
     wording: ClassVar[Wording]
     symbol: ClassVar[Symbol]
     effect: ClassVar[Effect]
+    covered_by: ClassVar[tuple[Promise, ...]] = (Promise.CORRUPTION,)
+    """The promises that a protocol must make to recover from it. By default it may leave any state behind."""
+    changes_loss: ClassVar[bool] = False
+    """Whether messages may get lost before or after it."""
     menu: ClassVar[Menu | None] = None
     service: ClassVar[bool] = False
     """Whether it needs a protocol with a service of the same name."""
@@ -98,6 +103,13 @@ class Command(Part):
     def disturbs(self) -> bool:
         """Whether the command by itself can make a variable wrong."""
         return self.effect != "none"
+
+    @property
+    def promises(self) -> tuple[Promise, ...]:
+        """`covered_by`, as far as its fields tell. `engine.run.outlook` adds what depends on the network."""
+        if getattr(self, "oneway", False) and self.covered_by:
+            return (Promise.ONE_WAY,)
+        return self.covered_by if self.disturbs else ()
 
     @property
     def corrupts(self) -> bool:

@@ -7,6 +7,7 @@ from pydantic import Field
 from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World, directions
+from engine.core.promises import Promise
 from engine.documents.field_types import Boolean, Link
 
 
@@ -16,6 +17,7 @@ class FailLink(Command):
     title = "Cut"
     wording = Wording("{link}", "fails", "failed", "links fail")
     symbol, effect = "cross", "fault"
+    covered_by = (Promise.LINK_FAILS,)
     menu = Menu("link", "f", when="works")
 
     do: Literal["fail-link"]
@@ -36,6 +38,7 @@ class RestoreLink(Command):
     title = "Restore"
     wording = Wording("{link}", "works again", "worked again", "links work again")
     symbol, effect = "restore", "repair"
+    covered_by = (Promise.LINK_FAILS,)
     menu = Menu("link", "f", when="failed")
 
     do: Literal["restore-link"]

@@ -6,6 +6,7 @@ from engine.commands.command import Menu, Wording
 from engine.commands.node_command import NodeCommand
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
+from engine.core.promises import Promise
 
 
 class FailNode(NodeCommand):
@@ -14,6 +15,7 @@ class FailNode(NodeCommand):
     title = "Switch off"
     wording = Wording("[{node}][{nodes}]", "fails", "failed", "nodes fail")
     symbol, effect = "cross", "fault"
+    covered_by = (Promise.NODE_FAILS,)
     menu = Menu("node", "f", when="works")
 
     do: Literal["fail-node"]
@@ -32,6 +34,7 @@ class RestoreNode(NodeCommand):
     title = "Switch on"
     wording = Wording("[{node}][{nodes}]", "works again", "worked again", "nodes work again")
     symbol, effect = "restore", "repair"
+    covered_by = (Promise.REBOOT,)
     menu = Menu("node", "f", when="failed")
 
     do: Literal["restore-node"]

@@ -29,6 +29,7 @@ class Halt(_Walking):
     title = "Stop everybody"
     wording = Wording("everybody", "stops", "stopped", "stops")
     symbol, effect, stands = "halt", "change", True
+    covered_by = ()
 
     do: Literal["halt"]
 
@@ -39,5 +40,6 @@ class Go(_Walking):
     title = "Let everybody walk"
     wording = Wording("everybody", "walks on", "walked on", "starts")
     symbol, effect, stands = "move", "change", False
+    covered_by = ()
 
     do: Literal["go"]

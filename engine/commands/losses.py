@@ -28,6 +28,8 @@ class SetLoss(Command):
     title = "Set the loss"
     wording = Wording("the loss[ on {link}]", "is set to {loss}", "was set to {loss}", "losses are set")
     symbol, effect = "loss", "fault"
+    covered_by = ()
+    changes_loss = True
 
     do: Literal["set-loss"]
     loss: Fraction = Field(
@@ -63,6 +65,8 @@ class LossBurst(Command):
         "loss bursts begin",
     )
     symbol, effect = "loss", "fault"
+    covered_by = ()
+    changes_loss = True
 
     do: Literal["loss-burst"]
     loss: Fraction = Field(
@@ -99,6 +103,8 @@ class LossBurstOver(Command):
     title = "End of a loss burst"
     wording = Wording("a loss burst", "is over", "was over", "loss bursts are over")
     symbol, effect = "restore", "repair"
+    covered_by = ()
+    changes_loss = True
 
     do: Literal["loss-burst-over"]
     burst: int

@@ -8,6 +8,7 @@ from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
 from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
 from engine.documents.field_types import Coordinate, NodeId
 
 
@@ -17,6 +18,7 @@ class MoveNode(Command):
     title = "Move"
     wording = Wording("{node}", "moves", "moved", "nodes move")
     symbol, effect = "move", "change"
+    covered_by = (Promise.LINK_FAILS, Promise.JOIN)
     edits_network = True
     reshapes = True
     menu = Menu("node", "m", when="router")

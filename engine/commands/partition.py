@@ -7,6 +7,7 @@ from pydantic import Field
 from engine.commands.command import Command, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
+from engine.core.promises import Promise
 from engine.networks.node_choice import NodeChoice
 
 
@@ -16,6 +17,7 @@ class Partition(Command):
     title = "Cut into two parts"
     wording = Wording("the network", "is cut in two", "was cut in two", "cuts")
     symbol, effect = "cross", "fault"
+    covered_by = (Promise.PARTITION,)
 
     do: Literal["partition"]
     nodes: NodeChoice = Field(description="the nodes on one side of the cut")
@@ -38,6 +40,7 @@ class RestoreAll(Command):
     title = "Restore all links"
     wording = Wording("every link", "works again", "worked again", "repairs of all links")
     symbol, effect = "restore", "repair"
+    covered_by = (Promise.LINK_FAILS,)
 
     do: Literal["restore-all"]
 

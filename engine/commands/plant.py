@@ -12,6 +12,7 @@ from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
 from engine.documents.field_types import NodeId, invalid
 
 
@@ -33,6 +34,10 @@ class Plant(Command):
         if not len(self.where) == len(set(self.where)) == (2 if self.fault == "one-way-link" else 1):
             raise invalid("`where` does not fit the fault", "two different node ids for a link, else one")
         return self
+
+    @property
+    def promises(self) -> tuple[Promise, ...]:
+        return self._command().promises
 
     @property
     def corrupts(self) -> bool:

@@ -8,6 +8,7 @@ from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
 from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
 from engine.documents.field_types import NodeId
 
 
@@ -17,6 +18,7 @@ class RemoveNode(Command):
     title = "Remove"
     wording = Wording("{node}", "is removed", "was removed", "nodes are removed")
     symbol, effect = "cross", "fault"
+    covered_by = (Promise.NODE_FAILS,)
     edits_network = True
     menu = Menu("node", "delete")
 

@@ -45,6 +45,7 @@ class Storm(Command):
     title = "Storm"
     wording = Wording("a storm[ at {nodes}]", "begins, for {duration_s}", "began", "storms begin")
     symbol, effect = "storm", "fault"
+    covered_by = ()  # its faults are commands of their own
 
     do: Literal["storm"]
     duration_s: Duration = Field(description="how long the storm lasts")

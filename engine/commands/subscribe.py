@@ -11,6 +11,7 @@ from engine.commands.command import Menu, Wording
 from engine.commands.node_registry import NodeRegistry, Subject
 from engine.commands.request import Request, fields_of
 from engine.commands.world import World
+from engine.core.promises import Promise
 from engine.core.rng import Stream
 from engine.documents.content import check_filter
 
@@ -48,6 +49,7 @@ class Subscribe(_Subscription):
         "nodes subscribe",
     )
     symbol, effect = "sub", "change"
+    covered_by = (Promise.QUIET,)
     menu = Menu("node", "s", when="unsubscribed")
     on = True
 
@@ -65,6 +67,7 @@ class Unsubscribe(_Subscription):
         "nodes unsubscribe",
     )
     symbol, effect = "sub", "change"
+    covered_by = (Promise.QUIET,)
     menu = Menu("node", "s", when="subscribed")
     on = False
 

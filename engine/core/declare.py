@@ -35,7 +35,7 @@ from engine.core.deprecation import takes_old_arguments
 from engine.core.errors import ProtocolBug
 from engine.core.origin import Origin
 from engine.core.profile import Profile
-from engine.core.promises import Promises, undeclared
+from engine.core.promises import Promise, Promises, undeclared
 from engine.core.rng import Stream
 
 NONE = -1
@@ -195,6 +195,14 @@ class Role(StrEnum):
 ALL_NODES = "*"
 
 
+class Voids(NamedTuple):
+    """With this value of a parameter the protocol does not make these promises, for this reason."""
+
+    value: Any
+    promises: tuple[Promise, ...]
+    reason: str
+
+
 @takes_old_arguments
 class Param(NamedTuple):
     """One parameter of a protocol: what a form and a checker need.
@@ -217,6 +225,7 @@ class Param(NamedTuple):
         ""  # a shorter time that must pass several times meanwhile: a sweep varies both in proportion
     )
     size: Size | None = None  # of a table that grows with the scenario, unless the document sets it
+    voids: tuple[Voids, ...] = ()
 
     @property
     def kind(self) -> str:
@@ -301,6 +310,7 @@ class Message:
     shown: tuple[str, ...] = ()  # fields a report lists
     optional: bool = False  # only an option sends it; it is numbered last, so digests without the option stay
     only_for: str = ""  # the field with the one subscriber that this copy of a publication can reach
+    fallback: str = ""  # it floods a publication instead of routing it: a sentence that says when
 
     @property
     def is_far(self) -> bool:

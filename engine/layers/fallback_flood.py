@@ -69,7 +69,12 @@ def memory_needed(demand: Demand) -> int:
 
 
 FLOOD = Message(
-    Flood, "FLOOD", "publication", "A publication that lost its way, passed on by everybody.", shown=("hops",)
+    Flood,
+    "FLOOD",
+    "publication",
+    "A publication that lost its way, passed on by everybody.",
+    shown=("hops",),
+    fallback="Where a node cannot trust its routes, it sends to everybody.",
 )
 PARAMS = (
     Param(

@@ -19,8 +19,9 @@ them away. `RECORDS` makes room for all subscriptions of the network, so that a 
 from collections.abc import Callable
 from typing import Any
 
-from engine.core.declare import NONE, Param, Role
+from engine.core.declare import NONE, Param, Role, Voids
 from engine.core.demand import Size
+from engine.core.promises import Promise
 from engine.layers.by_content import MOST, matches
 
 LARGEST = (1 << 31) - 1  # publication number
@@ -35,6 +36,9 @@ RENEWAL = Param(
     choices=(
         ("leases", "nodes forget what is not renewed"),
         ("never", "sent once, as in the paper"),
+    ),
+    voids=(
+        Voids("never", tuple(Promise), "A subscription is sent once, so a node that lacks it never gets it."),
     ),
 )
 RECORDS = Param(

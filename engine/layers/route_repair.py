@@ -14,7 +14,20 @@ Stabilises: no. Nothing here is periodic.
 from collections.abc import Callable
 from typing import Annotated, Any, NamedTuple, Protocol
 
-from engine.core.declare import NONE, Column, Handler, Hops, Layer, Message, Net, NodeId, Param, Seconds
+from engine.core.declare import (
+    NONE,
+    Column,
+    Handler,
+    Hops,
+    Layer,
+    Message,
+    Net,
+    NodeId,
+    Param,
+    Seconds,
+    Voids,
+)
+from engine.core.promises import Promise
 from engine.layers.broker_routes import RoutesState, tell_brokers
 from engine.layers.broker_tree import NEVER, is_broker, is_recent
 
@@ -147,6 +160,13 @@ ROUTE_REPAIR = Layer(
             choices=(
                 ("renew", "subscribers subscribe again when the tree is calm"),
                 ("none", "nothing, as in the paper: routes may stay wrong"),
+            ),
+            voids=(
+                Voids(
+                    "none",
+                    tuple(p for p in Promise if p is not Promise.QUIET),
+                    "Several migrations at once, a merge or a restart can leave wrong routes.",
+                ),
             ),
         ),
     ),

@@ -241,6 +241,7 @@ LEASED_FILTERS = Layer(
             "An event whose advertisement is new.",
             shown=("hops",),
             optional=True,
+            fallback="While an advertisement is new, events take every link of the tree.",
         ),
     ),
     judge=Judge(everywhere=judge, cached=True),

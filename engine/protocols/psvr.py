@@ -39,9 +39,10 @@ from engine.core.declare import (
     ProtocolSpec,
     Seconds,
     Table,
+    Voids,
 )
 from engine.core.profile import Family, Profile
-from engine.core.promises import Promises
+from engine.core.promises import Promise, Promises
 from engine.layers import application, next_subscribers, on_ring, on_tree
 from engine.layers.application import Publish, Subscribe, Unsubscribe, renewed
 from engine.layers.next_subscribers import Pub
@@ -279,6 +280,10 @@ PSVR = ProtocolSpec(
                 ("corrected", "every channel of a SUB; a renewed entry drops its candidate"),
                 ("own-channels", "Alg. 1 as printed: only channels that the node subscribes to itself"),
                 ("old-candidates", "Alg. 3 as printed: a renewed entry keeps its candidate"),
+            ),
+            voids=(
+                Voids("own-channels", tuple(Promise), "Nodes that do not subscribe get no routes."),
+                Voids("old-candidates", tuple(Promise), "Old candidates come back into the tables."),
             ),
         ),
         on_ring.SHORTCUTS,

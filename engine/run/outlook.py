@@ -1,0 +1,164 @@
+"""Whether the protocol promises to recover from all that has happened since it was last correct.
+
+Commands declare the promises that cover them. This adds what depends on the network: partitions and merges, who is a
+client, links that still work one way only, and a radio that loses messages. Parameters can void promises.
+"""
+
+from collections.abc import Iterator
+from itertools import takewhile
+from typing import Literal, NamedTuple, TypeAlias
+
+from engine.commands.command import Command
+from engine.commands.move_node import MoveNode
+from engine.commands.node_registry import NodeRegistry
+from engine.core.promises import Promise
+from engine.networks.network import components
+from engine.run.state import RunState
+from engine.scenario.schedule import Schedule
+
+CHECKED_NODES = 24
+"""Up to so many nodes a protocol's time to settle holds."""
+LOST = "It need not make up for lost messages."
+LOSSY = "Promises hold only on a radio that loses nothing."
+
+State: TypeAlias = Literal["promised", "unpromised", "lossy", "overdue"]
+Damage: TypeAlias = Literal["links", "memory", "messages"]
+"""Links or nodes have come or gone; variables were corrupted; messages were lost."""
+
+
+class Outlook(NamedTuple):
+    """promised: it will heal. Else it may or may not, and `reason` says why.
+
+    unpromised: the protocol does not promise it. lossy: it would, but messages keep getting lost. overdue: it does, but
+    its time to settle is over.
+    """
+
+    state: State
+    reason: str = ""
+
+
+def outlook(run: RunState, at: float | None = None) -> Outlook:
+    """What is promised after the commands up to time `at`; by default now. The radio counts as it is now."""
+    until = run.now if at is None else at
+    commands, weak = commands_since_correct(run, until), weaknesses(run)
+    if weak:
+        needed = _needed(run, commands, by_parts=Promise.PARTITION in weak or Promise.MERGE in weak)
+        if (broken := next((promise for promise in needed if promise in weak), None)) is not None:
+            return Outlook("unpromised", weak[broken])
+    if Promise.CORRUPTION in weak and _has_lost(run, commands):
+        return Outlook("unpromised", LOST)
+    if _is_lossy(run):
+        return Outlook("lossy", LOSSY)
+    last, settle_s = run.recoveries.last, run.protocol.promised.settle_s
+    is_calm = not run.simulation.losses.bursts and run.simulation.movement is None
+    is_timed = is_calm and len(run.network.ids) <= CHECKED_NODES
+    if is_timed and run.layers and last.t <= until and last.end is None and run.now - last.t > settle_s:
+        return Outlook("overdue", f"With default parameters it promises to settle within {settle_s:g} s.")
+    return Outlook("promised")
+
+
+def weaknesses(run: RunState) -> dict[Promise, str]:
+    """The promises that the protocol does not make with the parameters of this run, and why."""
+    voided = {
+        promise: f"{p.name} = {voids.value}: {voids.reason}"
+        for p in run.protocol.all_params()
+        for voids in p.voids
+        if run.params[p.name] == voids.value
+        for promise in voids.promises
+    }
+    return {**voided, **run.protocol.promised.weaknesses}
+
+
+def commands_since_correct(run: RunState, until: float) -> list[Command]:
+    """The commands up to `until` that came after the last time that all layers were correct for a whole round.
+
+    A shorter time does not count, because a fault may take a moment to show. The latest fault is always among them.
+    """
+    since, following, round_s = 0.0, None, run.round_s
+    for recovery in reversed(run.recoveries.all):
+        if following is not None and (end := recovery.end) is not None and following - end >= round_s:
+            since = following
+            break
+        if recovery.t <= until:
+            following = recovery.t
+    latest_first = (run.event(index)[1] for index in reversed(run.applied))
+    found = takewhile(lambda command: command.t >= since, latest_first)
+    return [command for command in found if command.t <= until and command.disturbs][::-1]
+
+
+def damage(run: RunState) -> list[Damage]:
+    """What has been hit since the run was last correct. The network that it starts with is no damage."""
+    commands = [command for command in commands_since_correct(run, run.now) if command.t > 0]
+    found: dict[Damage, bool] = {
+        "links": any(map(_changes_links, commands)),
+        "memory": any(Promise.CORRUPTION in command.promises for command in commands),
+        "messages": _has_lost(run, commands),
+    }
+    return [kind for kind, is_hit in found.items() if is_hit]
+
+
+def _needed(run: RunState, commands: list[Command], *, by_parts: bool) -> Iterator[Promise]:
+    """The promises that it takes to recover, the most telling first."""
+    for command in commands:
+        moves_client = isinstance(command, MoveNode) and _is_client(run, command.node)
+        yield from (Promise.CLIENT_MOVES,) if moves_client else command.promises
+    if moving := run.schedule.registry.moving:
+        only_clients = all(_is_client(run, node) for node in moving)
+        yield from (Promise.CLIENT_MOVES,) if only_clients else MoveNode.covered_by
+    cut = run.schedule.registry.cut
+    if any((b, a) not in cut for a, b in cut):
+        yield Promise.ONE_WAY
+    yield Promise.QUIET
+    if by_parts:
+        yield from _partitions_and_merges(run, [command for command in commands if _changes_links(command)])
+
+
+def _changes_links(command: Command) -> bool:
+    return not {Promise.QUIET, Promise.CLIENT_MOVES, Promise.CORRUPTION}.issuperset(command.promises)
+
+
+def _is_client(run: RunState, node: str) -> bool:
+    v, is_broker = run.network.index(node), run.simulation.overlay("brokers", "is_broker")
+    return run.network.home[v] != v or (is_broker is not None and not is_broker[v])
+
+
+def _has_lost(run: RunState, commands: list[Command]) -> bool:
+    """Whether messages can have got lost since the first of these commands."""
+    return _is_lossy(run) or bool(run.simulation.losses.bursts) or any(c.changes_loss for c in commands)
+
+
+def _is_lossy(run: RunState) -> bool:
+    """Whether messages get lost with no end in sight."""
+    losses = run.simulation.losses
+    shares = losses.base, *losses.by_link.values(), *losses.measured.values()
+    return run.scenario.radio.shares_medium or any(shares)
+
+
+def _partitions_and_merges(run: RunState, commands: list[Command]) -> Iterator[Promise]:
+    """What these commands did to the number of parts, from a replay of the document without the protocol."""
+    if not commands:
+        return
+    schedule = Schedule(run.scenario, run.schedule.registry.network)
+    parts = 0
+    for index in run.applied:
+        command = run.event(index)[1]
+        counts = commands[0].t <= command.t <= commands[-1].t and _changes_links(command)
+        if counts and not parts:
+            parts = _parts(schedule.registry)
+        schedule.pop()
+        if counts:
+            before, parts = parts, _parts(schedule.registry)
+            if parts != before:
+                yield Promise.PARTITION if parts > before else Promise.MERGE
+
+
+def _parts(registry: NodeRegistry) -> int:
+    """How many parts the working routers form over links that work both ways."""
+    routers = (node for node in registry.ids() if node not in registry.failed and registry.home(node) == node)
+    index = {node: v for v, node in enumerate(routers)}
+    neighbours: list[list[int]] = [[] for _ in index]
+    for a, b in registry.links():
+        if a in index and b in index and registry.cut.isdisjoint({(a, b), (b, a)}):
+            neighbours[index[a]].append(index[b])
+            neighbours[index[b]].append(index[a])
+    return len(components(len(index), neighbours))
