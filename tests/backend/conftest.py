@@ -15,10 +15,6 @@ import pytest
 from tests.backend.support import Serving, serving, settings_for
 
 
-def pytest_configure(config):
-    config.addinivalue_line("markers", 'hosts(*names): where sessions play: "local", "processes", or both')
-
-
 def pytest_generate_tests(metafunc):
     mark = metafunc.definition.get_closest_marker("hosts")
     if mark is not None and "processes" in metafunc.fixturenames:

@@ -24,7 +24,7 @@ from tests.backend.support import serving, settings_for
 from tests.spark_batch.test_command import ringcast
 
 ID = "5220bb464c5ff1a1"
-RELEASED = Path(__file__).parents[1] / "released/2.0.1/data/sweeps" / ID
+RELEASED = Path(__file__).parents[2] / "released/2.0.1/data/sweeps" / ID
 OLD = "2.0.1 or older"
 
 

@@ -52,7 +52,7 @@ def test_a_mistake_is_one_line_and_not_ours(folder):
 
 
 def test_the_guide_of_an_earlier_version_is_checked_by_its_stabilises(folder):
-    source = (Path(__file__).parents[1] / "released/2.0.1/guide_protocol.py.txt").read_text("utf-8")
+    source = (Path(__file__).parents[2] / "released/2.0.1/guide_protocol.py.txt").read_text("utf-8")
     (folder / "mine.py").write_text(source.replace('"token-ring"', '"my-token"'), "utf-8")
     done = ringcast(folder, "check", "my-token", "--plugin", "mine.py", "--cases", 10)
     assert (done.returncode, "corruption    ok" in done.stdout) == (0, True), done.stderr
