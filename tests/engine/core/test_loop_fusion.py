@@ -238,14 +238,15 @@ def reads_its_neighbour(st: Any, net: Any, v: int, j: int, m: Any) -> None:
     st.tree.heard[v][j] = st.tree.dist[st.hood.peer[v][j]]
 
 
-def test_a_guard_sees_each_acting_node() -> None:
+def test_a_guard_sees_each_acting_node(monkeypatch) -> None:
     assert fuse(reads_its_neighbour) is not None  # but for the guard it would be
     on = {**SPANNING_TREE.on, Beacon: reads_its_neighbour}
     layers = tuple(replace(layer, on=on) if layer is SPANNING_TREE else layer for layer in PSVR.layers)
     cheating = replace(PSVR, layers=layers)
     for spec in (PSVR, cheating):
         par = as_tuple(spec, {**parameters(spec, {}, []), "max_depth": 3})
-        sim = Guarded.sim = Simulator(spec, [[1], [0, 2], [1]], par, root=0, guard=Guarded)
+        sim = Simulator(spec, [[1], [0, 2], [1]], par, root=0, guard=Guarded)
+        monkeypatch.setattr(Guarded, "sim", sim)
         for v, row in enumerate(sim.peers):
             sim.st.hood.degree[v] = len(row)
             sim.st.hood.peer[v][:] = row

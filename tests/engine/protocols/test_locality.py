@@ -36,7 +36,7 @@ def test_no_rule_touches_another_node(protocol: str, monkeypatch: pytest.MonkeyP
     events = [{"t": 1, "do": "corrupt", "node": "*", "layer": "*"}, *requests]
     document = document_of(protocol, {"kind": "zones", "Z": 3, "clients": 3}, events, 13, params=params)
     run = Run(load_scenario(document))
-    Guarded.sim = run.simulation.sim
+    monkeypatch.setattr(Guarded, "sim", run.simulation.sim)
     run.advance(13.0)
     assert not requests or run.publications[0].messages > 0
 
