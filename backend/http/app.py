@@ -7,7 +7,6 @@ from contextlib import asynccontextmanager
 from fastapi import FastAPI
 from starlette.types import ASGIApp
 
-from backend.errors import ErrorBody
 from backend.http import errors
 from backend.http.guard import Guard, policy
 from backend.http.policy import Dispatcher
@@ -66,12 +65,11 @@ def create_app(
         docs_url=None,  # both would load scripts from elsewhere
         redoc_url=None,
         lifespan=life,
-        responses={422: {"model": ErrorBody, "description": "Something in the request is not allowed."}},
     )
     app.state.ringcast = state
     errors.install(app)
-    for router in ROUTERS:
-        app.include_router(router.api)
+    for router in ROUTERS:  # `include_router` would build each route again, in the process of every session
+        app.router.routes.extend(router.api.routes)
     forward = None
     if settings.processes:
         from backend.http.players.division import Players  # a page cannot import what starts processes

@@ -9,7 +9,7 @@ from fastapi import APIRouter
 from starlette.routing import BaseRoute, Match
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from backend.errors import Refusal
+from backend.errors import ErrorBody, Refusal
 from backend.http.errors import answer, refusals
 from backend.http.rate_limits import Rates
 
@@ -41,7 +41,8 @@ class Router:
     """An `APIRouter` that takes no route without a declaration."""
 
     def __init__(self, **options: Any) -> None:
-        self.api = APIRouter(**options)
+        invalid = {"model": ErrorBody, "description": "Something in the request is not allowed."}
+        self.api = APIRouter(responses={422: invalid}, **options)
         self.declared: list[tuple[BaseRoute, Where, Cost]] = []
         self.get, self.post = partial(self.route, ["GET"]), partial(self.route, ["POST"])
         self.delete, self.websocket = partial(self.route, ["DELETE"]), partial(self.route, None)

@@ -1,0 +1,21 @@
+"""Each session's process makes an application of its own, so that must cost little."""
+
+from fastapi.dependencies import utils
+from starlette.testclient import TestClient
+
+from backend.http.app import create_app
+from backend.settings import Settings
+
+
+def test_a_new_application_builds_no_route_again(tmp_path, monkeypatch):
+    analysed, analyse = [], utils.analyze_param
+
+    def note(**options):
+        analysed.append(options["param_name"])
+        return analyse(**options)
+
+    monkeypatch.setattr(utils, "analyze_param", note)
+    app = create_app(Settings(data=tmp_path, processes=False, compile_ahead=False))
+    with TestClient(app, base_url="http://localhost") as http:
+        assert http.post("/api/sessions", json={"example": "psvr-fig5"}).status_code == 201
+    assert analysed == []
