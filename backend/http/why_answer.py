@@ -1,5 +1,7 @@
 """Why a publication reached some subscribers late and others not at all, and who set what a node shows."""
 
+from typing import Literal
+
 from pydantic import BaseModel, Field
 
 
@@ -36,10 +38,11 @@ class WhyHop(MessageHop):
 
 
 class WhyRow(BaseModel):
-    """A subscriber. Those that missed it have a reason in words: `title` and `text`."""
+    """A subscriber. Those that do not have it have a reason in words: `title` and `text`."""
 
     node: str
-    t: float | None = Field(description="when it was delivered, in seconds after publishing; null: missed")
+    state: Literal["on-its-way", "arrived", "kept", "missed"]
+    t: float | None = Field(description="when it arrived, in seconds after publishing; null: it has not")
     way: list[int] = Field(description="hops, by index; of a missed subscriber as far as it came")
     kind: str = Field("", description="of the reason")
     title: str = ""
@@ -57,8 +60,11 @@ class Why(BaseModel):
     node: str
     until: float = Field(description="the virtual time up to which this is known")
     expected: int
+    out_of_reach: int = Field(description="how many other subscribers there were")
     ring: int | None = Field(description="how many positions the ring had; null: there was none")
-    rows: list[WhyRow] = Field(description="those that missed it first, then the slowest first")
+    rows: list[WhyRow] = Field(
+        description="those that missed it, those that wait for it, then the slowest first"
+    )
     hops: list[WhyHop] = Field(description="in the order in which they ended")
 
 

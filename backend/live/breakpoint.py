@@ -2,12 +2,11 @@
 
 from backend.live.messages import Until
 from engine.core.errors import ScenarioError
+from engine.run.delivery_states import missed
 from engine.run.run import Run
 
 LOOK_S = 0.01
 """Virtual time from one look to the next, so a run may pause so much later."""
-PATIENCE_S = 5.0
-"""A publication that has not reached somebody after this time has missed him; the page counts the same way."""
 
 
 class Breakpoint:
@@ -27,6 +26,12 @@ class Breakpoint:
                     "until.name", until.name, "a node of this network", "there is no such node"
                 )
             self._index = run.network.index(until.name)
+        elif until.what == "miss":
+            self._published = 0
+            self._missed: dict[
+                int, int
+            ] = {}  # by how many so far, of publications that can still miss somebody
+            self._somebody_missed(run)
 
     def next_look(self, now: float) -> float:
         """The virtual time up to which the run may play before the next look."""
@@ -38,10 +43,22 @@ class Breakpoint:
             return run.now >= self.until.t
         if self.until.what == "layer":
             return self._layer_broke(run)
+        if self.until.what == "miss":
+            return self._somebody_missed(run)
         before, self._since = self._since, run.now
-        if self.until.what == "receive":
-            return any(p.delivered.get(self._index, (0.0, 0))[0] > before for p in run.publications)
-        return any(before < p.t + PATIENCE_S <= run.now and p.missing() for p in run.publications)
+        return any(p.delivered.get(self._index, (0.0, 0))[0] > before for p in run.publications)
+
+    def _somebody_missed(self, run: Run) -> bool:
+        """Since the last call."""
+        published, found = run.publications, False
+        before = self._missed | {p.number: 0 for p in published[self._published :]}
+        self._published, self._missed = len(published), {}
+        for p in (published[number - 1] for number in before if number <= len(published)):
+            count = len(missed(run, p))
+            found = found or count > before[p.number]
+            if count < len(p.missing()):
+                self._missed[p.number] = count
+        return found
 
     def _layer_broke(self, run: Run) -> bool:
         """It must have been right before."""

@@ -7,6 +7,7 @@ first after it lagged. Such a frame has the state and what is still in the air; 
 While a moment of the past is shown, the history stays that of the present, and nothing is added to it.
 """
 
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
@@ -16,7 +17,7 @@ from backend.live import event_log, messages, run_messages
 from backend.live.branches import Branches
 from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
-from backend.live.messages import MAX_LINES, MAX_LOG, By, EventMessage, Log, RunState, Welcome
+from backend.live.messages import MAX_HISTORY, MAX_LINES, MAX_LOG, By, EventMessage, Log, RunState, Welcome
 from backend.live.start import ExpectedDigest
 from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
@@ -26,7 +27,9 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.registry import describe
 from engine.run import views
+from engine.run.copies import Copies
 from engine.run.deliveries import Publication
+from engine.run.delivery_states import copies_of, is_final
 from engine.run.run import Run
 
 RUN_STATE_S = 0.25
@@ -38,8 +41,8 @@ MAX_SAMPLES = 500
 TRACE_ALL = 500
 """Up to so many nodes every message is traced, so that a node's last messages are there when it is selected."""
 
-Progress = tuple[bool, int, int, int]
-"""Of a publication: whether everybody got it, then deliveries, duplicates and messages."""
+Progress = tuple[bool, bool, Copies, int, int, int]
+"""Of a publication: whether everybody got it, whether it is final, its copies, deliveries, duplicates and messages."""
 
 
 class Broadcast:
@@ -340,16 +343,22 @@ class Broadcast:
 
     def _note_progress(self) -> None:
         """Consider the publications sent as they are."""
-        latest = self.run.publications[-LATEST_PUBLICATIONS:]
-        self._progress = {p.number: (_progress(p), 0.0) for p in latest}
+        self._progress = {p.number: (_progress(self.run, p), 0.0) for p in self._followed(self.run.copies)}
+
+    def _followed(self, open_numbers: Iterable[int]) -> list[Publication]:
+        """The latest publications, after the older ones of the history that are among these."""
+        published = self.run.publications
+        first, last = max(0, len(published) - MAX_HISTORY), len(published) - LATEST_PUBLICATIONS
+        older = [published[number - 1] for number in sorted(open_numbers) if first < number <= last]
+        return older + published[-LATEST_PUBLICATIONS:]
 
     def _publications(self, batch: TraceBatch, now: float, at_once: bool) -> None:
         """New publications, and those that got further; big ones not with every frame."""
         previous, self._progress = self._progress, {}
-        for p in self.run.publications[-LATEST_PUBLICATIONS:]:
+        for p in self._followed(number for number, ((_, final, *_), _) in previous.items() if not final):
             sent, due = previous.get(p.number, (None, 0.0))
-            progress = done, *_ = _progress(p)
-            waits = len(p.delivered) > 100 and now < due and not (at_once or done)
+            progress = done, final, *_ = _progress(self.run, p)
+            waits = len(p.delivered) > 100 and now < due and not (at_once or done or final)
             if sent is not None and (progress == sent or waits):
                 self._progress[p.number] = sent, due
                 continue
@@ -357,7 +366,7 @@ class Broadcast:
             if sent is None:
                 batch.lines.append(event_log.of_publication(p, self.run.channels[p.channel]))
             if done and p.expected and not (sent and sent[0]):
-                batch.lines.append(event_log.of_completion(p))
+                batch.lines.append(event_log.of_completion(p, final))
             self.send(run_messages.publication(self.run, p), p.id)
 
     def _log(self, batch: TraceBatch) -> None:
@@ -398,5 +407,6 @@ class Broadcast:
         return run_messages.inspect(self.run, v, channel, self.reader.node_lines(v)).model_dump_json()
 
 
-def _progress(p: Publication) -> Progress:
-    return p.expected <= p.delivered.keys(), len(p.delivered), p.duplicates, p.messages
+def _progress(run: Run, p: Publication) -> Progress:
+    done = p.expected <= p.delivered.keys()
+    return done, is_final(run, p), copies_of(run, p), len(p.delivered), p.duplicates, p.messages

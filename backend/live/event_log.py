@@ -16,6 +16,7 @@ from backend.live.messages import (
 from engine.core.declare import Message
 from engine.core.trace import DELIVER, DROP, RECV, SEND, Record
 from engine.run.deliveries import Publication
+from engine.run.delivery_states import is_final
 from engine.run.run import Run
 
 LONGEST_S = 60.0
@@ -76,7 +77,7 @@ def of_past(run: Run, samples: Iterable[tuple[float, Sequence[int]]], since: flo
         lines.append(of_publication(p, run.channels[p.channel]))
         lines += [DeliveryLine(t=t, node=v, publication=p.id) for v, (t, _) in p.delivered.items()]
         if p.expected and p.expected <= p.delivered.keys():
-            lines.append(of_completion(p))
+            lines.append(of_completion(p, is_final(run, p)))
     return sorted((line for line in lines if line.t > since), key=lambda line: line.t)[-MAX_LOG:]
 
 
@@ -85,8 +86,8 @@ def of_publication(p: Publication, channel: str) -> Line:
     return PublicationLine(t=p.t, node=p.node, publication=p.id, channel=channel, expected=len(p.expected))
 
 
-def of_completion(p: Publication) -> Line:
-    """Everybody expected got it."""
+def of_completion(p: Publication, final: bool = False) -> Line:
+    """Everybody expected got it. `final`: see `engine.run.delivery_states.is_final`."""
     last = max(t for t, _ in p.delivered.values())
     return CompletionLine(
         t=last,
@@ -96,4 +97,5 @@ def of_completion(p: Publication) -> Line:
         seconds=last - p.t,
         messages=p.messages,
         duplicates=p.duplicates,
+        final=final,
     )

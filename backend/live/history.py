@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from backend.live.messages import MAX_HISTORY, Attached, History, Line, Reached
+from engine.run.delivery_states import DeliveryState, pending
 from engine.run.run import Run
 
 Sample = tuple[float, tuple[int, ...]]
@@ -79,19 +80,27 @@ def thinned(samples: list[Sample], limit: int) -> list[Sample]:
     return curves.rows
 
 
+def reached(run: Run) -> Reached:
+    """What became of the latest publications for their expected subscribers."""
+    latest = run.publications[-MAX_HISTORY:]
+    waiting = [[state for v, state in pending(run, p).items() if v in p.expected] for p in latest]
+    return Reached(
+        first=latest[0].number if latest else 1,
+        t=[p.t for p in latest],
+        expected=[len(p.expected) for p in latest],
+        reached=[len(p.expected & p.delivered.keys()) for p in latest],
+        on_its_way=[states.count(DeliveryState.ON_ITS_WAY) for states in waiting],
+        kept=[states.count(DeliveryState.KEPT) for states in waiting],
+    )
+
+
 def history(run: Run, curves: Curves, log: list[Line]) -> History:
     """The curves as a message, with the log and what became of the run's publications."""
-    latest = run.publications[-MAX_HISTORY:]
     return History(
         t=[t for t, _ in curves.rows],
         wrong=[[row[k] for _, row in curves.rows] for k in range(len(run.layers))],
         since=list(run.since),
-        publications=Reached(
-            first=latest[0].number if latest else 1,
-            t=[p.t for p in latest],
-            expected=[len(p.expected) for p in latest],
-            reached=[len(p.expected & p.delivered.keys()) for p in latest],
-        ),
+        publications=reached(run),
         attached=Attached(
             t=[t for t, _, _ in curves.attached],
             node=[v for _, v, _ in curves.attached],

@@ -393,6 +393,8 @@ class Reached(Outgoing):
     t: list[float]
     expected: list[int] = Field(description="how many should get it")
     reached: list[int] = Field(description="how many of these did")
+    on_its_way: list[int] = Field(description="to how many of these it is on its way")
+    kept: list[int] = Field(description="for how many of these a node keeps it; the rest missed it")
 
 
 class Document(Outgoing):
@@ -469,6 +471,13 @@ class Publication(Outgoing):
     duplicates: int
     messages: int
     done: bool = Field(description="everybody expected got it")
+    on_its_way: list[str] = Field(description="ids: subscribers that a copy on its way may still reach")
+    kept: list[str] = Field(
+        description="ids: subscribers that a node keeps it for. Who is in neither list, nor in `delivered`, missed it"
+    )
+    final: bool = Field(
+        description="no copy is left, so deliveries, duplicates and messages stay as they are"
+    )
 
 
 class LineOfNode(Outgoing):
@@ -541,6 +550,7 @@ class CompletionLine(LineOfNode):
     seconds: float = Field(description="from the publication to the last delivery")
     messages: int
     duplicates: int
+    final: bool = Field(default=False, description="there will be no more messages and duplicates")
 
 
 Line: TypeAlias = Annotated[

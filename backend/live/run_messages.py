@@ -7,6 +7,7 @@ from backend.live.branches import Branch, Branches
 from backend.live.messages import Delivered, Difference, Inspect, Publication, Recovery, World
 from engine.networks.network import components
 from engine.run import deliveries, views
+from engine.run.delivery_states import DeliveryState, is_final, pending
 from engine.run.hunt import hunt_of
 from engine.run.recoveries import rounds
 from engine.run.run import Run
@@ -64,7 +65,7 @@ def hunt(run: Run) -> messages.Hunt | None:
 
 def publication(run: Run, p: deliveries.Publication) -> Publication:
     """A publication and what has become of it."""
-    ids = run.network.ids
+    ids, waiting = run.network.ids, pending(run, p)
     return Publication(
         id=p.id,
         number=p.number,
@@ -78,6 +79,9 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
         duplicates=p.duplicates,
         messages=p.messages,
         done=p.expected <= p.delivered.keys(),
+        on_its_way=[ids[v] for v, state in waiting.items() if state is DeliveryState.ON_ITS_WAY],
+        kept=[ids[v] for v, state in waiting.items() if state is DeliveryState.KEPT],
+        final=is_final(run, p),
     )
 
 

@@ -15,6 +15,7 @@ from backend.live.track import Track
 from engine.core.declare import Layer
 from engine.core.errors import ScenarioError
 from engine.run.deliveries import Publication
+from engine.run.delivery_states import DeliveryState, pending
 from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.run.why.layer_messages import layer_messages
@@ -51,6 +52,7 @@ class Question:
     copy: Publication
     past: Past
     now: float
+    waiting: dict[int, DeliveryState]
 
     @classmethod
     def about(cls, track: Track, number: int) -> Question:
@@ -61,7 +63,7 @@ class Question:
             raise ScenarioError("publication", number, allowed, "there is no such publication")
         found = run.publications[number - 1]
         copy = replace(found, delivered=dict(found.delivered), routed=set(found.routed), sends=[], hops={})
-        return cls(found, copy, Past(run.scenario, track.snapshots), run.now)
+        return cls(found, copy, Past(run.scenario, track.snapshots), run.now, pending(run, found))
 
 
 def who_set(
@@ -110,13 +112,14 @@ class Kept:
 
     publication: ref[Publication]
     copy: Publication
+    waiting: dict[int, DeliveryState]
     answer: dict[str, Any]
 
     def fits(self, question: Question) -> bool:
         """Whether this is still the answer."""
         a, b = self.copy, question.copy
         same = (a.messages, a.duplicates, a.delivered) == (b.messages, b.duplicates, b.delivered)
-        return same and self.publication() is question.publication
+        return same and self.waiting == question.waiting and self.publication() is question.publication
 
 
 class Answers:
@@ -137,10 +140,10 @@ class Answers:
                 if kept.fits(question):
                     return kept.answer
             answer = await self._load.build(
-                lambda: as_plain(why(question.past.start, question.copy, question.now))
+                lambda: as_plain(why(question.past.start, question.copy, question.now, question.waiting))
             )
             if all(hop["end"] is not None for hop in answer["hops"]):
-                self._kept.append(Kept(ref(question.publication), question.copy, answer))
+                self._kept.append(Kept(ref(question.publication), question.copy, question.waiting, answer))
             return answer
 
     async def find(self, search: Callable[[], dict[str, Any]]) -> dict[str, Any]:

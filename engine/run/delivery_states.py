@@ -28,27 +28,36 @@ class DeliveryState(StrEnum):
 
 def states(run: RunState, publication: Publication) -> dict[int, DeliveryState]:
     """The state for each subscriber, whether expected or out of reach."""
-    copies, found = _copies(run, publication), {}
+    copies, found = copies_of(run, publication), {}
     for v in publication.expected | publication.out_of_reach:
         found[v] = DeliveryState.ARRIVED if v in publication.delivered else _state(copies, v)
     return found
 
 
+def pending(run: RunState, publication: Publication) -> dict[int, DeliveryState]:
+    """Those of `states` that are not final: on its way, or kept."""
+    copies = copies_of(run, publication)
+    if copies == _NOWHERE:
+        return {}
+    waiting = (publication.expected | publication.out_of_reach) - publication.delivered.keys()
+    return {v: state for v in sorted(waiting) if (state := _state(copies, v)) is not DeliveryState.MISSED}
+
+
 def missed(run: RunState, publication: Publication) -> set[int]:
     """The expected subscribers that will never get it."""
     missing = publication.missing()
-    copies = _copies(run, publication) if missing else _NOWHERE
+    copies = copies_of(run, publication) if missing else _NOWHERE
     return {v for v in missing if _state(copies, v) is DeliveryState.MISSED}
 
 
 def is_travelling(run: RunState, publication: Publication) -> bool:
     """Whether a copy is on its way. One that is kept is not."""
-    return bool(_copies(run, publication).travelling)
+    return bool(copies_of(run, publication).travelling)
 
 
 def is_final(run: RunState, publication: Publication) -> bool:
     """Whether nothing more will happen to it: no delivery, no duplicate, no send. Never while a copy is kept."""
-    return _copies(run, publication) == _NOWHERE
+    return copies_of(run, publication) == _NOWHERE
 
 
 def _state(copies: Copies, v: int) -> DeliveryState:
@@ -61,7 +70,8 @@ def _state(copies: Copies, v: int) -> DeliveryState:
     return DeliveryState.KEPT if ANYBODY in copies.kept else DeliveryState.MISSED
 
 
-def _copies(run: RunState, publication: Publication) -> Copies:
+def copies_of(run: RunState, publication: Publication) -> Copies:
+    """Whom its copies are for. The states change only with this, or with a delivery."""
     found = run.copies.get(publication.number, _NOWHERE)
     if _may_hide_copies(run):
         quiet_s = run.protocol.promised.deliver_s + run.round_s + run.scenario.radio.slow_hop_s

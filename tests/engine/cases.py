@@ -41,6 +41,7 @@ def seen(run: Run) -> Document:
         "trace": run.drain(),
         "parts": run.simulation.part(),
         "tallies": run.simulation.delivery_log().tallies(),
+        "copies": run.copies,
         "snapshot": kept,
     }
 

@@ -7,7 +7,7 @@ of them. Only if old entries may be the reason, some seconds before it are repla
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from math import inf, nextafter
@@ -17,6 +17,7 @@ from engine.core.errors import ScenarioError
 from engine.core.port import LOCAL
 from engine.core.trace import DELIVER, SEND, Record
 from engine.run.deliveries import Publication
+from engine.run.delivery_states import DeliveryState, is_final, pending
 from engine.run.run import Run
 from engine.run.simulation import Simulation
 from engine.run.why.case import Case, Reason, decided_by
@@ -36,7 +37,7 @@ CAN_BE_SAVED = ("loss", "fading", "collision", "busy", "dead-link")
 
 @dataclass
 class Answer:
-    """What became of a publication until time `until`, and why each of those that missed it did."""
+    """What became of a publication until time `until`, with a reason for each expected subscriber that lacks it."""
 
     publication: Publication
     until: float
@@ -60,8 +61,13 @@ class Answer:
         return self.story.way(self.story.received.get((look.event, look.node), NONE))
 
 
-def why(start: Start, publication: Publication, now: float) -> Answer:
-    """The answer for a publication of a run that is at time `now`. Raises ScenarioError if it is too long ago."""
+def why(
+    start: Start, publication: Publication, now: float, waiting: Mapping[int, DeliveryState] | None = None
+) -> Answer:
+    """The answer for a publication of a run that is at time `now`. Raises ScenarioError if it is too long ago.
+
+    `waiting`: its `pending` deliveries at that time; None: a replay finds them.
+    """
     before = nextafter(publication.t, 0.0)  # a snapshot of that very moment may have its first messages
     run = start(before)
     missed = publication.missing()
@@ -76,6 +82,8 @@ def why(start: Start, publication: Publication, now: float) -> Answer:
         parents = run.simulation.parents(range(run.simulation.sim.n))
     records = run.drain()
     off = _play(run, publication, now, events + MOST_EVENTS, records)
+    if waiting is None:
+        waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
     story = read(records, kinds, publication.number)
     next_column = next((k for k, (_, kind) in enumerate(watch.columns) if kind == "position"), None)
@@ -91,11 +99,21 @@ def why(start: Start, publication: Publication, now: float) -> Answer:
         off,
         {},
         set(publication.routed) if run.protocol.counts_routed else None,
+        waiting,
+        run.events >= events + MOST_EVENTS and (run.now < publication.last or story.under_way()),
     )
-    if missed and any(hop.outcome in CAN_BE_SAVED for hop in story.hops):
+    if missed - waiting.keys() and any(hop.outcome in CAN_BE_SAVED for hop in story.hops):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)
-    reasons = {v: reason(case, v) for v in sorted(missed)}
+    reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
     return Answer(publication, run.now, story, reasons, case, watch.columns, run.simulation)
+
+
+def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int, DeliveryState]:
+    """The pending deliveries at time `now`, which `replay` may not have reached."""
+    if replay.now < now and not is_final(replay, replay.publications[number - 1]):
+        replay = start(now)
+        replay.advance(now)
+    return pending(replay, replay.publications[number - 1])
 
 
 def _play(

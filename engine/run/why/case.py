@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
+from engine.run.delivery_states import DeliveryState
 from engine.run.why.story import Hop, Story
 from engine.run.why.table_watch import Look
 
@@ -45,7 +46,8 @@ class Case:
     the routing table with the next position on the ring, if it has one; `branches`: whether a publication branches there.
     `told_by`: the node that began to spread an entry; NONE: that is not known. `off`: how many seconds after the
     publication a node was off. `rescued`: who gets it if nothing is lost, each with the lost hop before it. `routed`: whom
-    the nodes knew how to reach; None: the protocol does not tell.
+    the nodes knew how to reach; None: the protocol does not tell. `waiting`: who may still get it. `is_cut_short`:
+    the replay stopped before the publication had got as far as it did.
     """
 
     story: Story
@@ -59,6 +61,8 @@ class Case:
     off: dict[int, float]
     rescued: dict[int, int]
     routed: set[int] | None
+    waiting: Mapping[int, DeliveryState] = field(default_factory=dict)
+    is_cut_short: bool = False
 
 
 def decided_by(case: Case, hop: Hop) -> tuple[Look, int] | None:

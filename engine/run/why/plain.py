@@ -5,6 +5,7 @@ from typing import Any
 
 from engine.core.declare import NONE
 from engine.run import views
+from engine.run.delivery_states import DeliveryState
 from engine.run.simulation import Simulation
 from engine.run.why.answer import Answer
 from engine.run.why.origin import Origin, in_words
@@ -16,11 +17,12 @@ MOST_HOPS = 3_000
 
 
 def as_plain(answer: Answer) -> dict[str, Any]:
-    """Nodes by id, times in seconds after publishing. Rows: those that missed it first, then the slowest first."""
+    """Nodes by id, times in seconds after publishing. Rows: missed, then pending, then the slowest first."""
     p, ids, hops = answer.publication, answer.simulation.network.ids, answer.story.hops
     rows: list[dict[str, Any]] = [
         {
             "node": ids[v],
+            "state": answer.case.waiting.get(v, DeliveryState.MISSED).value,
             "t": None,
             "way": answer.way_of_missed(v),
             "kind": reason.kind,
@@ -33,7 +35,7 @@ def as_plain(answer: Answer) -> dict[str, Any]:
     ]
     reached = {v: (t - p.t, answer.story.arrivals.get(v, NONE)) for v, (t, _) in p.delivered.items()}
     rows += [
-        {"node": ids[v], "t": t, "way": answer.story.way(hop)}
+        {"node": ids[v], "state": DeliveryState.ARRIVED.value, "t": t, "way": answer.story.way(hop)}
         for v, (t, hop) in sorted(reached.items(), key=lambda pair: (-pair[1][0], pair[0]))
     ]
     listed = list(range(len(hops)))
@@ -49,6 +51,7 @@ def as_plain(answer: Answer) -> dict[str, Any]:
         "node": ids[p.node],
         "until": answer.until,
         "expected": len(p.expected),
+        "out_of_reach": len(p.out_of_reach),
         "ring": max((look.length for look in answer.case.looks.values()), default=0) or None,
         "rows": rows,
         "hops": [_hop(answer, k, place) for k in listed],

@@ -9,15 +9,15 @@ from collections.abc import Callable
 
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
+from engine.run.delivery_states import DeliveryState
 from engine.run.why import on_ring
 from engine.run.why.case import Case, Reason, lost
-from engine.run.why.story import ON_ITS_WAY
 
 Rule = Callable[[Case, int], Reason | None]
 
 
 def reason(case: Case, v: int) -> Reason:
-    """Why v missed the publication."""
+    """Why v does not have the publication."""
     for rule in RULES:
         found = rule(case, v)
         if found is not None:
@@ -69,11 +69,25 @@ def was_lost(case: Case, v: int) -> Reason | None:
 
 def on_its_way(case: Case, v: int) -> Reason | None:
     """It may still come."""
-    if not any(hop.outcome == ON_ITS_WAY for hop in case.story.hops):
+    if case.waiting.get(v) is not DeliveryState.ON_ITS_WAY:
         return None
-    return Reason(
-        "on-its-way", f"It has not reached {case.names[v]} yet.", "Messages are still on their way."
-    )
+    text = "Messages are still on their way." if case.story.under_way() else "A node may still send it on."
+    return Reason("on-its-way", f"It has not reached {case.names[v]} yet.", text)
+
+
+def kept(case: Case, v: int) -> Reason | None:
+    """It waits in a store."""
+    if case.waiting.get(v) is not DeliveryState.KEPT:
+        return None
+    name = case.names[v]
+    return Reason("kept", f"It is kept for {name}.", f"A node stores it until there is a way to {name}.")
+
+
+def cut_short(case: Case, v: int) -> Reason | None:
+    """The rules below need the whole story."""
+    if not case.is_cut_short:
+        return None
+    return Reason("cut-short", f"{case.names[v]} missed it.", "The replay would take too long to tell why.")
 
 
 def flooded(case: Case, v: int) -> Reason | None:
@@ -169,10 +183,12 @@ def lost_to_it(case: Case, v: int) -> Reason | None:
 
 
 RULES: tuple[Rule, ...] = (
+    on_its_way,
+    kept,
     was_off,
     not_delivered,
     was_lost,
-    on_its_way,
+    cut_short,
     flooded,
     circle,
     apart,

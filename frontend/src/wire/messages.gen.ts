@@ -158,6 +158,8 @@ export interface CompletionLine {
   seconds: number;
   messages: number;
   duplicates: number;
+  /** there will be no more messages and duplicates */
+  final: boolean;
 }
 
 /** A new session. Whoever holds the token controls it. */
@@ -837,6 +839,12 @@ export interface Publication {
   messages: number;
   /** everybody expected got it */
   done: boolean;
+  /** ids: subscribers that a copy on its way may still reach */
+  on_its_way: string[];
+  /** ids: subscribers that a node keeps it for. Who is in neither list, nor in `delivered`, missed it */
+  kept: string[];
+  /** no copy is left, so deliveries, duplicates and messages stay as they are */
+  final: boolean;
 }
 
 /** The node published. */
@@ -871,6 +879,10 @@ export interface Reached {
   expected: number[];
   /** how many of these did */
   reached: number[];
+  /** to how many of these it is on its way */
+  on_its_way: number[];
+  /** for how many of these a node keeps it; the rest missed it */
+  kept: number[];
 }
 
 /** The node received a message. */
@@ -1374,9 +1386,11 @@ export interface Why {
   /** the virtual time up to which this is known */
   until: number;
   expected: number;
+  /** how many other subscribers there were */
+  out_of_reach: number;
   /** how many positions the ring had; null: there was none */
   ring: number | null;
-  /** those that missed it first, then the slowest first */
+  /** those that missed it, those that wait for it, then the slowest first */
   rows: WhyRow[];
   /** in the order in which they ended */
   hops: WhyHop[];
@@ -1414,10 +1428,11 @@ export interface WhyHop {
   entry: WhyEntry | null;
 }
 
-/** A subscriber. Those that missed it have a reason in words: `title` and `text`. */
+/** A subscriber. Those that do not have it have a reason in words: `title` and `text`. */
 export interface WhyRow {
   node: string;
-  /** when it was delivered, in seconds after publishing; null: missed */
+  state: 'on-its-way' | 'arrived' | 'kept' | 'missed';
+  /** when it arrived, in seconds after publishing; null: it has not */
   t: number | null;
   /** hops, by index; of a missed subscriber as far as it came */
   way: number[];

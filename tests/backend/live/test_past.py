@@ -288,7 +288,7 @@ def test_contents_keep_their_numbers(server: Serving) -> None:
                 {"do": "set-loss", "loss": 1, "link": ["1", "2"]},
                 {"do": "publish", "node": "3", "channel": "d"},
             ],
-            (5.0, 5.02),
+            (0.1, 0.12),  # the second hop loses it
         ),
     ],
 )

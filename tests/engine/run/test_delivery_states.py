@@ -3,6 +3,7 @@
 import os
 from collections import Counter
 from functools import cache
+from itertools import pairwise
 
 import pytest
 
@@ -82,7 +83,7 @@ def test_a_rule_of_five_seconds_is_caught():
 
 def line(protocol, nodes, *events):
     ids = [f"n{k}" for k in range(nodes)]
-    links = [[a, b] for a, b in zip(ids, ids[1:], strict=False)]
+    links = list(map(list, pairwise(ids)))
     topology = {"kind": "explicit", "nodes": [{"id": v} for v in ids], "links": links}
     first = (
         {"t": 10, "do": "subscribe", "node": ids[-1], "channel": "x"},

@@ -18,7 +18,9 @@ SENTENCES = {
     r"but .+ did not know that it subscribes\.",
     "not-delivered": r"(?P<v>.+) did not deliver it\. The message from (?P<a>.+) came\.",
     "lost": r"The message (to|for) (?P<v>.+) was lost( on its way)?\. (?P<a>.+) sent it to (?P<b>.+?)\. (?P<how>.+)",
-    "on-its-way": r"It has not reached (?P<v>.+) yet\. Messages are still on their way\.",
+    "on-its-way": r"It has not reached (?P<v>.+) yet\. "
+    r"(Messages are still on their way|(?P<held>A node) may still send it on)\.",
+    "kept": r"It is kept for (?P<v>.+?)\. A node stores it until there is a way to .+\.",
     "flooded": r"The flood missed (?P<v>.+?)\. (?P<a>.+) flooded it, but no copy got that far\.",
     "circle": r"(?P<v>.+) was cut off\. (?P<a>.+) and (?P<b>.+) each took the other for the way to the root\."
     r"|(?P<v2>.+) was cut off\. The way to the root ran in a circle: (?P<around>.+)\.",
@@ -119,8 +121,13 @@ class Facts:
             and LOST[REASONS[record[6]]].format(node=a, to=b) == how
         )
 
-    def is_on_its_way(self, v: int, _: Reason) -> bool:
-        return bool(self.sent.keys() - {seq for seq, _ in self.ended})
+    def is_on_its_way(self, v: int, _: Reason, held: str = "") -> bool:
+        return bool(self.sent.keys() - {seq for seq, _ in self.ended}) != bool(held)
+
+    def is_kept(self, v: int, _: Reason) -> bool:
+        routes = self.run.simulation.state().routes
+        stores = zip(routes.owed, routes.kept, strict=True)
+        return any((v, self.p.number) in zip(*store, strict=True) for store in stores)
 
     def is_flooded(self, v: int, reason: Reason, a: str) -> bool:
         senders = [self.names[r[4]] for r in self.sent.values() if r[5] == NONE]
