@@ -2,7 +2,9 @@
 <script lang="ts">
   import { clock, count, plural } from '../format'
   import { ui } from '../openPanels.svelte'
-  import { publicationSentence, stateSentences } from './sentences'
+  import { publicationSentence } from './publicationSentence'
+  import { stateSentences } from './sentences'
+  import { outcomeOf } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Term from './Term.svelte'
@@ -19,7 +21,7 @@
     summary
       ? [
           ...(run.hunting ? [] : stateSentences(summary, kind)),
-          ...(latest && run.offers('publish') ? [publicationSentence(latest, summary.t)] : []),
+          ...(latest && run.offers('publish') ? [publicationSentence(latest)] : []),
         ]
       : [],
   )
@@ -41,7 +43,7 @@
         {#if more}<span class="rest">{more}</span>{/if}
         {#if latest && run.offers('publish') && i === sentences.length - 1}
           <button class="link" onclick={() => (ui.why = latest.number)}>
-            {latest.done ? 'Its way' : 'Why?'}
+            {outcomeOf(latest).missed ? 'Why?' : 'Its way'}
           </button>
         {/if}
       </div>

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Publication } from '../wire/messages.gen'
-import { publicationSentence, stateSentences } from './sentences'
+import { stateSentences } from './sentences'
 import type { Summary } from '../run/measures/summary'
 
 const healed: Summary = {
@@ -56,40 +55,5 @@ describe('the state of the network', () => {
   it('names the parts of a split network', () => {
     const parts = [healed.parts[0]!, { size: 3, wrong: 0, since: 1 }]
     expect(said({ parts })).toEqual(['209 routers, all correct.', 'The network is in 2 parts.'])
-  })
-})
-
-describe('the latest publication', () => {
-  const published = (got: number, of: number, more: Partial<Publication> = {}): Publication => ({
-    type: 'publication',
-    id: 'p5',
-    number: 5,
-    t: 60,
-    node: 'a',
-    channel: 'c',
-    data: null,
-    expected: Array.from({ length: of }, (_, v) => `n${v}`),
-    out_of_reach: [],
-    delivered: Object.fromEntries(Array.from({ length: got }, (_, v) => [`n${v}`, { t: 61, hops: 2 }])),
-    duplicates: 0,
-    messages: 38,
-    done: got === of,
-    ...more,
-  })
-
-  it('is on its way, has arrived, or has missed somebody', () => {
-    expect(publicationSentence(published(10, 14), 61).text).toBe('This message has reached 10 of 14 so far.')
-    expect(publicationSentence(published(14, 14), 61).text).toBe(
-      'Last message reached 14 of 14 with 38 sends.',
-    )
-    expect(publicationSentence(published(12, 14), 70)).toMatchObject({ glyph: 'missed' })
-  })
-
-  it('gets a verdict when it is delivered again and again', () => {
-    const again = publicationSentence(published(3, 3, { duplicates: 36 }), 61)
-    expect(again).toMatchObject({ text: 'Each message is delivered 13 times.', verdict: true })
-    expect(publicationSentence(published(14, 14, { duplicates: 2 }), 61).text).toBe(
-      'Some subscribers got the message more than once.',
-    )
   })
 })

@@ -1,7 +1,6 @@
 /** The network in three sentences: how it is, what goes on, and what came of the latest publication. */
 import type { Glyph } from '../canvas/glyphs'
 import { count, plural } from '../format'
-import type { Publication } from '../wire/messages.gen'
 import type { Term } from './terms'
 import type { Summary } from '../run/measures/summary'
 
@@ -107,29 +106,3 @@ const apart = (s: Summary, kind: Kind): Sentence => ({
     .map((part) => count(part.size))
     .join(', ')}${s.parts.length > 3 ? ' …' : ''} nodes.`,
 })
-
-/** After this time a publication that has not arrived everywhere has missed somebody, virtual s. */
-const PATIENCE_S = 5
-
-export function publicationSentence(p: Publication, now: number): Sentence {
-  const [got, due] = [Object.keys(p.delivered).length, p.expected.length]
-  const sends = plural(p.messages, 'send')
-  if (!due) return { glyph: 'pub', text: 'Nobody subscribed to the last message.' }
-  if (p.duplicates > 0 && got > 0) {
-    const times = (got + p.duplicates) / got
-    const often = times >= 2 ? `${count(times)} times` : 'more than once'
-    return {
-      glyph: 'duplicates',
-      text:
-        times >= 1.95 ? `Each message is delivered ${often}.` : `Some subscribers got the message ${often}.`,
-      more: `${plural(p.duplicates, 'duplicate')} among ${sends}.`,
-      verdict: true,
-    }
-  }
-  if (got < due && now - p.t < PATIENCE_S)
-    return { glyph: 'pub', text: `This message has reached ${got} of ${due} so far.` }
-  return {
-    glyph: got < due ? 'missed' : 'delivered',
-    text: `Last message reached ${got} of ${due} with ${sends}.`,
-  }
-}

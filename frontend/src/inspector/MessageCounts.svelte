@@ -4,6 +4,7 @@
   import { comparison } from '../compare/comparison.svelte'
   import { run } from '../run/run.svelte'
   import { lossReasons } from '../run/measures/losses'
+  import { reachedText, sendsText } from '../run/measures/outcome'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
   const shown = $derived(comparison.inspected)
@@ -33,7 +34,6 @@
       {#if latest.length}
         <ul class="pubs">
           {#each latest as p (p.number)}
-            {const got = $derived(Object.keys(p.delivered).length)}
             <li>
               <button
                 class={['pub', run.shownPublication === p.number && 'on']}
@@ -44,8 +44,8 @@
                 <GlyphIcon name="pub" size={13} />
                 <b>{p.id}</b>
                 <span class="who">{shown.name(p.node)}</span>
-                <span class={['n', p.done && p.duplicates === 0 && 'ok']}>{got} of {p.expected.length}</span>
-                <span class="cost">{plural(p.messages, 'send')}{hops(p.delivered)}</span>
+                <span class={['n', p.done && p.final && p.duplicates === 0 && 'ok']}>{reachedText(p)}</span>
+                <span class="cost">{sendsText(p)}{hops(p.delivered)}</span>
                 {#if p.duplicates}<span class="dup">{plural(p.duplicates, 'duplicate')}</span>{/if}
               </button>
             </li>

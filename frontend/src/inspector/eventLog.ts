@@ -4,6 +4,7 @@ import { plural } from '../format'
 import type { Line, LossLine, Protocol, Publication } from '../wire/messages.gen'
 import { COMMANDS, eventTitle } from '../commands/commands'
 import { lossReasons } from '../run/measures/losses'
+import { reachedText, sendsText, soFar } from '../run/measures/outcome'
 import type { ScenarioEvent } from '../run/scenario'
 
 export interface CommandLine {
@@ -82,7 +83,7 @@ export function textOf(line: LogLine, names: Names): string {
       return `${node(line.node)} publishes ${line.publication} on ${line.channel} for ${plural(line.expected, 'node')}`
     case 'completion': {
       const twice = line.duplicates ? `, ${plural(line.duplicates, 'duplicate')}` : ''
-      const cost = `${plural(line.messages, 'message')}${twice}`
+      const cost = soFar(`${plural(line.messages, 'message')}${twice}`, line.final)
       return `${line.publication} has reached all ${line.expected} after ${line.seconds.toFixed(2)} s, ${cost}`
     }
   }
@@ -135,8 +136,8 @@ const isLike = (a: LogLine | undefined, b: CommandLine): boolean =>
 /** "p5 reached 12 of 14", "38 sends". */
 function outcome(p: Publication): Pick<Entry, 'text' | 'cost'> {
   return {
-    text: `${p.id} reached ${Object.keys(p.delivered).length} of ${p.expected.length}`,
-    cost: plural(p.messages, 'send'),
+    text: `${p.id} reached ${reachedText(p)}`,
+    cost: sendsText(p),
   }
 }
 

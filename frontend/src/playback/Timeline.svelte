@@ -266,7 +266,7 @@
           class="lab"
           style:top="{geometry.delivery.top}px"
           style:height="{geometry.delivery.height}px"
-          title="Share of subscribers that got the publications of the last minute"
+          title="Share of subscribers that got the publications of the last minute. What is on its way or kept does not count yet"
           data-testid="delivery"
         >
           <GlyphIcon name="delivered" size={15} />
@@ -274,7 +274,11 @@
           {#if typeof run.delivery === 'object'}
             <span class="share">
               {percentOf(run.delivery.reached, run.delivery.expected)}
-            </span>{#if !media.narrow}<span class="since">of {count(run.delivery.expected)}</span>{/if}
+            </span>{#if !media.narrow}<span class="since">
+                of {count(run.delivery.expected)}{run.delivery.kept
+                  ? `, ${count(run.delivery.kept)} kept`
+                  : ''}
+              </span>{/if}
           {:else}<span class="since">{run.delivery}</span>{/if}
         </div>
       {/if}

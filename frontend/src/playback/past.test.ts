@@ -16,9 +16,9 @@ describe('neighbour', () => {
 })
 
 describe('timesOf', () => {
-  const publications = { t: [5, 6, 7], expected: [2, 2], reached: [2, 1] }
+  const publications = { t: [5, 6, 7], missed: [0, 1, 0] }
 
-  it('knows a miss only of publications that nobody waits for any more', () => {
+  it('tells the publications that somebody missed from all', () => {
     expect(timesOf('miss', [], publications)).toEqual([6])
     expect(timesOf('publication', [], publications)).toEqual([5, 6, 7])
   })

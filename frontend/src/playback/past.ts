@@ -1,5 +1,4 @@
 /** Moments of a run to go to, and what was wrong there. */
-import type { Reached } from '../wire/messages.gen'
 import type { Curves, Mark } from '../run/model'
 
 /** What the user can jump to. */
@@ -16,11 +15,11 @@ export function neighbour(times: readonly number[], t: number, way: -1 | 1): num
 export function timesOf(
   target: Target,
   marks: readonly Mark[],
-  publications: Pick<Reached, 't' | 'expected' | 'reached'>,
+  publications: { t: number[]; missed: number[] },
 ): number[] {
   if (target === 'fault') return marks.filter((mark) => mark.effect === 'fault').map((mark) => mark.t)
-  const { t, expected, reached } = publications
-  return target === 'publication' ? t : t.filter((_, i) => (reached[i] ?? 0) < (expected[i] ?? 0))
+  const { t, missed } = publications
+  return target === 'publication' ? t : t.filter((_, i) => missed[i])
 }
 
 /** Since when a layer had been right at time t, as far as the samples tell; null: it was not. */

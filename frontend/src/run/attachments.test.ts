@@ -24,6 +24,9 @@ const publication = (number: number, t: number, delivered: Publication['delivere
   data: null,
   expected: ['b2'],
   out_of_reach: ['s'],
+  on_its_way: [],
+  kept: delivered['s'] ? [] : ['s'],
+  final: false,
   delivered,
   duplicates: 0,
   messages: 0,
@@ -52,11 +55,13 @@ it('says what a subscriber has yet to get, and what it got', () => {
   const history = new Attachments()
   history.note(publication(1, 3), indexOf)
   expect([0, 1, 2].map((v) => history.expectedBy(v).length)).toEqual([0, 1, 1])
-  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null }])
+  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: false }])
   history.note(publication(1, 3, { s: { t: 9, hops: 2 } }), indexOf)
-  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: 9 }])
+  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: 9, missed: false }])
   history.restore(NOTHING, 5)
-  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null }])
+  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: false }])
+  history.note({ ...publication(1, 3), kept: [] }, indexOf)
+  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: true }])
   history.restore(NOTHING, 2)
   expect(history.expectedBy(2)).toEqual([])
 })

@@ -14,12 +14,16 @@ export interface Expected {
   published: number
   /** null: not yet. */
   delivered: number | null
+  /** It will never come. */
+  missed: boolean
 }
 
 interface Published {
   t: number
   /** Who wanted it, and when they got it. */
   wanted: Map<number, number | null>
+  /** Who of them may still get it. */
+  pending: Set<number>
 }
 
 const MOST_PUBLICATIONS = 1000
@@ -47,11 +51,13 @@ export class Attachments {
   }
 
   /** A publication is new, or has got further. */
-  note({ number, t, expected, out_of_reach, delivered }: Publication, indexOf: (id: string) => number): void {
+  note(p: Publication, indexOf: (id: string) => number): void {
+    const { number, t, expected, out_of_reach, delivered } = p
     const wanted = [...expected, ...out_of_reach, ...Object.keys(delivered)]
     this.published.set(number, {
       t,
       wanted: new Map(wanted.map((id) => [indexOf(id), delivered[id]?.t ?? null])),
+      pending: new Set([...p.on_its_way, ...p.kept].map(indexOf)),
     })
     const [oldest] = this.published.keys()
     if (this.published.size > MOST_PUBLICATIONS && oldest !== undefined) this.published.delete(oldest)
@@ -66,9 +72,13 @@ export class Attachments {
       if (last) last.to = from
       stays.push({ from, to: now, broker: broker[i]! })
     })
-    for (const [number, { t: published, wanted }] of this.published) {
+    for (const [number, { t: published, wanted, pending }] of this.published) {
       if (published > now) this.published.delete(number)
-      for (const [v, delivered] of wanted) if ((delivered ?? 0) > now) wanted.set(v, null)
+      for (const [v, delivered] of wanted) {
+        if ((delivered ?? 0) <= now) continue
+        wanted.set(v, null)
+        pending.add(v)
+      }
     }
   }
 
@@ -87,9 +97,11 @@ export class Attachments {
   }
 
   expectedBy(v: number): Expected[] {
-    return [...this.published.values()].flatMap(({ t, wanted }) => {
+    return [...this.published.values()].flatMap(({ t, wanted, pending }) => {
       const delivered = wanted.get(v)
-      return delivered === undefined ? [] : [{ published: t, delivered }]
+      return delivered === undefined
+        ? []
+        : [{ published: t, delivered, missed: delivered === null && !pending.has(v) }]
     })
   }
 }

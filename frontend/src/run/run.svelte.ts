@@ -365,7 +365,8 @@ export class Run {
     const list = this.publications
     const at = list.findIndex((p) => p.number === message.number)
     if (at >= 0) this.publications = list.with(at, message)
-    else this.publications = [...list, message].slice(-MOST_PUBLICATIONS)
+    else if (message.number > (list.at(-1)?.number ?? 0))
+      this.publications = [...list, message].slice(-MOST_PUBLICATIONS)
   }
 
   private frame(frame: Frame): void {

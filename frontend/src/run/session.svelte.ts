@@ -113,7 +113,7 @@ class Session {
   /** Shows the previous (-1) or next (1) fault, publication or publication that missed somebody; false: none. */
   jump(target: Target, way: -1 | 1): boolean {
     const t = neighbour(
-      timesOf(target, run.measures.marks, run.measures.deliveryRatio.settled(run.present)),
+      timesOf(target, run.measures.marks, run.measures.deliveryRatio.misses()),
       run.state?.t ?? 0,
       way,
     )

@@ -2,7 +2,7 @@
 <script lang="ts">
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import type { Why } from '../wire/messages.gen'
-  import { barsOf, duration, missed, seconds, ticks } from './waterfall'
+  import { barsOf, duration, missed, rowText, seconds, ticks } from './waterfall'
 
   interface Props {
     why: Why
@@ -49,7 +49,7 @@
             <i style:left={left(bars[k]?.at(-1)?.end ?? 0)}><GlyphIcon name="cross" size={14} /></i>
           {/if}
         </div>
-        <span class="time">{subscriber.t === null ? 'missed' : seconds(subscriber.t)}</span>
+        <span class="time">{rowText(subscriber)}</span>
       </li>
     {/each}
   </ol>
@@ -60,7 +60,7 @@
     flex: 1;
     min-height: 120px;
     --name: 150px;
-    --time: 66px;
+    --time: 78px;
   }
   .scale {
     position: relative;
@@ -134,7 +134,7 @@
   @media (max-width: 640px) {
     .waterfall {
       --name: 104px;
-      --time: 56px;
+      --time: 72px;
     }
     li {
       height: 28px;

@@ -24,7 +24,12 @@
   let hop = $state<number | null>(null)
   let view = $state<'ways' | 'messages'>('ways')
 
+  const known = $derived(run.publications.find(({ number }) => number === publication))
+  /** The answer is asked for again when the last pending delivery has become final. */
+  const isPending = $derived(known !== undefined && known.on_its_way.length + known.kept.length > 0)
+
   $effect(() => {
+    void isPending
     const number = publication
     let gone = false
     why = null
@@ -50,7 +55,7 @@
 
   const names = $derived(new Map(run.world.ids.map((id, v) => [id, run.world.names[v] ?? id])))
   const nameOf = (id: string): string => names.get(id) ?? id
-  const data = $derived(run.publications.find(({ number }) => number === publication)?.data)
+  const data = $derived(known?.data)
   const fault = $derived(why && latestFault(run.scenario?.events ?? [], why.t, run))
   const lit = $derived(hop === null ? undefined : why?.hops[hop])
   const chosen = $derived(why?.rows[row])
@@ -89,13 +94,22 @@
           {Math.round(why.t - fault.t)} s after {fault.subject}
           {fault.past}{/if}. Each solid bar is one message; pale ones are shared with a row above.
       </p>
-      {#if why.rows.some(missed)}
-        <ul class="missed scroll" aria-label="Those that missed it">
+      {#if why.rows.some(({ t }) => t === null)}
+        <ul
+          class="missed scroll"
+          aria-label={why.rows.every((r) => r.t !== null || missed(r))
+            ? 'Those that missed it'
+            : 'Those that do not have it'}
+        >
           {#each why.rows as subscriber, k (subscriber.node)}
-            {#if missed(subscriber)}
+            {#if subscriber.t === null}
               <li>
-                <button aria-pressed={k === row} onclick={() => pick(k, subscriber.way.at(-1) ?? null)}>
-                  <GlyphIcon name="wrong" size={18} />
+                <button
+                  class={[!missed(subscriber) && 'pending']}
+                  aria-pressed={k === row}
+                  onclick={() => pick(k, subscriber.way.at(-1) ?? null)}
+                >
+                  <GlyphIcon name={missed(subscriber) ? 'wrong' : 'pub'} size={18} />
                   <span><b>{subscriber.title}</b> {subscriber.text}</span>
                 </button>
               </li>
@@ -194,6 +208,12 @@
   }
   .missed button[aria-pressed='true'] {
     border-color: var(--wrong-ink);
+  }
+  .missed .pending {
+    background: var(--sunk);
+  }
+  .missed .pending[aria-pressed='true'] {
+    border-color: var(--pub);
   }
   .missed b {
     font-size: var(--t2);

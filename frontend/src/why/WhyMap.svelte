@@ -87,7 +87,7 @@
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the rows beside it have the keys) -->
         <g class={['subscriber', missed(subscriber) && 'missed', k === row && 'on']} onclick={() => onrow(k)}>
           <circle cx={x} cy={y} r="8" />
-          <circle class="dot" cx={x} cy={y} r="4" />
+          {#if subscriber.t !== null || missed(subscriber)}<circle class="dot" cx={x} cy={y} r="4" />{/if}
         </g>
       {/each}
       {#each [place(why.node)] as [x, y] (why.node)}

@@ -28,7 +28,7 @@
     const steps = ((to - from + 1.5 * length) % length) - length / 2
     return Math.abs(steps) < length / 32 ? (Math.sign(steps) * (length / 32 - Math.abs(steps))) / 2 : 0
   })
-  const arrived = $derived(why.rows[row]?.t !== null)
+  const arrived = $derived(why.rows[row]?.state !== 'missed')
 </script>
 
 <svg viewBox="-130 -116 260 232" role="img" aria-label="The publication on the ring">

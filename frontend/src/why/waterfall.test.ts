@@ -15,6 +15,7 @@ const hop = (sender: string, receiver: string, start: number, parent: number | n
 })
 const row = (node: string, t: number | null, way: number[]): WhyRow => ({
   node,
+  state: t === null ? 'missed' : 'arrived',
   t,
   way,
   kind: '',
@@ -30,6 +31,7 @@ const why: Why = {
   node: 'a',
   until: 30,
   expected: 2,
+  out_of_reach: 0,
   ring: null,
   rows: [row('d', null, [0, 2]), row('c', 0.2, [0, 1])],
   hops: [hop('a', 'b', 0, null), hop('b', 'c', 0.1, 0), hop('b', 'x', 0.1, 0)],
@@ -51,4 +53,13 @@ test('the scale has round times', () => {
 test('the question says how many missed it', () => {
   expect(question(why)).toBe('Why did 1 of 2 miss it?')
   expect(question({ ...why, rows: [row('c', 0.2, [0, 1])], expected: 1 })).toBe('How it reached 1 node')
+})
+
+test('who may still get it has not missed it', () => {
+  const asked = (...states: WhyRow['state'][]): string =>
+    question({ ...why, rows: states.map((state) => ({ ...row('d', null, []), state })) })
+  expect(asked('on-its-way', 'kept')).toBe('It is still on its way to 1 of 2')
+  expect(asked('kept', 'kept')).toBe('It is kept for 2 of 2')
+  expect(asked('missed', 'kept')).toBe('Why has 1 of 2 missed it so far?')
+  expect(question({ ...why, rows: [], expected: 0, out_of_reach: 1 })).toBe('No subscriber was in reach')
 })

@@ -10,7 +10,11 @@ export interface Bar {
   own: boolean
 }
 
-export const missed = (row: WhyRow): boolean => row.t === null
+export const missed = (row: WhyRow): boolean => row.state === 'missed'
+
+/** When it arrived, or else its state. */
+export const rowText = ({ t, state }: WhyRow): string =>
+  t === null ? state.replaceAll('-', ' ') : seconds(t)
 
 export function barsOf(why: Why): Bar[][] {
   const known = new Set<number>()
@@ -39,11 +43,15 @@ export function ticks(end: number): number[] {
 
 /** The question that the page answers. */
 export function question(why: Why): string {
-  const lost = why.rows.filter(missed).length
-  const waiting = why.rows.filter(({ kind }) => kind === 'on-its-way').length
-  if (waiting && waiting === lost) return `It is still on its way to ${waiting} of ${why.expected}`
-  if (lost) return `Why did ${lost - waiting} of ${why.expected} miss it?`
-  return why.expected ? `How it reached ${plural(why.expected, 'node')}` : 'Nobody had subscribed'
+  const inState = (state: WhyRow['state']): number => why.rows.filter((row) => row.state === state).length
+  const [lost, coming, kept] = [inState('missed'), inState('on-its-way'), inState('kept')]
+  if (lost && coming + kept)
+    return `Why ${lost > 1 ? 'have' : 'has'} ${lost} of ${why.expected} missed it so far?`
+  if (lost) return `Why did ${lost} of ${why.expected} miss it?`
+  if (coming) return `It is still on its way to ${coming} of ${why.expected}`
+  if (kept) return `It is kept for ${kept} of ${why.expected}`
+  if (why.rows.length) return `How it reached ${plural(why.rows.length, 'node')}`
+  return why.out_of_reach ? 'No subscriber was in reach' : 'Nobody had subscribed'
 }
 
 /** 0.36 s; with more digits where all is fast. */

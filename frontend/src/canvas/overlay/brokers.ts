@@ -71,10 +71,16 @@ function draw(scene: Scene): Drawing {
     ctx.fillText(name, x + 4, aboveOf(seat) + thick / 2 + 0.5)
   }
   const paintDots = (ctx: CanvasRenderingContext2D, seat: Seat): void => {
-    for (const { published, delivered } of history.expectedBy(seat.node)) {
+    for (const { published, delivered, missed } of history.expectedBy(seat.node)) {
       const waits = delivered === null || delivered > end
       if (published < begin || (waits ? end : delivered) - published <= LATE) continue
-      paintDot(ctx, theme, xOf(published), dots ? aboveOf(seat) + thick + dots / 2 + 0.5 : seat.y, waits)
+      paintDot(
+        ctx,
+        theme,
+        xOf(published),
+        dots ? aboveOf(seat) + thick + dots / 2 + 0.5 : seat.y,
+        missed ? 'missed' : waits ? 'pending' : 'late',
+      )
     }
   }
   return {
@@ -109,12 +115,19 @@ function draw(scene: Scene): Drawing {
   }
 }
 
-function paintDot(ctx: CanvasRenderingContext2D, theme: Theme, x: number, y: number, waits: boolean): void {
+type Dot = 'pending' | 'late' | 'missed'
+
+function paintDot(ctx: CanvasRenderingContext2D, theme: Theme, x: number, y: number, dot: Dot): void {
   ctx.lineWidth = 1.2
-  ctx.strokeStyle = theme.color.pub
-  ctx.fillStyle = theme.color[waits ? 'paper' : 'pub']
+  ctx.strokeStyle = theme.color[dot === 'missed' ? 'wrong-ink' : 'pub']
+  ctx.fillStyle = theme.color[dot === 'late' ? 'pub' : 'paper']
   ctx.beginPath()
-  ctx.arc(x, y, 2, 0, 2 * Math.PI)
+  if (dot === 'missed')
+    for (const dy of [-2, 2]) {
+      ctx.moveTo(x - 2, y - dy)
+      ctx.lineTo(x + 2, y + dy)
+    }
+  else ctx.arc(x, y, 2, 0, 2 * Math.PI)
   ctx.fill()
   ctx.stroke()
 }
@@ -124,11 +137,12 @@ function paintKey(ctx: CanvasRenderingContext2D, theme: Theme, left: number, y: 
   ctx.textAlign = 'left'
   ctx.textBaseline = 'middle'
   let x = left + 3
-  for (const [text, waits] of [
-    ['published, not there yet', true],
-    ['came later', false],
+  for (const [text, dot] of [
+    ['on its way or kept', 'pending'],
+    ['came later', 'late'],
+    ['missed', 'missed'],
   ] as const) {
-    paintDot(ctx, theme, x, y, waits)
+    paintDot(ctx, theme, x, y, dot)
     ctx.fillStyle = theme.color['ink-2']
     ctx.fillText(text, x + 7, y + 0.5)
     x += ctx.measureText(text).width + 24

@@ -170,7 +170,7 @@ export function paintDelivery(ctx: CanvasRenderingContext2D, s: LaneScene): void
   const times = Array.from({ length: Math.ceil(end) + 1 }, (_, x) =>
     Math.min(s.now, w.from + (x / width) * (w.to - w.from)),
   )
-  const shares = deliveryRatio.over(times, s.now)
+  const shares = deliveryRatio.over(times)
   const y = ({ reached: got, expected }: DeliveryCounts): number =>
     lane.base - (got / expected) * (lane.base - full)
   ctx.fillStyle = theme.color['pub-soft']
@@ -251,7 +251,7 @@ export function paintReading(ctx: CanvasRenderingContext2D, s: LaneScene, x: num
     const value = c.wrong[layer] ? valueAt(c.t, c.wrong[layer], c.size, t) : null
     if (value) write(`${value} wrong`, lane.base - 6, theme.color['wrong-ink'])
   })
-  const got = s.deliveryRatio?.at(t, s.now)
+  const got = s.deliveryRatio?.at(t)
   if (g.delivery && got) write(percentOf(got.reached, got.expected), g.delivery.base - 6, theme.color.pub)
   if (g.axis) {
     ctx.textAlign = 'center'

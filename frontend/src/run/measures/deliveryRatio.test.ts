@@ -1,7 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { DeliveryRatio } from './deliveryRatio'
 
-const publication = (number: number, t: number, expected: string[], got: string[]) => ({
+const publication = (
+  number: number,
+  t: number,
+  expected: string[],
+  got: string[],
+  on_its_way: string[] = [],
+  kept: string[] = [],
+) => ({
+  on_its_way,
+  kept,
   number,
   t,
   expected,
@@ -13,21 +22,32 @@ describe('the share reached', () => {
     const r = new DeliveryRatio()
     r.note(publication(1, 10, ['a', 'b'], ['a', 'b']))
     r.note(publication(2, 40, ['a', 'b'], []))
-    expect(r.at(9, 200)).toBeNull()
-    expect(r.at(10, 200)).toEqual({ publications: 1, expected: 2, reached: 2 })
-    expect(r.at(41, 200)).toEqual({ publications: 2, expected: 4, reached: 2 })
-    expect(r.at(70, 200)).toEqual({ publications: 1, expected: 2, reached: 0 })
-    expect(r.at(100, 200)).toBeNull()
-    expect(r.over([9, 41, 100], 200).map((s) => s?.reached ?? null)).toEqual([null, 2, null])
+    expect(r.at(9)).toBeNull()
+    expect(r.at(10)).toEqual({ publications: 1, expected: 2, reached: 2, kept: 0 })
+    expect(r.at(41)).toEqual({ publications: 2, expected: 4, reached: 2, kept: 0 })
+    expect(r.at(70)).toEqual({ publications: 1, expected: 2, reached: 0, kept: 0 })
+    expect(r.at(100)).toBeNull()
+    expect(r.over([9, 41, 100]).map((s) => s?.reached ?? null)).toEqual([null, 2, null])
   })
 
-  it('leaves out what is under way, until it has arrived or had time enough', () => {
+  it('leaves out what is under way, however long that takes', () => {
     const r = new DeliveryRatio()
+    r.note(publication(1, 10, ['a', 'b'], ['a'], ['b']))
+    expect(r.at(60)).toBeNull()
     r.note(publication(1, 10, ['a', 'b'], ['a']))
-    expect(r.at(12)).toBeNull()
     expect(r.at(15)).toMatchObject({ expected: 2, reached: 1 })
     r.note(publication(1, 10, ['a', 'b'], ['a', 'b', 'c']))
     expect(r.at(12)).toMatchObject({ expected: 2, reached: 2 })
+  })
+
+  it('counts what is kept apart, and not as a miss', () => {
+    const r = new DeliveryRatio()
+    r.note(publication(1, 10, ['a', 'b'], ['a']))
+    r.note(publication(2, 11, ['a', 'b'], ['a'], [], ['b']))
+    r.note(publication(3, 12, ['a', 'b'], []))
+    expect(r.at(20)).toEqual({ publications: 3, expected: 5, reached: 2, kept: 1 })
+    expect(r.misses().missed).toEqual([1, 0, 2])
+    expect(r.settled(20).reached).toEqual([1])
   })
 
   it('does not count publications that nobody waits for', () => {
@@ -48,25 +68,27 @@ describe('the share reached', () => {
     expect(r.why(9)).toBe('no publication')
     r.note(publication(1, 10, [], []))
     expect(r.why(12)).toBe('no subscribers')
-    r.note(publication(2, 20, ['a', 'b'], ['a']))
-    expect(r.why(22)).toBe('on the way')
+    r.note(publication(2, 20, ['a', 'b'], ['a'], ['b']))
+    expect(r.why(22)).toBe('on its way')
+    r.note(publication(2, 20, ['b'], [], [], ['b']))
+    expect(r.why(22)).toBe('kept')
     expect(r.why(81)).toBe('no publication')
   })
 
   it('goes on from what the server tells, gaps and all', () => {
     const r = new DeliveryRatio()
-    r.restart({ first: 7, t: [1, 2], expected: [1, 1], reached: [1, 0] })
+    r.restart({ first: 7, t: [1, 2], expected: [1, 1], reached: [1, 0], on_its_way: [0, 1], kept: [0, 0] })
     r.note(publication(6, 0.5, ['a'], []))
     r.note(publication(8, 2, ['a'], ['a']))
     r.note(publication(11, 30, ['a'], ['a']))
     expect(r.size).toBe(5)
-    expect(r.at(40)).toEqual({ publications: 3, expected: 3, reached: 3 })
+    expect(r.at(40)).toEqual({ publications: 3, expected: 3, reached: 3, kept: 0 })
   })
 
   it('keeps the latest in bounded room', () => {
     const r = new DeliveryRatio()
     for (let i = 1; i <= 9000; i++) r.note(publication(i, i, ['a'], ['a']))
     expect(r.size).toBeLessThanOrEqual(4000)
-    expect(r.at(9000)).toEqual({ publications: 60, expected: 60, reached: 60 })
+    expect(r.at(9000)).toEqual({ publications: 60, expected: 60, reached: 60, kept: 0 })
   })
 })

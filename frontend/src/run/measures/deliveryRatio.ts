@@ -1,20 +1,23 @@
 /**
  * The delivery ratio of the last minute, at any time of the run.
  *
- * A publication counts at the time it was published. It counts once all subscribers have it, or after PATIENCE_S.
+ * A publication counts at the time it was published. It counts once it is on its way to nobody.
+ * Deliveries that a node keeps are neither reached nor lost, and are counted apart.
  */
 import type { Publication, Reached } from '../../wire/messages.gen'
+import { outcomeOf, type Deliveries, type Outcome } from './outcome'
 
 /** Length of the window, virtual s. */
 export const WINDOW_S = 60
-/** After this time a missing delivery counts as lost, virtual s. */
-const PATIENCE_S = 5
 const MAX_PUBLICATIONS = 4000
+const EMPTY: Outcome = { expected: 0, arrived: 0, onItsWay: 0, kept: 0, missed: 0 }
 
 export interface DeliveryCounts {
   publications: number
+  /** Deliveries that have arrived or are missed. */
   expected: number
   reached: number
+  kept: number
 }
 
 /** The share as a figure, like a time on the stopwatch. */
@@ -27,53 +30,54 @@ export class DeliveryRatio {
   /** Number of the first publication kept; they are numbered without gaps. */
   private first = 1
   private t: number[] = []
-  private expected: number[] = []
-  private reached: number[] = []
+  private outcomes: Outcome[] = []
 
   get size(): number {
     return this.t.length
   }
 
   /** Replaces everything by what the server sent. */
-  restart({ first, t, expected, reached }: Reached): void {
+  restart({ first, t, ...columns }: Reached): void {
     this.first = first
     this.t = [...t]
-    this.expected = [...expected]
-    this.reached = [...reached]
+    this.outcomes = columns.expected.map((expected, i) => {
+      const [arrived = 0, onItsWay = 0, kept = 0] = [
+        columns.reached[i],
+        columns.on_its_way[i],
+        columns.kept[i],
+      ]
+      return { expected, arrived, onItsWay, kept, missed: expected - arrived - onItsWay - kept }
+    })
   }
 
-  note({
-    number,
-    t,
-    expected,
-    delivered,
-  }: Pick<Publication, 'number' | 't' | 'expected' | 'delivered'>): void {
-    if (!this.t.length) this.first = number
-    const at = number - this.first
+  note(p: Pick<Publication, 'number' | 't'> & Deliveries): void {
+    if (!this.t.length) this.first = p.number
+    const at = p.number - this.first
     if (at < 0) return
     // Publications missed on a slow connection count as empty.
-    while (this.t.length < at) this.add(t, 0, 0)
-    const reached = expected.filter((id) => delivered[id] !== undefined).length
-    if (at === this.t.length) this.add(t, expected.length, reached)
-    else [this.expected[at], this.reached[at]] = [expected.length, reached]
+    while (this.t.length <= at) {
+      this.t.push(p.t)
+      this.outcomes.push(EMPTY)
+    }
+    this.outcomes[at] = outcomeOf(p)
     if (this.t.length > MAX_PUBLICATIONS) this.dropOldest(MAX_PUBLICATIONS >> 1)
   }
 
-  private add(t: number, expected: number, reached: number): void {
-    this.t.push(t)
-    this.expected.push(expected)
-    this.reached.push(reached)
-  }
-
   private dropOldest(count: number): void {
-    for (const column of [this.t, this.expected, this.reached]) column.splice(0, count)
+    for (const column of [this.t, this.outcomes]) column.splice(0, count)
     this.first += count
   }
 
-  /** The publications that everybody got, or nobody waits for any more at `now`. */
+  /** All times of publishing, with the counts of those until `now` that come before the first one still pending. */
   settled(now: number): { t: number[]; expected: number[]; reached: number[] } {
-    const old = this.t.filter((t) => t <= now - PATIENCE_S).length
-    return { t: this.t, expected: this.expected.slice(0, old), reached: this.reached.slice(0, old) }
+    const open = this.outcomes.findIndex((o, i) => o.onItsWay + o.kept > 0 || (this.t[i] ?? 0) > now)
+    const final = open < 0 ? this.outcomes : this.outcomes.slice(0, open)
+    return { t: this.t, expected: final.map((o) => o.expected), reached: final.map((o) => o.arrived) }
+  }
+
+  /** All times of publishing, and how many have missed each publication. */
+  misses(): { t: number[]; missed: number[] } {
+    return { t: this.t, missed: this.outcomes.map((o) => o.missed) }
   }
 
   /** The number of the first publication at this time; null: there was none, or too long ago. */
@@ -82,17 +86,17 @@ export class DeliveryRatio {
     return found < 0 ? null : this.first + found
   }
 
-  /** The share at each of the ascending `times`, as known at `now`; null: nothing was published in the minute before. */
-  over(times: ArrayLike<number>, now: number): (DeliveryCounts | null)[] {
-    const { t, expected, reached } = this
-    const sum: DeliveryCounts = { publications: 0, expected: 0, reached: 0 }
+  /** The share at each of the ascending `times`, as known now; null: no delivery of the minute before is final. */
+  over(times: ArrayLike<number>): (DeliveryCounts | null)[] {
+    const { t, outcomes } = this
+    const sum: DeliveryCounts = { publications: 0, expected: 0, reached: 0, kept: 0 }
     const count = (i: number, sign: number): void => {
-      const wanted = expected[i] ?? 0
-      const got = reached[i] ?? 0
-      if (!wanted || (got < wanted && now - (t[i] ?? 0) < PATIENCE_S)) return
+      const { expected, arrived, onItsWay, kept } = outcomes[i] ?? EMPTY
+      if (!expected || onItsWay) return
       sum.publications += sign
-      sum.expected += sign * wanted
-      sum.reached += sign * got
+      sum.expected += sign * (expected - kept)
+      sum.reached += sign * arrived
+      sum.kept += sign * kept
     }
     let [from, to] = [0, 0]
     return Array.from(times, (time) => {
@@ -102,14 +106,16 @@ export class DeliveryRatio {
     })
   }
 
-  at(time: number, now = time): DeliveryCounts | null {
-    return this.over([time], now)[0] ?? null
+  at(time: number): DeliveryCounts | null {
+    return this.over([time])[0] ?? null
   }
 
   /** Says why there is no ratio. */
   why(now: number): string {
     const from = this.t.findIndex((t) => t > now - WINDOW_S)
     if (from < 0) return 'no publication'
-    return this.expected.slice(from).some(Boolean) ? 'on the way' : 'no subscribers'
+    const recent = this.outcomes.slice(from)
+    if (recent.some((o) => o.onItsWay)) return 'on its way'
+    return recent.some((o) => o.kept) ? 'kept' : 'no subscribers'
   }
 }

@@ -1,0 +1,50 @@
+/** What came of the latest publication, in a sentence. A figure that may still change says "so far". */
+import { count, plural } from '../format'
+import { outcomeOf, reachedText, sendsText, soFar } from '../run/measures/outcome'
+import type { Publication } from '../wire/messages.gen'
+import type { Sentence } from './sentences'
+
+export function publicationSentence(p: Publication): Sentence {
+  const { expected, arrived, onItsWay, kept, missed } = outcomeOf(p)
+  if (p.duplicates > 0) return deliveredAgain(p)
+  if (!expected)
+    return p.out_of_reach.length
+      ? { glyph: 'pub', text: 'No subscriber was in reach of the last message.', ...others(p) }
+      : { glyph: 'pub', text: 'Nobody subscribed to the last message.' }
+  const glyph = missed ? 'missed' : arrived < expected ? 'pub' : 'delivered'
+  if (p.final)
+    return { glyph, text: `Last message reached ${reachedText(p)} with ${sendsText(p)}.`, ...others(p) }
+  const more = [
+    onItsWay ? `It is on its way to ${onItsWay}.` : '',
+    kept ? `It is kept for ${kept}.` : '',
+    missed ? `${missed} missed it.` : '',
+    arrived === expected ? `${sendsText(p)}.` : '',
+    others(p).more,
+  ]
+  return { glyph, text: `This message has reached ${reachedText(p)}.`, more: more.filter(Boolean).join(' ') }
+}
+
+function deliveredAgain(p: Publication): Sentence {
+  const got = Object.keys(p.delivered).length
+  const times = (got + p.duplicates) / got
+  const often = `${Number.isInteger(times) ? '' : 'about '}${count(Math.round(times))} times`
+  const text = p.final ? `Each message is delivered ${often}.` : `This message was delivered ${often} so far.`
+  const cost = soFar(`${plural(p.duplicates, 'duplicate')} among ${plural(p.messages, 'send')}`, p.final)
+  return {
+    glyph: 'duplicates',
+    text: times >= 2 ? text : 'Some subscribers got the message more than once.',
+    more: `${cost}.${p.done ? '' : ` It reached ${reachedText(p)}.`}`,
+    verdict: true,
+  }
+}
+
+/** The nodes that were not expected to get it. */
+function others(p: Publication): Pick<Sentence, 'more'> {
+  const { arrived, kept } = outcomeOf(p)
+  const [got, waiting] = [Object.keys(p.delivered).length - arrived, p.kept.length - kept]
+  const more = [
+    got ? `It also reached ${plural(got, 'other node')}.` : '',
+    waiting ? `It is kept for ${waiting} out of reach.` : '',
+  ].filter(Boolean)
+  return more.length ? { more: more.join(' ') } : {}
+}

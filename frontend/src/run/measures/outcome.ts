@@ -1,0 +1,33 @@
+/** What has become of a publication, in counts and in short words. The server tells the states; nothing here guesses. */
+import { plural } from '../../format'
+import type { Publication } from '../../wire/messages.gen'
+
+/** The expected subscribers by the state of their delivery. */
+export interface Outcome {
+  expected: number
+  arrived: number
+  onItsWay: number
+  kept: number
+  missed: number
+}
+
+export type Deliveries = Pick<Publication, 'expected' | 'delivered' | 'on_its_way' | 'kept'>
+
+export function outcomeOf(p: Deliveries): Outcome {
+  const due = new Set(p.expected)
+  const among = (ids: readonly string[]): number => ids.filter((id) => due.has(id)).length
+  const [arrived, onItsWay, kept] = [among(Object.keys(p.delivered)), among(p.on_its_way), among(p.kept)]
+  return { expected: due.size, arrived, onItsWay, kept, missed: due.size - arrived - onItsWay - kept }
+}
+
+/** Marks a figure that may still grow. */
+export const soFar = (text: string, final: boolean): string => (final ? text : `${text} so far`)
+
+/** "12 of 14", or "12 of 14 so far". */
+export function reachedText(p: Deliveries): string {
+  const { arrived, expected, missed } = outcomeOf(p)
+  return soFar(`${arrived} of ${expected}`, arrived + missed === expected)
+}
+
+/** "38 sends", or "38 sends so far". */
+export const sendsText = (p: Publication): string => soFar(plural(p.messages, 'send'), p.final)
