@@ -1,4 +1,4 @@
-"""What a run costs and achieves so far: the answer of GET /api/sessions/{id}/figures."""
+"""What a run costs and achieves so far: the answers of GET /api/sessions/{id}/figures and …/comparison."""
 
 from typing import Any
 
@@ -13,6 +13,8 @@ class HealingFigures(BaseModel):
     more: int = Field(description="other faults of the same moment")
     healed: bool | None = Field(description="whether all layers were correct then; null: nobody judges them")
     seconds: float = Field(description="until they were, until the next fault, or until now")
+    final: bool = Field(description="the next fault has come, or all layers have been correct for a round")
+    pending: int = Field(description="publications meanwhile that are not counted yet")
     expected: int = Field(description="receivers of what was published meanwhile")
     delivered: int = Field(description="those that got it, also later")
 
@@ -24,7 +26,9 @@ class Figures(BaseModel):
     protocol: dict[str, Any] = Field(description="of the run, as in its document")
     radio: dict[str, Any] = Field(description="the same")
     publications: int
-    expected: int = Field(description="receivers of all publications that are no longer on their way")
+    pending: int = Field(description="of these: on their way or kept in some run; no figure counts them")
+    kept: int = Field(description="of these: stored in this run for a subscriber that was in reach")
+    expected: int = Field(description="receivers of the other publications")
     delivered: int = Field(description="those that got theirs")
     messages_per_publication: float | None
     messages_per_subscription: float | None = Field(
@@ -37,4 +41,12 @@ class Figures(BaseModel):
     upkeep_per_s: float | None = Field(description="messages but for publications, of all nodes together")
     healings: list[HealingFigures] = Field(
         description="after power-on and each of the latest faults, in order"
+    )
+
+
+class ComparisonFigures(BaseModel):
+    """The figures of all tracks of a session, at one moment and over the same publications."""
+
+    runs: dict[str, Figures] = Field(
+        description="by id of the track; one that has stopped has an earlier `t`"
     )

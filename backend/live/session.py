@@ -192,13 +192,16 @@ class Session(Actor):
             return True
         return False
 
-    async def ask(self, id: str, action: Callable[[Track], T]) -> T:
-        """What `action` makes of a track, once that shows the session's moment. Raises Refusal or Stopped."""
+    async def ask(self, id: str, action: Callable[[Track], T], *, together: bool = False) -> T:
+        """What `action` makes of a track, once that shows the session's moment. Raises Refusal or Stopped.
+
+        `together`: the main track waits for the others, too.
+        """
 
         def attempt(act: Action) -> Awaitable[None] | None:
             if self.must_wait():
                 self.wait(lambda: attempt(act))
-            elif id != self.id:
+            elif together or id != self.id:
                 self.comparison.when_there(act)
             else:
                 return act()

@@ -7,7 +7,7 @@ import asyncio
 import logging
 import secrets
 import time
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from functools import partial
 from typing import TypeVar
@@ -121,11 +121,20 @@ class Sessions(SessionHost[Session]):
 
         Raises Refusal if that takes long.
         """
+        return await self._ask(id, lambda session: session.ask(id, action))
+
+    async def on_all(self, id: str, action: Callable[[list[Track]], T]) -> T:
+        """Like `on`, with all tracks of the session, once they show the same moment."""
+        return await self._ask(
+            id, lambda session: session.ask(id, lambda _: action(session.tracks), together=True)
+        )
+
+    async def _ask(self, id: str, ask: Callable[[Session], Awaitable[T]]) -> T:
         session = await self.visit(id)
         session.post(session.notice)
         try:
             async with asyncio.timeout(REPLAY_WAIT_S):
-                return await session.ask(id, action)
+                return await ask(session)
         except TimeoutError:
             message = "the run is still being replayed"
             raise Refusal(503, "session", id, "the same in a few seconds", message, retry_s=2) from None

@@ -1,41 +1,65 @@
 """The few figures that compare a run with another one on the same network, at any moment of it."""
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
+from statistics import fmean
 from typing import Any
 
 from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.documents.field_types import Part
 from engine.run.deliveries import Publication
+from engine.run.delivery_states import DeliveryState, is_final, states
 from engine.run.metrics import Results
 from engine.run.run import Run
 
-PATIENCE_S = 5.0
-"""A delivery that is missing for longer counts as lost, as on the page."""
 LATEST = 10
 """Healings to report."""
 
 
 def figures(run: Run) -> dict[str, Any]:
     """The figures of a run so far. Messages are counted at every hop, so that those to far nodes compare."""
+    return compared_figures([run])[0]
+
+
+def compared_figures(runs: Sequence[Run]) -> list[dict[str, Any]]:
+    """The figures of each run, over the publications that are final in all runs of its moment."""
+    pending = defaultdict[float, set[tuple[float, int]]](set)
+    for run in runs:
+        pending[run.now].update((p.t, p.node) for p in run.publications if not is_final(run, p))
+    return [_figures(run, pending[run.now]) for run in runs]
+
+
+def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
+    """`pending`: time and publisher of the publications to leave out. Their numbers may differ between runs."""
     results = Results(run)
     published, sent = results.deliveries.all, results.transmissions
-    settled = [p for p in published if not p.missing() or run.now - p.t >= PATIENCE_S]
+    final = [p for p in published if (p.t, p.node) not in pending]
+    waiting = [p for p in published if (p.t, p.node) in pending]
+    took = [max(t for t, _ in p.delivered.values()) - p.t for p in final if p.delivered]
     subscribed_s, upkeep = subscription_seconds(run), sent["subscription"] + sent["structure"]
     return {
         "t": run.now,
         "protocol": _plain(run.scenario.protocol),
         "radio": _plain(run.scenario.radio),
         "publications": len(published),
-        **_receivers(settled),
-        "messages_per_publication": sent["publication"] / len(published) if published else None,
+        "pending": len(waiting),
+        "kept": sum(_is_kept(run, p) for p in waiting),
+        **_receivers(final),
+        "messages_per_publication": fmean(p.messages for p in final) if final else None,
         "messages_per_subscription": 60 * sent["subscription"] / subscribed_s if subscribed_s else None,
-        "last_delivery_s": results.last_delivery_s,
-        "duplicates": sum(p.duplicates for p in published),
+        "last_delivery_s": fmean(took) if took else None,
+        "duplicates": sum(p.duplicates for p in final),
         "upkeep_per_s": upkeep / run.now if run.now else None,
-        "healings": list(_healings(run, settled)),
+        "healings": list(_healings(run, final, waiting)),
     }
+
+
+def _is_kept(run: Run, publication: Publication) -> bool:
+    """Whether a node stores it for a subscriber that should have got it."""
+    found = states(run, publication)
+    return any(found[v] is DeliveryState.KEPT for v in publication.missing())
 
 
 def subscription_seconds(run: Run) -> float:
@@ -67,7 +91,7 @@ def _receivers(publications: list[Publication]) -> dict[str, int]:
     }
 
 
-def _healings(run: Run, publications: list[Publication]) -> Iterator[dict[str, Any]]:
+def _healings(run: Run, final: list[Publication], waiting: list[Publication]) -> Iterator[dict[str, Any]]:
     """What followed power-on and each fault, until all layers were correct or until the next fault."""
     causes: dict[float, list[Command]] = {0.0: []}
     for index in run.applied:
@@ -86,5 +110,8 @@ def _healings(run: Run, publications: list[Publication]) -> Iterator[dict[str, A
             "more": len(faults[1:]),
             "healed": end is not None if run.layers else None,
             "seconds": until - t,
-            **_receivers([p for p in publications if t <= p.t < until]),
+            # A fault may take a round to show, so a shorter time of correct layers does not count yet.
+            "final": following < run.now or (end is not None and run.now - end >= run.round_s),
+            "pending": sum(t <= p.t < until for p in waiting),
+            **_receivers([p for p in final if t <= p.t < until]),
         }

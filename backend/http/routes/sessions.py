@@ -10,7 +10,7 @@ from backend.http import share_links
 from backend.http.bodies import Created, Document, NewSession, SessionInfo, SharedLink
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
-from backend.http.run_figures import Figures
+from backend.http.run_figures import ComparisonFigures, Figures
 from backend.http.run_report import Report
 from backend.http.services import Server
 from backend.http.why_answer import LayerMessages, Origin, Why
@@ -18,6 +18,7 @@ from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
 from engine.core.errors import ScenarioError
+from engine.run.figures import compared_figures
 from engine.run.figures import figures as run_figures
 from engine.run.report import run_report
 from engine.scenario.scenario import load_scenario
@@ -105,6 +106,17 @@ async def report(server: Server, id: Id) -> Report:
 async def figures(server: Server, id: Id) -> Figures:
     """What the run costs and achieves up to the moment shown, for comparing it with another."""
     return Figures.model_validate(await server.sessions.on(id, lambda session: run_figures(session.run)))
+
+
+@router.get("/{id}/comparison", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
+async def comparison(server: Server, id: Id) -> ComparisonFigures:
+    """The figures of all tracks, once they show the same moment."""
+
+    def count(tracks: list[Track]) -> dict[str, object]:
+        found = compared_figures([track.run for track in tracks])
+        return {track.id: own for track, own in zip(tracks, found, strict=True)}
+
+    return ComparisonFigures.model_validate({"runs": await server.sessions.on_all(id, count)})
 
 
 @router.get("/{id}/link", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

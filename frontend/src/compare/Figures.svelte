@@ -9,38 +9,43 @@
 
   const EVERY_MS = 2000
 
-  let figures = $state.raw<Figures[]>([])
+  /** The latest answer, and how often the session had jumped when it was asked for. */
+  let answer = $state.raw<{ runs: Record<string, Figures>; jumps: number | undefined } | null>(null)
   /** The moment that they are asked for, until another one is shown. */
   let asked = ''
+  let asking = false
   const ids = $derived(comparison.runs.map(({ session }) => session))
+  const jumps = $derived(run.state?.jumps)
 
-  async function ask(wanted: readonly string[]): Promise<void> {
-    const moment = [run.state?.t, run.state?.events, ...wanted].join()
-    if (moment === asked) return
-    asked = moment
+  async function ask(): Promise<void> {
+    const [moment, before] = [[run.state?.t, run.state?.events, jumps, ...ids].join(), jumps]
+    if (moment === asked || asking) return
+    ;[asked, asking] = [moment, true]
     try {
-      figures = await Promise.all(wanted.map((id) => api.figures(id)))
+      answer = { runs: (await api.comparison(run.session)).runs, jumps: before }
     } catch {
       asked = '' // the next try may do better
     }
+    asking = false
   }
 
   $effect(() => {
-    const wanted = ids
-    untrack(() => void ask(wanted))
-    const timer = setInterval(() => void ask(wanted), EVERY_MS)
+    void [ids, jumps]
+    untrack(() => void ask())
+    const timer = setInterval(() => void ask(), EVERY_MS)
     return () => clearInterval(timer)
   })
 
   const runs = $derived(
-    figures.length === ids.length
-      ? figures.map((found, k) => ({ title: comparison.titles[k] ?? '', figures: found }))
-      : [],
+    ids.flatMap((id, k) => {
+      const figures = answer?.jumps === jumps ? answer?.runs[id] : undefined
+      return figures ? [{ title: comparison.titles[k] ?? '', figures }] : []
+    }),
   )
 </script>
 
 <div class="all">
-  {#if runs.length}<FiguresTable {runs} />{:else}<section class="mute">Counting…</section>{/if}
+  {#if runs.length === ids.length}<FiguresTable {runs} />{:else}<section class="mute">Counting…</section>{/if}
 </div>
 
 <style>

@@ -1,11 +1,12 @@
 <!-- What the compared runs cost and achieve, the best value of each row in bold, and the way to a sweep that tests it. -->
 <script lang="ts">
+  import { capitalise } from '../format'
   import { run } from '../run/run.svelte'
   import { draft } from '../sweep/draft.svelte'
   import { withoutBreaks } from '../sweep/measures'
   import { sweepPage } from '../sweep/page.svelte'
   import { api } from '../wire/api'
-  import { findingOf, inWords, rowsOf, worthFrom } from './figures'
+  import { findingOf, inWords, notesOf, rowsOf, worthFrom } from './figures'
   import type { ComparedFigures } from './figures'
   import { questionOf } from './question'
 
@@ -16,6 +17,9 @@
   const finding = $derived(findingOf(runs))
   const worth = $derived(worthFrom(runs))
   const biased = $derived(rows.some(({ cells }) => cells.some((cell) => cell.biased)))
+  const pending = $derived(
+    rows.some(({ cells }) => cells.some(({ state, value }) => state === 'pending' && value !== null)),
+  )
 
   async function ask(): Promise<void> {
     if (!run.scenario) return
@@ -40,8 +44,11 @@
         {#each rows as { key, label, help, cells } (key)}
           <tr>
             <th scope="row" title={help}>{label}</th>
-            {#each cells as { text, best, biased: flattered }, i (i)}
-              <td class={{ best }}>
+            {#each cells as { text, best, state, biased: flattered }, i (i)}
+              <td
+                class={{ best, pending: state === 'pending' }}
+                title={state === 'final' ? null : capitalise(state)}
+              >
                 {#if best}<b>{text}</b>{:else}{text}{/if}{#if flattered}<span aria-hidden="true">*</span>{/if}
               </td>
             {/each}
@@ -53,6 +60,8 @@
   {#if biased}
     <p class="help">* Too good to compare: this run misses more than a tenth of the subscribers.</p>
   {/if}
+  {#if pending}<p class="help"><i>In italics:</i> not final yet.</p>{/if}
+  {#each notesOf(runs) as note, i (i)}<p class="help">{note}</p>{/each}
   {#if worth}
     {const [text, rate] = $derived(inWords(worth))}
     <p class="worth">{text}<b>{rate}</b>.</p>
@@ -131,6 +140,9 @@
   }
   th.run2 {
     color: var(--run-c);
+  }
+  .pending {
+    font-style: italic;
   }
   .best b {
     color: var(--ink);

@@ -1,10 +1,11 @@
 <!-- Where the compared runs first differ, in words, with a mark on the time line and the way there. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onMount, untrack } from 'svelte'
+  import { andList } from '../format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from './comparison.svelte'
-  import { firstDifference } from './difference'
+  import { firstDifference, sameSoFar } from './difference'
 
   const EVERY_S = 1
   /** Shortly before it, so that one sees it come. */
@@ -12,16 +13,24 @@
 
   /** Curves and deliveries are not reactive: look again after this many seconds of the run, and whenever it jumps. */
   const moment = $derived(Math.floor(run.present / EVERY_S))
-  const difference = $derived.by(() => {
-    void [moment, run.state?.jumps]
-    return firstDifference(
-      comparison.runs.map(({ model, measures }, k) => ({
-        title: comparison.titles[k] ?? '',
-        curves: model.curves,
-        publications: measures.deliveryRatio.settled(moment * EVERY_S),
-      })),
-    )
+  const waiting = $derived(comparison.behind.length > 0)
+  const observed = $derived.by(() => {
+    void [moment, waiting, run.state?.jumps]
+    return comparison.runs.map(({ model, measures }, k) => ({
+      title: comparison.titles[k] ?? '',
+      curves: model.curves,
+      publications: measures.deliveryRatio.settled(moment * EVERY_S),
+    }))
   })
+  const until = $derived(Math.min(...comparison.runs.map(({ present }) => present)))
+  const difference = $derived(
+    waiting
+      ? null
+      : firstDifference(
+          observed,
+          untrack(() => until),
+        ),
+  )
 
   $effect(() => {
     session.difference = difference && {
@@ -43,8 +52,12 @@
         Go there
       </button>
     {/if}
+  {:else if waiting}
+    <span>
+      Waiting for {andList(comparison.behind.map((one) => comparison.titleOf(one) || 'a run'))} to catch up…
+    </span>
   {:else}
-    <span class="mute">No difference yet in who gets publications, or in what is correct.</span>
+    <span class="mute">{sameSoFar(observed)}</span>
   {/if}
 </p>
 

@@ -10,18 +10,17 @@
 
   let { of }: { of: Run } = $props()
 
-  const MOST_BEHIND_S = 5
-
   const title = $derived(comparison.titleOf(of))
   /** The publication that is shown in all of them. */
   const number = $derived(run.shownPublication ?? run.publications.at(-1)?.number)
   const publication = $derived(of.publications.find((p) => p.number === number))
   const sent = $derived(Object.values(of.state?.counts ?? {}).reduce((sum, messages) => sum + messages, 0))
-  /** The server still plays it up to the moment that the others show. */
-  const behind = $derived((of.state?.t ?? 0) < (run.state?.t ?? 0) - MOST_BEHIND_S)
+  const behind = $derived(comparison.behind.includes(of))
+  /** All runs show the same figure. One that lacks the publication has none. */
+  const figure = $derived(number === undefined ? sent : publication?.messages)
   /** Why the run has stopped, or what it could not do. */
   const problem = $derived(
-    session.compared.find(({ id }) => id === of.session)?.problem ||
+    comparison.problemOf(of) ||
       of.scenario?.events?.findLast((event) => event.do === 'note' && (event.t ?? 0) <= run.present)?.text,
   )
 
@@ -45,16 +44,19 @@
         </button>
       {/if}
     </div>
-    {#if problem}<p class="problem">{problem}</p>{:else if behind}<p class="mute">Catching up…</p>{:else}<p
-        class="mute"
-      >
+    {#if problem}<p class="problem">{problem}</p>{:else}<p class="mute">
         {of.protocol?.summary ?? ''}
       </p>{/if}
   </div>
   <p class="figure">
-    <b>{count(publication?.messages ?? sent)}</b>
-    <span>{publication ? 'messages' : 'messages so far'}</span>
-    {#if publication}<button class="link" onclick={askWhy}>Why?</button>{/if}
+    {#if behind}
+      <b aria-hidden="true">…</b>
+      <span>catching up</span>
+    {:else}
+      <b>{figure === undefined ? '–' : count(figure)}</b>
+      <span>{publication ? 'messages' : 'messages so far'}</span>
+      {#if publication}<button class="link" onclick={askWhy}>Why?</button>{/if}
+    {/if}
   </p>
 </header>
 

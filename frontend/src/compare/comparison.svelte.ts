@@ -5,6 +5,7 @@ import { sameLink } from '../run/network'
 import { Run, run, type Selection } from '../run/run.svelte'
 import { session, type Lane } from '../run/session.svelte'
 import type { ComparedInfo } from '../wire/messages.gen'
+import { isBehind } from './behind'
 import { RunLanes } from './lanes'
 import { titlesOf } from './titles'
 
@@ -29,6 +30,15 @@ class Comparison {
   readonly compares = $derived(this.others.length > 0)
   /** The track that the inspector, the events, the messages and Why? are about. */
   readonly inspected = $derived(this.runs.includes(this.chosen) ? this.chosen : run)
+  /** The tracks that the server still plays up to the moment of the session. */
+  readonly behind = $derived(
+    this.runs.filter((one) => !this.problemOf(one) && isBehind(one.state, run.state)),
+  )
+
+  /** Why a track has stopped; empty: it has not. */
+  problemOf(shown: Run): string {
+    return session.compared.find(({ id }) => id === shown.session)?.problem ?? ''
+  }
 
   titleOf(shown: Run): string {
     return this.titles[this.runs.indexOf(shown)] ?? ''

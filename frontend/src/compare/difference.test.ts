@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { firstDifference } from './difference'
+import { firstDifference, sameSoFar } from './difference'
+import { isBehind } from './behind'
 import type { Observed } from './difference'
 
 /** `wrong`: the wrong variables at 0, 1, 2 … s; `reached`: who got the publications at 5, 6, 7 … s, of 14. */
@@ -25,11 +26,29 @@ describe('the first difference', () => {
     })
   })
 
+  test('is not beyond the time that all have reached', () => {
+    const runs = [observed('A', [9, 0, 0, 5]), observed('B', [9, 0])]
+    expect([firstDifference(runs)?.t, firstDifference(runs, 1)]).toEqual([3, null])
+  })
+
+  test('says nothing of a run whose layers nobody judges', () => {
+    const b = observed('B', [0, 0, 0, 0])
+    const runs = [observed('A', [9, 0, 0, 5]), { ...b, curves: { ...b.curves, wrong: [] } }]
+    expect([firstDifference(runs), sameSoFar(runs)]).toEqual([null, 'Nothing to compare yet.'])
+  })
+
+  test('waits for a run that catches up', () => {
+    const main = { t: 60, replaying: null, playing: false, speed: 100 }
+    const tracks = [null, { ...main, replaying: 60 }, { ...main, t: 57 }, main]
+    expect(tracks.map((track) => isBehind(track, main))).toEqual([true, true, true, false])
+    expect(isBehind({ ...main, t: 57 }, { ...main, playing: true })).toBe(false)
+  })
+
   test('or a publication that not the same number got', () => {
     const runs = [observed('A', [0, 0, 0], [14, 12]), observed('B', [0, 0, 0], [14, 14, 3])]
     expect(firstDifference(runs)?.t).toBe(6)
     expect(firstDifference(runs)?.text).toBe(
-      'The publication at 0:06 reached 12 of 14 with A, 14 of 14 with B.',
+      'The publication at 0:06 reached 12 of 14 with A and 14 of 14 with B.',
     )
   })
 })

@@ -1,5 +1,5 @@
 /** Where compared runs first differ in what a user sees: who got a publication, and whether everything is correct. */
-import { momentText } from '../format'
+import { andList, momentText } from '../format'
 import type { Curves } from '../run/model'
 
 export interface Observed {
@@ -14,11 +14,27 @@ export interface Difference {
   text: string
 }
 
-/** null: the runs do not differ so far. While a network grows for the first time, it is not compared. */
-export function firstDifference(runs: readonly Observed[]): Difference | null {
-  const found = [inDeliveries(runs), inCorrectness(runs)].filter((difference) => difference !== null)
-  return found.toSorted((a, b) => a.t - b.t)[0] ?? null
+/**
+ * null: the runs do not differ up to `until`, the time that all have reached. While a network grows for the first time,
+ * it is not compared.
+ */
+export function firstDifference(runs: readonly Observed[], until = Infinity): Difference | null {
+  const found = [inDeliveries(runs), inCorrectness(judged(runs))].filter((difference) => difference !== null)
+  return found.filter(({ t }) => t <= until).toSorted((a, b) => a.t - b.t)[0] ?? null
 }
+
+/** What to say while there is no difference: it names only what has been compared. */
+export function sameSoFar(runs: readonly Observed[]): string {
+  const what = [
+    runs.every(({ publications }) => publications.reached.length) &&
+      'in how many got each publication that has ended',
+    runs.every((run) => judged([run]).length && changes(run).length) && 'in when everything is correct',
+  ].filter(Boolean)
+  return what.length ? `No difference yet ${what.join(', or ')}.` : 'Nothing to compare yet.'
+}
+
+/** A run without judged layers is neither correct nor wrong. */
+const judged = (runs: readonly Observed[]): Observed[] => runs.filter(({ curves }) => curves.wrong.length)
 
 function inDeliveries(runs: readonly Observed[]): Difference | null {
   const known = Math.min(...runs.map(({ publications }) => publications.reached.length))
@@ -29,7 +45,7 @@ function inDeliveries(runs: readonly Observed[]): Difference | null {
     const who = runs.map(
       ({ title, publications }, k) => `${reached[k]} of ${publications.expected[i]} with ${title}`,
     )
-    return { t, text: `The publication at ${momentText(t)} reached ${who.join(', ')}.` }
+    return { t, text: `The publication at ${momentText(t)} reached ${andList(who)}.` }
   }
   return null
 }
@@ -52,7 +68,7 @@ function inCorrectness(runs: readonly Observed[]): Difference | null {
     const correct = all.map((changed) => changed.findLast((change) => change.t <= t)?.correct ?? false)
     if (new Set(correct).size === 1) continue
     const titles = (which: boolean): string =>
-      runs.flatMap(({ title }, k) => (correct[k] === which ? [title] : [])).join(' and ')
+      andList(runs.flatMap(({ title }, k) => (correct[k] === which ? [title] : [])))
     return {
       t,
       text: `At ${momentText(t)} everything is correct with ${titles(true)}, but not with ${titles(false)}.`,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
-import { findingOf, inWords, rowsOf, worthFrom } from './figures'
+import { findingOf, inWords, notesOf, rowsOf, worthFrom } from './figures'
 import type { ComparedFigures } from './figures'
 import { questionOf } from './question'
 
@@ -10,6 +10,8 @@ const FIGURES = {
   protocol: { name: 'psvr', params: {} },
   radio: { kind: 'ideal', loss: 0 },
   publications: 10,
+  pending: 0,
+  kept: 0,
   expected: 140,
   delivered: 140,
   messages_per_publication: 38,
@@ -18,12 +20,24 @@ const FIGURES = {
   duplicates: 0,
   upkeep_per_s: 1801,
   healings: [
-    { t: 0, cause: null, more: 0, healed: true, seconds: 38.1, expected: 0, delivered: 0 },
+    {
+      t: 0,
+      cause: null,
+      more: 0,
+      healed: true,
+      final: true,
+      pending: 0,
+      seconds: 38.1,
+      expected: 0,
+      delivered: 0,
+    },
     {
       t: 80,
       cause: { t: 80, do: 'fail-node', node: 'a' },
       more: 0,
       healed: true,
+      final: true,
+      pending: 0,
       seconds: 26.6,
       expected: 14,
       delivered: 12,
@@ -76,7 +90,12 @@ describe('the table', () => {
   })
 
   test('what has not healed is not the best, however short it has lasted', () => {
-    const healings = FIGURES.healings.map((healing) => ({ ...healing, healed: false, seconds: 2 }))
+    const healings = FIGURES.healings.map((healing) => ({
+      ...healing,
+      healed: false,
+      final: false,
+      seconds: 2,
+    }))
     const ill = { title: 'Ill', figures: { ...FIGURES, healings } }
     expect(row([psvr, ill], 'healed 80')).toEqual(['27 s', 'over 2.0 s'])
     expect(row([flooding, ill], 'healed 0')).toEqual(['3.5 s', 'over 2.0 s'])
@@ -90,6 +109,68 @@ describe('in words', () => {
     expect(findingOf([flooding, psvr])).toBe('Both reach everybody. PSVR sends a fifth as much.')
     expect(findingOf([psvr, psvr])).toBe('Both reach everybody.')
     expect(findingOf([psvr])).toBe('')
+  })
+
+  test('a tie is no win', () => {
+    const reaching = (title: string, delivered: number) => ({
+      title,
+      figures: { ...FIGURES, expected: 4, delivered },
+    })
+    const runs = [reaching('PSVR', 3), reaching('Shen', 3), reaching('Lossy', 2)]
+    expect(findingOf(runs)).toBe('PSVR and Shen reach the most subscribers.')
+    expect(row(runs, 'reached')).toEqual(['75 % best', '75 % best', '50 %'])
+  })
+
+  test('nothing follows from a figure that is too good, pending, or of another moment', () => {
+    const changed = (change: object): ComparedFigures[] => [
+      { title: 'PSVR', figures: { ...FIGURES, ...change } },
+      flooding,
+    ]
+    for (const change of [{ delivered: 70 }, { pending: 1, kept: 1 }, { t: 50 }]) {
+      expect(worthFrom(changed(change))).toBeNull()
+      expect(row(changed(change), 'publication').join()).not.toContain('best')
+    }
+    expect([findingOf(changed({ pending: 1, kept: 1 })), findingOf(changed({ t: 50 }))]).toEqual(['', ''])
+    expect(notesOf(changed({ t: 50 }))).toEqual(['PSVR has stopped at 0:50, and is not compared.'])
+  })
+
+  test('of random figures, every verdict rests on final ones and is true of them', () => {
+    let state = 1
+    const pick = <T>(...values: T[]): T =>
+      values[(state = (state * 48_271) % 2_147_483_647) % values.length] as T
+    const said = new Set<string>()
+    for (let i = 0; i < 2000; i++) {
+      const runs = ['X', 'Y', 'Z'].slice(0, pick(2, 3)).map((title) => {
+        const kept = pick(0, 0, 0, 0, 1)
+        const own = {
+          t: pick(110, 110, 110, 110, 110, 50),
+          pending: kept,
+          kept,
+          delivered: pick(140, 140, 133, 70),
+          messages_per_publication: pick(5, 38, 209),
+          upkeep_per_s: pick(10, 200),
+        }
+        return { title, figures: { ...FIGURES, ...own } }
+      })
+      const all = runs.map(({ figures }) => figures)
+      const final = all.every(({ t, kept }) => !kept && t === all[0]?.t)
+      const fair = final && all.every(({ delivered }) => delivered > 70)
+      const most = runs.filter(({ figures }) => all.every(({ delivered }) => delivered <= figures.delivered))
+      const [finding, worth] = [findingOf(runs), worthFrom(runs)]
+      expect(finding !== '').toBe(final)
+      const named = finding.includes('the most') ? finding.match(/[XYZ]/g) : runs.map(({ title }) => title)
+      expect(final ? named : null).toEqual(final ? most.map(({ title }) => title) : null)
+      expect(fair || !(worth || finding.includes('sends'))).toBe(true)
+      const marked = rowsOf(runs).filter(({ cells }) => cells.some(({ best }) => best))
+      expect(
+        marked
+          .flatMap(({ cells }) => cells)
+          .filter((c) => c.state === 'pending' || (c.best && c.state !== 'final')),
+      ).toEqual([])
+      for (const word of [...(finding.match(/the most|sends/g) ?? []), ...(worth ? ['worth'] : [])])
+        said.add(word)
+    }
+    expect(said.size).toBe(3)
   })
 
   test('from when on the upkeep pays', () => {

@@ -1,5 +1,5 @@
 /** The table that compares runs: its rows, which value is the best, and what follows from them in words. */
-import { capitalise, count, durationText, percentOf, plural } from '../format'
+import { andList, capitalise, count, durationText, momentText, percentOf, plural } from '../format'
 import { eventTitle } from '../commands/commands'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Figures, HealingFigures } from '../wire/messages.gen'
@@ -9,8 +9,14 @@ export interface ComparedFigures {
   figures: Figures
 }
 
+/** Only final figures are marked as the best, or lead to a sentence. */
+export type FigureState = 'pending' | 'final' | 'not comparable'
+
 export interface Cell {
+  /** null: there is none. */
+  value: number | null
   text: string
+  state: FigureState
   best: boolean
   /** The value is too good, because the run misses many subscribers. */
   biased: boolean
@@ -35,8 +41,8 @@ interface Measured {
   text: (value: number, figures: Figures) => string
   /** Less for those who reach fewer subscribers. */
   ofReached?: boolean
-  /** Nobody can be the best yet. */
-  undecided?: boolean
+  /** If it is not always final. */
+  state?: (figures: Figures) => FigureState
 }
 
 const number = (x: number): string => (x < 10 && !Number.isInteger(x) ? x.toFixed(1) : count(x))
@@ -45,6 +51,10 @@ const seconds = (x: number): string => (x < 10 ? `${x.toFixed(2)} s` : durationT
 const reached = ({ delivered, expected }: Pick<Figures, 'delivered' | 'expected'>): number | null =>
   expected ? delivered / expected : null
 
+/** What a run keeps for its subscribers is not counted, and may still change its figures of publications. */
+const ofPublications = ({ kept, pending, publications }: Figures): FigureState =>
+  kept || (pending && pending === publications) ? 'pending' : 'final'
+
 const MEASURED: readonly Measured[] = [
   {
     key: 'reached',
@@ -52,6 +62,7 @@ const MEASURED: readonly Measured[] = [
     help: 'Of those in reach when something was published.',
     better: 'more',
     value: reached,
+    state: ofPublications,
     text: (_, { delivered, expected }) => percentOf(delivered, expected),
   },
   {
@@ -60,6 +71,7 @@ const MEASURED: readonly Measured[] = [
     help: 'Of all nodes together, on average.',
     better: 'less',
     value: (f) => f.messages_per_publication,
+    state: ofPublications,
     text: number,
     ofReached: true,
   },
@@ -69,6 +81,7 @@ const MEASURED: readonly Measured[] = [
     help: 'From publishing to the last subscriber, on average.',
     better: 'less',
     value: (f) => f.last_delivery_s,
+    state: ofPublications,
     text: seconds,
     ofReached: true,
   },
@@ -77,7 +90,8 @@ const MEASURED: readonly Measured[] = [
     label: 'Delivered twice',
     help: 'Deliveries to somebody who had the publication already.',
     better: 'less',
-    value: (f) => f.duplicates,
+    value: (f) => (f.pending && f.pending === f.publications ? null : f.duplicates),
+    state: ofPublications,
     text: number,
   },
   {
@@ -98,23 +112,27 @@ const MEASURED: readonly Measured[] = [
   },
 ]
 
+/** A run that has stopped is at an earlier moment than the others. */
+const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): boolean =>
+  runs.some(({ figures }) => figures.t > t)
+
 function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
-  const { key, label, help, better, ofReached, undecided } = measured
-  const values = runs.map(({ figures }) => measured.value(figures))
-  const biased = runs.map(({ figures }) => ofReached === true && (reached(figures) ?? 1) < ENOUGH)
-  const texts = runs.map(({ figures }, i) => {
-    const value = values[i] ?? null
-    return value === null ? '–' : measured.text(value, figures)
+  const { key, label, help, better, ofReached } = measured
+  const cells = runs.map(({ figures }): Cell => {
+    const value = measured.value(figures)
+    const own = hasStopped(figures, runs) ? 'not comparable' : (measured.state?.(figures) ?? 'final')
+    const biased = value !== null && ofReached === true && (reached(figures) ?? 1) < ENOUGH
+    const state = own === 'final' && (biased || value === null) ? 'not comparable' : own
+    const text = value !== null ? measured.text(value, figures) : state === 'pending' ? '…' : '–'
+    return { value, text, state, biased, best: false }
   })
-  const fair = values.filter((value, i): value is number => value !== null && !biased[i])
-  const best = better === 'less' ? Math.min(...fair) : Math.max(...fair)
-  const compares = fair.length > 1 && Number.isFinite(best) && !undecided
-  // Nobody wins with values that look the same.
-  const differ = new Set(texts).size > 1
-  const cells = texts.map((text, i) => {
-    const wins = differ && compares && values[i] === best && !biased[i]
-    return { text, best: wins, biased: biased[i] === true && values[i] !== null }
-  })
+  const final = cells.filter(({ state }) => state === 'final')
+  const sign = better === 'less' ? 1 : -1
+  const [top] = final.toSorted((a, b) => sign * (Number(a.value) - Number(b.value)))
+  const decided = Number.isFinite(top?.value) && cells.every(({ state }) => state !== 'pending')
+  // Values that look the same are a tie, and nobody wins a tie of all.
+  const winners = final.filter(({ text }) => text === top?.text)
+  if (decided && winners.length < final.length) for (const cell of winners) cell.best = true
   return { key, label, help, cells }
 }
 
@@ -125,6 +143,14 @@ const after = (t: number, figures: Figures): HealingFigures | undefined =>
 /** Infinity: not yet, or not before the next fault. */
 const timeToHeal = (healing: HealingFigures | undefined): number | null =>
   healing?.healed === true ? healing.seconds : healing?.healed === false ? Infinity : null
+
+/** A run that is not correct has lost for good once it has taken longer than the `shortest` time of another. */
+function healingState(healing: HealingFigures | undefined, shortest: number): FigureState {
+  if (!healing || healing.healed === null) return 'not comparable'
+  if (healing.healed) return healing.final ? 'final' : 'pending'
+  if (healing.seconds >= shortest) return 'final'
+  return healing.final ? 'not comparable' : 'pending'
+}
 
 function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: string) => string): Row[] {
   const found = runs.map(({ figures }) => after(t, figures))
@@ -139,7 +165,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
         label: cause ? `Healed after ${eventTitle(cause, name)}${others}` : 'Ready after the start',
         help: 'Until everything that nodes know was correct.',
         better: 'less',
-        undecided: found.some((healing) => healing?.healed === false && healing.seconds < shortest),
+        state: (f) => healingState(after(t, f), shortest),
         value: (f) => timeToHeal(after(t, f)),
         text: (value, f) => `${value === Infinity ? 'over ' : ''}${durationText(after(t, f)?.seconds ?? 0)}`,
       },
@@ -151,6 +177,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
         label: 'Delivered meanwhile',
         help: 'Of what was published until then.',
         better: 'more',
+        state: (f) => (after(t, f)?.final && !after(t, f)?.pending ? 'final' : 'pending'),
         value: (f) => reached(after(t, f) ?? { delivered: 0, expected: 0 }),
         text: (_, f) => `${count(after(t, f)?.delivered ?? 0)} of ${count(after(t, f)?.expected ?? 0)}`,
       },
@@ -183,42 +210,72 @@ const PARTS = [
   'a ninth',
 ]
 
-/** "Both reach everybody. PSVR sends a fifth as much." Empty: nothing to say yet. */
-export function findingOf(runs: readonly ComparedFigures[]): string {
-  const shares = runs.map(({ figures }) => reached(figures))
-  if (runs.length < 2 || shares.some((share) => share === null)) return ''
-  const everybody = shares.every((share) => share === 1)
-  const all = runs.length === 2 ? 'Both' : `All ${runs.length}`
-  const [best, worst] = [Math.max(...shares.map(Number)), Math.min(...shares.map(Number))]
-  if (!everybody && best - worst >= 0.01) {
-    const [winner] = runs.filter((_, i) => shares[i] === best)
-    return `${winner?.title} reaches the most subscribers.`
-  }
-  const sorted = runs.toSorted((a, b) => sent(a) - sent(b))
-  const [least, next] = sorted
-  if (!least || !next) return ''
-  const times = Math.floor(sent(next) / sent(least) + 0.25)
-  const saving =
-    times < 2
-      ? ''
-      : ` ${least.title} sends ${PARTS[times] ?? 'a tenth'} as much${runs.length > 2 ? ' as the next' : ''}.`
-  return `${all} reach ${everybody ? 'everybody' : 'about as many'}.${saving}`
+interface Valued {
+  title: string
+  value: number
+  best: boolean
 }
 
-const sent = ({ figures }: ComparedFigures): number => figures.messages_per_publication ?? Infinity
+/** The figures of a row, by run; null unless all are final. Every sentence gets its figures here. */
+function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | null {
+  const measured = MEASURED.find((row) => row.key === key)
+  const cells = measured ? rowOf(measured, runs).cells : []
+  if (cells.length < 2 || cells.some(({ state }) => state !== 'final')) return null
+  return cells.map(({ value, best }, i) => ({ title: runs[i]?.title ?? '', value: Number(value), best }))
+}
+
+/** "Both reach everybody. PSVR sends a fifth as much." Empty: nothing to say yet. */
+export function findingOf(runs: readonly ComparedFigures[]): string {
+  const shares = finalRow('reached', runs)
+  if (!shares) return ''
+  const values = shares.map(({ value }) => value)
+  const winners = shares.filter(({ best }) => best).map(({ title }) => title)
+  if (winners.length && Math.max(...values) - Math.min(...values) >= 0.01)
+    return `${andList(winners)} ${winners.length > 1 ? 'reach' : 'reaches'} the most subscribers.`
+  const all = runs.length === 2 ? 'Both' : `All ${runs.length}`
+  const whom = values.every((v) => v === 1) ? 'everybody' : values.some(Boolean) ? 'about as many' : 'nobody'
+  return `${all} reach ${whom}.${savingOf(runs)}`
+}
+
+function savingOf(runs: readonly ComparedFigures[]): string {
+  const [least, next] = finalRow('publication', runs)?.toSorted((a, b) => a.value - b.value) ?? []
+  const times = least?.value && next ? Math.floor(next.value / least.value + 0.25) : 0
+  if (times < 2) return ''
+  const part = PARTS[times] ?? (times === 10 ? 'a tenth' : 'less than a tenth')
+  return ` ${least?.title} sends ${part} as much${runs.length > 2 ? ' as the next' : ''}.`
+}
 
 /**
  * Of two runs, one may save messages with every publication and pay for that every second. From how many publications a
- * second on that is worth it; null: always or never.
+ * second on that is worth it; null: always or never, or the figures do not tell.
  */
 export function worthFrom(runs: readonly ComparedFigures[]): { title: string; rate: number } | null {
-  if (runs.length !== 2) return null
-  const [saver, other] = runs.toSorted((a, b) => sent(a) - sent(b))
-  if (!saver || !other || !Number.isFinite(sent(other))) return null
-  const more = (saver.figures.upkeep_per_s ?? 0) - (other.figures.upkeep_per_s ?? 0)
-  const saved = sent(other) - sent(saver)
+  const [a, b, third] = finalRow('publication', runs) ?? []
+  const [upkeepA, upkeepB] = finalRow('upkeep', runs) ?? []
+  if (!a || !b || third || !upkeepA || !upkeepB) return null
+  const saved = b.value - a.value
+  const rate = (upkeepA.value - upkeepB.value) / saved
   // Less than one message is chance, and the table does not show it.
-  return more > 0 && saved >= 1 ? { title: saver.title, rate: more / saved } : null
+  return Math.abs(saved) >= 1 && rate > 0 ? { title: (saved > 0 ? a : b).title, rate } : null
+}
+
+/** What the figures leave out, and why. */
+export function notesOf(runs: readonly ComparedFigures[]): string[] {
+  const stopped = runs.filter(({ figures }) => hasStopped(figures, runs))
+  const others = runs.filter((run) => !stopped.includes(run))
+  const pending = Math.max(0, ...others.map(({ figures }) => figures.pending))
+  return [
+    ...stopped.map(
+      ({ title, figures }) => `${title} has stopped at ${momentText(figures.t)}, and is not compared.`,
+    ),
+    ...(pending ? [`Not counted yet: ${plural(pending, 'publication')}, still on the way or kept.`] : []),
+    ...others
+      .filter(({ figures }) => figures.kept)
+      .map(
+        ({ title, figures }) =>
+          `${title} keeps ${count(figures.kept)} for later, so there is no verdict yet.`,
+      ),
+  ]
 }
 
 export const inWords = ({ title, rate }: { title: string; rate: number }): [string, string] => [

@@ -18,16 +18,16 @@ const described = (protocol: Protocol, params = {}, radio = {}): Described => ({
 test('runs are called by what differs', () => {
   expect(titlesOf([described(PSVR), described(FLOODING)])).toEqual(['PSVR', 'Flooding'])
   expect(titlesOf([described(PSVR), described(PSVR, { lease_s: 5 }), described(FLOODING)])).toEqual([
-    'PSVR, lease 10 s',
-    'PSVR, lease 5 s',
+    'PSVR (lease 10 s)',
+    'PSVR (lease 5 s)',
     'Flooding',
   ])
   expect(titlesOf([described(PSVR, {}, { loss: 0 }), described(PSVR, {}, { loss: 0.1 })])).toEqual([
-    'PSVR, loss 0',
-    'PSVR, loss 0.1',
+    'PSVR (loss 0)',
+    'PSVR (loss 0.1)',
   ])
   expect(titlesOf([described(PSVR), described(PSVR, {}, { kind: 'cc2420' })])).toEqual([
-    'PSVR, Ideal radio',
-    'PSVR, Cc2420 radio',
+    'PSVR (Ideal radio)',
+    'PSVR (Cc2420 radio)',
   ])
 })

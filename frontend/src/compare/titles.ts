@@ -38,6 +38,6 @@ export function titlesOf(runs: readonly Described[]): string[] {
     const title = run.protocol?.title ?? ''
     const others = runs.filter((other) => other !== run && other.protocol?.name === run.protocol?.name)
     const more = [...parameters(run, others), ...settings(run, others)]
-    return more.length ? `${title}, ${more.slice(0, 2).join(', ')}` : title
+    return more.length ? `${title} (${more.slice(0, 2).join(', ')})` : title
   })
 }

@@ -146,6 +146,12 @@ export interface ComparedInfo {
   problem: string;
 }
 
+/** The figures of all tracks of a session, at one moment and over the same publications. */
+export interface ComparisonFigures {
+  /** by id of the track; one that has stopped has an earlier `t` */
+  runs: Record<string, Figures>;
+}
+
 /** All expected nodes got a publication of this node. */
 export interface CompletionLine {
   t: number;
@@ -310,7 +316,11 @@ export interface Figures {
   /** the same */
   radio: Record<string, unknown>;
   publications: number;
-  /** receivers of all publications that are no longer on their way */
+  /** of these: on their way or kept in some run; no figure counts them */
+  pending: number;
+  /** of these: stored in this run for a subscriber that was in reach */
+  kept: number;
+  /** receivers of the other publications */
   expected: number;
   /** those that got theirs */
   delivered: number;
@@ -369,6 +379,10 @@ export interface HealingFigures {
   healed: boolean | null;
   /** until they were, until the next fault, or until now */
   seconds: number;
+  /** the next fault has come, or all layers have been correct for a round */
+  final: boolean;
+  /** publications meanwhile that are not counted yet */
+  pending: number;
   /** receivers of what was published meanwhile */
   expected: number;
   /** those that got it, also later */

@@ -27,3 +27,15 @@ def test_the_figures_of_a_session(server: Serving) -> None:
 
 def test_a_session_that_is_gone_has_no_figures(server: Serving) -> None:
     assert server.http.get("/api/sessions/nowhere/figures").status_code == 404
+
+
+def test_compared_tracks_count_the_same_publications_at_the_same_moment(server: Serving) -> None:
+    slow = {"protocol": {"name": "flooding"}, "radio": {"kind": "ideal", "delay_s": 0.5}}
+    events = [*EVENTS[:2], {"t": 29, "do": "publish", "node": "0", "channel": "c"}]
+    asked = {"scenario": scenario(events=events, compare=[slow]), "from_s": 30, "play": False}
+    id = server.create(asked)["id"]
+    runs = server.http.get(f"/api/sessions/{id}/comparison").json()["runs"]
+    found = {track: (run["t"], run["pending"], run["delivered"]) for track, run in runs.items()}
+    assert found == {id: (30, 1, 1), f"{id}.1": (30, 1, 1)}  # four hops take the second track 2 s
+    assert server.http.get(f"/api/sessions/{id}/figures").json()["delivered"] == 2
+    assert server.http.get("/api/sessions/nowhere/comparison").status_code == 404

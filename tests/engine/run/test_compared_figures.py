@@ -1,0 +1,70 @@
+"""At any moment, the figures of two protocols agree with the reports of the runs that are played to their ends."""
+
+from statistics import fmean
+
+import pytest
+
+from engine.registry import BUILT_IN
+from engine.run.figures import compared_figures
+from engine.run.metrics import Results
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.deliveries_under_faults import PUBLISHING, document, moments
+
+
+def pairs():
+    """Each protocol with the next one that takes the same documents."""
+    for far in (False, True):
+        names = [name for name in PUBLISHING if BUILT_IN[name].has_far_messages == far]
+        yield from zip(names, [*names[1:], names[0]], strict=True)
+
+
+def last_news(entry):
+    """When the report has the last send or first delivery of a publication."""
+    return max(x["t"] for x in (entry, *entry["sends"], *entry["delivered"].values()))
+
+
+def figures_of(entries):
+    took = [max(x["t"] for x in e["delivered"].values()) - e["t"] for e in entries if e["delivered"]]
+    return {
+        "expected": sum(len(e["expected"]) for e in entries),
+        "delivered": sum(v in e["delivered"] for e in entries for v in e["expected"]),
+        "duplicates": sum(e["duplicates"] for e in entries),
+        "messages_per_publication": fmean(e["messages"] for e in entries) if entries else None,
+        "last_delivery_s": fmean(took) if took else None,
+    }
+
+
+def subsets(items):
+    return [[x for k, x in enumerate(items) if bits >> k & 1] for bits in range(1 << len(items))]
+
+
+@pytest.mark.parametrize(("seed", "pair"), list(enumerate(pairs())), ids=str)
+def test_figures_are_the_final_ones_of_the_same_publications(seed, pair):
+    made = document(pair[0], seed)
+    runs = [Run(load_scenario({**made, "protocol": {"name": name}}), judged=False) for name in pair]
+    said = []
+    for t in moments(made):
+        for run in runs:
+            run.advance(t)
+        said.append((t, compared_figures(runs)))
+    reports = [run_report(run)["publications"] for run in runs]
+
+    def agree(found, chosen):
+        expected = (figures_of([report[k] for k in chosen]) for report in reports)
+        return all(
+            {name: own[name] for name in want} == pytest.approx(want, abs=1e-6)
+            for own, want in zip(found, expected, strict=True)
+        )
+
+    for t, found in said:
+        over = [
+            k for k, entries in enumerate(zip(*reports, strict=True)) if max(map(last_news, entries)) <= t
+        ]
+        (counted,) = {own["publications"] - own["pending"] for own in found}
+        assert any(agree(found, chosen) for chosen in subsets(over) if len(chosen) == counted), (t, found)
+    assert any(found[0]["pending"] for _, found in said)
+    assert any(found[0]["expected"] or found[0]["kept"] or found[1]["kept"] for _, found in said)
+    for run, report in zip(runs, reports, strict=True):  # a publication's messages are those of every hop
+        assert sum(entry["messages"] for entry in report) == Results(run).transmissions["publication"]
