@@ -12,6 +12,9 @@ class HealingFigures(BaseModel):
     cause: dict[str, Any] | None = Field(description="the command, as in a scenario document; null: power-on")
     more: int = Field(description="other faults of the same moment")
     healed: bool | None = Field(description="whether all layers were correct then; null: nobody judges them")
+    promised: bool | None = Field(
+        description="whether the protocol promises to heal this; null: it has healed"
+    )
     seconds: float = Field(description="until they were, until the next fault, or until now")
     final: bool = Field(description="the next fault has come, or all layers have been correct for a round")
     pending: int = Field(description="publications meanwhile that are not counted yet")

@@ -12,6 +12,7 @@ from engine.documents.field_types import Part
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, is_final, states
 from engine.run.metrics import Results
+from engine.run.outlook import outlook
 from engine.run.run import Run
 
 LATEST = 10
@@ -109,6 +110,7 @@ def _healings(run: Run, final: list[Publication], waiting: list[Publication]) ->
             "cause": faults[0] if faults else None,
             "more": len(faults[1:]),
             "healed": end is not None if run.layers else None,
+            "promised": None if end is not None else outlook(run, t).state != "unpromised",
             "seconds": until - t,
             # A fault may take a round to show, so a shorter time of correct layers does not count yet.
             "final": following < run.now or (end is not None and run.now - end >= run.round_s),

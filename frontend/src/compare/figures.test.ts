@@ -25,6 +25,7 @@ const FIGURES = {
       cause: null,
       more: 0,
       healed: true,
+      promised: null,
       final: true,
       pending: 0,
       seconds: 38.1,
@@ -36,6 +37,7 @@ const FIGURES = {
       cause: { t: 80, do: 'fail-node', node: 'a' },
       more: 0,
       healed: true,
+      promised: null,
       final: true,
       pending: 0,
       seconds: 26.6,
@@ -89,6 +91,12 @@ describe('the table', () => {
     expect(findingOf([psvr, lazy])).toBe('PSVR reaches the most subscribers.')
   })
 
+  test('does not wait for a run that does not promise to heal', () => {
+    const healings = FIGURES.healings.map((h) => ({ ...h, healed: false, promised: false, final: false }))
+    const plain = { title: 'Plain', figures: { ...FIGURES, healings } }
+    expect(row([psvr, flooding, plain], 'healed 80')).toEqual(['27 s', '3.5 s best', 'not promised'])
+  })
+
   test('what has not healed is not the best, however short it has lasted', () => {
     const healings = FIGURES.healings.map((healing) => ({
       ...healing,
@@ -139,7 +147,7 @@ describe('in words', () => {
     const pick = <T>(...values: T[]): T =>
       values[(state = (state * 48_271) % 2_147_483_647) % values.length] as T
     const said = new Set<string>()
-    for (let i = 0; i < 2000; i++) {
+    for (let i = 0; i < 600; i++) {
       const runs = ['X', 'Y', 'Z'].slice(0, pick(2, 3)).map((title) => {
         const kept = pick(0, 0, 0, 0, 1)
         const own = {

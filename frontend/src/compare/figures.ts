@@ -146,7 +146,7 @@ const timeToHeal = (healing: HealingFigures | undefined): number | null =>
 
 /** A run that is not correct has lost for good once it has taken longer than the `shortest` time of another. */
 function healingState(healing: HealingFigures | undefined, shortest: number): FigureState {
-  if (!healing || healing.healed === null) return 'not comparable'
+  if (!healing || healing.healed === null || healing.promised === false) return 'not comparable'
   if (healing.healed) return healing.final ? 'final' : 'pending'
   if (healing.seconds >= shortest) return 'final'
   return healing.final ? 'not comparable' : 'pending'
@@ -167,7 +167,10 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
         better: 'less',
         state: (f) => healingState(after(t, f), shortest),
         value: (f) => timeToHeal(after(t, f)),
-        text: (value, f) => `${value === Infinity ? 'over ' : ''}${durationText(after(t, f)?.seconds ?? 0)}`,
+        text: (value, f) =>
+          after(t, f)?.promised === false
+            ? 'not promised'
+            : `${value === Infinity ? 'over ' : ''}${durationText(after(t, f)?.seconds ?? 0)}`,
       },
       runs,
     ),

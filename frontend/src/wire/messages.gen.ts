@@ -377,6 +377,8 @@ export interface HealingFigures {
   more: number;
   /** whether all layers were correct then; null: nobody judges them */
   healed: boolean | null;
+  /** whether the protocol promises to heal this; null: it has healed */
+  promised: boolean | null;
   /** until they were, until the next fault, or until now */
   seconds: number;
   /** the next fault has come, or all layers have been correct for a round */

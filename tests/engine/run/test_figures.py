@@ -90,6 +90,24 @@ def test_a_fault_that_comes_too_soon_ends_the_healing() -> None:
     assert found[1:] == [(False, 1), (False, 1)]
 
 
+def test_a_healing_is_final_after_a_round_of_correct_layers() -> None:
+    fault = figures(played("psvr"))["healings"][1]
+    run, found = Run(load_scenario(document("psvr")), trace="none"), []
+    for t in (60.5, 60 + fault["seconds"] + run.round_s / 2, END_S):
+        run.advance(t)
+        found.append(tuple(figures(run)["healings"][1][name] for name in ("healed", "promised", "final")))
+    assert found == [(False, True, False), (True, None, False), (True, None, True)]
+
+
+def test_simple_routing_does_not_promise_to_heal() -> None:
+    asked = {**document("simple-routing"), "topology": {"kind": "line", "n": 12}}
+    asked["events"].append({"t": 65, "do": "restore-node", "node": "5"})
+    run = Run(load_scenario(asked), trace="none")
+    run.advance(END_S)
+    fault = figures(run)["healings"][-1]
+    assert (fault["healed"], fault["promised"]) == (False, False)
+
+
 def test_a_live_run_has_the_same_figures() -> None:
     assert figures(played("psvr", trace="none")) == figures(played("psvr"))
 
