@@ -168,7 +168,7 @@ export function glyph(name: Glyph, r: number): Part[] {
     case 'pub':
       return [{ d: shape.arrow(r), fill: 'pub' }]
     case 'sub':
-      return [{ d: shape.circle(r), fill: 'paper', stroke: 'sub', width: Math.max(1.4, r * 0.5) }]
+      return [{ d: shape.chevron(r), stroke: 'sub', width: Math.max(1.4, r * 0.5) }]
     case 'structure':
       return [{ d: `M0 ${n(-r)}V${n(r)}`, stroke: 'ink-3', width: 1.4 }]
     case 'ok':

@@ -20,15 +20,14 @@ function recorder(): { ctx: CanvasRenderingContext2D; calls: string[] } {
 const theme = readTheme(null)
 
 describe('message heads', () => {
-  it('few subscriptions are rings: a disc and a smaller one of paper on the same spot', () => {
+  it('few subscriptions are chevrons that point along their way, and no circles as nodes are', () => {
     const { ctx, calls } = recorder()
     const messageSprites = new MessageSprites()
-    messageSprites.add('subscription', 10, 20, 0, 1)
+    messageSprites.add('subscription', 10, 20, Math.PI / 2, 1)
     messageSprites.paint(ctx, theme, 8, 3)
-    const arcs = calls.filter((c) => c.startsWith('arc('))
-    expect(arcs).toHaveLength(2)
-    expect(arcs.every((c) => c.startsWith('arc(10,20,'))).toBe(true)
-    expect(calls.indexOf(`fill ${theme.color.sub}`)).toBeLessThan(calls.indexOf(`fill ${theme.color.paper}`))
+    expect(calls.filter((c) => c.startsWith('arc('))).toHaveLength(0)
+    expect(calls.filter((c) => c.startsWith('stroke('))).toHaveLength(1)
+    expect(calls).toContain('lineTo(10,21.65)')
   })
 
   it('many are painted without arcs, arrowheads in a single fill', () => {

@@ -1,8 +1,8 @@
 /**
- * Collects the messages in flight and paints them together: ticks, rings, then arrowheads.
+ * Collects the messages in flight and paints them together: ticks, subscriptions, then arrowheads.
  *
- * Without a graphics card a stroked circle costs as much as four filled circles or twelve rectangles. So a ring
- * is two discs, or two squares when there are many.
+ * Without a graphics card strokes cost much more than rectangles. So a subscription is a chevron, or two squares
+ * when there are many.
  */
 import type { MessageKind } from '../run/model'
 import { lossShape, type Loss } from './glyphs'
@@ -29,7 +29,7 @@ export class MessageSprites {
   private bursts: Burst[] = []
   count = 0
 
-  /** @param crowd above this number, rings are filled */
+  /** @param crowd above this number, squares are filled */
   constructor(private readonly crowd = 1500) {}
 
   clear(): void {
@@ -50,18 +50,17 @@ export class MessageSprites {
     this.count++
   }
 
-  /** `arrow`: half length of an arrowhead; `ring`: radius of a subscription's ring; px. */
-  paint(ctx: CanvasRenderingContext2D, theme: Theme, arrow: number, ring: number): void {
-    ticks(ctx, theme, this.sprites.structure, ring)
+  /** `arrow`: half length of an arrowhead; `half`: half width of the other messages; px. */
+  paint(ctx: CanvasRenderingContext2D, theme: Theme, arrow: number, half: number): void {
+    ticks(ctx, theme, this.sprites.structure, half)
     const few = this.count <= FEW
-    const rings = this.sprites.subscription
+    const subscriptions = this.sprites.subscription
     if (few) {
-      discs(ctx, rings, ring + 0.9, theme.color.sub)
-      discs(ctx, rings, Math.max(0.7, ring - 0.9), theme.color.paper)
+      chevrons(ctx, theme, subscriptions, half)
       const pub = [{ d: shape.arrow(arrow), fill: 'pub', stroke: 'paper', width: 1.6 }] as const
       each(this.sprites.publication, (x, y, angle, size) => paint(ctx, pub, theme, x, y, angle, size))
     } else {
-      squares(ctx, theme, rings, ring, rings.length / 4 <= this.crowd)
+      squares(ctx, theme, subscriptions, half, subscriptions.length / 4 <= this.crowd)
       arrows(ctx, theme, this.sprites.publication, arrow * 0.8)
     }
     for (const b of this.bursts) paintBurst(ctx, theme, b, arrow)
@@ -91,13 +90,22 @@ function ticks(ctx: CanvasRenderingContext2D, theme: Theme, list: readonly numbe
   ctx.stroke()
 }
 
-function discs(ctx: CanvasRenderingContext2D, list: readonly number[], radius: number, color: string): void {
-  ctx.fillStyle = color
-  each(list, (x, y, _, size) => {
-    ctx.beginPath()
-    ctx.arc(x, y, radius * size, 0, 2 * Math.PI)
-    ctx.fill()
+/** Subscriptions: open arrowheads. A ring would look like a node. */
+function chevrons(ctx: CanvasRenderingContext2D, theme: Theme, list: readonly number[], half: number): void {
+  if (!list.length) return
+  ctx.strokeStyle = theme.color.sub
+  ctx.lineWidth = Math.max(1.6, half * 0.45)
+  ctx.lineCap = 'round'
+  ctx.lineJoin = 'round'
+  ctx.beginPath()
+  each(list, (x, y, angle, size) => {
+    const c = Math.cos(angle) * half * size
+    const d = Math.sin(angle) * half * size
+    ctx.moveTo(x - 0.55 * c + d, y - 0.55 * d - c)
+    ctx.lineTo(x + 0.55 * c, y + 0.55 * d)
+    ctx.lineTo(x - 0.55 * c - d, y - 0.55 * d + c)
   })
+  ctx.stroke()
 }
 
 /** Squares on whole device pixels, hollow or filled. */

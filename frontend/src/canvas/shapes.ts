@@ -13,6 +13,8 @@ export const shape = {
   /** Points along +x, its point at s. */
   arrow: (s: number): string =>
     `M${n(-s * 0.75)} ${n(-s * 0.62)}L${n(s)} 0L${n(-s * 0.75)} ${n(s * 0.62)}L${n(-s * 0.3)} 0z`,
+  /** An open arrowhead that points along +x. */
+  chevron: (s: number): string => `M${n(-s * 0.55)} ${n(-s)}L${n(s * 0.55)} 0L${n(-s * 0.55)} ${n(s)}`,
   cross: (r: number): string => `M${n(-r)} ${n(-r)}L${n(r)} ${n(r)}M${n(r)} ${n(-r)}L${n(-r)} ${n(r)}`,
   plus: (r: number): string => `M${n(-r)} 0H${n(r)}M0 ${n(-r)}V${n(r)}`,
   /** Arrows up, down, left and right. */
