@@ -76,6 +76,7 @@
     ui.presenting && 'presenting',
     compares && 'compares',
     session.poll && 'polling',
+    ui.lesson !== null && 'teaching',
     !showsPanel('inspector') && 'bare',
   ]}
   aria-label="Run"
@@ -316,6 +317,14 @@
   }
   .below > :global(:is(.words, .sheet)) {
     flex: 1;
+  }
+  /* The map has no height to spare, so the sheet lies over the title of the lesson below. */
+  .column.teaching .below > :global(.sheet:not(.open)) {
+    position: absolute;
+    z-index: 8;
+    inset: 100% 0 auto;
+    margin: 0;
+    border-bottom: 1px solid var(--line-2);
   }
   .over,
   .opening {
