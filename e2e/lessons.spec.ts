@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 import type { Locator } from '@playwright/test'
 import { test } from './fixtures.ts'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
-import { clickNode, expect, live, menuItem, speed } from './page.ts'
+import { clickNode, expect, live, menuItem, node, rested, speed } from './page.ts'
 
 const FOLDER = resolve(import.meta.dirname, '../backend/lessons')
 const NAMES = readdirSync(FOLDER)
@@ -64,19 +64,44 @@ test.describe('lessons', () => {
     await panel.getByRole('button', { name: 'Publish and subscribe' }).click()
     await panel.getByRole('button', { name: /^Step 4/ }).click()
     const challenge = panel.getByTestId('challenge')
-    await expect(challenge).toContainText('To beat: 8 messages')
+    await expect(challenge).toContainText("The lesson's solution: 7 sends")
     await challenge.getByRole('button', { name: 'Run it' }).click()
     await speed(page, 1)
     await clickNode(page, 'K')
     await menuItem(page, 'Publish')
-    await expect(challenge).toContainText('Solved with 7 messages: the best so far!', { timeout: 30_000 })
+    await expect(challenge).toContainText('Solved with 7 sends.', { timeout: 30_000 })
     await challenge.getByRole('button', { name: 'Share the result' }).click()
     const url = await page.getByTestId('result-url').inputValue()
 
     const other = await context.newPage()
     await other.goto(url)
-    await expect(other.getByTestId('challenge')).toContainText('To beat: 7 messages, as shared with you', {
+    await expect(other.getByTestId('challenge')).toContainText('To beat: 7 sends, as shared with you', {
       timeout: 30_000,
     })
+  })
+
+  test('on a phone, a failing attempt is refused and can be tried again', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 })
+    await page.goto('/#lesson.publish-subscribe.4')
+    const challenge = page.getByTestId('challenge')
+    const publishAt = async (id: string): Promise<void> => {
+      await challenge.getByRole('button', { name: 'Run it' }).click()
+      await rested(page)
+      const { screen } = await node(page, 'P')
+      await clickNode(page, id)
+      const publish = page.getByRole('button', { name: 'Publish', exact: true })
+      await expect(publish).toBeVisible()
+      await rested(page)
+      expect((await node(page, 'P')).screen, 'the map keeps its size').toEqual(screen)
+      await publish.click()
+    }
+    await publishAt('F')
+    await expect(challenge).toContainText('Not solved. It took 8 sends. The goal is fewer than 8.', {
+      timeout: 30_000,
+    })
+    await expect(challenge).not.toContainText('Your best')
+    await challenge.getByRole('button', { name: 'Try again' }).click()
+    await publishAt('K')
+    await expect(challenge).toContainText('Solved with 7 sends.', { timeout: 30_000 })
   })
 })

@@ -35,7 +35,10 @@ def _check(args: argparse.Namespace) -> int:
         file = LessonFile(Path(name).name, read_file(name, MAX_DOCUMENT))
         if file.note:
             print(f"ringcast: {file.file}: {file.note}", file=sys.stderr)
-        _print(Player(file).lesson)
+        player = Player(file)
+        _print(player.lesson)
+        for _, result in player.refused:
+            print(f"Refused: {result.reason}")
     return 0
 
 

@@ -23,7 +23,10 @@ def titles() -> list[LessonTitle]:
     """All lessons, the first one first."""
     return [
         LessonTitle(
-            name=name, title=lesson.intro.title.text, summary=" ".join(x.text for x in lesson.intro.before)
+            name=name,
+            title=lesson.intro.title.text,
+            summary=" ".join(x.text for x in lesson.intro.before),
+            rules=lesson.rules,
         )
         for name, lesson in _files().items()
     ]

@@ -11,6 +11,9 @@ class LessonTitle(BaseModel):
     name: str
     title: str
     summary: str
+    rules: str = Field(
+        description="changes with the rules of its challenge, so that results under other rules do not count"
+    )
 
 
 class SourceLine(BaseModel):
@@ -61,6 +64,9 @@ class Lesson(LessonTitle):
 class Result(BaseModel):
     """How a run does in a lesson's challenge."""
 
-    state: Literal["open", "solved", "other run"] = Field(description="other run: not one of the challenge")
+    state: Literal["open", "solved", "refused", "other run"] = Field(
+        description="refused: it has ended and not reached the goal; other run: not one of the challenge"
+    )
     value: float = Field(description="of what counts")
     text: str = Field(description="the same with its unit")
+    reason: str = Field(description="why it was refused; **bold** and `code` as in Markdown")

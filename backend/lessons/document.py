@@ -8,6 +8,7 @@ import json
 import re
 from dataclasses import dataclass, field
 from difflib import get_close_matches
+from hashlib import sha256
 from typing import Any
 
 from engine.core.errors import ScenarioError
@@ -21,6 +22,11 @@ KEYS = {
     "Answer": "what the question asks for: a measure, such as `messages`",
     "Best": "what counts in a challenge, such as `fewest faults`",
 }
+KEYS_OF_FORMAT_2 = {
+    "Goal": "what an attempt must have achieved when it ends, such as `duplicates = 0`",
+    "Fails": "the commands of an attempt that must be refused, such as `publish node=a channel=news`",
+}
+"""Without `Format: 2` above the title, a line that begins with one of these is text."""
 _KEY_LINE = re.compile(r"(\*\*|)([A-Za-z]+)(?:\1\s*:|:\1)\s*(.+)")
 _RULE = re.compile(r"([-*_])(\s*\1){2,}|[–—][-–—]*")
 """A thematic break of Markdown, or the dash that a word processor makes of one."""
@@ -57,6 +63,8 @@ class Step:
     point: Text | None = None
     code: Text | None = None
     best: Text | None = None
+    goal: list[Text] = field(default_factory=list)
+    fails: list[Text] = field(default_factory=list)
     before: list[Text] = field(default_factory=list)
     after: list[Text] = field(default_factory=list)
     question: Question | None = None
@@ -72,6 +80,7 @@ class LessonFile:
         text, self.note = decoded(data, file) if data.strip() else ("", "")
         self.file = file
         self.name = file.removesuffix(".md").lstrip("0123456789").lstrip("-")  # the number is for the order
+        self.format = 1
         self.steps: list[Step] = []
         self._lines = text.removesuffix("\n").split("\n")
         self._at = 0
@@ -85,6 +94,18 @@ class LessonFile:
             raise self.error(len(self._lines), "no step", "a heading `## …` for each step")
         for step in self.steps:
             self._check(step)
+        for step in (self.intro, *self.steps) if self.format > 1 else ():
+            self._check_goal(step)
+
+    @property
+    def rules(self) -> str:
+        """A digest of what decides its challenge; empty in format 1."""
+        if self.format == 1:
+            return ""
+        last = self.steps[-1]
+        lines = [goal.text.split(",")[0] for goal in (last.until, last.best, *last.goal) if goal is not None]
+        scenarios = [step.scenario for step in (self.intro, *self.steps)]
+        return sha256(json.dumps([lines, scenarios]).encode()).hexdigest()[:8]
 
     def error(self, line: int, problem: str, remedy: str, value: object = None) -> ScenarioError:
         """A mistake in this file."""
@@ -101,7 +122,7 @@ class LessonFile:
             elif text.startswith("#"):
                 self._heading(Text(self._at, text))
             elif not self.steps:
-                raise self.error(self._at, "text before the title", "`# Title` in the first line")
+                self._format(text)
             elif match := _FENCE.fullmatch(text):
                 self._block(match[1], match[2])
             elif _RULE.fullmatch(text):
@@ -114,6 +135,14 @@ class LessonFile:
                 self._line_of_text(text)
         if not self.steps:
             raise self.error(1, "an empty lesson", "`# Title` in the first line")
+
+    def _format(self, text: str) -> None:
+        match = _KEY_LINE.fullmatch(text)
+        if match is None or match[2].capitalize() != "Format":
+            raise self.error(self._at, "text before the title", "`# Title` in the first line")
+        if match[3] not in ("1", "2"):
+            raise self.error(self._at, "unknown format", "`Format: 2`, or a newer Ringcast")
+        self.format = int(match[3])
 
     def _rule(self) -> None:
         self._paragraph = False
@@ -157,6 +186,7 @@ class LessonFile:
 
     def _key(self, key: str, value: Text, line: str) -> None:
         step = self.steps[-1]
+        keys = KEYS | KEYS_OF_FORMAT_2 if self.format > 1 else KEYS
         match key:
             case "Do":
                 step.do.append(value)
@@ -168,12 +198,16 @@ class LessonFile:
                 step.code = value
             case "Best":
                 step.best = value
+            case "Goal" if key in keys:
+                step.goal.append(value)
+            case "Fails" if key in keys:
+                step.fails.append(value)
             case "Answer" if step.question is not None:
                 step.question.answer = value
             case "Answer":
                 raise self.error(value.line, "an answer without a question", "a heading `### …` above it")
-            case _ if (meant := _misspelt(key, value.text)) is not None:
-                raise self.error(value.line, f"unknown word {key}", f"{meant}: {KEYS[meant]}")
+            case _ if (meant := _misspelt(key, value.text, keys)) is not None:
+                raise self.error(value.line, f"unknown word {key}", f"{meant}: {keys[meant]}")
             case _:
                 self._line_of_text(line)
 
@@ -203,9 +237,17 @@ class LessonFile:
             if len(step.question.options) < 2:
                 raise self.error(step.question.title.line, "too few answers to choose from", "`- …` twice")
 
+    def _check_goal(self, step: Step) -> None:
+        for key, lines in (("Goal", step.goal), ("Fails", step.fails)):
+            if step.best is None and lines:
+                raise self.error(lines[0].line, f"{key} outside a challenge", f"Best: {KEYS['Best']}")
+            if step.best is not None and not lines:
+                remedy = f"{key}: {KEYS_OF_FORMAT_2[key]}"
+                raise self.error(step.title.line, f"a challenge without {key}", remedy)
 
-def _misspelt(word: str, rest: str) -> str | None:
+
+def _misspelt(word: str, rest: str, keys: dict[str, str]) -> str | None:
     """The key that a line meant to begin with. `Hint:`, `Test:` and whatever begins a sentence are text."""
     if rest.endswith((".", "!", "?")):
         return None
-    return next(iter(get_close_matches(word, [key for key in KEYS if key[0] == word[0]], 1, 0.65)), None)
+    return next(iter(get_close_matches(word, [key for key in keys if key[0] == word[0]], 1, 0.65)), None)

@@ -7,19 +7,20 @@ import operator
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
+from decimal import ROUND_HALF_UP, Decimal
+from typing import NamedTuple, TypeAlias
 
+from engine.commands.command import Command
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.run import views
 from engine.run.deliveries import Publication
+from engine.run.delivery_states import DeliveryState, is_travelling, missed, states
 from engine.run.figures import figures
 from engine.run.run import Run
 
 Value: TypeAlias = float | str
-PATIENCE_S = 5.0
-"""Who has not got a publication by then has missed it; the page counts the same way."""
 
 
 @dataclass(frozen=True)
@@ -42,6 +43,17 @@ class Moment:
             return found[0]
         return Publication(0, self.run.now, NONE, 0, None, set(), set())
 
+    @property
+    def publications(self) -> list[Publication]:
+        """Those that count."""
+        return [p for p in self.run.publications if p.t >= self.since]
+
+    @property
+    def changes(self) -> list[Command]:
+        """The commands since the step began that may make variables wrong."""
+        events = [self.run.event(index)[1] for index in self.run.applied]
+        return [event for event in events if event.disturbs and event.t >= self.begin]
+
     def names(self, nodes: set[int]) -> str:
         """Nodes in words: "a, b and c"."""
         return listed([self.run.network.names[v] for v in sorted(nodes)])
@@ -59,8 +71,7 @@ def _broken_s(now: Moment) -> float:
 
 
 def _missed(now: Moment) -> int:
-    settled = [p for p in now.run.publications if now.since <= p.t <= now.run.now - PATIENCE_S]
-    return sum(len(p.missing()) for p in settled)
+    return sum(len(missed(now.run, p)) for p in now.publications)
 
 
 def _healing_s(now: Moment) -> float:
@@ -68,9 +79,8 @@ def _healing_s(now: Moment) -> float:
     return (now.run.now if last.end is None else last.end) - last.t
 
 
-def _faults(now: Moment) -> int:
-    events = [now.run.event(index)[1] for index in now.run.applied]
-    return sum(event.effect == "fault" and event.t >= now.begin for event in events)
+def _early(now: Moment) -> int:
+    return next((sum(wrong) for t, wrong in reversed(now.run.samples) if t <= now.latest.t), 0)
 
 
 def _last_s(now: Moment) -> float:
@@ -85,8 +95,13 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
         lambda now: sum(now.run.samples[-1][1]) if now.run.samples else 1,
     ),
     "time": ("seconds since the step began", lambda now: now.run.now - now.begin),
-    "faults": ("faults since the step began", _faults),
-    "healing": ("seconds from the latest fault until all was correct, or until now", _healing_s),
+    "faults": ("faults since the step began", lambda now: sum(c.effect == "fault" for c in now.changes)),
+    "changes": ("commands since the step began, but for publications", lambda now: len(now.changes)),
+    "idle": (
+        "seconds since the latest of them, or since the step began",
+        lambda now: now.run.now - max((c.t for c in now.changes), default=now.begin),
+    ),
+    "healing": ("seconds from the latest change until all was correct, or until now", _healing_s),
     "broken": ("seconds for which something has been wrong without a pause", _broken_s),
     "ring": ("numbers on the ring", lambda now: sum(map(len, views.positions(now.run.simulation)))),
     "subscribers": (
@@ -97,23 +112,22 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
         "messages a second but for publications, of all nodes together",
         lambda now: float(figures(now.run)["upkeep_per_s"] or 0),
     ),
-    "publications": (
-        "publications",
-        lambda now: sum(p.t >= now.since for p in now.run.publications),
-    ),
+    "publications": ("publications", lambda now: len(now.publications)),
     "expected": ("subscribers of the latest publication", lambda now: len(now.latest.expected)),
+    "early": ("wrong variables when it was published; 0: all was correct", _early),
     "delivered": (
         "how many of them have got it",
         lambda now: len(now.latest.expected & now.latest.delivered.keys()),
     ),
     "receivers": ("their names", lambda now: now.names(now.latest.expected)),
     "missing": ("names of those who have not got it", lambda now: now.names(now.latest.missing())),
-    "missed": (f"subscribers who did not get a publication within {PATIENCE_S:g} s", _missed),
+    "missed": ("subscribers in reach who will never get a publication", _missed),
     "waiting": (
         "publications for subscribers who were out of reach, and have not got them yet",
         lambda now: sum(len(p.out_of_reach - p.delivered.keys()) for p in now.run.publications),
     ),
     "messages": ("messages of the latest publication", lambda now: now.latest.messages),
+    "sends": ("the same, by the page's word", lambda now: now.latest.messages),
     "duplicates": ("how often somebody got it again", lambda now: now.latest.duplicates),
     "deliveries": (
         "how often it was delivered in all",
@@ -123,8 +137,16 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
     "delay": ("seconds until its last subscriber had it", _last_s),
 }
 """By name: what it is, and how it is measured."""
-SECONDS = ("time", "healing", "broken", "delay", "quiet")
+SECONDS = ("time", "healing", "broken", "delay", "quiet", "idle")
 """Those in seconds."""
+_GROWING = ("delivered", "missing", "missed", "messages", "sends", "duplicates", "deliveries", "delay")
+"""Those that change while a publication travels."""
+
+
+def is_pending(name: str, now: Moment) -> bool:
+    """Whether a measure may still change because a publication is on its way."""
+    concerned = now.publications if name == "missed" else [now.latest]
+    return name in _GROWING and any(p.number and is_travelling(now.run, p) for p in concerned)
 
 
 def _wrong_in(now: Moment, layer: int) -> Value:
@@ -149,11 +171,19 @@ def _kept(now: Moment, v: int) -> int:
     return 0 if kept is None else kept[v]
 
 
+def _lacks(now: Moment, v: int) -> int:
+    found = [states(now.run, p).get(v) for p in now.publications]
+    return sum(state in (DeliveryState.KEPT, DeliveryState.MISSED) for state in found)
+
+
 OF_NODE: dict[str, tuple[str, Callable[[Moment, int], Value]]] = {
     "positions": ("its numbers on the ring", _positions),
     "parent": ("its parent in the tree", _parent),
     "neighbours": ("how many nodes it reaches", lambda now, v: len(now.run.simulation.sim.peers[v])),
     "kept": ("publications that it keeps for others", _kept),
+    "lacks": ("publications that it has missed, or that are kept for it", _lacks),
+    "up": ("1 if it is switched on, else 0", lambda now, v: int(now.run.simulation.sim.alive[v])),
+    "published": ("1 if the latest publication is its own, else 0", lambda now, v: int(now.latest.node == v)),
 }
 """The same about a node: `positions d`."""
 OF_LAYER = {"wrong": ("wrong variables in this layer", _wrong_in)}
@@ -203,6 +233,26 @@ def in_words(value: Value) -> str:
     return f"{value:,.0f}" if value == int(value) or value >= 10 else f"{value:.1f}"
 
 
+def as_shown(name: str, value: float) -> float:
+    """Seconds in tenths, rounded as the page's stopwatch does; any other measure as it is."""
+    return float(Decimal(value).quantize(Decimal("0.1"), ROUND_HALF_UP)) if name in SECONDS else value
+
+
+def figure(name: str, value: Value) -> str:
+    """The value of a measure as the page shows it."""
+    if name in SECONDS and not isinstance(value, str):
+        return f"{as_shown(name, value):,.1f}"
+    return in_words(value)
+
+
+def quantity(name: str, value: float, words: Callable[[str, Value], str] = figure) -> str:
+    """The value of a measure with its unit."""
+    word, _, of = name.partition(" ")
+    units = {"sent": f"{of} messages", "lacks": "publications"}
+    unit = "s" if name in SECONDS else units.get(word, name).removesuffix("s" if value == 1 else "")
+    return f"{words(name, value)} {unit}"
+
+
 _OPERATORS: dict[str, Callable[[float, float], bool]] = {
     "=": operator.eq,
     "<=": operator.le,
@@ -210,20 +260,39 @@ _OPERATORS: dict[str, Callable[[float, float], bool]] = {
     "<": operator.lt,
     ">": operator.gt,
 }
-_COMPARISON = re.compile(r"(.+?)\s*(<=|>=|<|>|=)\s*([\d.]+)")
+_COMPARISON = re.compile(r"([^<>=]+?)\s*(<=|>=|<|>|=)\s*(\d+\.?\d*|\.\d+)")
+
+
+class Comparison(NamedTuple):
+    """`sends < 8`."""
+
+    name: str
+    sign: str
+    number: float
+
+    def value(self, now: Moment) -> float:
+        """Of its measure. Raises ScenarioError."""
+        value = measure(self.name, now)
+        if isinstance(value, str):
+            raise ScenarioError(self.name, self.name, "a measure that is a number", "this is no number")
+        return value
+
+    def admits(self, value: float) -> bool:
+        """Whether it holds for this value."""
+        return _OPERATORS[self.sign](value, self.number)
+
+
+def comparison(text: str) -> Comparison:
+    """Read one. Raises ScenarioError."""
+    found = _COMPARISON.fullmatch(text := text.strip())
+    if found is None:
+        raise ScenarioError(text, text, "a measure, one of = < > <= >=, and a number", "no condition")
+    return Comparison(found[1], found[2], float(found[3]))
 
 
 def holds(condition: str, now: Moment) -> bool:
-    """Whether `delivered = 2 and time < 30` is the case. Raises ScenarioError."""
-    return all(_compare(part.strip(), now) for part in condition.split(" and "))
-
-
-def _compare(text: str, now: Moment) -> bool:
-    found = _COMPARISON.fullmatch(text)
-    if found is None:
-        raise ScenarioError(text, text, "a measure, one of = < > <= >=, and a number", "no condition")
-    name, sign, number = found.groups()
-    value = measure(name, now)
-    if isinstance(value, str):
-        raise ScenarioError(text, name, "a measure that is a number", "this is no number")
-    return _OPERATORS[sign](value, float(number))
+    """Whether `delivered = 2 and time < 30 or wrong = 0` is the case. Raises ScenarioError."""
+    return any(
+        all(one.admits(one.value(now)) for one in map(comparison, alternative.split(" and ")))
+        for alternative in condition.split(" or ")
+    )

@@ -9,13 +9,25 @@ import re
 from collections.abc import Callable
 from contextlib import nullcontext
 from dataclasses import replace
-from typing import Any, Literal, NamedTuple, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from backend import examples
 from backend.errors import Refusal
 from backend.lessons.answers import Challenge, Lesson, LessonStep, Prediction, Result, SourceLine
 from backend.lessons.document import LessonFile, Step, Text
-from backend.lessons.measures import MEASURES, SECONDS, Moment, Value, holds, in_words, measure
+from backend.lessons.goal import Requirement, first_unmet, in_figures, parts, requirements
+from backend.lessons.measures import (
+    MEASURES,
+    Moment,
+    Value,
+    as_shown,
+    figure,
+    holds,
+    in_words,
+    is_pending,
+    measure,
+    quantity,
+)
 from backend.lessons.source import Function
 from engine.core.errors import ScenarioError
 from engine.documents.wording import did_you_mean
@@ -30,11 +42,12 @@ MOST_S = 300.0
 """A step that takes longer will never end."""
 LONGEST_S = 900.0
 """A run of a challenge that took longer is not judged."""
-OTHER = Result(state="other run", value=0, text="")
+OTHER = Result(state="other run", value=0, text="", reason="")
 _PLACEHOLDER = re.compile(r"\{(?:(\d+): *)?([^{}]+)\}")
 _NUMBER = re.compile(r"\d[\d,]*(?:\.\d+)?")
 T = TypeVar("T")
 _PART = re.compile(r"""[^\s=]+=(?:"[^"]*"|'[^']*'|“[^”]*”)(?!\S)|\S+""")
+_BETWEEN_COMMANDS = re.compile(r";\s+")
 
 
 class Judged(NamedTuple):
@@ -58,12 +71,14 @@ class Player:
         self.file = lesson
         self.document: dict[str, Any] = {}
         self.runs: list[Run] = []
+        self.goal: list[Requirement] = []
+        self.refused: list[tuple[Scenario, Result]] = []  # the failing attempts of the file
         self.seen: list[dict[str, Value]] = []  # all measures at the end of each step
         self._start(lesson.intro)
         summary = " ".join(self._filled(lesson.intro.before, self._now(0.0)))
         self.steps: list[LessonStep] = []
         self.challenge: Challenge | None = None
-        self.goal = self.score = ""
+        self.end = self.score = ""  # when an attempt at the challenge ends, and what counts
         self.challenged, self.saved = self._now(0.0), b""
         self._judged: Judged | None = None
         for step in lesson.steps:
@@ -74,6 +89,7 @@ class Player:
             name=lesson.name,
             title=lesson.intro.title.text,
             summary=summary,
+            rules=lesson.rules,
             scenarios=[as_document(run.scenario) for run in self.runs],
             steps=self.steps,
             challenge=self.challenge,
@@ -110,7 +126,7 @@ class Player:
             self._play_until(self.file.intro.until, self._now(0.0))
 
     def _play_until(self, until: Text, now: Moment) -> None:
-        while not self._attempt(until, lambda: holds(until.text, now)):
+        while not self._attempt(until, lambda: holds(until.text, now) and not self._is_pending(now)):
             if now.run.now - now.begin >= MOST_S:
                 remedy = "a condition that comes true, or other commands"
                 raise self.file.error(until.line, f"this did not happen within {MOST_S:g} s", remedy)
@@ -146,6 +162,8 @@ class Player:
     def _played(self, step: Step) -> LessonStep:
         run = self.runs[-1]
         begin = run.now
+        for line in step.goal:
+            self.goal += self._requirements(line, self._now(begin))
         before = self._filled(step.before, self._now(begin))
         point = step.point.text.split() if step.point is not None else []
         for node in point:
@@ -173,18 +191,24 @@ class Player:
             code=[SourceLine(text=text, ran=ran) for text, ran in code.marked()] if code is not None else [],
         )
 
+    def _words(self, name: str, value: Value) -> str:
+        return figure(name, value) if self.file.format > 1 else in_words(value)
+
     def _filled(self, paragraphs: list[Text], now: Moment) -> list[str]:
         """Paragraphs with the values of their placeholders."""
 
         def fill(text: Text) -> str:
             def value(found: re.Match[str]) -> str:
                 step, name = found.groups()
+                name = name.strip()
+                if step is None and name.startswith("goal "):
+                    return self._goal_of(name.removeprefix("goal "))
                 if step is None:
-                    return in_words(measure(name, now))
+                    return self._words(name, measure(name, now))
                 if not 0 < int(step) <= len(self.seen) or name not in MEASURES:
                     allowed = f"{{STEP: MEASURE}} with an earlier step, and one of {', '.join(MEASURES)}"
                     raise ScenarioError("text", found[0], allowed, "this is not known here")
-                return in_words(self.seen[int(step) - 1][name])
+                return self._words(name, self.seen[int(step) - 1][name])
 
             return _PLACEHOLDER.sub(value, text.text)
 
@@ -198,10 +222,11 @@ class Player:
         asked = question.answer
         answer = self._attempt(asked, lambda: measure(asked.text, now))
         options = self._filled(question.options, now)
-        right = right_option(answer, options)
+        words = self._words(asked.text, answer)
+        right = right_option(answer, options, words)
         if right is None:
-            remedy = f"an option that begins with {in_words(answer)}, or options that begin with `about`"
-            raise self.file.error(asked.line, "no option is right", remedy, in_words(answer))
+            remedy = f"an option that begins with {words}, or options that begin with `about`"
+            raise self.file.error(asked.line, "no option is right", remedy, words)
         return Prediction(
             question=self._filled([question.title], now)[0],
             options=options,
@@ -210,8 +235,23 @@ class Player:
 
     # --- the challenge
 
+    def _requirements(self, line: Text, now: Moment) -> list[Requirement]:
+        """Those of a line `Goal:`. Its numbers may be placeholders."""
+        condition, refusal = parts(line.text)
+        filled = self._filled([Text(line.line, condition)], now)[0].replace(",", "")
+        found = self._attempt(line, lambda: requirements(filled, refusal))
+        self._attempt(line, lambda: first_unmet(found, now))
+        return found
+
+    def _goal_of(self, name: str) -> str:
+        """The number that the goal compares a measure with. Raises ScenarioError."""
+        numbers = {one.wanted.name: one.wanted.number for one in reversed(self.goal)}
+        if name not in numbers:
+            raise ScenarioError("text", name, "a measure in a line `Goal:` of this step", "this is no goal")
+        return in_words(numbers[name]) if numbers[name] % 1 == 0 else f"{numbers[name]:g}"
+
     def _solve(self, step: Step, now: Moment) -> None:
-        """Play the lesson's own solution on a copy of the run."""
+        """Play the lesson's own solution and its failing attempts, each on a copy of the run."""
         assert step.best is not None
         assert step.until is not None
         better, _, name = step.best.text.partition(" ")
@@ -220,40 +260,67 @@ class Player:
             raise self.file.error(
                 step.best.line, "this counts nothing", "fewest, least or most, and a measure"
             )
-        self.goal, self.score, self.challenged, self.saved = step.until.text, name, now, now.run.kept()
-        if self._attempt(step.until, lambda: holds(self.goal, now)):
+        self.end, self.score, self.challenged, self.saved = step.until.text, name, now, now.run.kept()
+        if self._attempt(step.until, lambda: holds(self.end, now)):
             raise self.file.error(
                 step.until.line, "solved from the start", "a condition that is not yet true"
             )
-        run = Run(now.run.scenario, saved=self.saved)
-        solved = replace(now, run=run)
-        self._play(step, solved)
-        self.challenge = Challenge(
-            less_is_better=better != "most",
-            best=self._attempt(step.best, lambda: self.judge(run.scenario, run.now)),
-            solution=as_document(run.scenario),
-        )
+        for line in step.goal:  # a mistake in a refusal shows now, not to a student
+            self._filled([Text(line.line, parts(line.text)[1])], now)
+        solution, best = self._tried(step, step.do)
+        if best.state == "refused":
+            problem = f"the solution is refused: {best.reason.rstrip('.')}"
+            raise self.file.error(step.title.line, problem, "lines `Do:` that reach the goal")
+        self.challenge = Challenge(less_is_better=better != "most", best=best, solution=as_document(solution))
+        for line in step.fails:
+            commands = [Text(line.line, text) for text in _BETWEEN_COMMANDS.split(line.text)]
+            attempt, result = self._tried(step, commands)
+            if result.state != "refused":
+                problem = f"this attempt solves the challenge with {result.text}"
+                raise self.file.error(line.line, problem, "a stricter goal, or an attempt that fails")
+            self.refused.append((attempt, result))
+
+    def _tried(self, step: Step, commands: list[Text]) -> tuple[Scenario, Result]:
+        """An attempt, judged as a student's."""
+        assert step.best is not None
+        run = Run(self.challenged.run.scenario, saved=self.saved)
+        self._play(replace(step, do=commands), replace(self.challenged, run=run))
+        return run.scenario, self._attempt(step.best, lambda: self.judge(run.scenario, run.now))
+
+    def _is_pending(self, now: Moment) -> bool:
+        """Whether a figure that the verdict needs may still change."""
+        names = [self.score, *(one.wanted.name for one in self.goal)] if self.goal else []
+        return any(is_pending(name, now) for name in names)
+
+    def _has_ended(self, now: Moment) -> bool:
+        return holds(self.end, now) and not self._is_pending(now)
 
     def _result(self, now: Moment) -> Result:
         value = measure(self.score, now)
         if isinstance(value, str):
             raise ScenarioError("Best", value, "a measure that is a number", "this is no number")
-        state: Literal["open", "solved"] = "solved" if holds(self.goal, now) else "open"
-        unit = self.score if not self.score.startswith("sent ") else f"{self.score[5:]} messages"
-        unit = "s" if self.score in SECONDS else unit.removesuffix("s" if value == 1 else "")
-        return Result(state=state, value=value, text=f"{in_words(value)} {unit}")
+        if self.file.format > 1:
+            value = as_shown(self.score, value)
+        text = quantity(self.score, value, self._words)
+        if not self._has_ended(now):
+            return Result(state="open", value=value, text=text, reason="")
+        unmet = first_unmet(self.goal, now)
+        if unmet is None:
+            return Result(state="solved", value=value, text=text, reason="")
+        reason = self._filled([Text(0, unmet.refusal)], now)[0] or in_figures(unmet.wanted, now)
+        return Result(state="refused", value=value, text=text, reason=reason)
 
     def judge(self, scenario: Scenario, end_s: float) -> Result:
-        """The result of a run of the challenge when it was first solved, else at `end_s`.
+        """The result of a run of the challenge when the attempt ended, else at `end_s`.
 
-        It plays the run again, since a goal may hold for a moment only.
+        It plays the run again, since the condition for the end may hold for a moment only.
         """
-        if not self.goal or not self._is_challenge(scenario) or end_s > self.challenged.begin + LONGEST_S:
+        if not self.end or not self._is_challenge(scenario) or end_s > self.challenged.begin + LONGEST_S:
             return OTHER
         latest = self._judged
         run = Run(scenario, saved=latest.saved if latest and latest.leads_to(scenario, end_s) else self.saved)
         now = replace(self.challenged, run=run)
-        while not holds(self.goal, now) and (t := round(run.now + LOOK_S, 2)) <= end_s:
+        while not self._has_ended(now) and (t := round(run.now + LOOK_S, 2)) <= end_s:
             run.advance(t)
         self._judged = Judged(scenario, run.now, run.kept())
         return self._result(now)
@@ -272,7 +339,7 @@ class Player:
         return scenario == own.model_copy(update={"events": scenario.events, "protocol": protocol})
 
 
-def right_option(answer: Value, options: list[str]) -> int | None:
+def right_option(answer: Value, options: list[str], words: str = "") -> int | None:
     """The option that begins with the answer; of those that begin with `about` and a number, the nearest."""
     about = [
         (abs(float(found[0].replace(",", "")) - answer), k)
@@ -281,7 +348,7 @@ def right_option(answer: Value, options: list[str]) -> int | None:
     ]
     if about:
         return min(about)[1]
-    text = re.escape(in_words(answer))
+    text = re.escape(words or in_words(answer))
     return next((k for k, option in enumerate(options) if re.match(rf"{text}(?![\w.])", option)), None)
 
 

@@ -10,6 +10,7 @@
   import { inPage, pageAddress } from '../wire/connection'
   import type { Challenge, Result } from '../wire/messages.gen'
   import { isBetter, keep, ownBest } from './challenge'
+  import Inline from './Inline.svelte'
   import type { OpenLesson } from './lesson.svelte.js'
 
   let { lesson, challenge }: { lesson: OpenLesson; challenge: Challenge } = $props()
@@ -19,7 +20,7 @@
 
   const { name } = $derived(lesson.lesson)
   let result = $state.raw<Result | null>(null)
-  let own = $state.raw(untrack(() => ownBest(name)))
+  let own = $state.raw(untrack(() => ownBest(lesson.lesson)))
   /** What is played is the lesson's solution. */
   let shown = $state(false)
   let restarts = $state(false)
@@ -27,6 +28,8 @@
 
   const toBeat = $derived(lesson.toBeat ?? challenge.best)
   const isSolved = $derived(result?.state === 'solved')
+  const isRefused = $derived(result?.state === 'refused')
+  const hasEnded = $derived(isSolved || isRefused)
 
   // Only the solution is known to be long.
   $effect(() => {
@@ -35,7 +38,7 @@
 
   // Look at the run from time to time, as long as the student acts. The first answer may take a second.
   $effect(() => {
-    if (isSolved || restarts || !run.live || (!shown && !session.diverged)) return
+    if (hasEnded || restarts || !run.live || (!shown && !session.diverged)) return
     const id = run.session
     let timer = 0
     async function look(): Promise<void> {
@@ -53,12 +56,18 @@
 
   function judged(found: Result): void {
     result = found
-    if (found.state !== 'solved') return
+    if (!hasEnded) return
     session.pause()
-    if (shown) return
-    keep(name, found, challenge.less_is_better)
-    own = ownBest(name)
+    if (shown || !isSolved) return
+    keep(lesson.lesson, found, challenge.less_is_better)
+    own = ownBest(lesson.lesson)
   }
+
+  let box = $state.raw<HTMLElement>()
+  // On a phone the verdict may lie below the fold.
+  $effect(() => {
+    if (hasEnded) box?.scrollIntoView({ block: 'nearest' })
+  })
 
   async function again(solution: boolean): Promise<void> {
     result = null
@@ -82,9 +91,10 @@
   }
 </script>
 
-<div class="challenge" data-testid="challenge" data-state={result?.state ?? 'open'}>
+<div class="challenge" bind:this={box} data-testid="challenge" data-state={result?.state ?? 'open'}>
   <p>
-    To beat: <b>{toBeat.text}</b>{#if lesson.toBeat}, as shared with you{/if}.
+    {#if lesson.toBeat}To beat: <b>{toBeat.text}</b>, as shared with you.
+    {:else}The lesson's solution: <b>{toBeat.text}</b>.{/if}
     {#if own}Your best: <b>{own.text}</b>.{/if}
   </p>
   <div role="status">
@@ -92,15 +102,17 @@
       <p class="solved">
         {#if shown}That is one way: {result.text}.
         {:else if isBetter(result.value, toBeat.value, challenge.less_is_better)}Solved with {result.text}:
-          the best so far!
+          better than {lesson.toBeat ? 'the shared run' : "the lesson's solution"}!
         {:else}Solved with {result.text}.{/if}
       </p>
+    {:else if result && isRefused}
+      <p class="refused"><b>Not solved.</b> <Inline text={result.reason} /></p>
     {:else if result?.state === 'open' && !shown}<p class="mute">So far: {result.text}. Not solved yet.</p>
     {:else if shown}<p class="mute">This is one solution.</p>
     {/if}
   </div>
   <div class="row">
-    {#if !isSolved && !run.state?.playing}<button
+    {#if !hasEnded && !run.state?.playing}<button
         class="solid"
         disabled={!lesson.ready}
         onclick={() => session.play()}
@@ -110,7 +122,9 @@
     {#if isSolved && !shown}<button class="outline" onclick={() => void share()}>
         Share the result
       </button>{/if}
-    {#if result}<button class="outline" onclick={() => void again(false)}>Try again</button>{/if}
+    {#if result}<button class={isRefused ? 'solid' : 'outline'} onclick={() => void again(false)}>
+        Try again
+      </button>{/if}
     {#if !isSolved}<button class="link" onclick={() => void again(true)}>Show a solution</button>{/if}
   </div>
   {#if link}<CopyField url={link} label="Link to this result" testid="result-url" atOnce />{/if}
@@ -127,6 +141,12 @@
     font-size: var(--t2);
     font-weight: 650;
     color: var(--legit);
+  }
+  .refused {
+    font-size: var(--t2);
+  }
+  .refused > b:first-child {
+    color: var(--verdict);
   }
   .row {
     display: flex;

@@ -81,13 +81,14 @@
       {#if ui.lesson !== 'all' && !problem}<p class="mute" role="status">The engine plays the lesson…</p>
       {:else}
         <ol>
-          {#each titles as { name, title, summary }, i (name)}
+          {#each titles as { name, title, summary, rules }, i (name)}
+            {const best = $derived(solved({ name, rules }))}
             <li>
               <button onclick={() => choose(name)}>
                 <span class="number">{i + 1}</span>
                 <b>{title}</b>
                 <span class="summary">{summary}</span>
-                {#if solved(name)}<span class="done"><Icon name="tick" small />{solved(name)}</span>{/if}
+                {#if best}<span class="done"><Icon name="tick" small />{best}</span>{/if}
               </button>
             </li>
           {/each}

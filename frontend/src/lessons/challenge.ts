@@ -1,13 +1,15 @@
-/** The best results of this browser, by lesson. */
+/** The best results of this browser, by lesson. A result counts only under the rules that judged it. */
 import { inBrowser, readJson, saveText } from '../storage'
-import type { Result } from '../wire/messages.gen'
+import type { LessonTitle, Result } from '../wire/messages.gen'
 
-const key = (lesson: string): string => `ringcast.challenge.${lesson}`
+type Rules = Pick<LessonTitle, 'name' | 'rules'>
+
+const key = ({ name, rules }: Rules): string => `ringcast.challenge.${name}${rules && `.${rules}`}`
 
 /** The own best result in words; empty: not solved yet. */
-export const solved = (lesson: string): string => ownBest(lesson)?.text ?? ''
+export const solved = (lesson: Rules): string => ownBest(lesson)?.text ?? ''
 
-export function ownBest(lesson: string): Pick<Result, 'value' | 'text'> | null {
+export function ownBest(lesson: Rules): Pick<Result, 'value' | 'text'> | null {
   const found = readJson(inBrowser, key(lesson))
   return isResult(found) ? found : null
 }
@@ -19,7 +21,7 @@ function isResult(value: unknown): value is Pick<Result, 'value' | 'text'> {
 }
 
 /** Keeps a result if it is better than the one before. */
-export function keep(lesson: string, { value, text }: Result, lessIsBetter: boolean): void {
+export function keep(lesson: Rules, { value, text }: Result, lessIsBetter: boolean): void {
   const before = ownBest(lesson)
   if (before && !isBetter(value, before.value, lessIsBetter)) return
   saveText(inBrowser, key(lesson), JSON.stringify({ value, text }))

@@ -542,6 +542,8 @@ export interface Lesson {
   name: string;
   title: string;
   summary: string;
+  /** changes with the rules of its challenge, so that results under other rules do not count */
+  rules: string;
   /** documents with every command of the steps */
   scenarios: (Record<string, unknown>)[];
   steps: LessonStep[];
@@ -572,6 +574,8 @@ export interface LessonTitle {
   name: string;
   title: string;
   summary: string;
+  /** changes with the rules of its challenge, so that results under other rules do not count */
+  rules: string;
 }
 
 /** Lines of the event log, the most informative ones where there are too many. Commands come as `event` messages. */
@@ -944,12 +948,14 @@ export interface Reset {
 
 /** How a run does in a lesson's challenge. */
 export interface Result {
-  /** other run: not one of the challenge */
-  state: 'open' | 'solved' | 'other run';
+  /** refused: it has ended and not reached the goal; other run: not one of the challenge */
+  state: 'open' | 'solved' | 'refused' | 'other run';
   /** of what counts */
   value: number;
   /** the same with its unit */
   text: string;
+  /** why it was refused; **bold** and `code` as in Markdown */
+  reason: string;
 }
 
 /** A row of a table. */

@@ -167,5 +167,5 @@ def test_a_goal_counts_however_seldom_the_page_asks() -> None:
     assert player.judge(first_fault, begin + 5).text == "1 fault"
     assert player.judge(solution, begin + 100) == player.challenge.best
     assert player.judge(solution, begin + 10).state == "open"
-    assert player.judge(first_fault, begin + 40).state == "open"
+    assert player.judge(first_fault, begin + 40).state == "refused"
     assert player.judge(solution, begin + 100) == player.challenge.best

@@ -1,0 +1,160 @@
+"""A challenge has a goal apart from its score, and refuses an attempt that ends without reaching it."""
+
+from dataclasses import replace
+
+import pytest
+
+from backend import lessons
+from backend.cli import main
+from backend.lessons.document import LessonFile
+from backend.lessons.measures import figure, measure
+from backend.lessons.play import Player
+from engine.core.errors import ScenarioError
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+NAMES = [lesson.name for lesson in lessons.titles()]
+
+LESSON = """\
+Format: 2
+
+# A line
+
+```json
+{"version": 1, "topology": {"kind": "line", "n": 4}, "protocol": {"name": "flooding"}, "duration_s": 60,
+ "radio": {"kind": "ideal", "delay_s": 0.5},
+ "events": [{"t": 1, "do": "subscribe", "node": "3", "channel": "news"}]}
+```
+
+Until: wrong = 0 and time >= 5
+
+## Challenge
+
+Until: publications >= 1
+Goal: delivered = 1 and delay < 1
+Best: fewest sends
+Do: publish node=2 channel=news
+Fails: publish node=0 channel=news
+
+Be there in less than {goal delay} s.
+"""
+
+
+def play(text=LESSON):
+    return Player(LessonFile("x.md", text))
+
+
+def published_at(player, node, seconds=20.0):
+    """The run of a student who publishes once, and its verdict so many seconds later."""
+    run = Run(load_scenario(player.lesson.scenarios[-1]))
+    run.advance(player.steps[-1].start + 0.2)
+    run.command({"do": "publish", "node": node, "channel": "news"})
+    run.advance(run.now + seconds)
+    return run, player.judge(run.scenario, run.now)
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_every_challenge_refuses_its_failing_attempts(name):
+    player = lessons.played(name)
+    assert player.refused
+    for attempt, _ in player.refused:
+        result = player.judge(attempt, player.steps[-1].start + 200)
+        assert result.state == "refused"
+        assert result.reason.endswith(".")
+        assert "{" not in result.reason
+
+
+@pytest.mark.parametrize(
+    ("name", "solves"),
+    [
+        ("publish-subscribe", lambda p: len(p.delivered) == 3 and p.messages < 8),
+        ("the-printed-rule", lambda p: len(p.delivered) == 3 and p.duplicates == 0),
+        ("side-by-side", lambda p: len(p.delivered) == 3 and max(p.delivered.values())[0] - p.t < 1.5),
+    ],
+)
+def test_the_verdict_for_each_publisher_is_that_of_the_finished_run(name, solves):
+    player = lessons.played(name)
+    for node in player.runs[-1].network.ids:
+        run, result = published_at(player, node, 8.0)
+        assert result.state == ("solved" if solves(run.publications[-1]) else "refused"), node
+
+
+def test_duplicates_are_refused_with_their_final_number():
+    player = lessons.played("the-printed-rule")
+    run, result = published_at(player, "n10", 3.0)
+    assert (len(run.publications[-1].delivered), result.state) == (3, "open")
+    assert published_at(player, "n10")[1].reason == "37 duplicates, but the goal is exactly 0."
+
+
+def test_the_way_without_a_detour_is_as_long_as_the_challenge_says():
+    player = lessons.played("shortcuts")
+    sends = published_at(player, "A")[0].publications[-1].messages
+    assert f"takes {sends} sends" in player.steps[-1].before[0]
+
+
+def test_a_subscriber_has_missed_it_when_no_copy_is_left_however_slow_the_radio():
+    player = play(LESSON.replace('"delay_s": 0.5', '"delay_s": 4').replace("delay < 1", "delay < 5"))
+    run, result = published_at(player, "0", 10.0)  # three hops take 12 s
+    assert (measure("missed", replace(player.challenged, run=run)), result.state) == (0, "open")
+
+
+def test_the_text_takes_its_number_from_the_goal():
+    assert play(LESSON.replace("delay < 1", "delay < 1.2")).steps[0].before == [
+        "Be there in less than 1.2 s."
+    ]
+
+
+def test_a_refusal_may_have_words_of_its_own():
+    player = play(LESSON.replace("delay < 1", "delay < 1, else: It took {delay} s, **too long**."))
+    assert published_at(player, "0")[1].reason == "It took 1.5 s, **too long**."
+
+
+@pytest.mark.parametrize(
+    ("usual", "typed", "line", "problem"),
+    [
+        (
+            "Do: publish node=2",
+            "Do: publish node=1",
+            13,
+            "the solution is refused: 1.0 s, but the goal is less",
+        ),
+        ("Fails: publish node=0", "Fails: publish node=2", 19, "this attempt solves the challenge"),
+        ("Fails: publish node=0 channel=news", "", 13, "a challenge without Fails"),
+        ("Goal: delivered = 1 and delay < 1", "", 13, "a challenge without Goal"),
+        ("Best: fewest sends", "", 16, "Goal outside a challenge"),
+        ("delivered = 1 and delay < 1", "Be quick.", 16, "no condition"),
+        ("delay < 1", "delay < 1 and sents < 9", 16, "there is no such measure"),
+        ("delay < 1", "delay < 1\nGoal: nodes = 4, else: {nods}.", 17, "there is no such measure"),
+        ("{goal delay}", "{goal sends}", 21, "this is no goal"),
+        ("Format: 2", "Format: 3", 1, "unknown format"),
+    ],
+)
+def test_a_mistake_in_a_challenge_names_its_line(usual, typed, line, problem):
+    with pytest.raises(ScenarioError, match=problem) as caught:
+        play(LESSON.replace(usual, typed))
+    assert caught.value.path == f"x.md:{line}"
+
+
+def test_without_a_format_the_new_words_are_text_and_until_is_the_goal():
+    player = play(LESSON.removeprefix("Format: 2\n").replace("{goal delay}", "1"))
+    assert player.steps[0].before[0].startswith("Goal: delivered = 1 and delay < 1 Fails: publish node=0")
+    assert published_at(player, "0")[1].state == "solved"
+    assert player.lesson.rules == ""
+
+
+def test_other_rules_have_another_digest_and_other_words_do_not():
+    rules = LessonFile("x.md", LESSON).rules
+    assert rules
+    assert LessonFile("x.md", LESSON.replace("delay < 1", "delay < 2")).rules != rules
+    assert LessonFile("x.md", LESSON.replace("Be there", "Arrive")).rules == rules
+
+
+def test_the_command_line_prints_the_refusals(tmp_path, capsys):
+    (tmp_path / "x.md").write_text(LESSON, "utf-8")
+    assert main(["lesson", str(tmp_path / "x.md")]) == 0
+    assert capsys.readouterr().out.endswith("Refused: 1.5 s, but the goal is less than 1.\n")
+
+
+@pytest.mark.parametrize(("seconds", "shown"), [(7.25, "7.3"), (13.0, "13.0"), (22.44, "22.4")])
+def test_seconds_are_written_as_by_the_stopwatch(seconds, shown):
+    assert figure("healing", seconds) == shown  # JavaScript's toFixed(1)
