@@ -13,9 +13,22 @@
 
   /** Curves and deliveries are not reactive: look again after this many seconds of the run, and whenever it jumps. */
   const moment = $derived(Math.floor(run.present / EVERY_S))
+  /** After a jump, a track's history arrives later than its time. */
+  let histories = $state(0)
+  $effect(() => {
+    const stops = comparison.runs.map((one) => one.addViewer({ history: () => void histories++ }))
+    return () => stops.forEach((stop) => stop())
+  })
+  const progress = $derived(
+    comparison.runs
+      .map(
+        (one) => `${Math.floor(one.present / EVERY_S)} ${one.publications.findLast((p) => p.final)?.number}`,
+      )
+      .join(),
+  )
   const waiting = $derived(comparison.behind.length > 0)
   const observed = $derived.by(() => {
-    void [moment, waiting, run.state?.jumps]
+    void [progress, histories, waiting, run.state?.jumps]
     return comparison.runs.map(({ model, measures }, k) => ({
       title: comparison.titles[k] ?? '',
       curves: model.curves,

@@ -54,7 +54,7 @@
       <span>catching up</span>
     {:else}
       <b>{figure === undefined ? '–' : count(figure)}</b>
-      <span>{publication ? 'messages' : 'messages so far'}</span>
+      <span>{publication?.final ? 'messages' : 'messages so far'}</span>
       {#if publication}<button class="link" onclick={askWhy}>Why?</button>{/if}
     {/if}
   </p>

@@ -1,5 +1,5 @@
 /** Where compared runs first differ in what a user sees: who got a publication, and whether everything is correct. */
-import { andList, momentText } from '../format'
+import { andList, momentText, plural } from '../format'
 import type { Curves } from '../run/model'
 
 export interface Observed {
@@ -25,9 +25,9 @@ export function firstDifference(runs: readonly Observed[], until = Infinity): Di
 
 /** What to say while there is no difference: it names only what has been compared. */
 export function sameSoFar(runs: readonly Observed[]): string {
+  const ended = Math.min(...runs.map(({ publications }) => publications.reached.length))
   const what = [
-    runs.every(({ publications }) => publications.reached.length) &&
-      'in how many got each publication that has ended',
+    ended && `in how many got the first ${ended > 1 ? plural(ended, 'publication') : 'publication'}`,
     runs.every((run) => judged([run]).length && changes(run).length) && 'in when everything is correct',
   ].filter(Boolean)
   return what.length ? `No difference yet ${what.join(', or ')}.` : 'Nothing to compare yet.'

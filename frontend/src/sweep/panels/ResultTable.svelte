@@ -23,7 +23,9 @@
   )
   const counts = $derived([...new Set(result.cells.map((c) => c.spread.n))])
   const n = $derived(
-    counts.length === 1 ? `n = ${counts[0]}` : `n = ${Math.min(...counts)} to ${Math.max(...counts)}`,
+    counts.length === 1
+      ? `n\u00a0=\u00a0${counts[0]}`
+      : `n = ${Math.min(...counts)} to ${Math.max(...counts)}`,
   )
   const palette = $derived(result.chart?.theme)
   const unit = $derived(result.measure.unit ? `, ${result.measure.unit}` : '')
@@ -48,7 +50,13 @@
 
 {#if rows.length}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="table scroll" tabindex="0" role="region" aria-label="The figures" bind:offsetWidth={width}>
+  <div
+    class={['table scroll', blocks.length > 1 && 'divided']}
+    tabindex="0"
+    role="region"
+    aria-label="The figures"
+    bind:offsetWidth={width}
+  >
     {#each blocks as block, k (k)}
       <table>
         <thead>
@@ -111,6 +119,9 @@
     margin-top: 12px;
     max-height: 240px;
   }
+  .divided {
+    max-height: none;
+  }
   table {
     width: 100%;
     border-collapse: collapse;
@@ -147,7 +158,7 @@
     border: 0;
   }
   td {
-    padding: 5px 0 5px 4px;
+    padding-block: 5px;
   }
   .unhealed {
     display: block;
@@ -157,7 +168,7 @@
   }
   .r {
     text-align: right;
-    padding-inline: 4px 0;
+    padding-inline: 10px 0;
   }
   @media (max-width: 900px) {
     .table {
