@@ -56,7 +56,7 @@ test.describe('the first minute', () => {
     await page.getByRole('button', { name: 'Switch this one off.' }).click()
     await expect(page.getByTestId('stopwatch')).toContainText('Healing')
     await until(page, () => window.ringcast.nodes().some((id) => !window.ringcast.node(id)?.alive))
-    await expect(page.getByText('only need a new number')).toBeVisible()
+    await expect(page.getByText('must learn a new number')).toBeVisible()
 
     const message = page.getByRole('complementary', { name: 'What you see' })
     await expect(message).toContainText('It healed from the bottom up', { timeout: 60_000 })

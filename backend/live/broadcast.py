@@ -15,6 +15,7 @@ from pydantic import BaseModel
 
 from backend.live import event_log, messages, run_messages
 from backend.live.branches import Branches
+from backend.live.explanations import flooded, outlook_of
 from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
 from backend.live.messages import MAX_HISTORY, MAX_LINES, MAX_LOG, By, EventMessage, Log, RunState, Welcome
@@ -30,6 +31,7 @@ from engine.run import views
 from engine.run.copies import Copies
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import copies_of, is_final
+from engine.run.outlook import outlook
 from engine.run.run import Run
 
 RUN_STATE_S = 0.25
@@ -87,6 +89,7 @@ class Broadcast:
         self.reader = TraceReader(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = 0.0
+        self._outlook = outlook(run).state  # at the latest command
         self._warned_of: tuple[int, int] | None = None
         self._warnings: list[str] = []
         self._note_progress()
@@ -209,6 +212,8 @@ class Broadcast:
             saved=main.saved,
             recovery=recovery,
             repair=recovery,
+            outlook=outlook_of(run, self.present),
+            flooded=flooded(run),
             hunt=run_messages.hunt(self.present),
             warnings=self._latest_warnings(),
         )
@@ -316,7 +321,10 @@ class Broadcast:
         return batch
 
     def _events(self, batch: TraceBatch) -> None:
-        """Commands that took effect."""
+        """Commands that took effect. Viewers first learn whether the protocol promises to heal them."""
+        if batch.commands and outlook(self.run).state != self._outlook:
+            self._outlook = outlook(self.run).state
+            self.send(self.run_state())
         for index in batch.commands[-MAX_EVENTS:]:
             of, command = self.run.event(index)
             event = command.model_dump(mode="json", by_alias=True, exclude_none=True)

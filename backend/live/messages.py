@@ -9,6 +9,7 @@ from typing import Annotated, Any, Literal, TypeAlias, get_args
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from backend.protocols import Protocol
+from engine.run import outlook as outlooks
 
 VERSION = 1
 MIN_SPEED, MAX_SPEED = 0.1, 100.0
@@ -319,6 +320,23 @@ class Recovery(Outgoing):
     rounds: list[int | None] = Field(description="the same in asynchronous rounds")
 
 
+class Outlook(Outgoing):
+    """Whether the protocol promises to recover from all that has happened since it was last correct."""
+
+    state: outlooks.State = Field(
+        description="lossy: only on a radio that loses nothing; overdue: it does, but its time to settle is over"
+    )
+    reason: str = Field(description="why it may not heal; empty: it will, or the fault is hidden")
+    damage: list[outlooks.Damage] = Field(description="what was hit; empty while the fault is hidden")
+
+
+class Flooded(Outgoing):
+    """The protocol has fallen back on flooding for the latest publication."""
+
+    publication: int = Field(description="its number")
+    reason: str = Field(description="when the protocol does that")
+
+
 class Travel(Outgoing):
     """What messages between any two nodes cost, in messages."""
 
@@ -380,6 +398,8 @@ class RunState(Outgoing):
     )
     recovery: Recovery
     repair: Recovery = Field(description="deprecated: the same as `recovery`")
+    outlook: Outlook | None = Field(None, description="null: no layer is judged")
+    flooded: Flooded | None = Field(None, description="null: the latest publication was not")
     hunt: Hunt | None = None
     warnings: list[Short] = Field(
         [], description="what parameters do, by themselves or to this network now, that one might not expect"

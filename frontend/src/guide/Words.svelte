@@ -3,24 +3,20 @@
   import { clock, count, plural } from '../format'
   import { ui } from '../openPanels.svelte'
   import { publicationSentence } from './publicationSentence'
-  import { stateSentences } from './sentences'
+  import { helpSentences, kindOf, stateSentences } from './sentences'
   import { outcomeOf } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Term from './Term.svelte'
 
   const summary = $derived(run.summary)
-  const kind = $derived({
-    node: run.offers('subscribe') && !summary?.clients ? 'router' : 'node',
-    tree: run.builds('tree'),
-    ring: run.builds('ring'),
-    stabilises: run.protocol?.stabilises ?? true,
-  })
+  const kind = $derived(kindOf(run.protocol, summary?.clients ?? 0))
   const latest = $derived(run.publications.at(-1))
   const sentences = $derived(
     summary
       ? [
-          ...(run.hunting ? [] : stateSentences(summary, kind)),
+          ...(run.hunting ? [] : stateSentences(summary, kind, run.state?.outlook ?? null)),
+          ...helpSentences(run.state, latest?.number),
           ...(latest && run.offers('publish') ? [publicationSentence(latest)] : []),
         ]
       : [],

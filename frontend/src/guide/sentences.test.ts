@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { stateSentences } from './sentences'
+import type { Outlook } from '../wire/messages.gen'
+import { helpSentences, stateSentences } from './sentences'
 import type { Summary } from '../run/measures/summary'
 
 const healed: Summary = {
@@ -20,32 +21,59 @@ const healed: Summary = {
   stopwatch: { phase: 'healing', cause: null, more: 0, start: 62, stop: null },
   version: 1,
 }
-const ring = { node: 'router', tree: true, ring: true, stabilises: true }
-const zones = { node: 'router', tree: false, ring: false, stabilises: true }
-const said = (s: Partial<Summary>, kind = ring): string[] =>
-  stateSentences({ ...healed, ...s }, kind).map(({ text, term }) => (term ? `${text} ${term}` : text))
+const ring = { node: 'router', tree: true, ring: true, neighbours: true, routes: true }
+const zones = { node: 'router', tree: false, ring: false, neighbours: false, routes: true }
+const promised: Outlook = { state: 'promised', reason: '', damage: ['links'] }
+const said = (s: Partial<Summary>, kind = ring, outlook = promised): string[] =>
+  stateSentences({ ...healed, ...s }, kind, outlook).map(({ text, term }) =>
+    term ? `${text} ${term}` : text,
+  )
+
+describe('what helps publications along', () => {
+  const travel = { PUB: { overlay: 1, underlay: 3, access: 1 } }
+  const help = (state: Partial<Parameters<typeof helpSentences>[0]>): string[] =>
+    helpSentences({ outlook: promised, flooded: null, travel: {}, ...state }, 5).map(({ text }) => text)
+
+  it('is the assumed routing, once links have changed under far messages', () => {
+    expect(help({ travel })).toEqual(['Routing between routers is assumed.'])
+    expect(help({ travel, outlook: { ...promised, damage: ['memory'] } })).toEqual([])
+    expect(help({})).toEqual([])
+  })
+
+  it('is a flood, if it carried the last publication', () => {
+    expect(help({ flooded: { publication: 5, reason: '' } })).toEqual(['The last message was flooded.'])
+    expect(help({ flooded: { publication: 4, reason: '' } })).toEqual([])
+  })
+})
 
 describe('the state of the network', () => {
   it('is one sentence when nothing is wrong', () => expect(said({})).toEqual(['209 routers, all correct.']))
 
-  it('tells who has lost its place from who only needs a number', () => {
+  it('tells who has lost its place from who needs a number', () => {
     expect(said({ wrong: 209, lost: 1, learning: 208 })).toEqual([
       '1 router has not noticed yet.',
-      '208 only need a new number',
+      '208 more must learn a new number',
     ])
     expect(said({ wrong: 61, learned: 148, learning: 61 })).toEqual([
       '148 routers have their new number',
-      '61 still use the old one.',
+      '61 still use an old one.',
     ])
   })
 
   it('has no numbers where there is no ring', () =>
-    expect(said({ wrong: 9, learning: 9 }, zones)).toEqual(['9 routers only correct their routes.']))
+    expect(said({ wrong: 9, learning: 9 }, zones)).toEqual(['9 routers have wrong routes.']))
 
   it('promises no repair that may never come', () =>
-    expect(said({ wrong: 9, learning: 9 }, { ...zones, stabilises: false })).toEqual([
+    expect(said({ wrong: 9, learning: 9 }, zones, { ...promised, state: 'unpromised' })).toEqual([
       '9 routers have wrong routes.',
+      'This protocol does not promise to repair that.',
     ]))
+
+  it('has nothing to notice after a corruption, or without a list of neighbours', () => {
+    const wrongView = ['2 routers have a wrong view of the network.']
+    expect(said({ wrong: 2, lost: 2 }, ring, { ...promised, damage: ['memory'] })).toEqual(wrongView)
+    expect(said({ wrong: 2, lost: 2 }, zones)).toEqual(wrongView)
+  })
 
   it('judges nothing while nodes move', () =>
     expect(said({ wrong: 9, stopwatch: { ...healed.stopwatch, phase: 'unjudged' } })).toEqual([

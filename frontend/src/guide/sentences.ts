@@ -1,6 +1,7 @@
 /** The network in three sentences: how it is, what goes on, and what came of the latest publication. */
 import type { Glyph } from '../canvas/glyphs'
 import { count, plural } from '../format'
+import type { Outlook, Protocol, RunState } from '../wire/messages.gen'
 import type { Term } from './terms'
 import type { Summary } from '../run/measures/summary'
 
@@ -18,91 +19,171 @@ export interface Sentence {
 export interface Kind {
   /** What nodes are called: "router". */
   node: string
+  /** All nodes form a tree; a tree of brokers with clients is none. */
   tree: boolean
   ring: boolean
-  stabilises: boolean
+  /** Nodes keep a list of their radio neighbours. */
+  neighbours: boolean
+  /** Its top layer routes publications. */
+  routes: boolean
 }
 
-export function stateSentences(s: Summary, kind: Kind): Sentence[] {
-  const nodes = (k: number): string => plural(k, kind.node)
-  const parts = s.parts.length > 1 ? [apart(s, kind)] : []
+export function kindOf(protocol: Pick<Protocol, 'overlays' | 'services'> | null, clients: number): Kind {
+  const builds = (overlay: string): boolean => protocol?.overlays[overlay] !== undefined
+  const routes = protocol?.services.includes('subscribe') ?? false
+  return {
+    node: routes && !clients ? 'router' : 'node',
+    tree: builds('tree') && !builds('brokers'),
+    ring: builds('ring'),
+    neighbours: builds('neighbourhood'),
+    routes,
+  }
+}
+
+/** The stopwatch's word while nodes stand and layers are judged. Only a promise makes it "Healing" or "Updating". */
+export function stateWord({ stopwatch, lost, checked }: Summary, outlook: Outlook | null): string {
+  const { phase, cause } = stopwatch
+  const [state, fault] = [outlook?.state, cause?.effect === 'fault']
+  if (phase === 'legitimate') return 'All correct'
+  if (state === 'overdue') return 'Still wrong'
+  if (phase === 'growing') return state === 'unpromised' && checked && !lost ? 'Still wrong' : 'Starting'
+  if (state === 'promised') return fault ? 'Healing' : 'Updating'
+  if (state === 'lossy') return 'Disturbed'
+  return fault ? 'Damaged' : 'Still wrong'
+}
+
+const DOUBTS = {
+  unpromised: 'This protocol does not promise to repair that.',
+  lossy: 'The radio loses messages, so it may stay wrong.',
+  overdue: 'This takes longer than it should.',
+}
+
+export function stateSentences(s: Summary, kind: Kind, outlook: Outlook | null): Sentence[] {
   if (s.stopwatch.phase === 'unjudged')
-    return [{ glyph: 'forwards', text: `${nodes(s.alive)} work.` }, ...parts]
-  if (!s.checked) return [{ glyph: 'unchecked', text: `${nodes(s.alive)} start.` }]
-  if (s.wrong === 0) return [{ glyph: 'ok', text: `${nodes(s.alive)}, all correct.` }, ...parts]
-  const found: Sentence[] = []
+    return [{ glyph: 'forwards', text: `${who(s.alive, kind, 'work')}.` }, ...apart(s, false)]
+  if (!s.checked) return [{ glyph: 'unchecked', text: `${who(s.alive, kind, 'start')}.` }]
+  if (s.wrong === 0) return [allCorrect(s, kind, outlook), ...apart(s, kind.tree)]
   const starting = s.stopwatch.phase === 'growing'
-  if (starting && s.lost > 0)
-    found.push({
+  // Only then are wrong values those that were right before.
+  const outdated = !starting && outlook?.damage.join() === 'links'
+  const lost = s.lost ? [starting ? lookingForPlace(s, kind) : lostPlace(s, kind, outdated)] : []
+  const building = starting && s.lost > 0 && outlook?.state !== 'overdue'
+  if (outlook && outlook.state !== 'promised' && !building)
+    return [
+      lost[0] ?? wrongAbove(s, kind),
+      { glyph: 'bad', text: DOUBTS[outlook.state], more: outlook.reason },
+    ]
+  if (kind.ring && s.learning > 0) return [...lost, ...numbers(s, kind, outdated)]
+  return s.wrong > s.lost ? [...lost, wrongAbove(s, kind)] : lost
+}
+
+/** "1 router works", "2 routers work". */
+const who = (k: number, kind: Kind, does: string): string => `${plural(k, kind.node)} ${verb(k, does)}`
+
+function verb(k: number, word: string): string {
+  if (k !== 1) return word
+  return word === 'have' ? 'has' : `${word}s`
+}
+
+function allCorrect(s: Summary, kind: Kind, outlook: Outlook | null): Sentence {
+  const sentence: Sentence = { glyph: 'ok', text: `${plural(s.alive, kind.node)}, all correct.` }
+  return outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
+    ? { ...sentence, more: 'It has healed, although this protocol does not promise that.' }
+    : sentence
+}
+
+function lookingForPlace(s: Summary, kind: Kind): Sentence {
+  if (kind.tree && s.joined < s.alive)
+    return {
       glyph: 'wrong',
-      text: kind.tree
-        ? `${count(s.joined)} of ${nodes(s.alive)} have found the root.`
-        : `${nodes(s.lost)} still look for their neighbours.`,
-    })
-  else if (s.lost > 0) found.push(lostPlace(s, kind, nodes))
-  if (!s.lost && !kind.stabilises)
-    found.push({
-      glyph: 'learning',
-      text: `${nodes(s.wrong)} ${s.wrong === 1 ? 'has' : 'have'} wrong routes.`,
-      more: 'This protocol does not repair every fault, so they may stay wrong.',
-    })
-  else if (s.learning > 0) found.push(...learning(s, kind, nodes))
-  else if (!s.lost)
-    found.push({
-      glyph: 'learning',
-      text: `${nodes(s.wrong)} still ${verb(s.wrong, 'correct')} their routes.`,
-    })
-  return found
+      text: `${count(s.joined)} of ${plural(s.alive, kind.node)} ${verb(s.joined, 'have')} found the root.`,
+    }
+  const what = kind.neighbours && !kind.tree ? 'neighbours' : 'place'
+  return {
+    glyph: 'wrong',
+    text: `${plural(s.lost, kind.node)} still ${verb(s.lost, 'look')} for ${s.lost === 1 ? 'its' : 'their'} ${what}.`,
+  }
 }
 
-const verb = (k: number, word: string): string => (k === 1 ? `${word}s` : word)
-
-function lostPlace(s: Summary, kind: Kind, nodes: (k: number) => string): Sentence {
-  const treeWrong = kind.tree && s.layers.some(({ name, wrong }, k) => k > 0 && name === 'tree' && wrong > 0)
-  return treeWrong
-    ? { glyph: 'wrong', text: `${nodes(s.lost)} ${verb(s.lost, 'look')} for a new way to the root.` }
-    : {
-        glyph: 'wrong',
-        text: `${nodes(s.lost)} ${s.lost === 1 ? 'has' : 'have'} not noticed yet.`,
-        more: 'Neighbours notice when they no longer hear each other.',
-      }
+/** Wrong nodes need not know that they are, so this does not say what they do about it. */
+function lostPlace(s: Summary, kind: Kind, outdated: boolean): Sentence {
+  const wrong = s.layers.filter(({ sign }) => sign === 'bad')
+  if (kind.neighbours && outdated && wrong.every((layer) => layer === s.layers[0]))
+    return {
+      glyph: 'wrong',
+      text: `${who(s.lost, kind, 'have')} not noticed yet.`,
+      more: 'Neighbours notice a change by whom they hear, and that takes time.',
+    }
+  return {
+    glyph: 'wrong',
+    text: `${who(s.lost, kind, 'have')} a wrong view of the network.`,
+    more: kind.tree ? 'Of who is a neighbour, or of the ways to the root.' : inLayers(wrong),
+  }
 }
 
-function learning(s: Summary, { ring }: Kind, nodes: (k: number) => string): Sentence[] {
+const inLayers = (layers: Summary['layers']): string =>
+  layers.length
+    ? `Wrong layer${layers.length > 1 ? 's' : ''}: ${layers.map(({ title }) => title).join(', ')}.`
+    : ''
+
+/** Those that have their place, and something wrong above it. */
+function wrongAbove(s: Summary, kind: Kind): Sentence {
+  const k = s.wrong - s.lost
+  const subject = s.lost ? `${count(k)} more ${verb(k, 'have')}` : who(k, kind, 'have')
+  if (kind.routes) return { glyph: 'learning', text: `${subject} wrong routes.` }
+  const more = inLayers(s.layers.filter(({ sign }) => sign === 'learning'))
+  return { glyph: 'learning', text: `${subject} wrong values.`, more }
+}
+
+/** The number that a node lacks may also be a neighbour's, or the length of the ring. */
+function numbers(s: Summary, kind: Kind, outdated: boolean): Sentence[] {
   const rest = count(s.learning)
   // In a wave some have learned already.
   if (s.learned > 3 && s.lost === 0)
-    return ring
-      ? [
-          {
-            glyph: 'learned',
-            text: `${nodes(s.learned)} ${s.learned === 1 ? 'has its' : 'have their'} new`,
-            term: 'number',
-            more: 'It comes down the tree from the root.',
-          },
-          {
-            glyph: 'learning',
-            text: `${rest} still ${verb(s.learning, 'use')} the old one.`,
-            more: 'While old and new mix, a message can miss some subscribers.',
-          },
-        ]
-      : [
-          {
-            glyph: 'learning',
-            text: `${nodes(s.learning)} still ${verb(s.learning, 'correct')} their routes.`,
-          },
-        ]
-  const who = s.lost > 0 ? rest : nodes(s.learning)
-  return ring
-    ? [{ glyph: 'learning', text: `${who} only ${verb(s.learning, 'need')} a new`, term: 'number' }]
-    : [{ glyph: 'learning', text: `${who} only ${verb(s.learning, 'correct')} their routes.` }]
+    return [
+      {
+        glyph: 'learned',
+        text: `${plural(s.learned, kind.node)} have their new`,
+        term: 'number',
+        more: 'It comes down the tree from the root.',
+      },
+      {
+        glyph: 'learning',
+        text: `${rest} still ${verb(s.learning, 'use')} ${outdated ? 'an old' : 'a wrong'} one.`,
+        more: kind.routes ? 'Until all agree, a message can miss some subscribers.' : '',
+      },
+    ]
+  const subject = s.lost > 0 ? `${rest} more` : plural(s.learning, kind.node)
+  return [{ glyph: 'learning', text: `${subject} must learn a new`, term: 'number' }]
 }
 
-const apart = (s: Summary, kind: Kind): Sentence => ({
-  glyph: 'dead',
-  text: `The network is in ${count(s.parts.length)} parts.`,
-  more: `${kind.tree ? 'Each has its own root: ' : ''}${s.parts
-    .slice(0, 3)
-    .map((part) => count(part.size))
-    .join(', ')}${s.parts.length > 3 ? ' …' : ''} nodes.`,
-})
+function apart({ parts }: Summary, rooted: boolean): Sentence[] {
+  if (parts.length < 2) return []
+  const sizes = parts.slice(0, 3).map((part) => count(part.size))
+  return [
+    {
+      glyph: 'dead',
+      text: `The network is in ${count(parts.length)} parts.`,
+      more: `${rooted ? 'Each has its own root: ' : ''}${sizes.join(', ')}${parts.length > 3 ? ' …' : ''} nodes.`,
+    },
+  ]
+}
+
+/** What helps publications along without being the protocol's routing. `latest`: the number of the last one. */
+export function helpSentences(
+  state: Pick<RunState, 'outlook' | 'flooded' | 'travel'> | null,
+  latest: number | undefined,
+): Sentence[] {
+  if (!state) return []
+  const { outlook, flooded, travel } = state
+  const found: Sentence[] = []
+  if (outlook?.damage.includes('links') && Object.values(travel).some(({ underlay }) => underlay > 0))
+    found.push({
+      glyph: 'forwards',
+      text: 'Routing between routers is assumed.',
+      more: 'It takes any detour at once and for free. A real network needs time and messages for that.',
+    })
+  if (flooded && flooded.publication === latest)
+    found.push({ glyph: 'pub', text: 'The last message was flooded.', more: flooded.reason })
+  return found
+}

@@ -9,6 +9,7 @@
   import { onTick } from '../animationLoop'
   import { notices } from '../notices.svelte'
   import { ui } from '../openPanels.svelte'
+  import { stateWord } from '../guide/sentences'
   import Term from '../guide/Term.svelte'
   import Warning from '../ui/Warning.svelte'
   import Popover from '../ui/Popover.svelte'
@@ -25,12 +26,10 @@
   const moving = $derived(stopsOrStarts(run.scenario, summary?.t ?? 0) === 'halt')
 
   const word = $derived.by(() => {
-    if (!watch) return ''
+    if (!summary || !watch) return ''
     if (replaying !== null) return 'Replaying'
-    if (watch.phase === 'legitimate') return 'All correct'
-    if (watch.phase === 'growing') return 'Starting'
     if (watch.phase === 'unjudged') return moving ? 'Nodes move' : 'Running'
-    return watch.cause?.effect === 'fault' ? 'Healing' : 'Updating'
+    return stateWord(summary, run.state?.outlook ?? null)
   })
 
   // Show each warning once per run. Some appear only when the network is known.
@@ -67,7 +66,7 @@
     const top = summary?.layers.at(-1)
     const layer = summary?.layers.findLast(({ wrong }) => wrong > 0)
     if (!layer) return ''
-    if (layer === top && run.offers('subscribe'))
+    if (layer === top && layer.sign === 'learning' && run.offers('subscribe'))
       return `${plural(layer.wrong, 'routing entry', 'routing entries')} still to correct`
     return `${plural(layer.wrong, `${layer.title.toLowerCase()} value`)} still to correct`
   })
@@ -79,9 +78,9 @@
     if (watch.phase === 'legitimate')
       return `All correct ${durationText((watch.stop ?? 0) - watch.start)} after ${cause || 'the start'}.`
     if (watch.phase === 'unjudged') return `${word}.`
-    return watch.phase === 'growing'
+    return word === 'Starting'
       ? 'The network is starting.'
-      : `${word} since ${cause || 'something turned wrong'}.`
+      : `${word} since ${cause || (watch.start ? 'something turned wrong' : 'the start')}.`
   })
 </script>
 

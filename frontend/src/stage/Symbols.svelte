@@ -57,7 +57,7 @@
         ],
         ['sub', 'subscription'],
         ['structure', 'beacons and numbering'],
-        ['region', 'area that is healing'],
+        ['region', 'area where nodes are wrong'],
         ['ok', 'layer correct'],
         ['bad', 'layer wrong'],
         ['unchecked', 'not checked yet'],

@@ -349,6 +349,14 @@ export interface FilePreview {
   candidates: string[];
 }
 
+/** The protocol has fallen back on flooding for the latest publication. */
+export interface Flooded {
+  /** its number */
+  publication: number;
+  /** when the protocol does that */
+  reason: string;
+}
+
 /** Whether a watcher's map follows the owner's; it does until he moves it. */
 export interface Follow {
   type: 'follow';
@@ -707,6 +715,16 @@ export interface OriginMessage {
   received: number;
 }
 
+/** Whether the protocol promises to recover from all that has happened since it was last correct. */
+export interface Outlook {
+  /** lossy: only on a radio that loses nothing; overdue: it does, but its time to settle is over */
+  state: 'promised' | 'unpromised' | 'lossy' | 'overdue';
+  /** why it may not heal; empty: it will, or the fault is hidden */
+  reason: string;
+  /** what was hit; empty while the fault is hidden */
+  damage: ('links' | 'memory' | 'messages')[];
+}
+
 /** One parameter: what a form needs. */
 export interface Param {
   name: string;
@@ -1012,6 +1030,10 @@ export interface RunState {
   recovery: Recovery;
   /** deprecated: the same as `recovery` */
   repair: Recovery;
+  /** null: no layer is judged */
+  outlook: Outlook | null;
+  /** null: the latest publication was not */
+  flooded: Flooded | null;
   hunt: Hunt | null;
   /** what parameters do, by themselves or to this network now, that one might not expect */
   warnings: string[];

@@ -1,0 +1,28 @@
+"""What the page needs to explain a run: whether it will heal, and whether it floods."""
+
+from backend.live.messages import Flooded, Outlook
+from engine.run.hunt import hunt_of
+from engine.run.outlook import damage, outlook
+from engine.run.run import Run
+
+
+def outlook_of(run: Run, present: Run) -> Outlook | None:
+    """Whether the protocol promises to heal. While a fault is hidden in `present`, nothing tells its kind."""
+    if not run.layers:
+        return None
+    state, reason = outlook(run)
+    if (hunt := hunt_of(present)) is not None and hunt.state == "open":
+        return Outlook(state=state, reason="", damage=[])
+    return Outlook(state=state, reason=reason, damage=damage(run))
+
+
+def flooded(run: Run) -> Flooded | None:
+    """The latest publication, if a message of a fallback has carried it."""
+    counts = run.counts
+    reasons = {m.type: m.fallback for m in run.protocol.messages if m.fallback and counts[m.name]}
+    if not reasons or not run.publications:
+        return None
+    latest = run.publications[-1]
+    run.simulation.list_sends([latest])
+    reason = next((reasons[type(m)] for *_, m in latest.sends if type(m) in reasons), None)
+    return None if reason is None else Flooded(publication=latest.number, reason=reason)

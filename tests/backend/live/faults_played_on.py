@@ -1,0 +1,124 @@
+"""Every protocol after every kind of fault: what the page gets at some moments, and whether the run heals in the end.
+
+`python -m tests.backend.live.faults_played_on [SEED]` prints them as JSON for frontend/src/guide/healing.test.ts.
+"""
+
+import json
+import random
+import sys
+
+from backend.live.explanations import outlook_of
+from engine.registry import BUILT_IN, describe
+from engine.run import views
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+ROUTERS = list("abcdef")
+LINKS = [list(pair) for pair in ("ab", "bc", "cd", "de", "ea", "be", "df")]
+"""Only f can be cut off by one fault."""
+VARIANTS = [
+    *((name, {}) for name in BUILT_IN),
+    ("mft", {"repair": "none"}),
+    ("sb", {"renewal": "never"}),
+    ("hash", {"renewal": "never"}),
+]
+SAMPLE_S = 1.0
+CALM_S = 6.0
+"""A run that is correct for so long has healed."""
+
+
+def start(name, params, seed):
+    """A correct run with three subscribers."""
+    spec = BUILT_IN[name]
+    has_clients = spec.has_far_messages or "brokers" in spec.overlays
+    document = {
+        "version": 1,
+        "seed": seed,
+        "topology": {"kind": "explicit", "nodes": [{"id": v} for v in ROUTERS], "links": LINKS},
+        "protocol": {"name": name, "params": params},
+        "duration_s": 1000,
+        **({"clients": {"count": 3, "at": ["a", "c", "f"]}} if has_clients else {}),
+    }
+    run = Run(load_scenario(document), drawn=False)
+    run.sample_s = SAMPLE_S
+    play_on(run)
+    for node in (["c0", "c1", "c2"] if has_clients else "acf") if "subscribe" in spec.services else ():
+        run.command({"do": "subscribe", "node": node, "channel": "x"})
+    assert play_on(run), name
+    return run
+
+
+def play_on(run):
+    """Whether the run becomes correct, and stays so, within its time to settle."""
+    began = run.now
+    while run.now < began + run.protocol.promised.settle_s + CALM_S:
+        run.advance(run.now + SAMPLE_S)
+        if None not in run.since and run.now - max([began, *run.since]) >= CALM_S:
+            return True
+    return False
+
+
+def faults(dice, has_clients):
+    """By kind: commands, and pauses in seconds."""
+    link, node = dice.choice(LINKS[:-1]), dice.choice("abce")
+    subscribe = {"do": "subscribe", "node": "c0" if has_clients else "e", "channel": "y"}
+    return {
+        "link": [{"do": "fail-link", "link": link}],
+        "one-way": [{"do": "fail-link", "link": link, "oneway": True}],
+        "node": [{"do": "fail-node", "node": node}],
+        "reboot": [{"do": "fail-node", "node": node}, 2, {"do": "restore-node", "node": node}],
+        "join": [{"do": "add-node", "id": "g", "x": 0, "y": 0, "links": ["a", "f"]}],
+        "partition": [{"do": "partition", "nodes": ["d", "f"]}],
+        "merge": [{"do": "partition", "nodes": ["d", "f"]}, 8, {"do": "restore-all"}],
+        "corruption": [{"do": "corrupt", "node": "*", "layer": "*"}],
+        "burst": [{"do": "loss-burst", "loss": 1, "duration_s": 5}, subscribe],
+        "jam": [{"do": "set-loss", "loss": 1}, 6],
+        **({"client": [{"do": "attach", "node": "c1", "to": "e"}]} if has_clients else {}),
+    }
+
+
+def moment(run):
+    """What the page knows now."""
+    outlook = outlook_of(run, run)
+    return {
+        "t": run.now,
+        "columns": views.node_columns(run.simulation),
+        "outlook": outlook and outlook.model_dump(),
+    }
+
+
+def case(before, kind, steps, dice):
+    run = Run(before.scenario, drawn=False, saved=before.kept())
+    run.sample_s = SAMPLE_S
+    for step in steps:
+        if not isinstance(step, dict):
+            run.advance(run.now + step)
+        elif step["do"] != "subscribe" or "subscribe" in run.protocol.services:
+            run.command(step)
+    moments = [moment(run)]
+    for _ in range(2):
+        run.advance(run.now + dice.randint(1, 4))
+        moments.append(moment(run))
+    heals = play_on(run)
+    return {
+        "kind": kind,
+        "events": [e.model_dump(mode="json", by_alias=True, exclude_none=True) for e in run.scenario.events],
+        "samples": run.samples,
+        "moments": [*moments, moment(run)],
+        "heals": heals,
+    }
+
+
+def variant(name, params, seed):
+    dice, run = random.Random(f"{name} {seed}"), start(name, params, seed)
+    return {
+        "title": " ".join([name, *(f"{key}={value}" for key, value in params.items())]),
+        "protocol": describe(run.protocol),
+        "layers": run.layers,
+        "cases": [case(run, *fault, dice) for fault in faults(dice, run.network.has_clients).items()],
+    }
+
+
+if __name__ == "__main__":
+    seed = int(sys.argv[1]) if sys.argv[1:] else 1
+    json.dump([variant(name, params, seed) for name, params in VARIANTS], sys.stdout)

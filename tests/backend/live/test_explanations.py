@@ -1,0 +1,93 @@
+"""Whether a run is said to heal, and to flood."""
+
+from dataclasses import replace
+
+import pytest
+
+from backend.live.explanations import flooded, outlook_of
+from engine.core.promises import Promise, Promises
+from engine.registry import BUILT_IN, PROTOCOLS
+from engine.run.outlook import outlook
+from engine.run.run import Run
+from engine.scenario.scenario import as_document, load_scenario
+from tests.backend.live.faults_played_on import play_on, start
+
+CUT = {"do": "fail-link", "link": ["a", "b"]}
+BRIDGE = {"do": "fail-link", "link": ["d", "f"]}
+
+
+def declaring(monkeypatch, promises):
+    monkeypatch.setitem(PROTOCOLS, "psvr", replace(BUILT_IN["psvr"], stabilises=False, promises=promises))
+    return start("psvr", {}, 1)
+
+
+def test_a_protocol_that_declares_nothing_promises_no_healing(monkeypatch):
+    run = declaring(monkeypatch, None)
+    assert outlook(run).state == "promised"
+    run.command(CUT)
+    assert outlook(run) == ("unpromised", "The protocol does not stabilise.")
+
+
+def test_a_link_divides_or_merges_only_if_it_is_a_bridge(monkeypatch):
+    run = declaring(monkeypatch, Promises({Promise.PARTITION: "apart", Promise.MERGE: "together"}))
+    reasons = []
+    for command in CUT, BRIDGE, {**CUT, "do": "restore-link"}, {**BRIDGE, "do": "restore-link"}:
+        run.command(command)
+        reasons.append(outlook(run).reason)
+        assert play_on(run)
+    assert reasons == ["", "apart", "", "together"]
+
+
+def test_an_earlier_fault_counts_until_the_run_has_been_correct():
+    run = start("shen", {}, 1)
+    run.command({"do": "corrupt", "node": "a", "layer": "tree"})
+    corrupted = run.now
+    run.advance(run.now + 0.01)
+    run.command(CUT)
+    assert outlook(run).state == "unpromised"
+    assert play_on(run)
+    run.command(BRIDGE)
+    assert (outlook(run).state, outlook(run, at=corrupted).state) == ("promised", "unpromised")
+
+
+def test_a_promise_that_is_not_kept_in_time_is_overdue():
+    run = start("psvr", {}, 1)
+    run.protocol = replace(run.protocol, promises=Promises(settle_s=0.5))
+    run.command(CUT)
+    assert outlook(run).state == "promised"
+    run.advance(run.now + 1)
+    assert outlook(run).state == "overdue"
+
+
+@pytest.mark.parametrize(("protocol", "state"), [("psvr", "promised"), ("simple-routing", "unpromised")])
+def test_a_storm_counts_as_its_faults(protocol, state):
+    run = start(protocol, {}, 1)
+    run.command({"do": "storm", "duration_s": 10, "link_flaps_per_s": 2})
+    run.advance(run.now + 5)
+    assert outlook(run).state == state
+
+
+def test_the_kind_of_a_hidden_fault_is_not_told():
+    run = start("simple-routing", {}, 1)
+    run.command({"do": "plant", "fault": "silent-node", "where": ["b"]})
+    assert outlook_of(run, run).model_dump() == {"state": "unpromised", "reason": "", "damage": []}
+    run.command({"do": "guess", "where": []})
+    assert "failed broker" in outlook_of(run, run).reason
+    assert outlook_of(run, run).damage == ["links"]
+
+
+def test_a_run_without_judges_has_no_outlook():
+    run = Run(load_scenario(as_document(start("flooding", {}, 1).scenario)), judged=False)
+    assert outlook_of(run, run) is None
+
+
+def test_a_publication_is_called_flooded_exactly_if_a_flood_carried_it():
+    run, told = start("psvr2", {}, 1), set()
+    run.command({"do": "fail-node", "node": "e"})
+    for _ in range(40):
+        before = run.counts["FLOOD"]
+        run.command({"do": "publish", "node": "a", "channel": "x"})
+        run.advance(run.now + 0.5)
+        assert (flooded(run) is not None) == (run.counts["FLOOD"] > before)
+        told.add(flooded(run) is not None)
+    assert told == {True, False}
