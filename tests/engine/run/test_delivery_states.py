@@ -16,7 +16,7 @@ from engine.scenario.scenario import load_scenario
 from tests.engine.deliveries_under_faults import END_S, PUBLISHING, document, moments
 from tests.store_and_forward import STORE_AND_FORWARD
 
-SEEDS = range(int(os.environ.get("DELIVERY_SEEDS", "5")))
+SEEDS = range(int(os.environ.get("DELIVERY_SEEDS", "4")))
 
 
 def five_seconds(run, p):

@@ -1,0 +1,53 @@
+"""Prints what the server tells of publications at random moments, and the finished runs' reports, for all protocols.
+
+frontend/src/guide/trueOfDeliveries.test.ts reads it. DELIVERY_SEEDS: how many scenarios a protocol.
+"""
+
+import json
+import os
+import sys
+
+from backend.http.why_answer import Why
+from backend.live import event_log, history, run_messages
+from engine.run.delivery_states import pending
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.run.why.answer import why
+from engine.run.why.plain import as_plain
+from engine.scenario.scenario import load_scenario
+from tests.engine.deliveries_under_faults import FIRST_S, PUBLISHING, document, moments
+
+SEEDS = int(os.environ.get("DELIVERY_SEEDS", "2"))
+
+
+def case(protocol, seed):
+    made = document(protocol, seed)
+    run = Run(load_scenario(made), judged=False, trace="none")
+    kept = {0.0: None}
+
+    def start(t):
+        return Run(run.scenario, trace="none", judged=False, saved=kept[max(x for x in kept if x <= t)])
+
+    run.advance(FIRST_S - 1)
+    kept[run.now], told = run.kept(), []
+    for k, t in enumerate(moments(made)):
+        run.advance(t)
+        asked = run.publications[-1:] if k % 4 == seed % 4 else []
+        answers = [Why(**as_plain(why(start, p, t, pending(run, p)))) for p in asked]
+        lines = [line for line in event_log.of_past(run, [], 0.0) if line.kind == "completion"]
+        told.append(
+            {
+                "t": t,
+                "publications": [run_messages.publication(run, p).model_dump() for p in run.publications],
+                "reached": history.reached(run).model_dump(),
+                "completions": [line.model_dump() for line in lines],
+                "answers": [answer.model_dump(exclude={"hops"}) for answer in answers],
+            }
+        )
+    report = [{**p, "sends": []} for p in run_report(run)["publications"]]
+    return {"title": f"{protocol}, seed {seed}", "moments": told, "report": report}
+
+
+if __name__ == "__main__":
+    firsts = enumerate(PUBLISHING, start=5)  # other scenarios than those of the engine's test
+    json.dump([case(name, seed) for k, name in firsts for seed in range(k, k + SEEDS)], sys.stdout)

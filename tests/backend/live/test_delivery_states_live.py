@@ -1,0 +1,50 @@
+"""Viewers, Why? and "play until somebody misses" learn the state of a delivery."""
+
+from backend.live import broadcast
+from backend.live.breakpoint import Breakpoint
+from backend.live.messages import Until
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.backend.live.test_past import play_to
+from tests.backend.support import Serving
+
+SLOW = {
+    "version": 1,
+    "topology": {"kind": "line", "n": 5},
+    "radio": {"kind": "ideal", "delay_s": 2},
+    "protocol": {"name": "flooding"},
+    "duration_s": 60,
+}
+WANTED = {"t": 1, "do": "subscribe", "node": "4", "channel": "c"}
+CUT = {"t": 37, "do": "fail-link", "link": ["3", "4"]}
+
+
+def published(t):
+    return {"t": t, "do": "publish", "node": "0", "channel": "c"}
+
+
+def test_playing_until_a_miss_passes_a_late_delivery_and_stops_once():
+    run = Run(load_scenario({**SLOW, "events": [WANTED, published(10), published(30), CUT]}))
+    breakpoint, stops = Breakpoint(run, Until(type="until", what="miss")), []
+    while run.now < 60:
+        run.advance(breakpoint.next_look(run.now))
+        stops += [round(run.now, 1)] * breakpoint.happened(run)
+    assert stops == [38.0]  # four hops of 2 s, of which the last is lost
+
+
+def test_viewers_and_why_learn_of_a_miss_though_nothing_more_is_sent(server: Serving, monkeypatch):
+    """Also after newer publications have taken its place among the latest."""
+    monkeypatch.setattr(broadcast, "LATEST_PUBLICATIONS", 1)
+    events = [WANTED, published(30), published(36.5), CUT]
+    session = server.create({"scenario": {**SLOW, "events": events}, "play": False})
+    with server.viewer(session) as viewer:
+
+        def told(t):
+            play_to(viewer, t)
+            first = [p for p in viewer.all("publication") if p["number"] == 1][-1]
+            (row,) = server.http.get(f"/api/sessions/{session['id']}/publications/1/why").json()["rows"]
+            return first["on_its_way"], first["final"], first["messages"], row["state"], row["kind"]
+
+        play_to(viewer, 31)
+        assert told(37.5) == (["4"], False, 4, "on-its-way", "on-its-way")
+        assert told(39) == ([], True, 4, "missed", "lost")
