@@ -17,7 +17,7 @@ from engine.core.declare import ProtocolSpec
 from engine.core.promises import MEANINGS, Promise
 from engine.registry import PROTOCOLS
 
-CASES = ROOT / "docs_site" / "counterexamples.json"
+CASES = ROOT / "backend" / "demos" / "counterexamples.json"
 SPECS = [spec for spec in PROTOCOLS.values() if spec.services]
 WRONG_DELIVERIES = (Kind.MISSED, Kind.TWICE, Kind.UNWANTED)
 SEARCHED, SHRUNK = 40, 3
