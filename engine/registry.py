@@ -16,6 +16,7 @@ from engine.core.underlay import ASSUMES_ROUTES
 from engine.documents.field_types import as_id
 from engine.documents.validation import load_part
 from engine.documents.wording import did_you_mean
+from engine.layers.on_tree import ASSUMES_ROOT
 from engine.networks.node_choice import NodeChoice
 from engine.plugins import blame, found, load
 from engine.protocols.aodv import AODV
@@ -63,6 +64,14 @@ PROTOCOLS: dict[str, ProtocolSpec] = {
     )
 }
 BUILT_IN = dict(PROTOCOLS)
+_TOKEN_RING_PROFILE = Profile(
+    full_name="Dijkstra's token ring",
+    how="A token goes around the virtual ring, and nothing is published. Each position copies the value of the one "
+    "before it, and position 0 adds one when its own value is back. From any values at all this leads to exactly "
+    "one token, which is what self-stabilising means.",
+    assumes=(ASSUMES_ROOT, "Messages over a link keep their order."),
+)
+"""It stands here because docs/your-own-protocol.md prints the protocol's whole file, which must stay short."""
 IN_ENV = (Role.ROOT, Role.LEADER, Role.CHANNELS)  # rules find these in `st.env`, all others in `st.par`
 
 
@@ -237,6 +246,8 @@ def as_tuple(spec: ProtocolSpec, values: Mapping[str, Any]) -> Any:
 
 def profile_of(spec: ProtocolSpec) -> Profile:
     """Its profile, with the defaults filled in. A changed copy of a built-in protocol does not inherit the profile."""
+    if spec is TOKEN_RING:
+        return _TOKEN_RING_PROFILE
     inherited = any(spec.profile is other.profile and spec.name != name for name, other in BUILT_IN.items())
     own = Profile() if inherited or spec.profile is None else spec.profile
     assumes = own.assumes or (ASSUMES_ROUTES,) * spec.has_far_messages
