@@ -1,15 +1,12 @@
 """The table of protocols by promises, with a smallest failing run for each promise that is not made.
 
-The search takes minutes, so its cases are stored. `python -m docs_site.promises` searches anew.
+The search takes minutes, so its cases are stored in backend/demos. `python -m docs_site.promises` searches anew.
 """
 
-import json
-from dataclasses import asdict
 from html import escape
 
-from backend.settings import ROOT
+from backend.demos import counterexamples
 from docs_site.markup import PROGRAM, blocks, plain, section, table
-from engine.check.case import Case
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Kind
 from engine.check.search import Checker
@@ -17,7 +14,6 @@ from engine.core.declare import ProtocolSpec
 from engine.core.promises import MEANINGS, Promise
 from engine.registry import PROTOCOLS
 
-CASES = ROOT / "backend" / "demos" / "counterexamples.json"
 SPECS = [spec for spec in PROTOCOLS.values() if spec.services]
 WRONG_DELIVERIES = (Kind.MISSED, Kind.TWICE, Kind.UNWANTED)
 SEARCHED, SHRUNK = 40, 3
@@ -48,13 +44,10 @@ def weaknesses() -> str:
 
 
 def stored(spec: ProtocolSpec, promise: Promise) -> Counterexample:
-    """The stored case, played again. Raises LookupError if there is none, or if it no longer fails."""
-    checker = Checker(spec.name, [promise])
-    if data := json.loads(CASES.read_text("utf-8")).get(f"{spec.name} {promise}"):
-        links = tuple((a, b) for a, b in data["links"])
-        case = Case(data["seed"], tuple(data["routers"]), links, tuple(data["homes"]), tuple(data["events"]))
-        if failure := checker.examine(case)[0]:
-            return Counterexample(checker.protocol, case, failure)
+    """The stored case, played again. Raises LookupError if there is none, or if it does not fail as stored."""
+    found = counterexamples.stored(spec, promise)
+    if found and Checker(spec.name, [promise]).examine(found.case)[0] == found.failure:
+        return found
     raise LookupError(f"no stored run of {spec.name} breaks {promise}; run `python -m docs_site.promises`")
 
 
@@ -89,9 +82,6 @@ def _link(text: str, found: Counterexample) -> str:
 
 
 if __name__ == "__main__":
-    lines = [
-        f' "{spec.name} {promise}": {json.dumps(asdict(search(spec, promise).case))}'
-        for spec in SPECS
-        for promise in spec.promised.weaknesses
-    ]
-    CASES.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
+    counterexamples.store(
+        {(spec.name, p): search(spec, p) for spec in SPECS for p in spec.promised.weaknesses}
+    )

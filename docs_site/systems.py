@@ -4,12 +4,13 @@ import sys
 from functools import cache
 from types import ModuleType
 
-from backend import examples
+from backend import demos, examples
 from docs_site import demo, docstring
-from docs_site.families import FAMILIES, FROM_S
+from docs_site.families import FROM_S, NOTES, document
 from docs_site.markup import SITE, blocks, card, cards, plain, section, table
 from engine.core.declare import Field, Layer, Message, Param, ProtocolSpec, fields
-from engine.registry import PROTOCOLS
+from engine.core.profile import SUMMARIES
+from engine.registry import PROTOCOLS, families, profile_of
 
 AXES = {
     "slot": "neighbours",
@@ -28,12 +29,16 @@ def pages() -> dict[str, str]:
 
 def navigation() -> list[dict[str, list[str]]]:
     """The pages by family, as mkdocs.yml would list them."""
-    return [{family.title: [_path(name) for name in family.names]} for family in FAMILIES]
+    return [{str(family): [_path(spec.name) for spec in specs]} for family, specs in families().items()]
 
 
 def overview() -> str:
     """All systems with their pictures."""
-    return blocks(*(section(f"## {f.title}", f.summary, cards(map(_card, f.names))) for f in FAMILIES))
+    sections = []
+    for family, specs in families().items():
+        summary = f"{SUMMARIES[family]} {NOTES.get(family, '')}".strip()
+        sections.append(section(f"## {family}", summary, cards(_card(spec.name) for spec in specs)))
+    return blocks(*sections)
 
 
 def sources() -> str:
@@ -47,7 +52,9 @@ def page(spec: ProtocolSpec) -> str:
     module = _module(spec)
     description = docstring.read(module.__doc__ or "")
     file = module.__name__.replace(".", "/") + ".py"
+    profile = profile_of(spec)
     facts = {
+        "Full name": plain(profile.full_name),
         "Source": plain(spec.source),
         "Self-stabilising": "yes" if spec.stabilises else "no",
         "Subscriptions": "none" if not spec.services else "by content" if spec.by_content else "by channel",
@@ -62,7 +69,8 @@ def page(spec: ProtocolSpec) -> str:
         f"{plain(spec.summary)}\n{{.lead}}",
         played(spec.name).figure(),
         *(f"{term}\n: {value}" for term, value in facts.items()),
-        section("## How it works", stack, *description.algorithm),
+        section("## How it works", plain(profile.how), stack, *description.algorithm),
+        section("## What it assumes", "\n".join(f"- {plain(sentence)}" for sentence in profile.assumes)),
         section("## Errata and deviations", *description.deviations),
         section("## Weaknesses", *description.weaknesses),
         section("## Examples", _examples(spec)),
@@ -79,8 +87,7 @@ def page(spec: ProtocolSpec) -> str:
 @cache
 def played(name: str) -> demo.Demo:
     """A system in the scenario of its family."""
-    family = next(family for family in FAMILIES if name in family.names)
-    return demo.play(family.document(PROTOCOLS[name]), FROM_S)
+    return demo.play(document(PROTOCOLS[name]), FROM_S)
 
 
 def _path(name: str) -> str:
@@ -99,11 +106,16 @@ def _module(spec: ProtocolSpec) -> ModuleType:
 
 
 def _examples(spec: ProtocolSpec) -> str:
-    items = []
+    own = demos.of(spec)
+    items = [
+        f'- <a href="{demo.href(run.scenario, run.from_s)}">{title}</a>. {plain(run.look_for)}'
+        for title, run in (("Show me", own.show), ("Break it", own.break_it))
+        if run
+    ]
     for example in examples.listed(sweeps=False):
-        document = examples.scenario(example.name)
-        if document["protocol"]["name"] == spec.name:
-            href = demo.href(document, examples.from_s(example.name))
+        scenario = examples.scenario(example.name)
+        if scenario["protocol"]["name"] == spec.name:
+            href = demo.href(scenario, examples.from_s(example.name))
             items.append(f'- <a href="{href}">{plain(example.title)}</a>. {plain(example.summary)}')
     return "\n".join(items)
 

@@ -13,7 +13,7 @@ from typing import Any, get_args
 from pydantic import BaseModel
 from pydantic.json_schema import models_json_schema
 
-from backend import errors, examples, file_formats, networks, protocols
+from backend import demos, errors, examples, file_formats, networks, protocols
 from backend.http import bodies, run_figures, why_answer
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
@@ -46,6 +46,7 @@ def models() -> list[type[BaseModel]]:
             networks,
             file_formats,
             examples,
+            demos,
             lessons,
             errors,
         )

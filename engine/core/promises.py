@@ -22,6 +22,21 @@ class Promise(StrEnum):
     CORRUPTION = "corruption"
 
 
+TITLES = {
+    Promise.QUIET: "nothing fails",
+    Promise.BURST: "many publish at once",
+    Promise.CHURN: "subscribers come and go",
+    Promise.LINK_FAILS: "a link fails",
+    Promise.ONE_WAY: "a link fails one way",
+    Promise.NODE_FAILS: "a node fails",
+    Promise.REBOOT: "a node restarts",
+    Promise.JOIN: "nodes join",
+    Promise.PARTITION: "the network splits",
+    Promise.MERGE: "split parts meet again",
+    Promise.CLIENT_MOVES: "a client moves",
+    Promise.CORRUPTION: "memory is corrupted",
+}
+"""Each ends the sentence "It delivers when"."""
 MEANINGS = {
     Promise.QUIET: "Nothing fails. Nodes subscribe to several channels, also at 0 s, and unsubscribe.",
     Promise.BURST: "Many publications are under way at once.",

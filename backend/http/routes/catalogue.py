@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 from fastapi import Path, Query, Request
 
-from backend import examples, file_formats, networks
+from backend import demos, examples, file_formats, networks
 from backend.errors import Refusal
 from backend.http import json_schemas
 from backend.http.addresses import http_url, lan_host
@@ -28,6 +28,7 @@ from backend.live.limits import build
 from backend.protocols import Protocol
 from backend.static_page import docs
 from engine import ENGINE_VERSION
+from engine.core.declare import ProtocolSpec
 from engine.documents.limits import MAX_COORDINATE
 from engine.documents.wording import one_of
 from engine.networks.builtin import CatalogueEntry, catalogue
@@ -123,16 +124,26 @@ async def all_protocols() -> list[Protocol]:
     return [Protocol.model_validate(describe(spec)) for spec in protocols().values()]
 
 
+@router.get("/protocols/{name}/demos", Where.SERVER, Cost.FREE, responses=refusals(404))
+async def protocol_demos(name: Name) -> demos.Demos:
+    """Small runs that show a protocol and that break it, and its promises."""
+    return demos.of(_known(name))
+
+
+def _known(name: str) -> ProtocolSpec:
+    if name not in protocols():
+        known = list(protocols())
+        raise Refusal(404, "protocol", name, one_of(name, known), "there is no such protocol")
+    return protocol(name)
+
+
 @router.post("/protocols/{name}/check", Where.SERVER, Cost.FREE, responses=refusals(404, 413))
 async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     """Warnings about these parameters; a refusal where they cannot work together.
 
     Parameters that name a node are taken as they are: which nodes there are, only a scenario says.
     """
-    if name not in protocols():
-        known = list(protocols())
-        raise Refusal(404, "protocol", name, one_of(name, known), "there is no such protocol")
-    spec = protocol(name)
+    spec = _known(name)
     nodes = [
         value
         for p in spec.all_params()

@@ -36,7 +36,8 @@ MISSING = NOTICE.format(
     body="""<h1>The page has not been built yet</h1>
 <p>The server is up: its API answers at <a href="/api/health">/api/health</a>. The files of the page are missing.</p>
 <p>Stop the server and start it with <code>./run</code>, which builds the page first, or build it yourself:</p>
-<pre>npm ci &amp;&amp; npm run build</pre>""",
+<pre>npm ci &amp;&amp; npm run build</pre>
+<p>Help: <a href="/docs/">the documentation</a>.</p>""",
 )
 DOCS_MISSING = NOTICE.format(
     head='<meta http-equiv="refresh" content="5">',

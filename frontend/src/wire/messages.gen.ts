@@ -233,6 +233,24 @@ export interface DeliveryLine {
   publication: string;
 }
 
+/** A small run with a point. */
+export interface Demo {
+  look_for: string;
+  /** the virtual time at which it opens, shortly before its point */
+  from_s: number;
+  scenario: Record<string, unknown>;
+}
+
+/** The runs that explain a protocol. A plug-in has none. */
+export interface Demos {
+  show: Demo | null;
+  /** the first counterexample; without one, a fault and its recovery */
+  break_it: Demo | null;
+  promises: PromiseCase[];
+  /** from a fault until the promises hold, with up to 24 nodes */
+  settle_s: number;
+}
+
 /** The first commands that one of two documents has, and how many more follow. */
 export interface Difference {
   events: (Record<string, unknown>)[];
@@ -817,6 +835,16 @@ export interface Problem {
   allowed: string;
   /** what is wrong, in a sentence */
   message: string;
+}
+
+/** A promise, whether the protocol makes it or not. */
+export interface PromiseCase {
+  promise: string;
+  /** ends the sentence "It delivers when" */
+  title: string;
+  meaning: string;
+  /** the checker's smallest run that breaks it */
+  counterexample: Demo | null;
 }
 
 /** A protocol's declaration. */

@@ -1,0 +1,63 @@
+"""A demo, and short ways to write its scenario."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from pydantic import BaseModel, Field
+
+Part = dict[str, Any]
+CHANNEL = "news"
+DURATION_S = 120
+
+
+class Demo(BaseModel):
+    """A small run with a point."""
+
+    look_for: str
+    from_s: float = Field(description="the virtual time at which it opens, shortly before its point")
+    scenario: dict[str, Any]
+
+
+def written(
+    protocol: str,
+    name: str,
+    look_for: str,
+    network: Part,
+    events: Iterable[Part],
+    *,
+    from_s: float,
+    delay_s: float = 0.4,
+    **params: Any,
+) -> tuple[str, Demo]:
+    """A protocol's name and its demo. The radio is slow enough to follow single messages."""
+    scenario = {
+        "version": 1,
+        "name": name,
+        "seed": 1,
+        **network,
+        "radio": {"kind": "ideal", "delay_s": delay_s},
+        "protocol": {"name": protocol, "params": params},
+        "events": sorted(events, key=lambda event: event["t"]),
+        "duration_s": DURATION_S,
+    }
+    return protocol, Demo(look_for=look_for, from_s=from_s, scenario=scenario)
+
+
+def subscribe(t: float, nodes: str) -> list[Part]:
+    """These nodes, separated by blanks, subscribe."""
+    return [{"t": t, "do": "subscribe", "node": node, "channel": CHANNEL} for node in nodes.split()]
+
+
+def publish(t: float, node: str, every_s: float = 8, times: int = 8) -> list[Part]:
+    """The node publishes from `t` on, several times, so that a reader can watch again."""
+    return [{"t": t + k * every_s, "do": "publish", "node": node, "channel": CHANNEL} for k in range(times)]
+
+
+def cut(t: float, a: str, b: str) -> Part:
+    """A link fails."""
+    return {"t": t, "do": "fail-link", "link": [a, b]}
+
+
+def restart(t: float, node: str) -> list[Part]:
+    """A node fails, and is back a second later with empty memory."""
+    return [{"t": t, "do": "fail-node", "node": node}, {"t": t + 1, "do": "restore-node", "node": node}]
