@@ -54,6 +54,8 @@ export interface Drawing {
   paintFocus?(ctx: CanvasRenderingContext2D, focus: Focus): void
   /** The way between two seats; default: straight. */
   curve?(from: number, to: number): Curve
+  /** The seats between which to draw a message to a neighbour that names no positions; undefined: none. */
+  seatsOf?(from: number, to: number): readonly [number, number] | undefined
   /** The seat at a point; default: the nearest one. */
   seatAt?(at: Point): number
   /** What is written at the seats of a node; default: its name. */

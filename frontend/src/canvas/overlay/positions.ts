@@ -102,3 +102,16 @@ export function tickStep(length: number): number {
   if (length <= 12) return 1
   for (let unit = 1; ; unit *= 10) for (const k of [1, 2, 5]) if (length / (unit * k) <= 9) return unit * k
 }
+
+/** The ring walks each link of the tree once in each direction: the positions of that step; undefined: no such link. */
+export function stepBetween(
+  owner: ArrayLike<number>,
+  from: number,
+  to: number,
+): [number, number] | undefined {
+  for (let p = 0; p < owner.length; p++) {
+    const next = (p + 1) % owner.length
+    if (owner[p] === from && owner[next] === to) return [p, next]
+  }
+  return undefined
+}

@@ -4,7 +4,7 @@ import { Circle } from './circle'
 import { trace } from './curve'
 import type { Drawing, Label, Overlay, Scene } from './drawing'
 import { halfWidth } from './nodes'
-import { ringOf, shortcuts, tickStep, type Ring } from './positions'
+import { ringOf, shortcuts, stepBetween, tickStep, type Ring } from './positions'
 
 /** Longest spoke, and length per hop of depth. */
 const SPOKE = 33
@@ -14,6 +14,8 @@ const JUST_S = 0.9
 /** Up to so many positions all shortcuts are drawn; beyond, a sample, and those of the node in focus. */
 const ALL_CHORDS = 500
 const SAMPLE = 90
+/** Up to so many positions, subscriptions that travel over the tree are drawn too. */
+const ROOMY = 64
 
 interface Spokes extends Scene {
   ring: Ring
@@ -62,6 +64,7 @@ function draw(scene: Scene): Drawing {
     paintGround: (ctx) => paintGround(ctx, spokes),
     paintFocus: (ctx, { node }) => length > ALL_CHORDS && node >= 0 && paintOwnChords(ctx, spokes, node),
     curve: (p, q) => (follows(p, q) || follows(q, p) ? g.arc(p, q) : g.chord(p, q)),
+    seatsOf: (from, to) => (length <= ROOMY ? stepBetween(ring.owner, from, to) : undefined),
     labels: (positions, widthOf) => labels(g, positions, widthOf),
   }
 }

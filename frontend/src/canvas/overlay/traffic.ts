@@ -134,6 +134,9 @@ export function paintMessages(
       fromPos: flights.fromPos[k]!,
       toPos: flights.toPos[k]!,
     }
+    const overTree = hop.toPos < 0 && shapeOf(flights.kind[k]!) === 'subscription'
+    const seats = overTree ? drawing.seatsOf?.(hop.from, hop.to) : undefined
+    if (seats) [hop.fromPos, hop.toPos] = seats
     const way = wayOf(picture, hop, reducedMotion ? 0.5 : Math.min(1, u))
     if (!way) return
     const at = along(way.curve, way.u)
