@@ -20,7 +20,7 @@ async function findAndRun(page: Page): Promise<void> {
 
 test('the page links to the documentation, where systems run @static', async ({ page }) => {
   await page.goto('/')
-  await page.getByRole('button', { name: 'About Ringcast' }).click()
+  await page.getByRole('button', { name: 'Help' }).click()
   const link = page.getByRole('link', { name: 'Documentation' })
   await page.goto(await link.evaluate((a: HTMLAnchorElement) => a.href))
   await findAndRun(page)

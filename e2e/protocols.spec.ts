@@ -33,6 +33,7 @@ test('parameters that mislead, or cannot be, are told where they are', async ({ 
   await page.getByRole('button', { name: /^PSVR/ }).click()
   const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
   const start = panel.getByRole('button', { name: 'Start a new run' })
+  await panel.getByText(/^Parameters/).click()
   await panel.getByLabel(/^Hello timeout/).fill('2.1')
   await expect(panel.getByTestId('caution')).toContainText('Hello timeout = 2.1 s')
   await expect(start).toBeEnabled()

@@ -9,6 +9,7 @@ test('a protocol is set up from what it declares, and numbers out of range are n
   const before = await page.evaluate(() => window.ringcast.session)
   await page.getByRole('button', { name: /^PSVR/ }).click()
   const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
+  await panel.getByText(/^Parameters/).click()
   const start = panel.getByRole('button', { name: 'Start a new run' })
   const lease = panel.getByLabel(/^Lease(?! per)/)
   await lease.fill('100000')
@@ -20,6 +21,7 @@ test('a protocol is set up from what it declares, and numbers out of range are n
   await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
   await expect(page.getByRole('button', { name: /^PSVR/ })).toContainText('as-printed')
   await page.getByRole('button', { name: /^PSVR/ }).click()
+  await panel.getByText(/^Parameters/).click()
   await expect(panel.getByLabel(/^Lease(?! per)/)).toHaveValue('3')
 })
 
@@ -27,6 +29,7 @@ test('what only the server can know is refused where it was asked for', async ({
   const before = await page.evaluate(() => window.ringcast.session)
   await page.getByRole('button', { name: /^PSVR/ }).click()
   const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
+  await panel.getByText(/^Parameters/).click()
   await panel.getByLabel('Root').fill('nobody')
   await panel.getByLabel('Root').blur()
   await panel.getByRole('button', { name: 'Start a new run' }).click()

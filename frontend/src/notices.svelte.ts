@@ -27,6 +27,11 @@ class Notices {
     setTimeout(() => this.dismiss(id), action ? OFFER_MS : SHOWN_MS)
   }
 
+  /** Shows a text about the present run, until it is dismissed or another run opens. */
+  showWithRun(title: string, text: string, action: NonNullable<Notice['action']>): void {
+    this.add({ title, problem: null, text, action })
+  }
+
   /** Removes errors, after a command has worked. */
   clearErrors(): void {
     if (this.list.some((notice) => notice.problem)) this.list = this.list.filter((notice) => !notice.problem)

@@ -24,6 +24,7 @@ class Ui {
   /** The small menu at a node or link. */
   menu = $state.raw<{ target: { node: number } | { link: number }; at: Point; via: Via } | null>(null)
   keys = $state(false)
+  help = $state(false)
   pane = $state<Pane>(media.phone && !embedding ? 'network' : 'both')
   tab = $state<Tab>('run')
   view = $state<View>('overlay')

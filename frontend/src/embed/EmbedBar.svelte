@@ -1,5 +1,6 @@
 <!-- In place of the top bar, when the page is inside another one. -->
 <script lang="ts">
+  import Help from '../shell/Help.svelte'
   import Icon from '../ui/Icon.svelte'
   import { opening } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
@@ -24,6 +25,7 @@
   <button class="icon" aria-label="Start again" title="Start again" onclick={() => void opening.start()}>
     <Icon name="back" />
   </button>
+  <Help />
   <a class="link" href={location.pathname + location.hash} target="_blank">Open in Ringcast</a>
 </header>
 

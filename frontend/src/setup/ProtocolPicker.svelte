@@ -1,14 +1,17 @@
-<!-- The form for the protocol and its parameters, built from their declaration. -->
+<!-- The protocols by family, what the chosen one is, and the form for its parameters. All from their declarations. -->
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
   import { debounce } from '../debounce'
   import { plural, capitalise, warningText } from '../format'
   import { SEED, checkNumber } from '../numberRange'
 
+  import { media } from '../media.svelte'
   import { run } from '../run/run.svelte'
 
   import type { Caution, Param, Problem, Protocol } from '../wire/messages.gen'
   import Warning from '../ui/Warning.svelte'
+  import ProtocolProfile from './ProtocolProfile.svelte'
+  import { byFamily } from './families'
   import StartRun from './StartRun.svelte'
   import NumberField from '../ui/NumberField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
@@ -57,6 +60,8 @@
     ),
   )
 
+  const changed = $derived(Object.keys(params).length)
+
   /** What the server says about these parameters: warnings, or an error. */
   let cautions = $state.raw<Caution[]>([])
   let clash = $state.raw<Problem | null>(null)
@@ -87,113 +92,168 @@
   }
 </script>
 
-{#await api.protocols() then protocols}
-  <div class="field which">
-    <label for="protocol">Protocol</label>
-    <select
-      id="protocol"
-      class="input"
-      value={chosen?.name}
-      onchange={(e) => {
-        chosen = protocols.find((p) => p.name === e.currentTarget.value) ?? chosen
-        draft = {}
-      }}
-    >
-      {#each protocols as p (p.name)}<option value={p.name}>{p.title}</option>{/each}
-    </select>
-  </div>
-{:catch error}
-  <ErrorMessage problem={asProblem(error)} />
-{/await}
+<div class={['picker', !media.compact && !media.flat && 'columns']}>
+  {#await api.protocols() then protocols}
+    {const families = $derived(byFamily(protocols))}
+    <div class="field which">
+      <label for="protocol">Protocol</label>
+      <select
+        id="protocol"
+        class="input"
+        size={media.compact || media.flat ? 1 : protocols.length + families.length + 1}
+        value={chosen?.name}
+        onchange={(e) => {
+          chosen = protocols.find((p) => p.name === e.currentTarget.value) ?? chosen
+          draft = {}
+        }}
+      >
+        {#each families as [family, members] (family)}
+          <optgroup label={family}>
+            {#each members as p (p.name)}<option value={p.name}>{p.full_name}</option>{/each}
+          </optgroup>
+        {/each}
+      </select>
+    </div>
+  {:catch error}
+    <ErrorMessage problem={asProblem(error)} />
+  {/await}
 
-{#if chosen}
-  <h2 class="heading">{chosen.title}</h2>
-  <p class="about">{chosen.summary}</p>
-  {#if chosen.source}<p class="help">{chosen.source}</p>{/if}
-  <form onsubmit={submit(start)}>
-    {#each groups as group (group.title)}
-      {#if group.params.length}
-        <fieldset>
-          {#if group.title}<legend>{group.title}</legend>{/if}
-          {#each group.params as p (p.name)}
-            {#if numeric(p)}
-              <NumberField
-                id="param-{p.name}"
-                label={p.title}
-                unit={[p.unit, p.symbol].filter(Boolean).join(', ')}
-                {...bounds(p)}
-                integer={integer(p)}
-                help="{p.help} {p.lo} to {p.hi}."
-                bind:value={() => value(p) as number, (v) => set(p, v)}
-              />
-            {:else}
-              <div class="field">
-                <label for="param-{p.name}">{p.title}</label>
-                {#if p.kind === 'choice'}
-                  <select
+  {#if chosen}
+    <form onsubmit={submit(start)}>
+      {#key chosen.name}<ProtocolProfile protocol={chosen} />{/key}
+      <details>
+        <summary>
+          Parameters{#if changed}<span class="mute">, {changed} changed</span>{/if}
+        </summary>
+        {#each groups as group (group.title)}
+          {#if group.params.length}
+            <fieldset>
+              {#if group.title}<legend>{group.title}</legend>{/if}
+              {#each group.params as p (p.name)}
+                {#if numeric(p)}
+                  <NumberField
                     id="param-{p.name}"
-                    class="input"
-                    value={String(value(p))}
-                    onchange={(e) => set(p, e.currentTarget.value)}
-                  >
-                    {#each p.choices as choice (choice.value)}<option value={choice.value}>
-                        {choice.value.replaceAll('-', ' ')}
-                      </option>{/each}
-                  </select>
-                  <span class="help">
-                    {capitalise(p.choices.find((c) => c.value === value(p))?.title ?? '')}. {p.help}
-                  </span>
-                {:else}
-                  <input
-                    id="param-{p.name}"
-                    class="input"
-                    list="nodes-for-{p.name}"
-                    value={String(value(p) ?? '')}
-                    placeholder="chosen automatically"
-                    autocomplete="off"
-                    onchange={(e) => set(p, e.currentTarget.value.trim())}
+                    label={p.title}
+                    unit={[p.unit, p.symbol].filter(Boolean).join(', ')}
+                    {...bounds(p)}
+                    integer={integer(p)}
+                    help="{p.help} {p.lo} to {p.hi}."
+                    bind:value={() => value(p) as number, (v) => set(p, v)}
                   />
-                  <datalist id="nodes-for-{p.name}">
-                    {#each run.world.ids.slice(0, 500) as id (id)}<option value={id}>
-                        {run.name(id)}
-                      </option>{/each}
-                  </datalist>
-                  <span class="help">{p.help}</span>
+                {:else}
+                  <div class="field">
+                    <label for="param-{p.name}">{p.title}</label>
+                    {#if p.kind === 'choice'}
+                      <select
+                        id="param-{p.name}"
+                        class="input"
+                        value={String(value(p))}
+                        onchange={(e) => set(p, e.currentTarget.value)}
+                      >
+                        {#each p.choices as choice (choice.value)}<option value={choice.value}>
+                            {choice.value.replaceAll('-', ' ')}
+                          </option>{/each}
+                      </select>
+                      <span class="help">
+                        {capitalise(p.choices.find((c) => c.value === value(p))?.title ?? '')}. {p.help}
+                      </span>
+                    {:else}
+                      <input
+                        id="param-{p.name}"
+                        class="input"
+                        list="nodes-for-{p.name}"
+                        value={String(value(p) ?? '')}
+                        placeholder="chosen automatically"
+                        autocomplete="off"
+                        onchange={(e) => set(p, e.currentTarget.value.trim())}
+                      />
+                      <datalist id="nodes-for-{p.name}">
+                        {#each run.world.ids.slice(0, 500) as id (id)}<option value={id}>
+                            {run.name(id)}
+                          </option>{/each}
+                      </datalist>
+                      <span class="help">{p.help}</span>
+                    {/if}
+                  </div>
                 {/if}
-              </div>
-            {/if}
-            {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
-            {#each about(p) as caution (caution.text)}<Warning
-                text={warningText(caution.text, chosen.params)}
-              />{/each}
-          {/each}
+                {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
+                {#each about(p) as caution (caution.text)}<Warning
+                    text={warningText(caution.text, chosen.params)}
+                  />{/each}
+              {/each}
+            </fieldset>
+          {/if}
+        {/each}
+        <fieldset>
+          <NumberField
+            id="protocol-seed"
+            label="Seed"
+            {...SEED}
+            help="Same seed, same run."
+            bind:value={seed}
+          />
         </fieldset>
-      {/if}
-    {/each}
-    <fieldset>
-      <NumberField id="protocol-seed" label="Seed" {...SEED} help="Same seed, same run." bind:value={seed} />
-    </fieldset>
-    <StartRun
-      bind:this={startRun}
-      protocol={chosen}
-      disabled={invalid || clash !== null}
-      variant={{ protocol: { name: chosen.name, params } }}
-    >
-      {#each general as caution (caution.text)}<Warning
-          text={warningText(caution.text, chosen.params)}
-        />{/each}
-      <span class="help">The network stays the same: {plural(run.world.n, 'node')}.</span>
-    </StartRun>
-  </form>
-{/if}
+      </details>
+      <StartRun
+        bind:this={startRun}
+        protocol={chosen}
+        disabled={invalid || clash !== null}
+        variant={{ protocol: { name: chosen.name, params } }}
+      >
+        {#each general as caution (caution.text)}<Warning
+            text={warningText(caution.text, chosen.params)}
+          />{/each}
+        <span class="help">The network stays the same: {plural(run.world.n, 'node')}.</span>
+      </StartRun>
+    </form>
+  {/if}
+</div>
 
 <style>
   .which {
     margin-bottom: 12px;
   }
-  .about {
-    color: var(--ink-2);
-    margin: 2px 0 4px;
+  .columns {
+    display: grid;
+    grid-template-columns: 310px minmax(0, 1fr);
+    gap: 16px;
+  }
+  .columns .which {
+    position: sticky;
+    top: 0;
+    align-self: start;
+    margin: 0;
+  }
+  .columns .which select {
+    height: auto;
+    max-height: calc(100dvh - 136px);
+    padding: 0;
+    border: 0;
+    background: none;
+    overflow: auto;
+  }
+  .columns optgroup {
+    padding-top: 6px;
+    font-weight: 650;
+  }
+  .columns option {
+    padding: 3px 8px;
+    border-radius: var(--r1);
+    font-weight: 400;
+    cursor: pointer;
+  }
+  .columns form {
+    grid-column: 2;
+    display: flex;
+    flex-direction: column;
+  }
+  details {
+    flex: 1;
+    padding: 12px 0;
+  }
+  summary {
+    font-weight: 650;
+    cursor: pointer;
   }
   fieldset {
     border: 0;

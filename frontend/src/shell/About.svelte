@@ -1,6 +1,6 @@
 <!-- What this is: papers, licence, citation. -->
 <script lang="ts">
-  import { api, docsAddress } from '../wire/api'
+  import { api } from '../wire/api'
   import { session } from '../run/session.svelte'
   import { TERMS } from '../guide/terms'
   import type { Term } from '../guide/terms'
@@ -12,13 +12,6 @@
 
 <h2>See, break and measure publish/subscribe protocols</h2>
 <p>Every node runs the real protocol. Nothing on the page is drawn ahead.</p>
-{#await docsAddress().catch(() => '') then href}
-  {#if href}
-    <p>
-      <a {href} target="_blank"><b>Documentation</b></a>: a tour, every protocol, and how to add your own.
-    </p>
-  {/if}
-{/await}
 <h3>Please cite</h3>
 <p>{CITATION}</p>
 <p class="mute">
@@ -36,7 +29,7 @@
   <summary>All protocols, each with its paper</summary>
   {#await api.protocols() then protocols}
     <ul>
-      {#each protocols as { name, title, source } (name)}<li><b>{title}</b> {source}</li>{/each}
+      {#each protocols as { name, full_name, source } (name)}<li><b>{full_name}.</b> {source}</li>{/each}
     </ul>
   {:catch}
     <p class="mute">The server does not answer.</p>

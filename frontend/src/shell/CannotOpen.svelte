@@ -3,6 +3,7 @@
   import { engine } from '../pageServer/engine.svelte'
   import { opening } from './open.svelte'
   import { OWN_PAGE } from '../wire/api'
+  import DocsLink from './DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import PageInfo from './PageInfo.svelte'
 
@@ -29,6 +30,7 @@
         </button>
       {/if}
     </div>
+    <DocsLink />
   </div>
 {:else if obstacle}
   <div class="obstacle" data-testid="obstacle">
@@ -93,6 +95,7 @@
         {/if}
       </div>
     {/if}
+    {#if obstacle.kind !== 'unreachable'}<DocsLink />{/if}
   </div>
 {/if}
 

@@ -5,6 +5,7 @@
   import type { TimeAction } from '../playback/timeActions'
   import { ui } from '../openPanels.svelte'
   import { inPage } from '../wire/connection'
+  import DocsLink from './DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
 
   const keysOf = (target: 'node' | 'link'): [string[], string][] =>
@@ -64,6 +65,7 @@
       <h2>Keys</h2>
       <button class="icon" aria-label="Close" onclick={() => (ui.keys = false)}><Icon name="close" /></button>
     </div>
+    <DocsLink />
     <div class="cols">
       {#each keys as [title, list] (title)}
         <div>

@@ -9,6 +9,7 @@
   import { ui } from '../openPanels.svelte'
   import type { Setup } from '../openPanels.svelte'
   import { undo, undoes } from '../playback/timeActions'
+  import { showPublishedPsvr } from './demos'
   import Icon from '../ui/Icon.svelte'
   import MessageCounts from '../inspector/MessageCounts.svelte'
   import Symbols from '../stage/Symbols.svelte'
@@ -32,6 +33,9 @@
     <button class="item" onclick={learn}><Icon name="book" />Lessons</button>
     <button class="item" onclick={() => show('network')}><Icon name="net" />Choose a network</button>
     <button class="item" onclick={() => show('protocol')}><Icon name="list" />Protocol and parameters</button>
+    <button class="item" onclick={() => void showPublishedPsvr()}>
+      <Icon name="play" />See PSVR as published
+    </button>
     {#if session.owner}<button class="item" onclick={() => show('compare')}>
         <Icon name="plus" />Compare with another protocol
       </button>{/if}

@@ -7,6 +7,7 @@
   import { introduction } from '../introduction.svelte'
   import { media } from '../media.svelte'
   import { opening } from './open.svelte'
+  import { showPublishedPsvr } from './demos'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Schema } from '../wire/schema'
@@ -14,13 +15,12 @@
   import { theme } from '../theme.svelte'
   import { ui } from '../openPanels.svelte'
   import type { Setup } from '../openPanels.svelte'
-  import About from './About.svelte'
   import Conditions from '../setup/Conditions.svelte'
+  import Help from './Help.svelte'
   import Icon from '../ui/Icon.svelte'
   import NetworkPicker from '../setup/network/NetworkPicker.svelte'
   import PageInfo from './PageInfo.svelte'
   import Popover from '../ui/Popover.svelte'
-  import ProtocolPicker from '../setup/ProtocolPicker.svelte'
   import Share from '../share/Share.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
@@ -65,25 +65,33 @@
   }
 </script>
 
+{#snippet psvr(label: string, style: string)}
+  <button
+    class={style}
+    title="PSVR as published: its SUB and PUB messages on the six nodes of the paper's Fig. 5"
+    disabled={opening.busy}
+    onclick={() => void showPublishedPsvr()}
+  >
+    {label}
+  </button>
+{/snippet}
+
 <header class={['top', (!session.owner || opening.watched) && 'in-class']}>
   <h1 class="aloud">Ringcast</h1>
-  <div class="brand">
-    <Popover label="About Ringcast" width={460} buttonClass="about-ringcast" buttonLabel="About Ringcast">
-      {#snippet button()}
-        <svg width="26" height="26" viewBox="0 0 26 26" fill="none" aria-hidden="true">
-          <circle cx="13" cy="13" r="9.5" stroke="var(--ink)" stroke-width="2.4" />
-          <path d="M17.8 4.8Q10 13 17.8 21.2" stroke="var(--pub)" stroke-width="2.4" />
-          <circle cx="17.8" cy="4.8" r="3.4" fill="var(--ink)" />
-          <circle cx="17.8" cy="21.2" r="3" fill="var(--panel)" stroke="var(--ink)" stroke-width="2.2" />
-        </svg>
-        <span class="wide">Ringcast</span>
-      {/snippet}
-      <About />
-    </Popover>
+  <div class={['brand', introduction.chapter === 'fault' && 'alone']}>
+    <svg width="26" height="26" viewBox="0 0 26 26" fill="none" aria-hidden="true">
+      <circle cx="13" cy="13" r="9.5" stroke="var(--ink)" stroke-width="2.4" />
+      <path d="M17.8 4.8Q10 13 17.8 21.2" stroke="var(--pub)" stroke-width="2.4" />
+      <circle cx="17.8" cy="4.8" r="3.4" fill="var(--ink)" />
+      <circle cx="17.8" cy="21.2" r="3" fill="var(--panel)" stroke="var(--ink)" stroke-width="2.2" />
+    </svg>
+    <span class="name">Ringcast</span>
   </div>
   {#if introduction.chapter && !sweepPage.sweep}
     <span class="grow"></span>
+    {@render psvr('See PSVR as published', 'ghost')}
     <button class="ghost" onclick={() => introduction.end()}>Skip introduction</button>
+    {#if introduction.shows('healing')}<Help />{/if}
   {:else}
     {#if !sweepPage.sweep?.id}
       <Popover
@@ -104,7 +112,7 @@
       <Popover
         label="Choose a protocol and its parameters"
         bind:open={pick.protocol.get, pick.protocol.set}
-        width={420}
+        width={780}
         buttonClass="pick"
       >
         {#snippet button()}
@@ -112,7 +120,9 @@
           {#if variant && !media.narrow}<small>{variant}</small>{/if}
           <Icon name="chevron" small />
         {/snippet}
-        <ProtocolPicker />
+        {#await import('../setup/ProtocolPicker.svelte') then { default: ProtocolPicker }}
+          <ProtocolPicker />
+        {/await}
       </Popover>
       {#if session.owner && run.welcomed && !sweepPage.sweep && ui.lesson === null && session.compared.length < MOST_COMPARED}
         <Popover
@@ -179,6 +189,9 @@
     {#if sweepPage.sweep}
       <button class="ghost" onclick={() => sweepPage.leave()}><Icon name="undo" />Back to the run</button>
     {/if}
+    {#if session.owner && !opening.watched && !sweepPage.sweep && ui.lesson === null && !session.compared.length}
+      {@render psvr('See PSVR', 'ghost wide')}
+    {/if}
     {#if !sweepPage.sweep}<button
         class="ghost desk sweep"
         aria-pressed={ui.lesson !== null}
@@ -213,21 +226,14 @@
         <Icon name="present" />
       </button>{/if}
     <button
-      class="icon wide"
+      class="icon theme"
       aria-label={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
       title={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
       onclick={() => theme.toggle()}
     >
       <Icon name={theme.name === 'dark' ? 'sun' : 'moon'} />
     </button>
-    <button
-      class="icon desk keys"
-      aria-label="Keyboard shortcuts"
-      title="Keyboard shortcuts (?)"
-      onclick={() => (ui.keys = !ui.keys)}
-    >
-      <Icon name="keyboard" />
-    </button>
+    <Help />
     {#if !sweepPage.sweep}<Share />{/if}
   {/if}
 </header>
@@ -245,8 +251,7 @@
   }
   .brand {
     margin-right: var(--s2);
-  }
-  .top :global(.about-ringcast) {
+    flex: none;
     display: flex;
     align-items: center;
     gap: 9px;
@@ -314,12 +319,13 @@
       display: none;
     }
   }
-  @media (max-width: 1320px) {
-    .keys {
+  /* Help has the theme too. */
+  @media (max-width: 1320px), (max-height: 499px) {
+    .theme,
+    .brand:not(.alone) .name {
       display: none;
     }
   }
-  /* The tab More has the theme. */
   @media (max-width: 1099px), (max-height: 499px) {
     .top {
       gap: 2px;
@@ -336,10 +342,14 @@
   }
   @media (max-width: 640px), (max-height: 499px) {
     .top {
-      padding: 0 6px 0 14px;
+      padding: 0 6px;
     }
     .brand {
-      margin: 0;
+      margin: 0 0 0 8px;
+    }
+    /* Help needs its room. */
+    .brand:not(.alone) {
+      display: none;
     }
     .desk {
       display: none;

@@ -19,6 +19,7 @@
     list: '<path d="M3 4h10M3 8h10M3 12h6"/>',
     move: '<path d="M8 2v12M2 8h12M6 4l2-2 2 2M6 12l2 2 2-2M4 6 2 8l2 2M12 6l2 2-2 2"/>',
     info: '<circle cx="8" cy="8" r="6"/><path d="M8 7.3v3.7M8 5h.01"/>',
+    help: '<circle cx="8" cy="8" r="6.3"/><path d="M6.1 6.4a1.9 1.9 0 1 1 2.9 1.6c-.7.4-1 .7-1 1.3M8 11.4h.01"/>',
     keyboard:
       '<rect x="1.5" y="4" width="13" height="8" rx="1.5"/><path d="M4.5 6.7h.01M7 6.7h.01M9.5 6.7h.01M12 6.7h.01M5 9.5h6"/>',
     file: '<path d="M4 1.5h5L12.5 5v9.5H4zM9 1.5V5h3.5"/>',

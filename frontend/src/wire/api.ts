@@ -9,6 +9,7 @@ import type {
   ComparisonFigures,
   Created,
   ErrorBody,
+  Demos,
   Example,
   FilePreview,
   Health,
@@ -134,10 +135,13 @@ export async function pageFile(fragment: string): Promise<string | null> {
   return fragment.length > LONGEST_RUN ? '/ringcast.html' : `/ringcast.html?run=${part(fragment)}`
 }
 
-/** The address of the documentation; empty: it has not been built. */
-export async function docsAddress(): Promise<string> {
-  if (inPage) return publishedDocs()
-  return (await api.health()).docs ? '/docs/' : ''
+/** The address of the documentation; empty: this copy of the page has none. A server says itself if it is not built yet. */
+export function docsAddress(): string {
+  if (!inPage) return '/docs/'
+  return (
+    publishedDocs() ||
+    (location.protocol !== 'file:' && location.pathname.startsWith(OWN_PAGE) ? '/docs/' : '')
+  )
 }
 
 /** The page of this server whose runs play in the browser. */
@@ -172,6 +176,7 @@ export interface FileChoice {
 export const api = {
   health: () => json<Health>('/api/health'),
   protocols: () => once<Protocol[]>('/api/protocols'),
+  demos: (protocol: string) => once<Demos>(`/api/protocols/${part(protocol)}/demos`),
   formats: () => once<NetworkFormat[]>('/api/formats'),
   networks: () => once<CatalogueEntry[]>('/api/networks'),
   /** Where the nodes and links of a network are that ships with the product. */

@@ -1,0 +1,119 @@
+<!-- A protocol explains itself: how it works, what it assumes and promises, and runs that show and break it. -->
+<script lang="ts">
+  import { api, asProblem } from '../wire/api'
+  import type { Demo, Protocol } from '../wire/messages.gen'
+  import { playDemo } from '../shell/demos'
+  import { opening } from '../shell/open.svelte'
+  import DocsLink from '../shell/DocsLink.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import Icon from '../ui/Icon.svelte'
+
+  let { protocol }: { protocol: Protocol } = $props()
+  const demos = $derived(api.demos(protocol.name))
+  const play = (demo: Demo) => (): void => void playDemo(demo)
+</script>
+
+<section>
+  <h2 class="heading">{protocol.full_name}</h2>
+  <p>{protocol.how}</p>
+  {#await demos then { show, break_it, promises, settle_s }}
+    {const made = $derived(promises.filter(({ promise }) => !(promise in protocol.weaknesses)))}
+    {const broken = $derived(promises.filter(({ promise }) => promise in protocol.weaknesses))}
+    {#if show && break_it}
+      <div class="buttons">
+        <button type="button" class="solid" disabled={opening.busy} onclick={play(show)}>
+          <Icon name="play" />Show me
+        </button>
+        <button type="button" class="outline" disabled={opening.busy} onclick={play(break_it)}>
+          <Icon name="bolt" />Break it
+        </button>
+      </div>
+    {/if}
+    {#if protocol.assumes.length}
+      <h3>It assumes</h3>
+      <ul>
+        {#each protocol.assumes as sentence, k (k)}<li>{sentence}</li>{/each}
+      </ul>
+    {/if}
+    <h3>It promises</h3>
+    {#if !protocol.services.length}
+      <p>No deliveries.{protocol.stabilises ? ' It recovers from any state by itself.' : ''}</p>
+    {:else if !made.length}
+      <p>Nothing.</p>
+    {:else}
+      <p>
+        Each connected subscriber gets each publication once, when
+        {#each made as { promise, title, meaning }, k (promise)}{k
+            ? k < made.length - 1
+              ? ', '
+              : ' or '
+            : ''}<span title={meaning}>{title}</span>{/each}. In a small network it may need up to {settle_s} s
+        to settle first.
+      </p>
+      {#if !broken.length && break_it}
+        <p>The checker knows no lasting weakness. <i>Break it</i> shows what can go wrong all the same.</p>
+      {/if}
+    {/if}
+    {#if protocol.services.length && broken.length}
+      <details open={broken.length < 3}>
+        <summary>
+          It does not promise this in {broken.length === 1 ? 'one case' : `${broken.length} cases`}
+        </summary>
+        <ul>
+          {#each broken as { promise, title, counterexample } (promise)}
+            <li>
+              <b>When {title}.</b>
+              {protocol.weaknesses[promise]}
+              {#if counterexample}
+                <button
+                  type="button"
+                  class="link"
+                  aria-label="See it: {title}"
+                  disabled={opening.busy}
+                  onclick={play(counterexample)}
+                >
+                  See it
+                </button>
+              {/if}
+            </li>
+          {/each}
+        </ul>
+      </details>
+    {/if}
+    {#if protocol.source}
+      <h3>Source</h3>
+      <p>{protocol.source}</p>
+    {/if}
+    {#if show}<DocsLink page="systems/{protocol.name}.html" label="More about {protocol.title}" />{/if}
+  {:catch error}
+    <ErrorMessage problem={asProblem(error)} />
+  {/await}
+</section>
+
+<style>
+  section {
+    overflow-wrap: anywhere;
+  }
+  p,
+  li {
+    color: var(--ink-2);
+    margin-top: 3px;
+  }
+  ul {
+    list-style: disc;
+    padding-left: 18px;
+  }
+  h3,
+  summary,
+  .buttons {
+    margin-top: 12px;
+    font-weight: 650;
+  }
+  summary {
+    cursor: pointer;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+</style>

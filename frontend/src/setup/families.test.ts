@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest'
+import { byFamily } from './families'
+
+it('groups protocols that are apart in the list, and puts the others last', () => {
+  const listed = ['Rings', 'Others', 'Mesh', 'Rings', 'Others'].map((family, id) => ({ family, id }))
+  expect(byFamily(listed).map(([title, members]) => [title, members.map(({ id }) => id)])).toEqual([
+    ['Rings', [0, 3]],
+    ['Mesh', [2]],
+    ['Others', [1, 4]],
+  ])
+})

@@ -1,0 +1,27 @@
+<!-- A link to the documentation. A copy of the page without any says where it is. -->
+<script lang="ts">
+  import { docsAddress } from '../wire/api'
+
+  /** `page`: its path in the site; without one, the first page. */
+  let { page = '', label = 'Documentation' }: { page?: string; label?: string } = $props()
+  const home = docsAddress()
+</script>
+
+{#if home}
+  <p><a href={page ? home.replace(/index\.html$/, '') + page : home} target="_blank">{label}</a></p>
+{:else if !page}
+  <p>
+    This copy of the page has no documentation. The installed program shows it at <code>/docs/</code>, and its
+    source code has it in the folder <code>docs</code>.
+  </p>
+{/if}
+
+<style>
+  p {
+    margin-top: 6px;
+    color: var(--ink-2);
+  }
+  a {
+    font-weight: 600;
+  }
+</style>
