@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { createState, FLAG, LINK, type State } from '../../run/model'
 import { Circle } from './circle'
 import { along } from './curve'
-import { partsOf, ringOf, shortcuts, tickStep } from './positions'
+import { partsOf, ringOf, shortcuts, stepBetween, tickStep } from './positions'
 import { groupPositions } from './ring'
 import { worldOf } from '../../run/worldFixture'
 
@@ -142,4 +142,12 @@ describe('where positions lie', () => {
       [192, 200],
     ])
   })
+})
+
+it('finds the step of the ring for each direction of a link of the tree', () => {
+  // A root 0 with the children 1 and 2.
+  const owner = [0, 1, 0, 2]
+  expect(stepBetween(owner, 0, 2)).toEqual([2, 3])
+  expect(stepBetween(owner, 2, 0)).toEqual([3, 0])
+  expect(stepBetween(owner, 1, 2)).toBeUndefined()
 })
