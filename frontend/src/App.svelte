@@ -5,7 +5,7 @@
   import { embedding, showsPanel } from './embed/embedding'
   import { expose } from './hook'
   import { introduction } from './introduction.svelte'
-  import { loadLessons, loadSweep, loadWhy } from './laterPanels'
+  import { loadDraw, loadLessons, loadSweep, loadWhy } from './laterPanels'
   import { publicOrigin } from './wire/api'
   import { press } from './commands/actions'
   import { pressTime } from './playback/timeActions'
@@ -163,6 +163,7 @@
     if (!file) return
     e.preventDefault()
     if (sweepPage.sweep) return
+    ui.drawing = null
     ui.setup = 'network'
     void upload.read(file)
   }
@@ -239,6 +240,13 @@
     {/if}
   {/if}
   <Keys />
+  {#if ui.drawing}
+    {#await loadDraw() then { default: Draw }}
+      <Draw />
+    {:catch}
+      {@render unloaded()}
+    {/await}
+  {/if}
   {#if ui.code}
     {#await import('./share/QrCode.svelte') then { default: QrCode }}
       <QrCode {...ui.code} onleave={() => (ui.code = null)} />

@@ -31,6 +31,8 @@ class Ui {
   /** On the phone: the sheet shows everything about the node. */
   sheetOpen = $state(false)
   setup = $state<Setup | null>(null)
+  /** The editor for networks is open, with a new network or with that of the run. */
+  drawing = $state<'new' | 'current' | null>(null)
   share = $state(false)
   /** An address that is shown as a QR code. */
   code = $state.raw<{ url: string; title: string } | null>(null)

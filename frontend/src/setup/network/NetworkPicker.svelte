@@ -11,6 +11,7 @@
   import { sweepPage } from '../../sweep/page.svelte'
   import { ui } from '../../openPanels.svelte'
   import type { CatalogueEntry, Problem } from '../../wire/messages.gen'
+  import DrawChoices from './DrawChoices.svelte'
   import FileDrop from '../../ui/FileDrop.svelte'
   import FileFormat from './FileFormat.svelte'
   import NetworkPreview from './NetworkPreview.svelte'
@@ -89,6 +90,7 @@
   }
 </script>
 
+<DrawChoices />
 <div class="tabs" role="group" aria-label="Where from">
   {#each SECTIONS as [name, title] (name)}
     <button

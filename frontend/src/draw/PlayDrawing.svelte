@@ -1,0 +1,130 @@
+<!-- What the run on a drawing will be like, and the buttons that play and save it. -->
+<script lang="ts">
+  import { count, momentText, plural } from '../format'
+  import { run } from '../run/run.svelte'
+  import type { Scenario } from '../run/scenario'
+  import { partsOf } from '../setup/network/reach'
+  import { radioModels, radioName, radioOf } from '../setup/radios'
+  import { download } from '../share/files'
+  import { opening, withTopology } from '../shell/open.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import Warning from '../ui/Warning.svelte'
+  import { api, asProblem } from '../wire/api'
+  import type { Problem } from '../wire/messages.gen'
+  import type { Variant } from '../wire/schema'
+  import {
+    PUBLISH_EVERY_S,
+    PUBLISH_FROM_S,
+    onDrawnLinks,
+    subscribersAmong,
+    toTopology,
+    withNodeParams,
+    withTraffic,
+  } from './convert'
+  import { linkIndices } from './drawing'
+  import type { Editor } from './editor.svelte'
+  import { BLANK } from './history'
+
+  let { editor, onplaying }: { editor: Editor; onplaying: () => void } = $props()
+
+  let traffic = $state(true)
+  /** Until they are known, the radio is the ideal one. */
+  let models = $state.raw<Variant[]>([])
+  api.schema('scenario').then(
+    (schema) => (models = radioModels(schema)),
+    () => undefined,
+  )
+  let refused = $state.raw<{ scenario: Scenario; problem: Problem } | null>(null)
+
+  const names = $derived(editor.drawing.nodes.map(({ name }) => name))
+  const parts = $derived(partsOf(names.length, linkIndices(names, editor.drawing.links)).length)
+  const publishes = $derived(run.protocol?.services.includes('publish') ?? true)
+  const ready = $derived(names.length > 0 && !editor.mistake)
+  const scenario = $derived.by(() => {
+    const title = editor.title.trim() || BLANK.title
+    const fresh = onDrawnLinks(withTopology(toTopology(editor.drawing), title), models)
+    const quiet = withNodeParams(fresh, run.scenario, run.protocol?.params ?? [], names)
+    return traffic && publishes ? withTraffic(quiet, names.length) : quiet
+  })
+
+  async function play(): Promise<void> {
+    const asked = scenario
+    const text = `Select a node to ${publishes ? 'subscribe, publish or ' : ''}switch it off.`
+    try {
+      await opening.begin(asked, { title: 'This is your network.', text })
+      editor.markPlayed()
+      onplaying()
+    } catch (error) {
+      refused = { scenario: asked, problem: asProblem(error) }
+    }
+  }
+
+  function save(): void {
+    download(
+      new Blob([`${JSON.stringify(scenario, null, 2)}\n`], { type: 'application/json' }),
+      'network.json',
+    )
+  }
+</script>
+
+{#if publishes}
+  <label class="check">
+    <input type="checkbox" bind:checked={traffic} />
+    <span>
+      With traffic
+      <span class="help">
+        {#if !traffic}In the run, select a node to subscribe or publish.
+        {:else}
+          {names.length ? plural(subscribersAmong(names.length), 'random subscriber') : 'Random subscribers'},
+          and a publication every {PUBLISH_EVERY_S} s from {momentText(PUBLISH_FROM_S)}.
+        {/if}
+      </span>
+    </span>
+  </label>
+{/if}
+<div class="row">
+  <label for="drawing-name">Title</label>
+  <input
+    id="drawing-name"
+    class="input"
+    maxlength="100"
+    autocomplete="off"
+    value={editor.title}
+    oninput={(e) => editor.retitle(e.currentTarget.value)}
+  />
+</div>
+<div class="end">
+  {#if refused?.scenario === scenario}<ErrorMessage problem={refused.problem} />{/if}
+  {#if parts > 1}<Warning text="It has {count(parts)} parts. No message gets from one to another." />{/if}
+  <p data-testid="drawing-facts">
+    {plural(names.length, 'node')}, {plural(editor.drawing.links.length, 'link')}
+    <span class="mute">
+      · {run.protocol?.title ?? 'PSVR'} · Radio: {radioName(radioOf(scenario), models)}
+    </span>
+  </p>
+  <div class="row">
+    <button class="solid grow" disabled={!ready || opening.busy} onclick={() => void play()}>
+      <Icon name="play" />{opening.busy ? 'Starting…' : 'Play'}
+    </button>
+    <button class="outline" disabled={!ready} title="Save it as a scenario file" onclick={save}>
+      <Icon name="down" />Save
+    </button>
+  </div>
+</div>
+
+<style>
+  .row > label {
+    font-weight: 550;
+  }
+  .end {
+    position: sticky;
+    bottom: 0;
+    display: grid;
+    gap: 8px;
+    margin: 0 -16px;
+    padding: 10px 16px 14px;
+    background: var(--panel);
+    border-top: 1px solid var(--line);
+  }
+</style>

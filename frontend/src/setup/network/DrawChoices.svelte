@@ -1,0 +1,29 @@
+<!-- The buttons that open the editor for networks. -->
+<script lang="ts">
+  import { MOST_NODES } from '../../draw/limits'
+  import { ui } from '../../openPanels.svelte'
+  import { run } from '../../run/run.svelte'
+  import Icon from '../../ui/Icon.svelte'
+
+  function draw(e: Event, what: 'new' | 'current'): void {
+    // The editor gives the focus back to the button of the picker.
+    ;(e.currentTarget as HTMLElement).closest('.popover')?.querySelector('button')?.focus()
+    ui.setup = ui.placing = null
+    ui.drawing = what
+  }
+</script>
+
+<div class="buttons">
+  <button class="outline" onclick={(e) => draw(e, 'new')}><Icon name="plus" small />New network</button>
+  {#if run.world.n && run.world.n <= MOST_NODES}
+    <button class="outline" onclick={(e) => draw(e, 'current')}>Edit this network</button>
+  {/if}
+</div>
+
+<style>
+  .buttons {
+    margin-bottom: 12px;
+    padding-bottom: 12px;
+    border-bottom: 1px solid var(--line);
+  }
+</style>
