@@ -35,7 +35,7 @@ describe('what helps publications along', () => {
     helpSentences({ outlook: promised, flooded: null, travel: {}, ...state }, 5).map(({ text }) => text)
 
   it('is the assumed routing, once links have changed under far messages', () => {
-    expect(help({ travel })).toEqual(['Routing between routers is assumed.'])
+    expect(help({ travel })).toEqual(['Routing is assumed, so detours are instant.'])
     expect(help({ travel, outlook: { ...promised, damage: ['memory'] } })).toEqual([])
     expect(help({})).toEqual([])
   })

@@ -180,8 +180,8 @@ export function helpSentences(
   if (outlook?.damage.includes('links') && Object.values(travel).some(({ underlay }) => underlay > 0))
     found.push({
       glyph: 'forwards',
-      text: 'Routing between routers is assumed.',
-      more: 'It takes any detour at once and for free. A real network needs time and messages for that.',
+      text: 'Routing is assumed, so detours are instant.',
+      more: 'A real network needs time and messages to find them.',
     })
   if (flooded && flooded.publication === latest)
     found.push({ glyph: 'pub', text: 'The last message was flooded.', more: flooded.reason })
