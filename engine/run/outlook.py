@@ -4,8 +4,9 @@ Commands declare the promises that cover them. This adds what depends on the net
 client, links that still work one way only, and a radio that loses messages. Parameters can void promises.
 """
 
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterator
-from itertools import takewhile
+from operator import attrgetter
 from typing import Literal, NamedTuple, TypeAlias
 
 from engine.commands.command import Command
@@ -81,9 +82,8 @@ def commands_since_correct(run: RunState, until: float) -> list[Command]:
             break
         if recovery.t <= until:
             following = recovery.t
-    latest_first = (run.event(index)[1] for index in reversed(run.applied))
-    found = takewhile(lambda command: command.t >= since, latest_first)
-    return [command for command in found if command.t <= until and command.disturbs][::-1]
+    commands, time = run.disturbances(), attrgetter("t")
+    return commands[bisect_left(commands, since, key=time) : bisect_right(commands, until, key=time)]
 
 
 def damage(run: RunState) -> list[Damage]:

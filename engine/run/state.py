@@ -37,6 +37,8 @@ class RunState:
         self.since: list[float | None] = [None] * len(self.layers)
         self.recoveries = Recoveries(len(self.layers), len(self.protocol.messages))
         self.applied: list[int] = []  # commands that have taken effect, in order: see `event`
+        self._disturbances: list[Command] = []
+        self._filtered = 0  # of `applied`, for `disturbances`
         self._copies: tuple[tuple[int, int, float], dict[int, Copies]] | None = None
 
     @property
@@ -124,6 +126,13 @@ class RunState:
             return index, self.scenario.events[index]
         written = self.schedule.written[-1 - index]
         return written.of, written.event
+
+    def disturbances(self) -> list[Command]:
+        """The commands so far that can make a variable wrong, in order."""
+        commands = (self.event(index)[1] for index in self.applied[self._filtered :])
+        self._disturbances += [command for command in commands if command.disturbs]
+        self._filtered = len(self.applied)
+        return self._disturbances
 
     def last_fault_s(self, until: float) -> float:
         """When the document's last fault up to `until` happens; 0: it has none. Nothing is played."""
