@@ -6,8 +6,8 @@ from backend.demos.networks import FIG_4, FIG_5, LATTICE, LOOP, ROW, WALKING_BRO
 SHOW = dict([
     written(
         "psvr", "PSVR as published",
-        "Fig. 5 of the paper, with its errata corrected. The SUBs of a and b spread over the tree. Then the PUB of d "
-        "follows the ring, and takes the shortcut to c: three messages for two subscribers.",
+        "Fig. 5, with the errata corrected. The SUBs of a and b spread over the tree. The PUB of d follows the ring, "
+        "with a shortcut to c.",
         FIG_5, [*subscribe(22, "a"), *subscribe(23, "b"), *publish(27, "d")],
         from_s=21, root="r", shortcuts="non-tree", lease_s=4, forget_s=12,
     ),

@@ -89,7 +89,7 @@
   </div>
   {#if introduction.chapter && !sweepPage.sweep}
     <span class="grow"></span>
-    {@render psvr('See PSVR as published', 'ghost')}
+    {@render psvr(media.phone ? 'See PSVR' : 'See PSVR as published', 'ghost')}
     <button class="ghost" onclick={() => introduction.end()}>Skip introduction</button>
     {#if introduction.shows('healing')}<Help />{/if}
   {:else}
@@ -348,6 +348,7 @@
       margin: 0 0 0 8px;
     }
     /* Help needs its room. */
+    .name,
     .brand:not(.alone) {
       display: none;
     }

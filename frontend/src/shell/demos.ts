@@ -22,7 +22,7 @@ export async function playDemo(demo: Demo): Promise<void> {
   ui.lesson = null
   ui.tab = 'run'
   notices.showWithRun(String(demo.scenario.name), demo.look_for, {
-    label: 'Play again',
+    label: 'Again',
     run: () => void playDemo(demo),
   })
 }
