@@ -13,7 +13,7 @@ from tools import gen_wire
 
 SERVER = get_args(get_args(messages.ServerMessage)[0])
 DOC = (gen_wire.WIRE.parents[2] / "docs" / "wire.md").read_text("utf-8")
-SECTIONS: dict[str, str] = dict(re.findall(r"^##+ (.*)\n([^#]*)", DOC, re.MULTILINE))
+SECTIONS: dict[str, str] = dict(re.findall(r"^##+ (.*)\n((?:(?!#).*\n)*)", DOC, re.MULTILINE))
 
 
 def test_the_typescript_is_up_to_date() -> None:
