@@ -48,7 +48,7 @@ export async function findBrowser(): Promise<Browser> {
   }
   const own = chromium.executablePath()
   if (existsSync(own)) return { executablePath: own }
-  const system = findOnPath()
+  const system = findOnPath(SYSTEM)
   if (system) return { executablePath: system }
   throw new Error(
     `No Chromium found: not at ${own}, nor ${SYSTEM.join(', ')} on the PATH. Install one ` +
@@ -56,9 +56,10 @@ export async function findBrowser(): Promise<Browser> {
   )
 }
 
-function findOnPath(): string | undefined {
+/** The first of these browsers that is installed. */
+export function findOnPath(names: readonly string[]): string | undefined {
   const folders = (process.env.PATH ?? '').split(delimiter)
-  const found = SYSTEM.flatMap((name) => folders.map((folder) => join(folder, name))).filter(existsSync)
+  const found = names.flatMap((name) => folders.map((folder) => join(folder, name))).filter(existsSync)
   // Ubuntu ships a `chromium-browser` that only asks for another package, so each has to answer.
   return found.find((executablePath) => answers({ executablePath }))
 }

@@ -44,7 +44,9 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test.describe('the first minute', () => {
   test.use({ newcomer: true })
 
-  test('a visitor switches a router off, sees the others heal, and then the whole page', async ({ page }) => {
+  test('a visitor switches a router off, sees the others heal, and then the whole page @firefox', async ({
+    page,
+  }) => {
     await page.goto('/')
     await live(page)
     expect(await page.evaluate(() => window.ringcast.phase)).toBe('legitimate')

@@ -5,6 +5,7 @@
  * the page logs an error that it did not announce, or when the server prints a traceback.
  */
 import { test as base, expect } from '@playwright/test'
+import { skipDefaultColourScheme } from './bidi.ts'
 import { MEASURING } from './measuring.ts'
 import { Server } from './server.ts'
 import { startStaticHost } from './staticHost.ts'
@@ -50,6 +51,14 @@ export interface PerWorker {
 }
 
 export const test = base.extend<PerTest, PerWorker>({
+  browser: [
+    async ({ browser, browserName }, use) => {
+      if (browserName === 'firefox') skipDefaultColourScheme(browser)
+      await use(browser)
+    },
+    { scope: 'worker' },
+  ],
+
   server: [
     async ({}, use) => {
       // What earlier tests left running would slow the later ones down.

@@ -33,7 +33,7 @@ const isNow = (page: Page): Promise<void> => until(page, () => window.ringcast.p
 const alive = (page: Page, id: string, wanted: boolean): Promise<unknown> =>
   page.waitForFunction(([node, is]) => window.ringcast.node(node)?.alive === is, [id, wanted] as const)
 
-test('drag back, continue from there, and return', async ({ page }) => {
+test('drag back, continue from there, and return', { tag: '@firefox' }, async ({ page }) => {
   await openMesh(page)
   await grown(page)
   const victim = await clickable(page)

@@ -1,7 +1,7 @@
 import { test } from './fixtures.ts'
 import { clickNode, clickable, expect, grown, legitimate, menuItem, openMesh, speed } from './page.ts'
 
-test('subscribe, publish, delivered', { tag: '@static' }, async ({ page }) => {
+test('subscribe, publish, delivered', { tag: ['@static', '@firefox'] }, async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await speed(page, 10)

@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 import { test } from './fixtures.ts'
 import { clickNode, clickable, expect, grown, live, menuItem, openMesh, openNetworks, until } from './page.ts'
 
-test('a shared moment opens shortly before it, with a question, and is the identical run until somebody acts', async ({
+test('a shared moment opens shortly before it, with a question, and is the identical run until somebody acts @firefox', async ({
   page,
   context,
 }) => {

@@ -1,7 +1,7 @@
 /** The page that needs no server, as one file from the disk. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, live, menuItem, openMesh, until } from './page.ts'
+import { clickNode, clickable, expect, legitimate, live, menuItem, openMesh, speed, until } from './page.ts'
 
 /** Pauses the run, and returns its link from the # on. */
 async function share(page: Page): Promise<string> {
@@ -20,7 +20,7 @@ async function opensIdentically(page: Page, url: string): Promise<void> {
   await expect(page.getByTestId('identical')).toBeVisible()
 }
 
-test('one file opens by a double click, keeps its run, and shares links with a server', async ({
+test('one file opens by a double click, keeps its run, and shares links with a server @firefox', async ({
   page,
   context,
   server,
@@ -50,10 +50,24 @@ test('one file opens by a double click, keeps its run, and shares links with a s
   await page.waitForFunction((same) => window.ringcast.digest === same, digest)
 })
 
-test('a link of a server opens in the file', async ({ page, server, staticHost }) => {
+test('a link of a server opens in the file, where a fault heals @firefox', async ({
+  page,
+  server,
+  staticHost,
+}) => {
   await openMesh(page, server.url)
   await until(page, () => window.ringcast.t > 3)
   await opensIdentically(page, staticHost.file + (await share(page)))
+
+  await speed(page, 10)
+  await until(page, () => window.ringcast.publications.some((p) => p.delivered === 3), 60_000)
+  await speed(page, 1)
+  await clickNode(page, await clickable(page))
+  await menuItem(page, 'Switch off')
+  await until(page, () => window.ringcast.phase === 'healing')
+  await speed(page, 10)
+  await legitimate(page)
+  await expect(page.getByTestId('stopwatch')).toContainText(/All correct.*after .+ failed/)
 })
 
 test('the copy of a student plays in his own browser', async ({ page, context, server }) => {

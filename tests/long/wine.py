@@ -11,6 +11,7 @@ import tomllib
 from packaging.markers import Marker
 
 from backend.settings import ROOT
+from tests.long import apt
 
 PYTHON = "3.11"  # 3.12 crashes under Wine 8 in `platform.platform()`
 WINDOWS = {
@@ -76,10 +77,7 @@ class Wine:
     def install(self):
         """Install what is missing or out of date."""
         if not (shutil.which("wine") and shutil.which("ld")):
-            apt = ["apt-get", "install", "-y", "--no-install-recommends", "wine", "wine64", "binutils"]
-            assert os.geteuid() == 0, f"Wine is missing: sudo {' '.join(apt)}"
-            _run("apt-get", "update")
-            _run(*apt)
+            apt.install("Wine", "wine", "wine64", "binutils")
         packages, versions = _packages(), _locked_versions()
         done, key = self.folder / "installed", hashlib.sha256(f"{packages}{versions}".encode()).hexdigest()
         if done.exists() and done.read_text() == key:
