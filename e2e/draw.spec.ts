@@ -133,6 +133,7 @@ test('a network is drawn by keys alone, outlasts Escape and a reload, and gets n
     await tabTo(picker)
     await press('Enter')
     await tabTo(page.getByRole('button', { name: 'New network' }))
+    await expect(page.getByRole('button', { name: 'Edit this network' })).toBeHidden() // its nodes move
     await press('Enter')
     await expect(page.getByRole('application', { name: 'Drawing' })).toBeFocused()
   }

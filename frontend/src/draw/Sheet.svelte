@@ -64,9 +64,12 @@
     return { x: (x - view.x) * view.scale + width / 2, y: (y - view.y) * view.scale + height / 2 }
   }
 
-  function line(from: End, to: End): Record<string, number> {
+  /** `inset`: pixels to leave free at each end. */
+  function line(from: End, to: End, inset = 0): Record<string, number> {
     const [a, b] = [onScreen(from), onScreen(to)]
-    return { x1: a.x, y1: a.y, x2: b.x, y2: b.y }
+    const share = Math.min(0.45, inset / (distance(a, b) || 1))
+    const [dx, dy] = [(b.x - a.x) * share, (b.y - a.y) * share]
+    return { x1: a.x + dx, y1: a.y + dy, x2: b.x - dx, y2: b.y - dy }
   }
 
   function pointed(e: PointerEvent): { at: Point; item: Item | null; inside: boolean; slack: number } {
@@ -212,7 +215,7 @@
     {#each shown.links as link (keyOf(link))}
       <line
         class={['handle', selected === keyOf(link) && 'selected']}
-        {...line(...link)}
+        {...line(...link, radius + 5)}
         role="button"
         tabindex="0"
         aria-label="Link between {link[0]} and {link[1]}"

@@ -5,6 +5,9 @@
   import { run } from '../../run/run.svelte'
   import Icon from '../../ui/Icon.svelte'
 
+  /** Where nodes move, the world lists every link that may ever exist. */
+  const editable = $derived(run.world.n > 0 && run.world.n <= MOST_NODES && !run.world.corners?.length)
+
   function draw(e: Event, what: 'new' | 'current'): void {
     // The editor gives the focus back to the button of the picker.
     ;(e.currentTarget as HTMLElement).closest('.popover')?.querySelector('button')?.focus()
@@ -15,7 +18,7 @@
 
 <div class="buttons">
   <button class="outline" onclick={(e) => draw(e, 'new')}><Icon name="plus" small />New network</button>
-  {#if run.world.n && run.world.n <= MOST_NODES}
+  {#if editable}
     <button class="outline" onclick={(e) => draw(e, 'current')}>Edit this network</button>
   {/if}
 </div>
