@@ -4,6 +4,7 @@
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { inBrowser } from '../storage'
+  import DocsLink from '../shell/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
   import { fromWorld } from './convert'
   import { Editor } from './editor.svelte'
@@ -96,6 +97,7 @@
       <dt>Delete</dt>
       <dd><kbd class="kbd">Delete</kbd></dd>
     </dl>
+    <DocsLink label="Help: the documentation" />
     <PlayDrawing {editor} onplaying={close} />
   </div>
 </dialog>
