@@ -132,3 +132,31 @@ test('play until a layer breaks', async ({ page }) => {
   await expect(page.getByRole('status').filter({ hasText: 'Paused: Tree breaks' })).toBeVisible()
   await until(page, () => window.ringcast.layers.some(({ name, wrong }) => name === 'tree' && wrong > 0))
 })
+
+test('"10 s back" stays under the pointer, and each press counts', async ({ page }) => {
+  await openMesh(page)
+  await speed(page, 20)
+  await until(page, () => window.ringcast.t > 45)
+  await speed(page, 1)
+  const back = page.getByRole('button', { name: '10 s back' })
+  const shows = (t: number): Promise<unknown> => looksBack(page, t - 1e-6, t + 1e-6)
+
+  await back.click() // while it plays
+  await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
+  await expect(back).toBeFocused()
+  await page.keyboard.press('n')
+  await isNow(page)
+  await until(page, () => window.ringcast.playing)
+  const { t } = await hold(page)
+  const { x = 0, y = 0, width = 0, height = 0 } = (await back.boundingBox()) ?? {}
+  const click = (clickCount: number): Promise<void> =>
+    page.mouse.click(x + width / 2, y + height / 2, { clickCount })
+  await click(3)
+  await shows(t - 30)
+  await click(1)
+  await shows(t - 40)
+  await click(Math.ceil(t / 10))
+  await shows(0)
+  await page.keyboard.press('l')
+  await shows(10)
+})

@@ -6,14 +6,16 @@
   import { fork, replaySlowly } from './timeActions'
   import Icon from '../ui/Icon.svelte'
   import JumpMenu from './JumpMenu.svelte'
+  import SkipBack from './SkipBack.svelte'
 
   const playing = $derived(run.state?.playing ?? false)
   const t = $derived(run.state?.t ?? 0)
 </script>
 
 <div class="strip" role="toolbar" aria-label="The past">
-  <b data-testid="moment">{session.owner ? 'You are at' : 'This was at'} {momentText(t)}</b>
+  <b data-testid="moment"><small>{session.owner ? 'You are at' : 'This was at'}</small> {momentText(t)}</b>
   {#if session.owner}
+    <SkipBack />
     {#if playing}
       <button class="ghost" onclick={() => session.pause()}><Icon name="pause" />Pause</button>
     {:else}
@@ -42,17 +44,26 @@
     background: var(--ink);
     color: var(--paper);
   }
+  /* As wide as the clock of the present, so that the button after it stays under the pointer. */
   b {
+    flex: none;
+    min-width: 104px;
+    margin-right: 6px;
     font-size: var(--t3);
     font-weight: 650;
-    margin-right: 14px;
+    line-height: 1.1;
     white-space: nowrap;
   }
-  .strip > .ghost,
+  small {
+    display: block;
+    font-size: var(--t-1);
+    font-weight: 500;
+  }
+  .strip > :global(.ghost),
   .jump > :global(.popover > .ghost) {
     color: inherit;
   }
-  .strip > .ghost:hover:enabled,
+  .strip > :global(.ghost:hover:enabled),
   .jump > :global(.popover > .ghost:is(:hover, [aria-expanded='true'])) {
     background: color-mix(in srgb, var(--paper) 14%, transparent);
   }
@@ -78,22 +89,27 @@
   @media (max-width: 640px) {
     .strip {
       display: grid;
-      grid-template-columns: 1fr 1fr;
+      grid-template-columns: auto auto auto;
       align-items: center;
       gap: 8px;
       height: auto;
-      padding: 8px 14px;
+      padding: 6px 12px;
     }
     .now {
       order: -1;
     }
     b {
       order: -2;
+      grid-column: span 2;
       margin: 0;
       font-size: var(--t2);
     }
-    .strip > .ghost {
+    .strip > .ghost :global(svg) {
+      display: none;
+    }
+    .strip > :global(.ghost) {
       height: 44px;
+      padding: 0 8px;
       border: 1px solid color-mix(in srgb, var(--paper) 35%, transparent);
     }
     .now {

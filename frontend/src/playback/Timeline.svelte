@@ -19,6 +19,7 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import JumpMenu from './JumpMenu.svelte'
   import PastStrip from './PastStrip.svelte'
+  import SkipBack from './SkipBack.svelte'
 
   const UNDO = {
     command: 'Back to the moment before the latest action (U)',
@@ -149,15 +150,7 @@
   {:else}
     <div class="transport" role="toolbar" aria-label="Time">
       <span class="now" bind:this={face} data-testid="clock">00:00.000</span>
-      <button
-        class="ghost"
-        aria-label="10 s back"
-        title={disabled ? why : 'Look at the past: 10 seconds back (J)'}
-        {disabled}
-        onclick={() => session.skip(-10)}
-      >
-        <Icon name="back" />10 s
-      </button>
+      <SkipBack refusal={disabled ? why : ''} />
       <button
         class="play"
         aria-label={playing ? 'Pause' : 'Play'}

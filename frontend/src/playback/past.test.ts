@@ -46,9 +46,34 @@ it('says since when a layer had been right at a moment of the past', () => {
 })
 
 describe('Seeking', () => {
+  const shown = (): { present: number; jumps: number } => ({ present: 35, jumps: 0 })
+
+  it('adds up quick steps back, down to the start', () => {
+    const asked: (number | null)[] = []
+    const seeking = new Seeking((t) => asked.push(t) > 0, shown)
+    seeking.by(-10, 35)
+    seeking.arrived(0) // sent while the run still played
+    seeking.by(-10, 35.2)
+    seeking.by(-10, 35.2)
+    seeking.arrived(1)
+    expect(asked).toEqual([25, 5])
+    seeking.by(-10, 25)
+    seeking.arrived(2)
+    expect(asked).toEqual([25, 5, 0])
+  })
+
+  it('steps back from the present, not from a time that is yet to come', () => {
+    const asked: (number | null)[] = []
+    const seeking = new Seeking((t) => asked.push(t) > 0, shown)
+    seeking.by(10, 35)
+    seeking.by(-10, 35)
+    seeking.arrived(0)
+    expect(asked).toEqual([45, 25])
+  })
+
   it('asks for one moment at a time, then for the latest', () => {
     const asked: (number | null)[] = []
-    const seeking = new Seeking((t) => asked.push(t) > 0)
+    const seeking = new Seeking((t) => asked.push(t) > 0, shown)
     for (const t of [1, 2, 3]) seeking.to(t)
     expect(asked).toEqual([1])
     seeking.arrived()
@@ -61,7 +86,7 @@ describe('Seeking', () => {
   it('does not wait for what could not be sent', () => {
     let connected = false
     const asked: (number | null)[] = []
-    const seeking = new Seeking((t) => connected && asked.push(t) > 0)
+    const seeking = new Seeking((t) => connected && asked.push(t) > 0, shown)
     seeking.to(1)
     connected = true
     seeking.to(2)

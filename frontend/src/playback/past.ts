@@ -35,21 +35,46 @@ export function rightSince(curves: Curves, layer: number, t: number): number | n
  * null: the present.
  */
 export class Seeking {
-  private waits = false
+  /** What the server was asked for, and how often it had jumped by then; null: no answer is due. */
+  private asked: { t: number | null; jumps: number | null } | null = null
   private next: number | null | undefined = undefined
 
-  constructor(private readonly send: (t: number | null) => boolean) {}
+  /** `shown`: how far the run is, and how often the server has jumped in time. */
+  constructor(
+    private readonly send: (t: number | null) => boolean,
+    private readonly shown: () => { present: number; jumps: number },
+  ) {}
 
   to(t: number | null): void {
-    if (this.waits) this.next = t
-    else this.waits = this.send(t)
+    if (this.asked) this.next = t
+    else if (this.send(t)) {
+      const { present, jumps } = this.shown()
+      this.asked = { t, jumps: t !== null && t < present ? jumps : null }
+    }
   }
 
-  /** The server shows a moment, or has refused to. */
-  arrived(): void {
+  /** Goes some seconds on or back: from the latest moment asked for, else from `t`, which is shown. */
+  by(seconds: number, t: number): void {
+    const { present } = this.shown()
+    const wanted = this.next === undefined ? this.asked?.t : this.next
+    const from = wanted === undefined ? t : Math.min(wanted ?? present, present)
+    this.to(Math.max(0, from + seconds))
+  }
+
+  /**
+   * The server shows a moment, after so many `jumps`; without them: it has refused to. A state that was sent
+   * before a jump into the past is no answer to it.
+   */
+  arrived(jumps?: number): void {
+    if (jumps !== undefined && jumps === this.asked?.jumps) return
     const { next } = this
-    this.waits = false
-    this.next = undefined
+    this.forget()
     if (next !== undefined) this.to(next)
+  }
+
+  /** A new connection answers nothing that the old one was asked. */
+  forget(): void {
+    this.asked = null
+    this.next = undefined
   }
 }

@@ -33,7 +33,12 @@ class Session {
   readonly clock = new ReplayClock(matchMedia('(prefers-reduced-motion: reduce)').matches)
   readonly presenterMap = new PresenterMap((message) => run.send(message))
   private readonly pending = new PendingCommands()
-  private readonly seeking = new Seeking((t) => run.send({ type: 'seek', t }))
+  private readonly seeking = new Seeking(
+    (t) => run.send({ type: 'seek', t }),
+    () => this.shown,
+  )
+  /** From the latest state, which `run` gets after the session. */
+  private shown = { present: 0, jumps: 0 }
 
   token = $state<string | null>(null)
   /** false: a watcher. */
@@ -108,7 +113,7 @@ class Session {
   }
   /** Shows the moment some seconds earlier or later. */
   skip(seconds: number): void {
-    this.seek((run.state?.t ?? 0) + seconds)
+    this.seeking.by(seconds, run.state?.t ?? 0)
   }
   /** Shows the previous (-1) or next (1) fault, publication or publication that missed somebody; false: none. */
   jump(target: Target, way: -1 | 1): boolean {
@@ -172,12 +177,14 @@ class Session {
     this.diverged = message.run.undoable > 0
     this.branches = message.branches
     this.compared = message.compared
+    this.seeking.forget()
     this.setClock(message.run)
     this.clock.jump(message.run.t, now())
   }
 
   private setClock(state: RunState): void {
-    if (state.replaying === null) this.seeking.arrived()
+    this.shown = { present: state.present ?? state.t, jumps: state.jumps }
+    if (state.replaying === null) this.seeking.arrived(state.jumps)
     this.clock.run(state.playing, state.speed)
   }
 
