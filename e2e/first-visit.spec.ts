@@ -1,6 +1,53 @@
+import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { MEASURING } from './measuring.ts'
 import { expect, legitimate, live, newRun, painted, rested, speed, until } from './page.ts'
+
+/** A new control on the first screen must replace another. */
+const MOST_CONTROLS = { newcomer: 4, returning: 27 }
+
+const controls = (page: Page): Promise<number> =>
+  page.locator('button, a[href], input, select, textarea, summary').filter({ visible: true }).count()
+
+const without = (all: Set<string>, some: Set<string>): Set<string> =>
+  new Set([...all].filter((one) => !some.has(one)))
+
+interface Reported {
+  id: string
+  t: number
+  node: string
+  delivered: object
+  messages: number
+}
+
+/** The router that failed, and the reports of one publisher before and after, as the server tells them. */
+async function aroundTheFault(page: Page) {
+  const session = await page.evaluate(() => window.ringcast.session)
+  const ask = async <T>(path: string): Promise<T> =>
+    (await page.request.get(`/api/sessions/${session}/${path}`)).json() as Promise<T>
+  const { scenario, publications } = await ask<{
+    scenario: { events: { t: number; do: string; node: string }[] }
+    publications: (Reported & { data: string })[]
+  }>('report')
+  const fault = scenario.events.find((event) => event.do === 'fail-node')
+  const again = publications.find(({ data }) => data === 'is anybody there?')
+  const earlier = publications.findLast(({ t, node }) => node === again?.node && t < (fault?.t ?? 0))
+  if (!fault || !again || !earlier) throw new Error('the report lacks the fault or a publication')
+
+  async function sends({ id, delivered, messages }: Reported) {
+    const { hops } = await ask<{ hops: { sender: string; receiver: string }[] }>(
+      `publications/${id.slice(1)}/why`,
+    )
+    expect(hops).toHaveLength(messages)
+    const ends = hops.map(({ sender, receiver }) => [sender, receiver].toSorted())
+    return {
+      nodes: ends.flat(),
+      links: new Set(ends.map(String)),
+      reached: Object.keys(delivered).toSorted(),
+    }
+  }
+  return { router: fault.node, before: await sends(earlier), after: await sends(again) }
+}
 
 test('a first visit shows a living network at once', async ({ page }) => {
   await page.goto('/')
@@ -12,6 +59,8 @@ test('a first visit shows a living network at once', async ({ page }) => {
   process.stdout.write(`first living picture after ${shown.toFixed(0)} ms\n`)
   if (MEASURING) expect(shown).toBeLessThan(2000)
   await expect(page.getByTestId('stopwatch')).toContainText('All correct')
+  await until(page, () => window.ringcast.publications.length > 0)
+  expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.returning)
 })
 
 for (const colorScheme of ['light', 'dark'] as const) {
@@ -44,24 +93,43 @@ for (const colorScheme of ['light', 'dark'] as const) {
 test.describe('the first minute', () => {
   test.use({ newcomer: true })
 
-  test('a visitor switches a router off, sees the others heal, and then the whole page @firefox', async ({
+  test('a visitor switches a router off, sees a report take another way, and then the whole page @firefox', async ({
     page,
   }) => {
     await page.goto('/')
     await live(page)
     expect(await page.evaluate(() => window.ringcast.phase)).toBe('legitimate')
-    await until(page, () => window.ringcast.publications.length > 0)
+    const call = page.getByRole('button', { name: 'Switch this one off.' })
+    await expect(call).toBeVisible()
     await expect(page.getByTestId('stopwatch')).toBeHidden()
     const speeds = page.getByRole('combobox', { name: 'Speed' })
     await expect(speeds).toBeHidden()
+    expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.newcomer)
 
-    await page.getByRole('button', { name: 'Switch this one off.' }).click()
+    await call.click()
     await expect(page.getByTestId('stopwatch')).toContainText('Healing')
-    await until(page, () => window.ringcast.nodes().some((id) => !window.ringcast.node(id)?.alive))
-    await expect(page.getByText('must learn a new number')).toBeVisible()
-
     const message = page.getByRole('complementary', { name: 'What you see' })
-    await expect(message).toContainText('It healed from the bottom up', { timeout: 60_000 })
+    await expect(message).toContainText('The router is off')
+    await legitimate(page)
+    await expect(message).toContainText('The router is off')
+    await message.getByRole('button', { name: 'Send a report' }).click()
+    await expect(message).toContainText('It reached 14 of 14 subscribers. It took another way')
+
+    const { router, before, after } = await aroundTheFault(page)
+    expect(before.nodes).toContain(router)
+    expect(after.nodes).not.toContain(router)
+    expect(after.reached).toEqual(before.reached)
+    expect(after.reached).toHaveLength(14)
+    const [taken, left] = [without(after.links, before.links), without(before.links, after.links)]
+    await expect(message).toContainText(`over ${taken.size} new links`)
+    await expect(page.getByTestId('new-way')).toHaveAttribute('d', new RegExp(`^(M[^M]+){${taken.size}}$`))
+    await expect(page.getByTestId('old-way')).toHaveAttribute('d', new RegExp(`^(M[^M]+){${left.size}}$`))
+
+    await page.clock.install()
+    await message.getByRole('button', { name: 'Next' }).click()
+    await expect(message).toContainText('It healed layer by layer')
+    await page.clock.fastForward('01:00')
+    await expect(message).toContainText('It healed layer by layer')
     await expect(speeds).toBeVisible()
     await expect(page.getByLabel('Inspector')).toBeHidden()
     await message.getByRole('button', { name: 'Next' }).click()

@@ -1,17 +1,27 @@
 /**
- * The first minute: a visitor switches off a router and sees the others heal. Then the parts of the page appear, one
- * after the other.
+ * The first minute: a visitor switches off a router and sees the others heal, and a report take another way. Then the
+ * parts of the page appear, one after the other. Only the visitor moves it on.
  */
+import type { Hop } from './guide/route'
 import { inBrowser, saveText } from './storage'
+import type { Publication } from './wire/messages.gen'
 
-export type Chapter = 'fault' | 'healing' | 'layers' | 'overlay'
+export type Chapter = 'fault' | 'healing' | 'detour' | 'layers' | 'overlay'
 
-const CHAPTERS: readonly Chapter[] = ['fault', 'healing', 'layers', 'overlay']
+export interface Report {
+  publication: Publication
+  route: Hop[]
+}
+
+const CHAPTERS: readonly Chapter[] = ['fault', 'healing', 'detour', 'layers', 'overlay']
 const KEY = 'ringcast.introduced'
 
 class Introduction {
   /** null: it is over, and everything is shown. */
   chapter = $state<Chapter | null>(null)
+  /** The last report before the fault, and the one that the visitor sent after the healing. */
+  before = $state.raw<Report | null>(null)
+  after = $state.raw<Report | null>(null)
 
   /** Starts, unless this browser has seen it. */
   begin(): void {
@@ -21,6 +31,7 @@ class Introduction {
       return // it would appear every time
     }
     this.chapter = 'fault'
+    this.before = this.after = null
   }
 
   /** Moves on from `chapter`, if that is the current one. */

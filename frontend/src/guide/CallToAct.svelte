@@ -1,10 +1,12 @@
-<!-- In the first minute: a router to switch off. -->
+<!-- In the first minute: a router on the way of the reports, to switch off. -->
 <script lang="ts">
   import { onTick } from '../animationLoop'
   import type { Point } from '../canvas/types'
+  import { introduction } from '../introduction.svelte'
   import { media } from '../media.svelte'
   import { act } from '../commands/actions'
   import { nodeToFail } from './nodeToFail'
+  import { routeOf } from './route'
   import { run } from '../run/run.svelte'
 
   /** Where a node is in the picture, px. */
@@ -13,8 +15,12 @@
   let node = $state(-1)
   let at = $state.raw<Point>({ x: 0, y: 0 })
   $effect(() => {
-    if (node < 0 && run.summary?.stopwatch.phase === 'legitimate')
-      node = nodeToFail(run.model.world, run.model.state)
+    const publication = run.publications.findLast(({ done }) => done)
+    if (!publication) return
+    const { world, state, flights } = run.model
+    const route = routeOf(flights, publication.number)
+    introduction.before = { publication, route }
+    if (node < 0) node = nodeToFail(world, state, route)
   })
   $effect(() =>
     onTick(() => {

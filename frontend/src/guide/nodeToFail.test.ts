@@ -2,21 +2,44 @@ import { expect, it } from 'vitest'
 import { createState, FLAG } from '../run/model'
 import type { World } from '../run/model'
 import { nodeToFail } from './nodeToFail'
+import type { Hop } from './route'
 
-it('is a free leaf in the middle that nobody needs', () => {
-  // A line 0 – 1 – 2 – 3 with leaves 4 to 7 at 3; 4 subscribes, 5 and 6 stand together, 7 is at the edge.
+/** 0 publishes along a line to 6. 2, 4 and 6 subscribe; 7 subscribes beside 2. 8 and 9 are not on the route. */
+// prettier-ignore
+const ROUTE: Hop[] = [[0, 1], [1, 2], [2, 3], [2, 7], [3, 4], [4, 5], [5, 6]]
+
+function chosen(others: Hop[], route = ROUTE, dead: number[] = []): number {
+  const links = [...ROUTE, ...others]
   const world = {
-    n: 8,
-    x: Float64Array.of(0, 20, 40, 50, 50, 60, 61, 100),
-    y: Float64Array.of(0, 20, 40, 50, 70, 50, 50, 100),
+    n: 10,
+    m: links.length,
+    x: Float32Array.from({ length: 10 }, (_, v) => v),
+    y: new Float32Array(10),
+    from: Uint32Array.from(links, ([a]) => a),
+    to: Uint32Array.from(links, ([, b]) => b),
   } as unknown as World
-  const state = createState(8, 0)
-  state.flags.fill(FLAG.alive)
-  state.parent.set([0, 0, 1, 2, 3, 3, 3, 3])
-  state.depth.set([0, 1, 2, 3, 4, 4, 4, 4])
-  expect(nodeToFail(world, state)).toBe(4)
-  state.flags[4]! |= FLAG.subscriber
-  expect([5, 6]).toContain(nodeToFail(world, state))
-  state.flags.fill(0)
-  expect(nodeToFail(world, state)).toBe(-1)
+  const state = createState(world.n, world.m)
+  for (const v of [2, 4, 6, 7]) state.flags[v]! |= FLAG.subscriber
+  for (const v of dead) state.flags[v] = 0
+  return nodeToFail(world, state, route)
+}
+
+const via = (a: number, over: number, b: number): Hop[] => [
+  [a, over],
+  [over, b],
+]
+
+it('is the router between the most subscribers', () => {
+  expect(chosen(via(0, 8, 6))).toBe(3)
+})
+
+it('is none whose failure divides the network', () => {
+  expect(chosen([...via(0, 8, 6), [3, 9]])).toBe(5)
+  expect(chosen(via(0, 8, 2))).toBe(1)
+  expect(chosen(via(0, 8, 6), ROUTE, [8])).toBe(-1)
+  expect(chosen([])).toBe(-1)
+})
+
+it('is none before a report has gone anywhere', () => {
+  expect(chosen(via(0, 8, 6), [])).toBe(-1)
 })

@@ -1,35 +1,45 @@
 /** Chooses a router to switch off first. */
 import { FLAG } from '../run/model'
 import type { State, World } from '../run/model'
-
-/** Part of the network's width and height, around the middle, where it is looked for. */
-const MIDDLE = 0.5
-/** So many hops from the root, the news of its failure has a way to go. */
-const DEEP = 3
+import type { Hop } from './route'
 
 /**
- * A working node without children that neither subscribes nor publishes, in the open, so that it is easy to hit; -1: none.
- * The earlier it comes on the ring, the more others need a new number.
+ * A router on the route that neither subscribes nor publishes, and without which the network stays connected; -1: none.
+ * Of these it is the one that lies between the most pairs of subscribers, so other publishers use it, too. Among equals
+ * the one with the longest hops wins: its loss is easiest to see.
  */
-export function nodeToFail(
-  { n, x, y }: World,
-  { flags, parent, depth, pos, posStart, ringLength }: State,
-): number {
-  const parents = new Set(parent)
-  const [left, right, top, bottom] = [Math.min(...x), Math.max(...x), Math.min(...y), Math.max(...y)]
-  const offCentre = (at: number, from: number, to: number): number =>
-    Math.abs(2 * at - from - to) / Math.max(1e-9, to - from)
-  let best = -1
-  let highest = 0
-  for (let v = 0; v < n; v++) {
-    const busy = FLAG.subscriber | FLAG.publisher | FLAG.root
-    if (!(flags[v]! & FLAG.alive) || flags[v]! & busy || parents.has(v) || depth[v]! < DEEP) continue
-    if (Math.max(offCentre(x[v]!, left, right), offCentre(y[v]!, top, bottom)) > MIDDLE) continue
-    let free = Infinity
-    for (let u = 0; u < n; u++) if (u !== v) free = Math.min(free, Math.hypot(x[u]! - x[v]!, y[u]! - y[v]!))
-    const late = (pos[posStart[v]!] ?? 0) / Math.max(1, ringLength[v]!)
-    const score = free * (1 - late)
-    if (score > highest) [best, highest] = [v, score]
+export function nodeToFail(world: World, { flags }: State, route: readonly Hop[]): number {
+  const publisher = route[0]?.[0]
+  const sender = new Map<number, number>()
+  const length = new Float64Array(world.n)
+  for (const [a, b] of route) {
+    if (b === publisher || sender.has(b) || (a !== publisher && !sender.has(a))) continue
+    sender.set(b, a)
+    for (const v of [a, b]) length[v]! += Math.hypot(world.x[a]! - world.x[b]!, world.y[a]! - world.y[b]!)
   }
-  return best
+  const subscribers = [...sender.keys()].filter((v) => flags[v]! & FLAG.subscriber)
+  const behind = new Int32Array(world.n)
+  for (const subscriber of subscribers)
+    for (let v = sender.get(subscriber); v !== undefined; v = sender.get(v)) behind[v]!++
+  const pairs = (v: number): number => behind[v]! * (subscribers.length - behind[v]!)
+  const busy = FLAG.subscriber | FLAG.publisher | FLAG.root
+  const found = [...sender.keys()]
+    .filter((v) => behind[v]! > 0 && flags[v]! & FLAG.alive && !(flags[v]! & busy))
+    .toSorted((a, b) => pairs(b) - pairs(a) || length[b]! - length[a]!)
+    .find((v) => hasWayAround(world, flags, v))
+  return found ?? -1
+}
+
+/** Whether the working neighbours of a node reach each other without it. */
+function hasWayAround({ n, m, from, to }: World, flags: Int32Array, node: number): boolean {
+  const neighbours = Array.from({ length: n }, (): number[] => [])
+  for (let k = 0; k < m; k++) {
+    const [a, b] = [from[k]!, to[k]!]
+    if (!(flags[a]! & flags[b]! & FLAG.alive)) continue
+    neighbours[a]!.push(b)
+    neighbours[b]!.push(a)
+  }
+  const reached = new Set(neighbours[node]!.slice(0, 1))
+  for (const v of reached) for (const u of neighbours[v]!) if (u !== node) reached.add(u)
+  return neighbours[node]!.every((v) => reached.has(v))
 }

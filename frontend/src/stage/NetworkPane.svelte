@@ -211,6 +211,10 @@
   {#if host && view}<Spotlight {host} worldAt={(x, y) => view!.worldAt(x, y)} />{/if}
   {#if view && introduction.chapter === 'fault'}
     <CallToAct find={(node) => view!.screenOf(node)} {width} />
+  {:else if view && introduction.chapter === 'detour'}
+    {#await import('../guide/Detour.svelte') then { default: Detour }}
+      <Detour find={(node) => view!.screenOf(node)} />
+    {/await}
   {/if}
   {#if view}{#each ui.pointed as id (id)}<NodeRing {id} find={(node) => view!.screenOf(node)} />{/each}{/if}
   {#if view && session.poll?.result && session.poll.asked.about !== 'option'}

@@ -87,7 +87,7 @@
         <FirstDifference />
       {/await}
     {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
-    {#if (ui.presenting && !compares) || (introduction.chapter === 'healing' && !media.compact)}<Words />{/if}
+    {#if ui.presenting && !compares}<Words />{/if}
     {#if ui.presenting && overlay && !compares && !media.compact}{#key overlay}<div class="inset">
           <OverlayPane shown={run} name={overlay} />
         </div>{/key}{/if}
@@ -140,7 +140,7 @@
     {#if media.compact && inspected.selection && !ui.presenting && !session.poll}<NodeSheet />{/if}
     {#if !introduction.shows('healing')}
       <button class="link" onclick={() => void opening.growFromNothing()}>Watch it grow from nothing</button>
-    {:else if introduction.chapter === 'healing' && media.compact}<Words />{/if}
+    {/if}
     <Advice>
       {#if ui.presenting}<PresentStrip />{:else if !media.compact}<Legend
         />{:else if !run.selection && !compares && alone && showsPanel('inspector')}<Words />{/if}
