@@ -10,6 +10,7 @@ import {
   openCondition,
   openMesh,
   openNetworks,
+  serveClass,
   showView,
 } from './page.ts'
 
@@ -36,7 +37,12 @@ const VIEWS: Record<string, (page: Page) => Promise<void>> = {
     await page.getByRole('button', { name: 'Cite' }).click()
     await expect(page.getByTestId('bibtex')).toBeVisible()
   },
-  'a QR code': async (page) => {
+  'no QR code': async (page) => {
+    await page.keyboard.press('q')
+    await expect(page.getByRole('dialog', { name: 'QR code' })).toContainText('Only this computer')
+  },
+  'a QR code that others can open': async (page) => {
+    await serveClass(page, 'http://lecturer.test')
     await page.keyboard.press('q')
     await expect(page.getByTestId('qr')).toBeVisible()
   },

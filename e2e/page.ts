@@ -119,6 +119,12 @@ export async function watcherOf(page: Page): Promise<Page> {
   return watcher
 }
 
+/** A server on loopback has no address for others. tests/backend/http/test_addresses.py tests how it finds one. */
+export async function serveClass(page: Page, lan_url: string): Promise<void> {
+  const health = (await (await page.request.get('/api/health')).json()) as object
+  await page.route('/api/health', (route) => route.fulfill({ json: { ...health, lan_url } }))
+}
+
 /** Opens a scenario by a link. */
 export async function openSession(page: Page, scenario: object, url = ''): Promise<void> {
   const made = await page.request.post(`${url}/api/sessions`, { data: { scenario } })

@@ -2,7 +2,18 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, grown, live, menuItem, openMesh, openNetworks, until } from './page.ts'
+import {
+  clickNode,
+  clickable,
+  expect,
+  grown,
+  live,
+  menuItem,
+  openMesh,
+  openNetworks,
+  serveClass,
+  until,
+} from './page.ts'
 
 test('a shared moment opens shortly before it, with a question, and is the identical run until somebody acts @firefox', async ({
   page,
@@ -102,21 +113,50 @@ test.describe('a link that cannot be opened', () => {
   }
 })
 
+test('what is opened before the run waits for it, and says that only this computer can open its address', async ({
+  page,
+}) => {
+  let answer = (): void => undefined
+  const asked = new Promise<void>((resume) => (answer = resume))
+  await page.route('**/api/sessions', async (route) => {
+    await asked
+    await route.continue({ postData: { example: 'psvr-fig5' } })
+  })
+  await page.goto('/')
+  await page.getByRole('button', { name: /^Conditions/ }).click()
+  await expect(page.getByRole('dialog', { name: 'Conditions' })).toContainText('Waiting for the run')
+  await page.getByRole('button', { name: 'Share' }).click()
+  const panel = page.getByRole('dialog', { name: 'Share this moment' })
+  await expect(panel).toContainText('Waiting for the run')
+  await page.keyboard.press('q')
+  const code = page.getByRole('dialog', { name: 'QR code' })
+  await expect(code).toContainText('Waiting for the run')
+  answer()
+  await live(page)
+  await expect(code).toContainText(/Only this computer can open 127.0.0.1.*--class/)
+  await expect(page.getByTestId('qr')).toBeHidden()
+  await expect(page.getByTestId('share-url')).toHaveValue(/#s1\./)
+  await expect(panel.getByTestId('caution')).toContainText('Only this computer')
+  await expect(panel.getByRole('button', { name: 'QR code' })).toBeHidden()
+})
+
 test('others on the network can open the links, and copy them without a clipboard', async ({
   page,
   context,
   server,
 }) => {
   const lan = server.lanUrl
-  // A server on loopback has no address for others. tests/backend/http/test_addresses.py tests how it finds one.
-  const health = (await (await page.request.get('/api/health')).json()) as object
-  await page.route('/api/health', (route) => route.fulfill({ json: { ...health, lan_url: lan } }))
+  await serveClass(page, lan)
   await openMesh(page, server.url)
   await page.getByRole('button', { name: 'Share' }).click()
   await page.getByRole('button', { name: 'Watch live' }).click()
   const watch = await page.getByTestId('watch-url').inputValue()
   expect(new URL(watch).origin).toBe(lan)
   expect(new URL(await page.getByTestId('share-url').inputValue()).origin).toBe(lan)
+
+  await expect(page.getByTestId('caution')).toBeHidden()
+  await page.getByRole('button', { name: 'Show a QR code' }).click()
+  await expect(page.getByTestId('qr')).toHaveAccessibleName(`QR code of ${watch}`)
 
   const student = await context.newPage()
   await student.goto(watch)
@@ -153,8 +193,9 @@ test('a watcher sees the run, cannot act on it, can fork it, and comes back', as
   await context.close()
 })
 
-test('a long link can be shortened, and opens the same run', async ({ page, context }) => {
+test('a long link can be shortened, and opens the same run', async ({ page, context, server }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await serveClass(page, server.lanUrl)
   await openMesh(page)
   const before = await page.evaluate(() => window.ringcast.session)
   // A network of its own makes a long link: a circle of 400 with unguessable names.

@@ -6,7 +6,6 @@
   import { expose } from './hook'
   import { introduction } from './introduction.svelte'
   import { loadDraw, loadLessons, loadSweep, loadWhy } from './laterPanels'
-  import { publicOrigin } from './wire/api'
   import { press } from './commands/actions'
   import { pressTime } from './playback/timeActions'
   import { media } from './media.svelte'
@@ -17,7 +16,7 @@
   import { sweepPage } from './sweep/page.svelte'
   import { keepRun } from './shell/keptRun'
   import { inPage } from './wire/connection'
-  import { ui } from './openPanels.svelte'
+  import { ui, WATCH_CODE } from './openPanels.svelte'
   import { readSweepPath, watchPath } from './shell/url'
   import Inspector from './inspector/Inspector.svelte'
   import Keys from './shell/Keys.svelte'
@@ -110,7 +109,7 @@
       case 'q':
       case 'Q':
         if (inPage) return false
-        void showWatchCode()
+        ui.code = ui.code ? null : WATCH_CODE
         return true
       case 'a':
       case 'A':
@@ -127,11 +126,6 @@
     if (!session.owner || sweepPage.sweep || ui.why !== null) return false
     ui.menu = null
     return press(pressed.toLowerCase(), comparison.inspected)
-  }
-
-  /** Shows or hides the code by which a class can watch live. */
-  async function showWatchCode(): Promise<void> {
-    ui.code = ui.code ? null : { url: (await publicOrigin()) + watchPath(run.session), title: 'Watch live' }
   }
 
   function escape(): void {

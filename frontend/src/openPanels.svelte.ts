@@ -19,6 +19,10 @@ export type View = 'overlay' | 'events' | 'messages'
 export type Tab = 'run' | 'events' | 'more'
 export type Setup = 'network' | 'protocol' | 'radio' | 'traffic' | 'mobility' | 'seed' | 'compare'
 
+/** An address that is shown as a QR code; `url` null: the one to watch the run live. */
+export type Code = { url: string | null; title: string }
+export const WATCH_CODE: Code = { url: null, title: 'Watch live' }
+
 class Ui {
   placing = $state.raw<Placing>(null)
   /** The small menu at a node or link. */
@@ -34,8 +38,7 @@ class Ui {
   /** The editor for networks is open, with a new network or with that of the run. */
   drawing = $state<'new' | 'current' | null>(null)
   share = $state(false)
-  /** An address that is shown as a QR code. */
-  code = $state.raw<{ url: string; title: string } | null>(null)
+  code = $state.raw<Code | null>(null)
   finding = $state(false)
   /** The publication whose story is told instead of the run. */
   why = $state<number | null>(null)

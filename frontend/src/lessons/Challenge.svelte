@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { notices } from '../notices.svelte'
+  import Unreachable from '../share/Unreachable.svelte'
   import CopyField from '../ui/CopyField.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
@@ -127,7 +128,9 @@
       </button>{/if}
     {#if !isSolved}<button class="link" onclick={() => void again(true)}>Show a solution</button>{/if}
   </div>
-  {#if link}<CopyField url={link} label="Link to this result" testid="result-url" atOnce />{/if}
+  {#if link}<CopyField url={link} label="Link to this result" testid="result-url" atOnce /><Unreachable
+      address={link}
+    />{/if}
 </div>
 
 <style>

@@ -6,6 +6,7 @@
   import { radioModels, radioName, radioOf } from './radios'
   import { run } from '../run/run.svelte'
   import type { Schema } from '../wire/schema'
+  import WhenOpen from '../shell/WhenOpen.svelte'
   import Icon from '../ui/Icon.svelte'
   import MobilityPicker from './MobilityPicker.svelte'
   import Popover from '../ui/Popover.svelte'
@@ -59,10 +60,12 @@
       {/if}
     {/each}
   </div>
-  {#if shown === 'radio'}<RadioPicker />
-  {:else if shown === 'traffic'}<Traffic />
-  {:else if shown === 'mobility'}<MobilityPicker />
-  {:else}<SeedPicker />{/if}
+  <WhenOpen>
+    {#if shown === 'radio'}<RadioPicker />
+    {:else if shown === 'traffic'}<Traffic />
+    {:else if shown === 'mobility'}<MobilityPicker />
+    {:else}<SeedPicker />{/if}
+  </WhenOpen>
 </Popover>
 
 <style>

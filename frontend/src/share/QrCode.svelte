@@ -1,34 +1,58 @@
-<!-- An address as a large QR code, to be read from the back row. -->
+<!-- An address as a large QR code, to be read from the back row. An address that others cannot open gets none. -->
 <script lang="ts">
+  import type { Code } from '../openPanels.svelte'
+  import { run } from '../run/run.svelte'
+  import { watchPath } from '../shell/url'
+  import WhenOpen from '../shell/WhenOpen.svelte'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
+  import { asProblem, publicOrigin } from '../wire/api'
+  import { inPage } from '../wire/connection'
   import { asPath, qrCode } from './qr'
+  import { whyUnreachable } from './reach'
 
-  let { url, title, onleave }: { url: string; title: string; onleave: () => void } = $props()
+  let { url, title, onleave }: Code & { onleave: () => void } = $props()
 
   /** Scanners need an empty margin of four modules. */
   const MARGIN = 4
-  const rows = $derived(qrCode(url))
   let box = $state.raw<HTMLElement>()
   $effect(() => box?.focus())
 </script>
 
-<div class="code" role="dialog" aria-modal="true" aria-label="QR code" tabindex="-1" bind:this={box}>
-  <h2>{title}</h2>
-  {#if rows}
+{#snippet code(address: string)}
+  {const obstacle = $derived(whyUnreachable(address, inPage))}
+  {const rows = $derived(qrCode(address))}
+  {#if obstacle}
+    <p class="instead" role="alert"><b>No QR code: a phone could not open it.</b> {obstacle}</p>
+  {:else if rows}
     {const side = $derived(rows.length + 2 * MARGIN)}
     <svg
       viewBox="{-MARGIN} {-MARGIN} {side} {side}"
       role="img"
-      aria-label="QR code of {url}"
+      aria-label="QR code of {address}"
       data-testid="qr"
     >
       <rect x={-MARGIN} y={-MARGIN} width={side} height={side} fill="#fff" />
       <path d={asPath(rows)} fill="#000" shape-rendering="crispEdges" />
     </svg>
   {:else}
-    <p>This address is too long for a QR code.</p>
+    <p class="instead">This address is too long for a QR code.</p>
   {/if}
-  <p class="mono">{url}</p>
+  {#if !obstacle}<p class="mono">{address}</p>{/if}
+{/snippet}
+
+<div class="code" role="dialog" aria-modal="true" aria-label="QR code" tabindex="-1" bind:this={box}>
+  <h2>{title}</h2>
+  {#if url !== null}{@render code(url)}
+  {:else}
+    <WhenOpen>
+      {#await publicOrigin() then origin}
+        {@render code(origin + watchPath(run.session))}
+      {:catch error}
+        <ErrorMessage problem={asProblem(error)} />
+      {/await}
+    </WhenOpen>
+  {/if}
   <button class="icon" aria-label="Close" title="Close (Esc)" onclick={onleave}><Icon name="close" /></button>
 </div>
 
@@ -58,6 +82,14 @@
     height: 100%;
     max-width: 100%;
     border-radius: var(--r2);
+  }
+  .instead {
+    align-self: center;
+    max-width: 34em;
+    font-size: var(--t3);
+  }
+  .instead b {
+    display: block;
   }
   .mono {
     font-size: clamp(13px, 2vw, 26px);

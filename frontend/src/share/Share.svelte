@@ -1,6 +1,7 @@
 <!-- The button that opens the ways to share a run. They are loaded when they are needed. -->
 <script lang="ts">
   import { ui } from '../openPanels.svelte'
+  import WhenOpen from '../shell/WhenOpen.svelte'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
 </script>
@@ -17,7 +18,7 @@
   {#await import('./ShareMoment.svelte')}
     <p class="mute">Preparing the link…</p>
   {:then { default: ShareMoment }}
-    <ShareMoment />
+    <WhenOpen><ShareMoment /></WhenOpen>
   {:catch}
     <p role="alert">This part of the page could not be loaded. Load the page again.</p>
   {/await}

@@ -3,16 +3,18 @@
   import { onMount } from 'svelte'
   import EmbedCode from '../embed/EmbedCode.svelte'
   import { momentText } from '../format'
-  import { ui } from '../openPanels.svelte'
+  import { ui, WATCH_CODE } from '../openPanels.svelte'
   import CopyField from '../ui/CopyField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { run } from '../run/run.svelte'
   import { LONG_LINK, watchPath } from '../shell/url'
-  import { api, asProblem, isLoopback, pageFile, publicOrigin } from '../wire/api'
+  import { api, asProblem, pageFile, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Problem, SharedLink, ShortLink } from '../wire/messages.gen'
   import Cite from './Cite.svelte'
   import Pictures from './Pictures.svelte'
+  import { whyUnreachable } from './reach'
+  import Unreachable from './Unreachable.svelte'
 
   /** While somebody types, wait so long for the next letter. */
   const TYPING_MS = 300
@@ -35,6 +37,7 @@
 
   const address = $derived(inPage ? pageAddress() : `${origin}/`)
   const url = $derived(moment && (short ? origin + short.path : `${address}#${moment.fragment}`))
+  const isReachable = $derived(whyUnreachable(address, inPage) === null)
   const watchUrl = $derived(origin + watchPath(run.session))
 
   async function attempt(what: () => Promise<void>): Promise<void> {
@@ -102,6 +105,7 @@
       primary
       waits={asked !== question}
     />
+    <Unreachable {address} />
     <p class="help">
       {#if !address}Put it behind the address of any <i>ringcast.html</i>.{/if}
       It opens three seconds earlier and plays. Anybody can go on from there.
@@ -112,13 +116,9 @@
         <button class="link" onclick={() => void attempt(shorten)}>Make a short link</button>, which chats
         show with a picture.
       {/if}
-      {#if !inPage && isLoopback(new URL(origin).hostname)}
-        Only this computer can open it. To share on your network, start the server with
-        <code>./run --class</code>.
-      {/if}
     </p>
     <div class="ways">
-      {#if address}<button class="ghost" onclick={() => void showMoment()}>QR code</button>{/if}
+      {#if isReachable}<button class="ghost" onclick={() => void showMoment()}>QR code</button>{/if}
       {#each Object.entries(WAYS) as [name, title] (name)}
         <button
           class="ghost"
@@ -133,9 +133,7 @@
       <CopyField url={watchUrl} label="Link to watch live" testid="watch-url" />
       <p class="help">
         Others see what you do, as you do it.
-        <button class="link" onclick={() => (ui.code = { url: watchUrl, title: 'Watch live' })}>
-          Show a QR code
-        </button> (Q)
+        {#if isReachable}<button class="link" onclick={() => (ui.code = WATCH_CODE)}>Show a QR code</button> (Q){/if}
       </p>
     {:else if way === 'picture'}<Pictures title={question} />
     {:else if way === 'embed' && whole}

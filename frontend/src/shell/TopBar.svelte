@@ -22,6 +22,7 @@
   import PageInfo from './PageInfo.svelte'
   import Popover from '../ui/Popover.svelte'
   import Share from '../share/Share.svelte'
+  import WhenOpen from './WhenOpen.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
   /** Describes generators and radios; empty until the server has answered. */
@@ -121,7 +122,7 @@
           <Icon name="chevron" small />
         {/snippet}
         {#await import('../setup/ProtocolPicker.svelte') then { default: ProtocolPicker }}
-          <ProtocolPicker />
+          <WhenOpen><ProtocolPicker /></WhenOpen>
         {/await}
       </Popover>
       {#if session.owner && run.welcomed && !sweepPage.sweep && ui.lesson === null && session.compared.length < MOST_COMPARED}

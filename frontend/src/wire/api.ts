@@ -165,7 +165,7 @@ export async function pinnedPage(address: string, version: string, nodes: number
 
 /** Whether only this computer can open the host. */
 export const isLoopback = (hostname: string): boolean =>
-  /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(hostname)
+  /^((.+\.)?localhost\.?|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::(1?|ffff:7f\w\w:\w+)\])$/.test(hostname)
 
 /** What a user says about a file. Empty: the server recognises it. */
 export interface FileChoice {

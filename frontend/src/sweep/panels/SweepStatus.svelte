@@ -1,6 +1,7 @@
 <!-- Settings, progress and actions of a sweep. -->
 <script lang="ts">
   import { durationText, count, plural, capitalise } from '../../format'
+  import Unreachable from '../../share/Unreachable.svelte'
   import CopyField from '../../ui/CopyField.svelte'
   import Icon from '../../ui/Icon.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
@@ -170,6 +171,7 @@
   </div>
   {#await publicOrigin().catch(() => location.origin) then origin}
     <CopyField url={origin + result.address} label="Link to this sweep" />
+    <Unreachable address={origin} />
   {/await}
 {/if}
 

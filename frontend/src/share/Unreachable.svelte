@@ -1,0 +1,11 @@
+<!-- Beside an address for others: a warning if they cannot open it. -->
+<script lang="ts">
+  import Warning from '../ui/Warning.svelte'
+  import { inPage } from '../wire/connection'
+  import { whyUnreachable } from './reach'
+
+  let { address }: { address: string } = $props()
+  const text = $derived(whyUnreachable(address, inPage))
+</script>
+
+{#if text}<Warning {text} />{/if}
