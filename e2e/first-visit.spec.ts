@@ -130,12 +130,14 @@ test.describe('the first minute', () => {
     await expect(message).toContainText('It healed layer by layer')
     await page.clock.fastForward('01:00')
     await expect(message).toContainText('It healed layer by layer')
+    expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
     await expect(speeds).toBeVisible()
     await expect(page.getByLabel('Inspector')).toBeHidden()
     await message.getByRole('button', { name: 'Next' }).click()
     await expect(page.getByRole('region', { name: 'Virtual ring' })).toBeVisible()
     await message.getByRole('button', { name: 'Explore' }).click()
     await expect(page.getByRole('button', { name: 'Share' })).toBeVisible()
+    await until(page, () => window.ringcast.playing)
 
     // Once is enough.
     await page.reload()

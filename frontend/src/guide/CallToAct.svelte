@@ -12,6 +12,9 @@
   /** Where a node is in the picture, px. */
   let { find, width }: { find: (node: number) => Point; width: number } = $props()
 
+  /** What the button needs beside the node, px. */
+  const ROOM = 240
+
   let node = $state(-1)
   let at = $state.raw<Point>({ x: 0, y: 0 })
   $effect(() => {
@@ -39,7 +42,7 @@
 {#if node >= 0}
   <span class="rings" style:left="{at.x}px" style:top="{at.y}px" aria-hidden="true"><i></i><i></i></span>
   <button
-    class={['call', media.phone ? 'below' : at.x > width / 2 && 'left']}
+    class={['call', media.phone ? 'below' : at.x > width - ROOM && 'left']}
     style:left={media.phone ? null : `${at.x}px`}
     style:top={media.phone ? null : `${at.y}px`}
     onclick={switchOff}

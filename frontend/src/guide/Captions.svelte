@@ -5,6 +5,7 @@
   import type { Chapter } from '../introduction.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { detourText } from './detour'
   import { routeOf } from './route'
 
@@ -46,7 +47,7 @@
 
   $effect(() => {
     const publication = run.publications.findLast(({ data }) => data === AGAIN)
-    if (chapter === 'detour' && publication)
+    if (publication)
       introduction.after = { publication, route: routeOf(run.model.flights, publication.number) }
   })
   // Later reports do not replace the one that the caption is about.
@@ -54,6 +55,14 @@
     if (chapter !== 'detour') return
     run.shownPublication = introduction.after?.publication.number ?? null
     return () => (run.shownPublication = null)
+  })
+
+  // The run waits, too: the healing would scroll out of the time line before its caption is read.
+  const waits = $derived(chapter === 'healing' ? isHealed : (introduction.after?.publication.done ?? false))
+  $effect(() => {
+    if (!waits) return
+    session.pause()
+    return () => session.play()
   })
 
   function next(): void {
