@@ -18,7 +18,7 @@
   let node = $state(-1)
   let at = $state.raw<Point>({ x: 0, y: 0 })
   $effect(() => {
-    const publication = run.publications.findLast(({ done }) => done)
+    const publication = run.publications.findLast(({ final }) => final)
     if (!publication) return
     const { world, state, flights } = run.model
     const route = routeOf(flights, publication.number)

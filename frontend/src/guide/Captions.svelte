@@ -58,7 +58,7 @@
   })
 
   // The run waits, too: the healing would scroll out of the time line before its caption is read.
-  const waits = $derived(chapter === 'healing' ? isHealed : (introduction.after?.publication.done ?? false))
+  const waits = $derived(chapter === 'healing' ? isHealed : (introduction.after?.publication.final ?? false))
   $effect(() => {
     if (!waits) return
     session.pause()

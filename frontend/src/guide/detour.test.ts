@@ -5,7 +5,7 @@ import { detourOf, detourText } from './detour'
 /** A report that goes along these nodes to subscriber "s". */
 function report(nodes: number[], changes: object = {}): Report {
   const route = nodes.slice(1).map((v, i) => [nodes[i], v])
-  const arrived = { expected: ['s'], out_of_reach: [], delivered: { s: {} }, done: true }
+  const arrived = { expected: ['s'], out_of_reach: [], delivered: { s: {} }, final: true }
   return { route, publication: { node: 'p', messages: route.length, ...arrived, ...changes } } as never
 }
 
@@ -26,7 +26,7 @@ it('claims no other way where there is none', () => {
 })
 
 it('compares only whole routes of one publisher', () => {
-  const travelling = report([0, 4], { done: false, delivered: {} })
+  const travelling = report([0, 4], { final: false, delivered: {} })
   expect(detourText(before, travelling)).toBe('It has reached 0 of 1 so far.')
   for (const changes of [{ messages: 9 }, { node: 'q' }])
     expect(detourText(before, report([0, 4, 3], changes))).toBe('It reached 1 of 1 subscriber.')

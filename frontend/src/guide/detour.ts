@@ -8,7 +8,7 @@ import type { Hop } from './route'
 export function detourOf(before: Report | null, after: Report | null): { left: Hop[]; taken: Hop[] } | null {
   if (!before || !after || before.publication.node !== after.publication.node) return null
   const isWhole = ({ publication, route }: Report): boolean =>
-    publication.done && route.length === publication.messages
+    publication.final && route.length === publication.messages
   if (!isWhole(before) || !isWhole(after)) return null
   return { left: linksOnlyIn(before.route, after.route), taken: linksOnlyIn(after.route, before.route) }
 }
@@ -16,13 +16,14 @@ export function detourOf(before: Report | null, after: Report | null): { left: H
 /** What became of the later report. The visitor may have switched off any router, also one that divides the network. */
 export function detourText(before: Report | null, after: Report | null): string {
   if (!after) return ''
-  const { expected, delivered, out_of_reach, done } = after.publication
+  const { expected, delivered, out_of_reach, final } = after.publication
   const got = expected.filter((id) => id in delivered).length
-  if (!done) return `It has reached ${got} of ${expected.length} so far.`
+  if (!final) return `It has reached ${got} of ${expected.length} so far.`
   const all = expected.length + out_of_reach.length
-  const reached = out_of_reach.length
-    ? `It reached ${got} of ${plural(all, 'subscriber')}: no way leads to the rest.`
-    : `It reached ${got} of ${plural(all, 'subscriber')}.`
+  const reached =
+    got === expected.length && got < all
+      ? `It reached ${got} of ${plural(all, 'subscriber')}: no way leads to the rest.`
+      : `It reached ${got} of ${plural(all, 'subscriber')}.`
   const detour = detourOf(before, after)
   if (!detour) return reached
   if (detour.taken.length)
