@@ -115,10 +115,11 @@ test.describe('a link that cannot be opened', () => {
 
 test('what is opened before the run waits for it, and says that only this computer can open its address', async ({
   page,
+  context,
 }) => {
   let answer = (): void => undefined
   const asked = new Promise<void>((resume) => (answer = resume))
-  await page.route('**/api/sessions', async (route) => {
+  await context.route('**/api/sessions', async (route) => {
     await asked
     await route.continue({ postData: { example: 'psvr-fig5' } })
   })
@@ -128,13 +129,15 @@ test('what is opened before the run waits for it, and says that only this comput
   await page.getByRole('button', { name: 'Share' }).click()
   const panel = page.getByRole('dialog', { name: 'Share this moment' })
   await expect(panel).toContainText('Waiting for the run')
-  await page.keyboard.press('q')
-  const code = page.getByRole('dialog', { name: 'QR code' })
+  const other = await context.newPage()
+  await other.goto('/')
+  await other.getByRole('button', { name: 'Share' }).press('q')
+  const code = other.getByRole('dialog', { name: 'QR code' })
   await expect(code).toContainText('Waiting for the run')
   answer()
   await live(page)
   await expect(code).toContainText(/Only this computer can open 127.0.0.1.*--class/)
-  await expect(page.getByTestId('qr')).toBeHidden()
+  await expect(other.getByTestId('qr')).toBeHidden()
   await expect(page.getByTestId('share-url')).toHaveValue(/#s1\./)
   await expect(panel.getByTestId('caution')).toContainText('Only this computer')
   await expect(panel.getByRole('button', { name: 'QR code' })).toBeHidden()
