@@ -28,6 +28,7 @@ export class TopologyView extends Picture {
   private readonly view: Viewpoint
   private scene: Scene | null = null
   private grid = new Grid([], [], 0)
+  private pointed: readonly number[] = []
   private selected: Hit | null = null
   private hovered: Hit | null = null
   private carried: Carried | null = null
@@ -79,6 +80,12 @@ export class TopologyView extends Picture {
 
   select(node: number | null): void {
     this.selected = node === null ? null : { node }
+    this.painter.refocus()
+  }
+
+  /** Names these nodes, however small the picture is. */
+  name(nodes: readonly number[]): void {
+    this.pointed = nodes
     this.painter.refocus()
   }
 
@@ -212,6 +219,7 @@ export class TopologyView extends Picture {
       hoveredNode: hovered && 'node' in hovered ? hovered.node : -1,
       hoveredLink: hovered && 'link' in hovered ? hovered.link : -1,
       publisher: this.paths.publisher,
+      pointed: this.pointed,
     }
   }
 

@@ -183,5 +183,9 @@
       height: 40px;
       padding-left: 16px;
     }
+    /* The sheet of a node lies over this row and the steps. The text begins below it. */
+    :global(.page:has(.stage.column .sheet:not(.open))) .top {
+      margin-bottom: 54px;
+    }
   }
 </style>

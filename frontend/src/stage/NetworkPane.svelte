@@ -162,6 +162,10 @@
   })
   $effect(() => view?.setPadding(padding()))
   $effect(() => {
+    void shown.world
+    view?.name(ui.pointed.map((id) => shown.indexOf(id)))
+  })
+  $effect(() => {
     const { selection } = shown
     if (selection && 'link' in selection) view?.selectLink(selection.link)
     else view?.select(selection ? selection.node : null)

@@ -32,9 +32,10 @@
   }
   @media (max-width: 1099px) {
     i {
-      width: 36px;
-      height: 36px;
-      margin: -18px;
+      width: 26px;
+      height: 26px;
+      margin: -13px;
+      border-width: 2px;
     }
   }
 </style>

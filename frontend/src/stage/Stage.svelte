@@ -318,7 +318,7 @@
   .below > :global(:is(.words, .sheet)) {
     flex: 1;
   }
-  /* The map has no height to spare, so the sheet lies over the title of the lesson below. */
+  /* The map has no height to spare, so the sheet lies over the top of the lesson below. */
   .column.teaching .below > :global(.sheet:not(.open)) {
     position: absolute;
     z-index: 8;

@@ -16,9 +16,11 @@ export interface Focus {
   hoveredNode: number
   hoveredLink: number
   publisher: number
+  /** The nodes that a lesson is about. */
+  pointed?: readonly number[]
 }
 
-/** Below this width only selected, hovered and failed nodes are named. */
+/** Below this width only selected, pointed, hovered and failed nodes are named. */
 const NARROW = 480
 
 export function namesToShow(scene: Scene, focus: Focus): Name[] {
@@ -31,6 +33,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
       names.set(node, { node, caption, size: size * scene.theme.scale, weight })
   }
   add(focus.node, 13, 700)
+  for (const v of focus.pointed ?? []) if (v < world.n) add(v, 13, 700)
   add(focus.hoveredNode)
   for (const link of [focus.link, focus.hoveredLink])
     if (link >= 0) for (const ends of [world.from, world.to]) add(ends[link]!)

@@ -137,5 +137,6 @@ describe('names', () => {
     absorbState(scene, state, new Paths(), noChanges())
     scene.camera.width = 390
     expect(namesToShow(scene, { ...focus, publisher: 5 })).toEqual([])
+    expect(namesToShow(scene, { ...focus, pointed: [7] }).map(({ node }) => node)).toEqual([7])
   })
 })
