@@ -6,7 +6,7 @@ from math import inf
 
 from engine.commands.command import Command
 from engine.core.simulator import JITTER
-from engine.registry import warnings
+from engine.registry import BUILT_IN, warnings
 from engine.run import views
 from engine.run.copies import Copies, find_copies
 from engine.run.deliveries import Publication
@@ -39,7 +39,7 @@ class RunState:
         self.applied: list[int] = []  # commands that have taken effect, in order: see `event`
         self._disturbances: list[Command] = []
         self._filtered = 0  # of `applied`, for `disturbances`
-        self._copies: tuple[tuple[int, int, float], dict[int, Copies]] | None = None
+        self._copies: tuple[tuple[int, int, float], dict[int, Copies]] = (-1, 0, 0.0), {}
 
     @property
     def engine(self) -> str:
@@ -74,8 +74,11 @@ class RunState:
     @property
     def copies(self) -> dict[int, Copies]:
         """The copies of publications, by number; `engine.run.delivery_states` says what follows from them."""
-        moment = self.events, len(self.applied), self.now
-        if self._copies is None or self._copies[0] != moment:
+        moment = len(self.applied), self.events, self.now
+        before, found = self._copies
+        # Once no copy is left, only a command makes one. A plug-in may also hold some that it does not declare.
+        stays_empty = not found and before[0] == moment[0] and self.protocol.name in BUILT_IN
+        if before != moment and not stays_empty:
             self._copies = moment, find_copies(self.simulation)
         return self._copies[1]
 
