@@ -55,7 +55,7 @@ describe('the latest publication', () => {
     expect(publicationSentence(published(1, 3, { kept: ['n1'], final: false }))).toEqual({
       glyph: 'missed',
       text: 'This message has reached 1 of 3 so far.',
-      more: 'It is kept for 1. 1 missed it.',
+      more: 'It is kept for 1 subscriber. 1 subscriber missed it.',
     })
   })
 
@@ -66,7 +66,7 @@ describe('the latest publication', () => {
     })
     expect(publicationSentence(published(0, 0, { out_of_reach: ['a'], kept: ['a'] }))).toMatchObject({
       text: 'No subscriber was in reach of the last message.',
-      more: 'It is kept for 1 out of reach.',
+      more: 'It is kept for 1 subscriber out of reach.',
     })
   })
 })

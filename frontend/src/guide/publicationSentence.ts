@@ -4,6 +4,8 @@ import { outcomeOf, reachedText, sendsText, soFar } from '../run/measures/outcom
 import type { Publication } from '../wire/messages.gen'
 import type { Sentence } from './sentences'
 
+const subscribers = (k: number): string => plural(k, 'subscriber')
+
 export function publicationSentence(p: Publication): Sentence {
   const { expected, arrived, onItsWay, kept, missed } = outcomeOf(p)
   if (p.duplicates > 0) return deliveredAgain(p)
@@ -15,9 +17,9 @@ export function publicationSentence(p: Publication): Sentence {
   if (p.final)
     return { glyph, text: `Last message reached ${reachedText(p)} with ${sendsText(p)}.`, ...others(p) }
   const more = [
-    onItsWay ? `It is on its way to ${onItsWay}.` : '',
-    kept ? `It is kept for ${kept}.` : '',
-    missed ? `${missed} missed it.` : '',
+    onItsWay ? `It is on its way to ${subscribers(onItsWay)}.` : '',
+    kept ? `It is kept for ${subscribers(kept)}.` : '',
+    missed ? `${subscribers(missed)} missed it.` : '',
     arrived === expected ? `${sendsText(p)}.` : '',
     others(p).more,
   ]
@@ -44,7 +46,7 @@ function others(p: Publication): Pick<Sentence, 'more'> {
   const [got, waiting] = [Object.keys(p.delivered).length - arrived, p.kept.length - kept]
   const more = [
     got ? `It also reached ${plural(got, 'other node')}.` : '',
-    waiting ? `It is kept for ${waiting} out of reach.` : '',
+    waiting ? `It is kept for ${subscribers(waiting)} out of reach.` : '',
   ].filter(Boolean)
   return more.length ? { more: more.join(' ') } : {}
 }

@@ -60,8 +60,8 @@ const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
   [/more than once/, (f) => f.duplicates > 0],
   [/Why did (\d+) of (\d+) miss it/, (f, a, b) => a === f.lost && b === f.due],
   [/(\d+) of (\d+) missed it so far/, (f, a, b) => a <= f.lost && b === f.due],
-  [/(\d+) missed it/, (f, a) => a <= f.lost],
-  [/kept for (\d+) out of reach/, (f, a) => a <= f.out_of_reach.length],
+  [/(\d+) subscribers? missed it/, (f, a) => a <= f.lost],
+  [/kept for (\d+) subscribers? out of reach/, (f, a) => a <= f.out_of_reach.length],
   [/(?:on its way to|kept for) (\d+) of (\d+)/, (f, a, b) => a <= f.due - f.had && b === f.due],
   [/(?:on its way to|kept for) (\d+)/, (f, a) => a <= f.due - f.had],
   [/Nobody (?:had )?subscribed/, (f) => f.due + f.out_of_reach.length === 0],
@@ -84,7 +84,7 @@ function* said({ publications, completions, answers }: Moment): Generator<[strin
   for (const p of publications) {
     const { text, more = '', glyph } = publicationSentence(p)
     yield [p.id, `${text} ${more}`]
-    if (glyph === 'missed') yield [p.id, '1 missed it']
+    if (glyph === 'missed') yield [p.id, '1 subscriber missed it']
     const [entry] = folded([{ kind: 'delivery', t: p.t, node: 0, publication: p.id }], [p])
     yield [p.id, `${entry?.text}, ${entry?.cost}`]
   }
