@@ -41,7 +41,7 @@ export const TERMS = {
   lease: {
     title: 'Lease',
     text: 'How long a subscription lasts unless the subscriber renews it. So the entries of subscribers that are gone disappear by themselves.',
-    drawing: `${line('M10 30H230', 'line-2')}${[20, 80, 140].map((x) => `<path d="M${x} 30v-12h56" fill="none" stroke="var(--sub)" stroke-width="2"/><circle cx="${x}" cy="18" r="4" fill="var(--paper)" stroke="var(--sub)" stroke-width="2"/>`).join('')}${line('M196 18v12', 'sub')}${write(214, 46, 'gone')}`,
+    drawing: `${line('M10 30H230', 'line-2')}${[20, 80, 140].map((x) => `<path d="M${x} 30v-12h56m-52 -5l5 5l-5 5" fill="none" stroke="var(--sub)" stroke-width="2"/>`).join('')}${line('M196 18v12', 'sub')}${write(214, 46, 'gone')}`,
     source: 'PSVR §4.3',
   },
   round: {
