@@ -12,6 +12,7 @@ from typing import Literal, NamedTuple, TypeAlias
 from engine.commands.command import Command
 from engine.commands.move_node import MoveNode
 from engine.commands.node_registry import NodeRegistry
+from engine.core.declare import Role
 from engine.core.promises import Promise
 from engine.networks.network import components
 from engine.run.state import RunState
@@ -50,12 +51,25 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
         return Outlook("unpromised", LOST)
     if _is_lossy(run):
         return Outlook("lossy", LOSSY)
+    if reason := _outside_promises(run):
+        return Outlook("unpromised", reason)
     last, settle_s = run.recoveries.last, run.protocol.promised.settle_s
     is_calm = not run.simulation.losses.bursts and run.simulation.movement is None
     is_timed = is_calm and len(run.network.ids) <= CHECKED_NODES
     if is_timed and run.layers and last.t <= until and last.end is None and run.now - last.t > settle_s:
         return Outlook("overdue", f"With default parameters it promises to settle within {settle_s:g} s.")
     return Outlook("promised")
+
+
+def _outside_promises(run: RunState) -> str:
+    """Which setting of the scenario may keep any protocol from healing; empty: none."""
+    radio, depth = run.scenario.radio, run.protocol.name_of(Role.MAX_DEPTH)
+    if radio.constant_delay_s is None and radio.slow_hop_s > run.round_s:
+        return "Messages may be later than its timers allow."
+    limit = run.scenario.protocol.params.get(depth)
+    if limit and max(run.simulation.trees().dist) > run.params[depth]:
+        return f"The tree is deeper than {depth} = {limit}."
+    return ""
 
 
 def weaknesses(run: RunState) -> dict[Promise, str]:

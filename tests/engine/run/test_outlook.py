@@ -1,0 +1,29 @@
+"""Settings under which a protocol that stabilises does not heal."""
+
+import pytest
+
+from engine.run.outlook import outlook
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+LATE = {"kind": "ideal", "delay_s": 0.1, "order": "stale", "worst_delay_s": 5}
+
+
+@pytest.mark.parametrize(
+    ("depth", "radio", "heals"),
+    [(3, {"kind": "ideal"}, False), (4, {"kind": "ideal"}, True), (0, LATE, False)],
+)
+def test_healing_is_promised_only_where_it_comes(depth, radio, heals):
+    document = {
+        "version": 1,
+        "topology": {"kind": "grid", "rows": 2, "cols": 3},
+        "radio": radio,
+        "protocol": {"name": "psvr2", "params": {"max_depth": depth, "root": "0"}},
+        "events": [{"t": 50, "do": "fail-node", "node": "1"}],
+        "duration_s": 200,
+    }
+    run = Run(load_scenario(document))
+    run.advance(51)
+    assert outlook(run).state == ("promised" if heals else "unpromised")
+    run.advance(200)
+    assert all(since is not None and since < 150 for since in run.since) == heals
