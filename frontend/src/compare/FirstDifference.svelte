@@ -66,9 +66,8 @@
       </button>
     {/if}
   {:else if waiting}
-    <span>
-      Waiting for {andList(comparison.behind.map((one) => comparison.titleOf(one) || 'a run'))} to catch up…
-    </span>
+    {@const titles = comparison.behind.map((one) => comparison.titleOf(one))}
+    <span>Waiting for {titles.every(Boolean) ? andList(titles) : 'the other runs'} to catch up…</span>
   {:else}
     <span class="mute">{sameSoFar(observed)}</span>
   {/if}

@@ -114,8 +114,10 @@ describe('the table', () => {
 
 describe('in words', () => {
   test('who saves how much', () => {
-    expect(findingOf([flooding, psvr])).toBe('Both reach everybody. PSVR sends a fifth as much.')
-    expect(findingOf([psvr, psvr])).toBe('Both reach everybody.')
+    expect(findingOf([flooding, psvr])).toBe(
+      'Both reach every connected subscriber. PSVR sends a fifth as much.',
+    )
+    expect(findingOf([psvr, psvr])).toBe('Both reach every connected subscriber.')
     expect(findingOf([psvr])).toBe('')
   })
 

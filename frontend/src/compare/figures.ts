@@ -227,7 +227,7 @@ function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | nul
   return cells.map(({ value, best }, i) => ({ title: runs[i]?.title ?? '', value: Number(value), best }))
 }
 
-/** "Both reach everybody. PSVR sends a fifth as much." Empty: nothing to say yet. */
+/** "Both reach every connected subscriber. PSVR sends a fifth as much." Empty: nothing to say yet. */
 export function findingOf(runs: readonly ComparedFigures[]): string {
   const shares = finalRow('reached', runs)
   if (!shares) return ''
@@ -236,7 +236,11 @@ export function findingOf(runs: readonly ComparedFigures[]): string {
   if (winners.length && Math.max(...values) - Math.min(...values) >= 0.01)
     return `${andList(winners)} ${winners.length > 1 ? 'reach' : 'reaches'} the most subscribers.`
   const all = runs.length === 2 ? 'Both' : `All ${runs.length}`
-  const whom = values.every((v) => v === 1) ? 'everybody' : values.some(Boolean) ? 'about as many' : 'nobody'
+  const whom = values.every((v) => v === 1)
+    ? 'every connected subscriber'
+    : values.some(Boolean)
+      ? 'about as many'
+      : 'nobody'
   return `${all} reach ${whom}.${savingOf(runs)}`
 }
 
