@@ -26,7 +26,8 @@
       )
       .join(),
   )
-  const waiting = $derived(comparison.behind.length > 0)
+  const behind = $derived(comparison.behind.map((one) => comparison.titleOf(one)))
+  const waiting = $derived(behind.length > 0)
   const observed = $derived.by(() => {
     void [progress, histories, waiting, run.state?.jumps]
     return comparison.runs.map(({ model, measures }, k) => ({
@@ -66,8 +67,7 @@
       </button>
     {/if}
   {:else if waiting}
-    {@const titles = comparison.behind.map((one) => comparison.titleOf(one))}
-    <span>Waiting for {titles.every(Boolean) ? andList(titles) : 'the other runs'} to catch up…</span>
+    <span>Waiting for {behind.every(Boolean) ? andList(behind) : 'the other runs'} to catch up…</span>
   {:else}
     <span class="mute">{sameSoFar(observed)}</span>
   {/if}
