@@ -36,6 +36,8 @@ def _check(args: argparse.Namespace) -> int:
         if file.note:
             print(f"ringcast: {file.file}: {file.note}", file=sys.stderr)
         player = Player(file)
+        for warning in player.warnings:
+            print(f"ringcast: {warning}", file=sys.stderr)
         _print(player.lesson)
         for _, result in player.refused:
             print(f"Refused: {result.reason}")

@@ -68,6 +68,13 @@ class Step:
     before: list[Text] = field(default_factory=list)
     after: list[Text] = field(default_factory=list)
     question: Question | None = None
+    scenario_line: int = 0
+
+    @property
+    def read_after(self) -> list[Text]:
+        """The texts whose measures are read when the step has run."""
+        asked = [self.question.title, *self.question.options] if self.question is not None else []
+        return [*asked, *self.after]
 
 
 class LessonFile:
@@ -182,7 +189,7 @@ class LessonFile:
             raise self.error(first + error.lineno, f"no JSON: {error.msg}", "a scenario as JSON") from None
         if not isinstance(scenario, dict):
             raise self.error(first, "no scenario", "an object: a scenario, or what is to change in it")
-        self.steps[-1].scenario = scenario
+        self.steps[-1].scenario, self.steps[-1].scenario_line = scenario, first
 
     def _key(self, key: str, value: Text, line: str) -> None:
         step = self.steps[-1]

@@ -10,7 +10,9 @@ from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from typing import NamedTuple, TypeAlias
 
+from backend.lessons.departures import commands_from, switched_off, unsubscribed
 from engine.commands.command import Command
+from engine.commands.registry import COMMANDS
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
@@ -27,13 +29,15 @@ Value: TypeAlias = float | str
 class Moment:
     """A run as it is now.
 
-    `begin`: when the step began; `since`: from when on publications count; `sent`: messages by name until the step began.
+    `begin`: when the step began; `since`: from when on publications count; `sent`: messages by name until the step began;
+    `format`: of the lesson. In format 1, a subscriber who left while a publication travelled has missed it.
     """
 
     run: Run
     begin: float
     since: float
     sent: Mapping[str, int]
+    format: int = 1
 
     @property
     def latest(self) -> Publication:
@@ -71,7 +75,18 @@ def _broken_s(now: Moment) -> float:
 
 
 def _missed(now: Moment) -> int:
-    return sum(len(missed(now.run, p)) for p in now.publications)
+    count = 0
+    for p in now.publications:
+        nodes = missed(now.run, p)
+        if nodes and now.format > 1:
+            nodes -= unsubscribed(now.run, p) | switched_off(now.run, p)
+        count += len(nodes)
+    return count
+
+
+def _late(now: Moment) -> int:
+    first = next((p for p in now.publications if p.t >= now.begin), None)
+    return 0 if first is None else sum(command.disturbs for command in commands_from(now.run, first))
 
 
 def _healing_s(now: Moment) -> float:
@@ -97,8 +112,13 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
     "time": ("seconds since the step began", lambda now: now.run.now - now.begin),
     "faults": ("faults since the step began", lambda now: sum(c.effect == "fault" for c in now.changes)),
     "changes": ("commands since the step began, but for publications", lambda now: len(now.changes)),
+    "edits": (
+        "those that are neither faults nor repairs, such as subscriptions and new links",
+        lambda now: sum(c.effect == "change" for c in now.changes),
+    ),
+    "late": ("changes after the first publication of the step", _late),
     "idle": (
-        "seconds since the latest of them, or since the step began",
+        "seconds since the latest change, or since the step began",
         lambda now: now.run.now - max((c.t for c in now.changes), default=now.begin),
     ),
     "healing": ("seconds from the latest change until all was correct, or until now", _healing_s),
@@ -121,7 +141,7 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
     ),
     "receivers": ("their names", lambda now: now.names(now.latest.expected)),
     "missing": ("names of those who have not got it", lambda now: now.names(now.latest.missing())),
-    "missed": ("subscribers in reach who will never get a publication", _missed),
+    "missed": ("subscribers in reach who will never get a publication, and did not leave meanwhile", _missed),
     "waiting": (
         "publications for subscribers who were out of reach, and have not got them yet",
         lambda now: sum(len(p.out_of_reach - p.delivered.keys()) for p in now.run.publications),
@@ -139,14 +159,17 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
 """By name: what it is, and how it is measured."""
 SECONDS = ("time", "healing", "broken", "delay", "quiet", "idle")
 """Those in seconds."""
-_GROWING = ("delivered", "missing", "missed", "messages", "sends", "duplicates", "deliveries", "delay")
-"""Those that change while a publication travels."""
+_GROWING = ("delivered", "missing", "messages", "sends", "duplicates", "deliveries", "delay")
+"""Those that change while the latest publication travels."""
 
 
 def is_pending(name: str, now: Moment) -> bool:
     """Whether a measure may still change because a publication is on its way."""
-    concerned = now.publications if name == "missed" else [now.latest]
-    return name in _GROWING and any(p.number and is_travelling(now.run, p) for p in concerned)
+    word, _, of = name.partition(" ")
+    carriers = [message.name for message in now.run.protocol.messages if message.shape == "publication"]
+    of_all = word in ("missed", "lacks") or (word == "sent" and of in carriers)
+    concerned = now.publications if of_all else [now.latest] if name in _GROWING else []
+    return any(p.number and is_travelling(now.run, p) for p in concerned)
 
 
 def _wrong_in(now: Moment, layer: int) -> Value:
@@ -172,8 +195,14 @@ def _kept(now: Moment, v: int) -> int:
 
 
 def _lacks(now: Moment, v: int) -> int:
-    found = [states(now.run, p).get(v) for p in now.publications]
-    return sum(state in (DeliveryState.KEPT, DeliveryState.MISSED) for state in found)
+    lacking = (DeliveryState.KEPT, DeliveryState.MISSED)
+    found = [p for p in now.publications if states(now.run, p).get(v) in lacking]
+    return sum(now.format == 1 or v not in unsubscribed(now.run, p) for p in found)
+
+
+def _did(now: Moment, name: str) -> int:
+    commands = (now.run.event(index)[1] for index in now.run.applied)
+    return sum(command.do == name and command.t >= now.begin for command in commands)
 
 
 OF_NODE: dict[str, tuple[str, Callable[[Moment, int], Value]]] = {
@@ -190,6 +219,8 @@ OF_LAYER = {"wrong": ("wrong variables in this layer", _wrong_in)}
 """About a layer of the protocol: `wrong tree`."""
 OF_MESSAGE = {"sent": ("messages with this name since the step began", _sent)}
 """About a kind of message: `sent SUB`."""
+OF_COMMAND = {"did": ("commands with this name since the step began", _did)}
+"""About a kind of command: `did fail-link`."""
 
 
 def _of(names: Sequence[str], name: str, what: str) -> int:
@@ -210,6 +241,9 @@ def measure(text: str, now: Moment) -> Value:
     if name and word in OF_MESSAGE:
         names = [message.name for message in run.protocol.messages]
         return OF_MESSAGE[word][1](now, names[_of(names, name, "message")])
+    if name and word in OF_COMMAND:
+        _of([command.name() for command in COMMANDS], name, "command")
+        return OF_COMMAND[word][1](now, name)
     if not name and word in MEASURES:
         return MEASURES[word][1](now)
     if not name and word in run.params:
@@ -222,7 +256,13 @@ def measure(text: str, now: Moment) -> Value:
 
 def vocabulary() -> dict[str, str]:
     """Every measure with what it means."""
-    groups = ((MEASURES, ""), (OF_NODE, " NODE"), (OF_LAYER, " LAYER"), (OF_MESSAGE, " MESSAGE"))
+    groups = (
+        (MEASURES, ""),
+        (OF_NODE, " NODE"),
+        (OF_LAYER, " LAYER"),
+        (OF_MESSAGE, " MESSAGE"),
+        (OF_COMMAND, " COMMAND"),
+    )
     return {word + of: entry[0] for group, of in groups for word, entry in group.items()}
 
 
@@ -248,7 +288,7 @@ def figure(name: str, value: Value) -> str:
 def quantity(name: str, value: float, words: Callable[[str, Value], str] = figure) -> str:
     """The value of a measure with its unit."""
     word, _, of = name.partition(" ")
-    units = {"sent": f"{of} messages", "lacks": "publications"}
+    units = {"sent": f"{of} messages", "lacks": "publications", "did": f"{of} commands"}
     unit = "s" if name in SECONDS else units.get(word, name).removesuffix("s" if value == 1 else "")
     return f"{words(name, value)} {unit}"
 

@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable
 from contextlib import nullcontext
 from dataclasses import replace
+from itertools import takewhile
 from typing import Any, NamedTuple, TypeVar
 
 from backend import examples
@@ -56,6 +57,7 @@ class Judged(NamedTuple):
     scenario: Scenario
     t: float
     saved: bytes
+    reached: bool  # whether `Until` has been true
 
     def leads_to(self, scenario: Scenario, end_s: float) -> bool:
         """Whether that run was the same up to here."""
@@ -73,6 +75,7 @@ class Player:
         self.runs: list[Run] = []
         self.goal: list[Requirement] = []
         self.refused: list[tuple[Scenario, Result]] = []  # the failing attempts of the file
+        self.warnings: list[str] = []  # for the author, each with file and line
         self.seen: list[dict[str, Value]] = []  # all measures at the end of each step
         self._start(lesson.intro)
         summary = " ".join(self._filled(lesson.intro.before, self._now(0.0)))
@@ -95,19 +98,22 @@ class Player:
             challenge=self.challenge,
         )
 
-    def _attempt(self, text: Text, do: Callable[[], T]) -> T:
-        """Do something that a line asks for; mistakes name that line."""
+    def _attempt(self, text: Text, do: Callable[[], T], *, fields: bool = False) -> T:
+        """Do something that a line asks for; mistakes name that line, and with `fields` the field of its document."""
         try:
             return do()
         except ScenarioError as error:
-            raise self.file.error(text.line, str(error.problem), error.allowed, error.value) from None
+            problem = error.problem or "not allowed"
+            if fields and error.path not in ("", "event"):
+                problem = f"{error.path.removeprefix('event.')}: {problem}"
+            raise self.file.error(text.line, problem, error.allowed, error.value) from None
         except Refusal as refusal:
             found = refusal.error
             raise self.file.error(text.line, found.message, found.allowed, found.value) from None
 
     def _now(self, begin: float, *, fresh: bool = False) -> Moment:
         run = self.runs[-1]
-        return Moment(run, begin, begin if fresh else 0.0, run.counts)
+        return Moment(run, begin, begin if fresh else 0.0, run.counts, self.file.format)
 
     # --- runs
 
@@ -121,16 +127,46 @@ class Player:
             self.document = merged(self.document, changes)
             return Run(load_scenario(self.document))
 
-        self.runs.append(self._attempt(step.title, start))
+        self.runs.append(self._attempt(Text(step.scenario_line, ""), start, fields=True))
         if self.file.intro.until is not None:
             self._play_until(self.file.intro.until, self._now(0.0))
 
     def _play_until(self, until: Text, now: Moment) -> None:
-        while not self._attempt(until, lambda: holds(until.text, now) and not self._is_pending(now)):
+        while not self._attempt(until, lambda: holds(until.text, now)):
             if now.run.now - now.begin >= MOST_S:
                 remedy = "a condition that comes true, or other commands"
                 raise self.file.error(until.line, f"this did not happen within {MOST_S:g} s", remedy)
             now.run.advance(round(now.run.now + LOOK_S, 2))
+
+    def _finish(self, until: Text, now: Moment, names: list[str]) -> None:
+        """Play on until these measures are final. A step of format 1 stays where it is, with a warning."""
+        while pending := [name for name in names if is_pending(name, now)]:
+            problem = f"`{pending[0]}` is not final, because a publication is still on its way"
+            if self.file.format == 1:
+                remedy = "With `Format: 2` above the title, the step waits for it"
+                self.warnings.append(f"{self.file.file}:{until.line}: {problem}. {remedy}.")
+                return
+            if now.run.now - now.begin >= MOST_S:
+                remedy = "a run with a pause between publications, or another measure"
+                raise self.file.error(until.line, f"{problem} after {MOST_S:g} s", remedy)
+            now.run.advance(round(now.run.now + LOOK_S, 2))
+
+    def _needed(self, step: Step) -> list[str]:
+        """The measures that the verdict, the answer or any text takes from the end of a step."""
+        if step.best is not None:
+            return self._judged_by
+        number = len(self.steps) + 1
+        later, texts = self.file.steps[number:], step.read_after
+        for other in takewhile(lambda other: other.scenario is None, later):
+            texts += [*other.before, *other.goal]  # read before anything else runs
+            if other.until is not None:
+                break
+        names = [name for text in texts for of, name in _PLACEHOLDER.findall(text.text) if not of]
+        for text in (text for other in later for text in (*other.before, *other.goal, *other.read_after)):
+            names += [name for of, name in _PLACEHOLDER.findall(text.text) if of and int(of) == number]
+        if step.question is not None and step.question.answer is not None:
+            names.append(step.question.answer.text)
+        return [name.strip() for name in names]
 
     def _play(self, step: Step, now: Moment) -> None:
         """Give the commands of a step at their times, and play to its end."""
@@ -138,8 +174,9 @@ class Player:
         run = now.run
         for text, after_s, command in sorted(map(self._command, step.do), key=lambda found: found[1]):
             run.advance(round(now.begin + LEAD_S + after_s, 2))
-            self._attempt(text, lambda command=command: run.command(command))  # type: ignore[misc]
+            self._attempt(text, lambda command=command: run.command(command), fields=True)  # type: ignore[misc]
         self._play_until(step.until, now)
+        self._finish(step.until, now, self._needed(step))
 
     def _command(self, text: Text) -> tuple[Text, float, dict[str, Any]]:
         """`publish t=2 node=a channel=news`: a scenario's event; t counts from the start of the step."""
@@ -287,22 +324,19 @@ class Player:
         self._play(replace(step, do=commands), replace(self.challenged, run=run))
         return run.scenario, self._attempt(step.best, lambda: self.judge(run.scenario, run.now))
 
-    def _is_pending(self, now: Moment) -> bool:
-        """Whether a figure that the verdict needs may still change."""
-        names = [self.score, *(one.wanted.name for one in self.goal)] if self.goal else []
-        return any(is_pending(name, now) for name in names)
+    @property
+    def _judged_by(self) -> list[str]:
+        """The measures that must be final for a verdict; none in format 1."""
+        return [self.score, *(one.wanted.name for one in self.goal)] if self.goal else []
 
-    def _has_ended(self, now: Moment) -> bool:
-        return holds(self.end, now) and not self._is_pending(now)
-
-    def _result(self, now: Moment) -> Result:
+    def _result(self, now: Moment, ended: bool) -> Result:
         value = measure(self.score, now)
         if isinstance(value, str):
             raise ScenarioError("Best", value, "a measure that is a number", "this is no number")
         if self.file.format > 1:
             value = as_shown(self.score, value)
         text = quantity(self.score, value, self._words)
-        if not self._has_ended(now):
+        if not ended:
             return Result(state="open", value=value, text=text, reason="")
         unmet = first_unmet(self.goal, now)
         if unmet is None:
@@ -317,13 +351,19 @@ class Player:
         """
         if not self.end or not self._is_challenge(scenario) or end_s > self.challenged.begin + LONGEST_S:
             return OTHER
-        latest = self._judged
-        run = Run(scenario, saved=latest.saved if latest and latest.leads_to(scenario, end_s) else self.saved)
+        latest, saved, reached = self._judged, self.saved, False
+        if latest and latest.leads_to(scenario, end_s):
+            saved, reached = latest.saved, latest.reached
+        run = Run(scenario, saved=saved)
         now = replace(self.challenged, run=run)
-        while not self._has_ended(now) and (t := round(run.now + LOOK_S, 2)) <= end_s:
+        while True:
+            reached = reached or holds(self.end, now)
+            ended = reached and not any(is_pending(name, now) for name in self._judged_by)
+            if ended or (t := round(run.now + LOOK_S, 2)) > end_s:
+                break
             run.advance(t)
-        self._judged = Judged(scenario, run.now, run.kept())
-        return self._result(now)
+        self._judged = Judged(scenario, run.now, run.kept(), reached)
+        return self._result(now, ended)
 
     def _is_challenge(self, scenario: Scenario) -> bool:
         """Whether it is the lesson's own scenario until the challenge begins."""

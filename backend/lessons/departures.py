@@ -1,0 +1,48 @@
+"""Subscribers who left while a publication travelled. The protocol has not missed them."""
+
+from itertools import dropwhile
+
+from engine.commands.command import Command
+from engine.commands.fail_node import FailNode
+from engine.commands.publish import Publish
+from engine.commands.remove_node import RemoveNode
+from engine.commands.subscribe import Unsubscribe
+from engine.documents.content import matches
+from engine.run.deliveries import Publication
+from engine.run.run import Run
+
+
+def commands_from(run: Run, publication: Publication) -> list[Command]:
+    """The command that published it, then all later ones. Commands of the same moment count by their order."""
+
+    def is_earlier(command: Command) -> bool:
+        own = isinstance(command, Publish) and command.node == run.network.ids[publication.node]
+        return command.t < publication.t or (command.t == publication.t and not own)
+
+    return list(dropwhile(is_earlier, (run.event(index)[1] for index in run.applied)))
+
+
+def _during(run: Run, publication: Publication) -> list[Command]:
+    """Those of `commands_from` until its last copy can have arrived."""
+    end = publication.last + run.protocol.promised.deliver_s + run.scenario.radio.slow_hop_s
+    return [command for command in commands_from(run, publication) if command.t <= end]
+
+
+def unsubscribed(run: Run, publication: Publication) -> set[int]:
+    """The nodes that ended a matching subscription while it travelled."""
+    commands = _during(run, publication)
+    if not commands or not isinstance(published := commands[0], Publish):
+        return set()
+    ended = [c for c in commands if isinstance(c, Unsubscribe) and matches(c.about, published.about)]
+    return {run.network.index(command.node) for command in ended}
+
+
+def switched_off(run: Run, publication: Publication) -> set[int]:
+    """The nodes that were switched off or removed while it travelled."""
+    ids: set[str] = set()
+    for command in _during(run, publication):
+        if isinstance(command, FailNode):
+            ids.update(command.ids)
+        elif isinstance(command, RemoveNode):
+            ids.add(command.node)
+    return {v for v, node in enumerate(run.network.ids) if node in ids}
