@@ -48,6 +48,13 @@
     return traffic && publishes ? withTraffic(quiet, names.length) : quiet
   })
 
+  /** The settings that come along from the run on the page. */
+  const inherited = $derived.by(() => {
+    const { delay_s, loss } = radioOf(scenario)
+    const settings = Object.entries({ delay_s, loss: loss || undefined, ...scenario.protocol.params })
+    return settings.map(([name, x]) => (x === undefined ? '' : ` · ${name} = ${String(x)}`)).join('')
+  })
+
   async function play(): Promise<void> {
     const asked = scenario
     const text = `Select a node to ${publishes ? 'subscribe, publish or ' : ''}switch it off.`
@@ -100,7 +107,7 @@
   <p data-testid="drawing-facts">
     {plural(names.length, 'node')}, {plural(editor.drawing.links.length, 'link')}
     <span class="mute">
-      · {run.protocol?.title ?? 'PSVR'} · Radio: {radioName(radioOf(scenario), models)}
+      · {run.protocol?.title ?? 'PSVR'} · Radio: {radioName(radioOf(scenario), models)}{inherited}
     </span>
   </p>
   <div class="row">
