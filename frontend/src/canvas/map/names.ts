@@ -22,6 +22,8 @@ export interface Focus {
 
 /** Below this width only selected, pointed, hovered and failed nodes are named. */
 const NARROW = 480
+/** Up to so many nodes are named however small the map is: captions speak of them. */
+const FEW = 12
 
 export function namesToShow(scene: Scene, focus: Focus): Name[] {
   const { look, world, r, camera, failed } = scene
@@ -47,7 +49,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
       }
     add(focus.publisher)
   }
-  if (showsAllNames(world.n, r)) for (let v = 0; v < world.n; v++) add(v, 12, 500)
+  if (world.n <= FEW || showsAllNames(world.n, r)) for (let v = 0; v < world.n; v++) add(v, 12, 500)
   return [...names.values()]
 }
 
