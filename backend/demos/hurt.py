@@ -45,8 +45,8 @@ HURT = dict([
     ),
     written(
         "hash", "The broker restarts",
-        "r2-1, the broker of “news”, restarts at 24 s with empty memory. Publications end there until r0-2 renews its "
-        "subscription.",
+        "r2-1, the broker of “news”, fails at 24 s and is back at 25 s, with empty memory. Publications end there "
+        "until r0-2 renews its subscription.",
         LATTICE, [*subscribe(12, "r0-2"), *publish(22, "r2-2", 4), *restart(24, "r2-1")],
         from_s=20, delay_s=0.3,
     ),
@@ -65,8 +65,8 @@ HURT = dict([
     ),
     written(
         "spine", "The crossing restarts",
-        "Row and column cross at r0-0, which restarts at 44 s with empty memory. r2-0 misses publications until it "
-        "renews its subscription.",
+        "Row and column cross at r0-0, which fails at 44 s and is back at 45 s, with empty memory. r2-0 misses "
+        "publications until it renews its subscription.",
         LATTICE, [*subscribe(32, "r2-0"), *publish(42, "r0-2", 3, 10), *restart(44, "r0-0")],
         from_s=40, delay_s=0.15,
     ),

@@ -486,6 +486,7 @@ HASH = ProtocolSpec(
         assumes=(
             ASSUMES_ROUTES,
             "Every router knows how the area is divided into zones, and which router has each zone.",
+            "Routers form a lattice. On other networks, copies for several subscribers do not share a link.",
         ),
     ),
 )

@@ -100,7 +100,8 @@
           {#if (grown || !run.builds('tree')) && stillWrong}
             {stillWrong}
           {:else}
-            {count(summary.joined)} of {count(summary.alive)} connected
+            {count(summary.joined)} of {count(summary.alive)}
+            {summary.parts.length > 1 ? `connected within ${count(summary.parts.length)} parts` : 'connected'}
           {/if}
         {:else if watch.cause}
           {watch.phase === 'legitimate' ? 'after' : 'since'} <span>{watch.cause.subject}</span>
