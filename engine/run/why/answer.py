@@ -8,23 +8,25 @@ of them. Only if old entries may be the reason, some seconds before it are repla
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache
-from math import inf, nextafter
+from math import nextafter
 
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.core.port import LOCAL
-from engine.core.trace import DELIVER, SEND, Record
+from engine.core.trace import DELIVER, RECV, SEND, Record
 from engine.run.deliveries import Publication
-from engine.run.delivery_states import DeliveryState, is_final, pending
+from engine.run.delivery_states import DeliveryState, is_final, is_travelling, pending
 from engine.run.run import Run
 from engine.run.simulation import Simulation
 from engine.run.why.case import Case, Reason, decided_by
 from engine.run.why.change_watch import ChangeWatch
+from engine.run.why.departures import Departures
 from engine.run.why.origin import Start, entries
 from engine.run.why.reasons import reason
-from engine.run.why.story import Story, read
+from engine.run.why.story import Hop, Story, read
 from engine.run.why.table_watch import Look, TableWatch
 
 LOOK_BACK_S = 8.0
@@ -81,7 +83,7 @@ def why(
     if run.simulation.overlay("tree", "parent") is not None:
         parents = run.simulation.parents(range(run.simulation.sim.n))
     records = run.drain()
-    off = _play(run, publication, now, events + MOST_EVENTS, records)
+    left = _play(run, publication, now, events + MOST_EVENTS, records, missed - set(waiting or ()))
     if waiting is None:
         waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
@@ -96,13 +98,14 @@ def why(
         parents,
         next_column,
         any("ep" in run.protocol.messages[kind].type.__annotations__ for kind in kinds),
-        off,
+        left,
         {},
         set(publication.routed) if run.protocol.counts_routed else None,
         waiting,
         run.events >= events + MOST_EVENTS and (run.now < publication.last or story.under_way()),
+        {m.type: m.only_for for m in run.protocol.messages if m.only_for},
     )
-    if missed - waiting.keys() and any(hop.outcome in CAN_BE_SAVED for hop in story.hops):
+    if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
     return Answer(publication, run.now, story, reasons, case, watch.columns, run.simulation)
@@ -117,26 +120,33 @@ def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int,
 
 
 def _play(
-    run: Run, publication: Publication, now: float, last_event: int, records: list[Record]
-) -> dict[int, float]:
-    """Play until the publication has got as far as it gets by `now`; who of those that missed it was off, and when."""
-    off: dict[int, float] = {}
-    end = min(now, publication.last)
+    run: Run, publication: Publication, now: float, last_event: int, records: list[Record], missed: set[int]
+) -> Departures:
+    """Play until the publication has got as far as it gets by `now`, and no copy is left for those who `missed` it."""
+    left, replayed = Departures(), run.publications[publication.number - 1]
+    kinds, end = run.simulation.deliveries.kinds, min(now, publication.last)
+    left.note(run.simulation, publication, missed)
+
+    def advance(t: float) -> bool:
+        return run.advance(t, max(1, last_event - run.events))
+
+    def waiting() -> set[int]:
+        return missed & pending(run, replayed).keys() if missed else set()
+
     while run.events < last_event:
         due = run.schedule.due
-        run.advance(min(end, inf if due is None else due), max(1, last_event - run.events))
+        if due is None or due > end:
+            advance(end)
+        elif advance(nextafter(due, 0.0)):
+            before = waiting()
+            advance(due)
+            left.note(run.simulation, publication, before)
         records += run.drain()
-        for v in publication.missing():
-            if not run.simulation.sim.alive[v]:
-                off.setdefault(v, run.now - publication.t)
         if run.now >= end:
-            if (
-                end >= now
-                or not read(records, run.simulation.deliveries.kinds, publication.number).under_way()
-            ):
+            if end >= now or not (waiting() or read(records, kinds, publication.number).under_way()):
                 break
             end = min(now, end + SETTLE_S)
-    return off
+    return left
 
 
 def _teller(
@@ -165,24 +175,43 @@ def _teller(
     return told_by
 
 
+def _can_be_saved(hop: Hop) -> bool:
+    """Tables tell whom a message to a failed neighbour was for. Of a routed one, only trying it does."""
+    return hop.outcome in CAN_BE_SAVED or (hop.outcome == "dead-node" and hop.is_routed)
+
+
 def _with_lost_messages(run: Run, publication: Publication, story: Story, until: float) -> dict[int, int]:
-    """Who gets the publication if its lost messages arrive after all: each node with the last of these on its way."""
-    sim, arrived = run.simulation.sim, dict[int, int]()
-    run.watch("publications")
-    for k, hop in enumerate(story.hops):
-        if hop.outcome in CAN_BE_SAVED and hop.end is not None:
-            run.advance(hop.end)
-            arrived[sim.seq] = k
-            peers = sim.peers[hop.to]
-            sim.inject(hop.to, hop.message, peers.index(hop.node) if hop.node in peers else LOCAL)
-    run.advance(until)
-    records = run.drain()
-    causes = {record[2]: record[3] for record in records if record[0] == SEND}
+    """Who gets the publication if its lost messages arrive after all: each node with the last of these on its way.
+
+    A receiver that was off goes on with the state that it had.
+    """
+    sim, number, kinds = run.simulation.sim, publication.number, run.simulation.deliveries.kinds
+    by_event: dict[int, int] = {}  # the lost hop that a message follows from; NONE: from none
+    by_node: dict[int, int] = {}  # the same for what a node sends later, such as after a message to itself
     found: dict[int, int] = {}
-    for record in records:
-        if record[0] == DELIVER and record[5] == publication.number and record[3] not in found:
-            cause = record[2]
-            while cause in causes:
-                cause = causes[cause]
-            found[record[3]] = arrived.get(cause, NONE)
+
+    def play(t: float) -> None:
+        run.advance(t)
+        for record in run.drain():
+            if record[0] == SEND and record[6] in kinds and record[7].publication == number:
+                by_event[record[2]] = by_event.get(record[3], by_node.get(record[4], NONE))
+            elif record[0] == RECV and by_event.get(record[2], NONE) != NONE:
+                by_node[record[3]] = by_event[record[2]]
+            elif record[0] == DELIVER and record[5] == number:
+                found.setdefault(record[3], by_event.get(record[2], by_node.get(record[3], NONE)))
+
+    run.watch("publications")
+    with suppress(ScenarioError):  # a later command may not fit this other course of the run
+        for k, hop in enumerate(story.hops):
+            if _can_be_saved(hop) and hop.end is not None:
+                play(hop.end)
+                if hop.outcome == "dead-node":
+                    sim.set_alive(hop.to, True)
+                by_event[sim.seq] = by_node[hop.to] = k
+                peers = sim.peers[hop.to]
+                sim.inject(hop.to, hop.message, peers.index(hop.node) if hop.node in peers else LOCAL)
+        play(until)
+        last_event, replayed = run.events + MOST_EVENTS, run.publications[number - 1]
+        while replayed.missing() and run.events < last_event and is_travelling(run, replayed):
+            play(run.now + SETTLE_S)
     return {v: k for v, k in found.items() if k != NONE}

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
 from engine.run.delivery_states import DeliveryState
+from engine.run.why.departures import Departures
 from engine.run.why.story import Hop, Story
 from engine.run.why.table_watch import Look
 
@@ -44,10 +45,10 @@ class Case:
 
     `parents`: in the tree as each node believed when it was published; None: there is no tree. `next_column`: the column of
     the routing table with the next position on the ring, if it has one; `branches`: whether a publication branches there.
-    `told_by`: the node that began to spread an entry; NONE: that is not known. `off`: how many seconds after the
-    publication a node was off. `rescued`: who gets it if nothing is lost, each with the lost hop before it. `routed`: whom
-    the nodes knew how to reach; None: the protocol does not tell. `waiting`: who may still get it. `is_cut_short`:
-    the replay stopped before the publication had got as far as it did.
+    `told_by`: the node that began to spread an entry; NONE: that is not known. `left`: who left while it travelled.
+    `rescued`: who gets it if nothing is lost, each with the lost hop before it. `routed`: whom the nodes knew how to reach;
+    None: the protocol does not tell. `waiting`: who may still get it. `is_cut_short`: the replay stopped before the
+    publication had got as far as it did. `only_for`: by type of message, the field with its one subscriber.
     """
 
     story: Story
@@ -58,11 +59,17 @@ class Case:
     parents: list[int] | None
     next_column: int | None
     branches: bool
-    off: dict[int, float]
+    left: Departures
     rescued: dict[int, int]
     routed: set[int] | None
     waiting: Mapping[int, DeliveryState] = field(default_factory=dict)
     is_cut_short: bool = False
+    only_for: Mapping[type, str] = field(default_factory=dict)
+
+
+def addressee(case: Case, hop: Hop) -> int:
+    """The node that a message is for, however far it is; NONE: the message does not say."""
+    return int(getattr(hop.message, case.only_for.get(type(hop.message), "to"), NONE))
 
 
 def decided_by(case: Case, hop: Hop) -> tuple[Look, int] | None:
@@ -84,9 +91,13 @@ def positions_of_receiver(case: Case, hop: Hop) -> list[int]:
 def lost(case: Case, v: int, k: int, entry: tuple[Look, int] | None = None) -> Reason:
     """The reason that hop k was lost."""
     hop = case.story.hops[k]
-    node, to = case.names[hop.node], case.names[hop.to]
-    title = f"The message to {to} was lost."
+    title = f"The message to {case.names[hop.to]} was lost."
     if hop.to != v:
         title = f"The message for {case.names[v]} was lost on its way."
-    how = LOST[hop.outcome].format(node=node, to=to)
-    return Reason("lost", title, f"{node} sent it to {to}. {how}", (hop.node, hop.to), k, entry)
+    return Reason("lost", title, how_lost(case, hop), (hop.node, hop.to), k, entry)
+
+
+def how_lost(case: Case, hop: Hop) -> str:
+    """Where and why a hop was lost, in words."""
+    node, to = case.names[hop.node], case.names[hop.to]
+    return f"{node} sent it to {to}. {LOST[hop.outcome].format(node=node, to=to)}"

@@ -11,7 +11,9 @@ from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
 from engine.run.delivery_states import DeliveryState
 from engine.run.why import on_ring
-from engine.run.why.case import Case, Reason, lost
+from engine.run.why.case import Case, Reason, addressee, how_lost, lost
+from engine.run.why.departures import Departure
+from engine.run.why.story import PASSED_ON, Hop
 
 Rule = Callable[[Case, int], Reason | None]
 
@@ -22,24 +24,55 @@ def reason(case: Case, v: int) -> Reason:
         found = rule(case, v)
         if found is not None:
             return found
-    name = case.names[v]
-    if any(hop.to == v for hop in case.story.hops):
-        return Reason(
-            "passed-through", f"{name} only passed it on.", "All messages that came there were for others."
-        )
-    return Reason("not-sent", f"Nobody sent it to {name}.", "")
+    return _cause_unknown(case, v)
 
 
-def was_off(case: Case, v: int) -> Reason | None:
-    """The subscriber failed while the publication was on its way."""
-    if v not in case.off:
+def _cause_unknown(case: Case, v: int) -> Reason:
+    """What can be said without a cause. It names a lost message that may have been for v."""
+    name, hops = case.names[v], case.story.hops
+    gone = [hop for hop in hops if hop.lost and type(hop.message) not in case.only_for]
+    text = f"A message was lost, perhaps one for others: {how_lost(case, gone[0])}" if gone else ""
+    came = [hop for hop in hops if hop.to == v and hop.end is not None and not hop.lost]
+    if came and all(addressee(case, hop) not in (v, NONE) for hop in came):
+        text = f"All messages that came there were for others. {text}".strip()
+        return Reason("passed-through", f"No copy for {name} came.", text)
+    if came:
+        return Reason("relayed", f"{name} only passed it on.", text)
+    if any(hop.to == v for hop in hops):
+        return Reason("not-reached", f"It did not reach {name}.", text)
+    return Reason("not-sent", f"Nobody sent it to {name}.", text)
+
+
+def left(case: Case, v: int) -> Reason | None:
+    """The subscriber failed or unsubscribed while the publication was on its way, and had not missed it before."""
+    ways = (("off", "went off", case.left.off), ("unsubscribed", "unsubscribed", case.left.unsubscribed))
+    found = [(kind, did, by_node[v]) for kind, did, by_node in ways if v in by_node]
+    if not found:
         return None
-    return Reason("off", f"{case.names[v]} went off.", f"That was {case.off[v]:.1f} s after the publication.")
+    kind, did, departure = min(found, key=lambda way: way[2].t)
+    chances = _heard(case, v) | ({case.rescued[v]} if v in case.rescued else set())
+    if any((case.story.hops[k].end or 0.0) <= departure.t for k in chances):
+        return None
+    return Reason(kind, f"{case.names[v]} {did}.", _when(departure))
+
+
+def holder_went_off(case: Case, v: int) -> Reason | None:
+    """The copy for v waited in the queue or store of a node that failed."""
+    departure = case.left.holder.get(v)
+    if departure is None:
+        return None
+    title = f"{case.names[departure.node]} went off with the copy for {case.names[v]}."
+    text = f"The copy waited there for a route. {_when(departure)}"
+    return Reason("holder-off", title, text, (departure.node,))
+
+
+def _when(departure: Departure) -> str:
+    return f"That was {departure.after_s:.1f} s after the publication."
 
 
 def not_delivered(case: Case, v: int) -> Reason | None:
     """It came, but the node did not pass it to its application."""
-    hop = next((k for k, hop in enumerate(case.story.hops) if hop.to == v and k in _heard(case, v)), NONE)
+    hop = min(_heard(case, v), default=NONE)
     if hop == NONE:
         return None
     name, sender = case.names[v], case.names[case.story.hops[hop].node]
@@ -56,8 +89,15 @@ def _heard(case: Case, v: int) -> set[int]:
     return {
         k
         for k, hop in enumerate(case.story.hops)
-        if hop.to == v and hop.end is not None and not hop.lost and getattr(hop.message, "to", v) in (v, NONE)
+        if hop.to == v and hop.end is not None and not hop.lost and not _is_for_others(case, hop)
     }
+
+
+def _is_for_others(case: Case, hop: Hop) -> bool:
+    """Whether a message names another node than its receiver, or is one of those that are routed and was sent on."""
+    if addressee(case, hop) not in (hop.to, NONE):
+        return True
+    return hop.outcome == PASSED_ON and hop.is_routed
 
 
 def was_lost(case: Case, v: int) -> Reason | None:
@@ -178,16 +218,36 @@ def no_route(case: Case, v: int) -> Reason | None:
 
 def lost_to_it(case: Case, v: int) -> Reason | None:
     """Messages to v itself, and none of them arrived."""
-    hops = [k for k, hop in enumerate(case.story.hops) if hop.to == v and hop.lost]
+    hops = [
+        k
+        for k, hop in enumerate(case.story.hops)
+        if hop.to == v and hop.lost and not _is_for_others(case, hop)
+    ]
     return lost(case, v, hops[0]) if hops else None
+
+
+def addressed_to_it(case: Case, v: int) -> Reason | None:
+    """The last message that named v was lost, or ended at another node."""
+    hops = [k for k, hop in enumerate(case.story.hops) if addressee(case, hop) == v]
+    if not hops:
+        return None
+    hop = case.story.hops[hops[-1]]
+    if hop.lost:
+        return lost(case, v, hops[-1])
+    if hop.end is None or hop.to == v:
+        return None
+    node = case.names[hop.to]
+    text = f"The message for {case.names[v]} came there, but {node} did not send it on."
+    return Reason("stuck", f"It did not get beyond {node}.", text, (hop.to,), hops[-1])
 
 
 RULES: tuple[Rule, ...] = (
     on_its_way,
     kept,
-    was_off,
-    not_delivered,
+    left,
     was_lost,
+    not_delivered,
+    holder_went_off,
     cut_short,
     flooded,
     circle,
@@ -196,5 +256,6 @@ RULES: tuple[Rule, ...] = (
     on_ring.next_subscriber,
     not_passed_on,
     lost_to_it,
+    addressed_to_it,
     no_route,
 )

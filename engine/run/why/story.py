@@ -36,6 +36,11 @@ class Hop:
         """Whether the receiver did not get it."""
         return self.outcome in REASONS
 
+    @property
+    def is_routed(self) -> bool:
+        """Whether the message is for a far node or a list of subscribers, so that its receiver may only relay it."""
+        return hasattr(self.message, "to") or hasattr(self.message, "targets")
+
 
 @dataclass
 class Story:

@@ -1,6 +1,9 @@
 """Why somebody missed a publication: each sentence is compared with another replay of the run."""
 
 from collections import Counter
+from typing import Any
+
+import pytest
 
 from backend import examples
 from engine.core.errors import ScenarioError
@@ -13,7 +16,7 @@ from tests.engine.run.why_facts import Facts
 from tests.engine.support import play, publish, scenario, subscribe
 
 CASES = range(500, 800)
-KINDS = {"lost", "apart", "unknown", "not-passed-on", "not-sent", "not-delivered"}
+KINDS = {"lost", "apart", "unknown", "not-passed-on", "not-sent", "passed-through"}
 
 
 def answers(run: Run, most: int = 3) -> list[Answer]:
@@ -63,6 +66,95 @@ def test_a_flood_is_not_explained_by_tables() -> None:
     assert answer.reasons[4].text == "1 flooded it, but no copy got that far."
     Facts(answer, again(run)).check(4, answer.reasons[4])
     assert [k for k in range(len(answer.story.hops)) if answer.decided_by(k)] == [0, 1]
+
+
+def on_grid(protocol: str, events: list[dict[str, Any]], until: float, **more: Any) -> dict[str, str]:
+    """The checked reasons for the last publication on a grid of two rows, 0 to 3 and 4 to 7. A hop takes 0.1 s."""
+    document = {
+        "version": 1,
+        "seed": 10,
+        "topology": {"kind": "grid", "rows": 2, "cols": 4},
+        "protocol": {"name": protocol},
+        "radio": {"kind": "ideal", "delay_s": 0.1, "loss": 0},
+        "duration_s": until,
+        "events": events,
+    }
+    run = play(document | more)
+    answer = why(again(run), run.publications[-1], run.now)
+    facts = Facts(answer, again(run))
+    facts.check_hops()
+    for v, reason in answer.reasons.items():
+        facts.check(v, reason)
+    return {run.network.names[v]: f"{reason.title} {reason.text}" for v, reason in answer.reasons.items()}
+
+
+def at(t: float, do: str, *nodes: str) -> list[dict[str, Any]]:
+    channel = {} if do.endswith("-node") else {"channel": "a"}
+    return [{"t": t, "do": do, "node": node, **channel} for node in nodes]
+
+
+CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
+
+
+@pytest.mark.parametrize("protocol", ["psvr2", "aodv", "mft", "hash"])
+@pytest.mark.parametrize(
+    ("do", "did"), [("unsubscribe", "unsubscribed"), ("fail-node", "went off"), ("remove-node", "went off")]
+)
+def test_a_subscriber_leaves_while_the_message_travels(protocol: str, do: str, did: str) -> None:
+    publisher, v, more = ("c0", "c2", CLIENTS) if protocol == "mft" else ("0", "5", {})
+    events = at(15, "subscribe", v) + at(47, "publish", publisher) + at(47.1, do, v)
+    right = f"{v} {did}. That was 0.1 s after the publication."
+    if protocol == "mft" and do != "unsubscribe":
+        right = "It is kept for c2. A node stores it until there is a way to c2."
+    assert on_grid(protocol, events, 80, **more) == {v: right}
+
+
+def test_a_message_to_a_broker_dies_at_a_failed_node() -> None:
+    events = at(1, "subscribe", "3", "5") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
+    assert on_grid("hash", events, 55) == {
+        v: f"The message for {v} was lost on its way. 0 sent it to 1. 1 was off." for v in "35"
+    }
+
+
+@pytest.mark.parametrize("later", [[], at(40.7, "unsubscribe", "c2")])
+def test_a_message_from_a_broker_dies_at_a_failed_node(later: list[dict[str, Any]]) -> None:
+    events = at(15, "subscribe", "c1", "c2", "c3") + at(40, "publish", "c0") + at(40.2, "fail-node", "1")
+    found = on_grid("hash", events + later, 45, **CLIENTS)
+    assert list(found) == ["c2"]
+    assert found["c2"].endswith("2 sent it to 1. 1 was off.")
+
+
+@pytest.mark.parametrize("until", [47.15, 47.3, 60])
+def test_a_node_fails_while_a_copy_waits_for_a_route(until: float) -> None:
+    """The copies for 3 and 7 pass through 5."""
+    events = at(15, "subscribe", "3", "5", "7") + at(40, "publish", "0") + at(40.2, "fail-node", "1")
+    events += at(42, "publish", "0") + at(47, "publish", "0") + at(47.15, "fail-node", "0")
+    assert on_grid("aodv", events, until)["5"] == (
+        "0 went off with the copy for 5. The copy waited there for a route. That was 0.1 s after the publication."
+    )
+
+
+def test_a_node_takes_a_new_publication_for_one_that_it_has_seen() -> None:
+    seen = {"t": 19, "do": "corrupt", "node": "1", "layer": "flooding", "field": "seen", "value": 1}
+    events = [*at(15, "subscribe", "1"), seen, *at(20, "publish", "0")]
+    assert on_grid("flooding", events, 22) == {"1": "1 did not deliver it. The message from 0 came."}
+
+
+def test_a_lost_message_is_named_but_not_blamed_if_it_would_not_have_helped() -> None:
+    """The broker, 2, fails as well."""
+    events = at(1, "subscribe", "3") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
+    assert on_grid("hash", events + at(50.25, "fail-node", "2"), 55) == {
+        "3": "Nobody sent it to 3. A message was lost, perhaps one for others: 0 sent it to 1. 1 was off."
+    }
+
+
+def test_a_relay_finds_no_route() -> None:
+    """When the message comes to 1, that has just restarted, and its only way on is gone."""
+    events = at(15, "subscribe", "3") + at(40, "publish", "0") + at(42, "publish", "0")
+    events += at(42.02, "fail-node", "1", "2") + at(42.04, "restore-node", "1")
+    assert on_grid("aodv", events, 100, topology={"kind": "line", "n": 4}) == {
+        "3": "It did not get beyond 1. The message for 3 came there, but 1 did not send it on."
+    }
 
 
 def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:

@@ -6,13 +6,18 @@ from math import nextafter
 from typing import Any
 
 from engine.core.declare import NONE
-from engine.core.trace import DROP, REASONS, RECV, SEND, Record
+from engine.core.trace import COMMAND, DROP, REASONS, RECV, SEND, Record
 from engine.run.run import Run
 from engine.run.why.answer import LOOK_BACK_S, Answer
 from engine.run.why.case import LOST, Reason
 from engine.run.why.origin import Start
 
+PERHAPS = r"(A message was lost, perhaps one for others: (?P<a>.+) sent it to (?P<b>.+?)\. (?P<how>.+))?"
 SENTENCES = {
+    "unsubscribed": r"(?P<v>.+) unsubscribed\. That was (?P<s>[\d.]+) s after the publication\.",
+    "holder-off": r"(?P<a>.+) went off with the copy for (?P<v>.+)\. The copy waited there for a route\. "
+    r"That was (?P<s>[\d.]+) s after the publication\.",
+    "stuck": r"It did not get beyond (?P<a>.+)\. The message for (?P<v>.+) came there, but (?P=a) did not send it on\.",
     "off": r"(?P<v>.+) went off\. That was (?P<s>[\d.]+) s after the publication\.",
     "forgotten": r"(?P<v>.+) had lost its subscription\. The message from (?P<a>.+) came, "
     r"but .+ did not know that it subscribes\.",
@@ -37,8 +42,11 @@ SENTENCES = {
     "not-passed-on": r"It did not get beyond (?P<a>.+?)\. .+ did not send it to (?P<b>.+), the next one on the way to "
     r"(?P<v>.+?)\.( Its table had no entry for .+\.| Its entry for .+ was wrong\.)?",
     "no-route": r"No node knew the way to (?P<v>.+)\. ",
-    "passed-through": r"(?P<v>.+) only passed it on\. All messages that came there were for others\.",
-    "not-sent": r"Nobody sent it to (?P<v>.+)\. ",
+    "passed-through": r"No copy for (?P<v>.+) came\. All messages that came there were for others\. ?"
+    + PERHAPS,
+    "relayed": r"(?P<v>.+) only passed it on\. " + PERHAPS,
+    "not-reached": r"It did not reach (?P<v>.+?)\. " + PERHAPS,
+    "not-sent": r"Nobody sent it to (?P<v>.+?)\. " + PERHAPS,
 }
 
 
@@ -54,6 +62,7 @@ class Facts:
         run.advance(answer.until)
         self.run, self.names, kinds = run, run.network.names, run.simulation.deliveries.kinds
         records = run.drain()
+        self.commands = [run.event(r[2])[1] for r in records if r[0] == COMMAND]
         self.sent: dict[int, Record] = {
             r[2]: r for r in records if r[0] == SEND and r[6] in kinds and r[7].publication == self.p.number
         }
@@ -93,6 +102,8 @@ class Facts:
         given = {name.rstrip("2"): x for name, x in found.groupdict().items() if x is not None}
         if "v" in given and reason.kind != "lost":
             assert given["v"] == self.names[v]
+        if SENTENCES[reason.kind].endswith(PERHAPS) and "how" in given:
+            assert self.was_dropped(given.pop("a"), given.pop("b"), given.pop("how")), sentence
         check: Callable[..., bool] = getattr(self, "is_" + reason.kind.replace("-", "_"))
         assert check(v, reason, **{k: x for k, x in given.items() if k != "v"}), sentence
 
@@ -103,13 +114,40 @@ class Facts:
         run.advance(self.p.t + float(s) + 0.051)
         return not run.simulation.sim.alive[v] or run.now > self.answer.until
 
+    def is_unsubscribed(self, v: int, _: Reason, s: str) -> bool:
+        times = [c.t - self.p.t for c in self.commands if c.do == "unsubscribe"]
+        return any(
+            f"{t:.1f}" == s
+            and v not in self.after(self.p.t + t + 1e-9, None).simulation.topics.matching(self.p.channel)
+            for t in times
+        )
+
+    def is_holder_off(self, v: int, _: Reason, a: str, s: str) -> bool:
+        w = self.names.index(a)
+        for t in {c.t for c in self.commands if f"{c.t - self.p.t:.1f}" == s}:
+            before = self.after(nextafter(t, 0.0), None)
+            copies = before.copies.get(self.p.number)
+            had = (
+                copies is not None and v in copies.travelling | copies.kept and before.simulation.sim.alive[w]
+            )
+            if (had or t == self.p.t) and not self.after(t, None).simulation.sim.alive[w]:
+                return True
+        return False
+
+    def is_stuck(self, v: int, _: Reason, a: str) -> bool:
+        seq, w = [key for key in self.ended if self.named(key[0]) == v][-1]
+        later = [r for r in self.sent.values() if r[2] > seq and r[4] == w and self.named(r[2]) == v]
+        return self.names[w] == a and self.ended[seq, w][0] == RECV and not later
+
     def is_forgotten(self, v: int, _: Reason, a: str) -> bool:
-        seq = next(seq for (seq, w), r in self.ended.items() if w == v and r[0] == RECV)
+        seq = next(seq for seq in self.came(v) if self.named(seq) in (v, NONE))
+        if v not in self.after(self.ended[seq, v][1], seq).simulation.topics.matching(self.p.channel):
+            return False
         wants = self.after(self.ended[seq, v][1], seq).simulation.overlay("subscriptions", "wants")
         return wants is not None and not wants[v] >> self.p.channel & 1 and self.names[self.sent[seq][4]] == a
 
     def is_not_delivered(self, v: int, _: Reason, a: str) -> bool:
-        got = [self.names[r[4]] for (_, w), r in self.ended.items() if w == v and r[0] == RECV]
+        got = [self.names[self.sent[seq][4]] for seq in self.came(v) if self.named(seq) in (v, NONE)]
         return a in got and v not in self.run.simulation.deliveries.all[self.p.number - 1].delivered
 
     def is_lost(self, v: int, reason: Reason, a: str, b: str, how: str) -> bool:
@@ -201,8 +239,29 @@ class Facts:
         return not any(w == v for _, w in self.ended)
 
     def is_passed_through(self, v: int, _: Reason) -> bool:
-        came = [self.sent[seq][7] for seq, w in self.ended if w == v]
-        return bool(came) and all(m.to not in (v, NONE) for m in came)
+        return bool(self.came(v)) and all(self.named(seq) not in (v, NONE) for seq in self.came(v))
+
+    def is_relayed(self, v: int, _: Reason) -> bool:
+        return bool(self.came(v)) and any(r[4] == v for r in self.sent.values())
+
+    def is_not_reached(self, v: int, _: Reason) -> bool:
+        return not self.came(v)
+
+    # --- the messages
+
+    def came(self, v: int) -> list[int]:
+        return [seq for (seq, w), r in self.ended.items() if w == v and r[0] == RECV]
+
+    def named(self, seq: int) -> Any:
+        """Whom a message is for, by the fields of the built-in protocols."""
+        m = self.sent[seq][7]
+        return next((getattr(m, name) for name in ("target", "s", "to") if hasattr(m, name)), NONE)
+
+    def was_dropped(self, a: str, b: str, how: str) -> bool:
+        drops = [r for r in self.ended.values() if r[0] == DROP]
+        return (a, b, how) in {
+            (self.names[r[4]], self.names[r[3]], LOST[REASONS[r[6]]].format(node=a, to=b)) for r in drops
+        }
 
     # --- the run at a moment
 

@@ -1,0 +1,60 @@
+"""Who unsubscribed or went off while a publication could still reach a subscriber."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from typing import Any
+
+from engine.run.deliveries import Publication
+from engine.run.simulation import Simulation
+
+
+@dataclass(frozen=True)
+class Departure:
+    """A node left at time t, which is `after_s` seconds after the publication."""
+
+    node: int
+    t: float
+    after_s: float
+
+
+@dataclass
+class Departures:
+    """By subscriber: when it went `off`, when it `unsubscribed`, and the node that went off as `holder` of its copy."""
+
+    off: dict[int, Departure] = field(default_factory=dict)
+    unsubscribed: dict[int, Departure] = field(default_factory=dict)
+    holder: dict[int, Departure] = field(default_factory=dict)
+    _seen_off: set[int] = field(default_factory=set)
+
+    def note(self, simulation: Simulation, publication: Publication, waiting: Collection[int]) -> None:
+        """To be called after the commands of a moment. `waiting`: who could still get it right before them."""
+        now, alive = simulation.sim.now, simulation.sim.alive
+        after_s, subscribers = now - publication.t, simulation.topics.matching(publication.channel)
+        went_off = [w for w, is_on in enumerate(alive) if not is_on and w not in self._seen_off]
+        self._seen_off = {w for w, is_on in enumerate(alive) if not is_on}
+        for v in waiting:
+            if not alive[v]:
+                self.off.setdefault(v, Departure(v, now, after_s))
+            if v not in subscribers:
+                self.unsubscribed.setdefault(v, Departure(v, now, after_s))
+        for w in went_off:
+            for v in _held_for(simulation, w, publication.number).intersection(waiting):
+                self.holder[v] = Departure(w, now, after_s)
+
+
+def _held_for(simulation: Simulation, w: int, number: int) -> set[int]:
+    """The subscribers for which node w has the publication in its queue or store. A node that is off keeps its state."""
+    found = set[int]()
+    for name in ("queue", "store"):
+        numbers, owed = simulation.overlay(name, "publication"), simulation.overlay(name, "kept_for")
+        if numbers is not None and owed is not None:
+            found |= _owed(numbers[w], owed[w], number)
+    return found
+
+
+def _owed(numbers: Any, owed: Any, number: int) -> set[int]:
+    if not isinstance(owed, list):
+        return {owed} if numbers == number else set()
+    return {v for pair in zip(numbers, owed, strict=True) for v in _owed(pair[0], pair[1], number)}
