@@ -35,7 +35,7 @@ test('a run is played, broken and shared, and a challenge is solved @static', as
   await speed(page, 1)
   await clickNode(page, 'K')
   await menuItem(page, 'Publish')
-  await expect(challenge).toContainText('Solved with 7 messages', { timeout: 30_000 })
+  await expect(challenge).toContainText('Solved with 7 sends', { timeout: 30_000 })
 })
 
 test('a student votes, makes a copy and goes back to watching', async ({ page }) => {
