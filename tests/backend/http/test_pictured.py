@@ -79,6 +79,8 @@ def test_who_was_reached_comes_with_the_curves(server: Serving) -> None:
         "t": [viewer.all("publication")[0]["t"]],
         "expected": [1],
         "reached": [1],
+        "on_its_way": [0],
+        "kept": [0],
     }
 
 
