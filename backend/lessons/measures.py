@@ -55,8 +55,7 @@ class Moment:
     @property
     def changes(self) -> list[Command]:
         """The commands since the step began that may make variables wrong."""
-        events = [self.run.event(index)[1] for index in self.run.applied]
-        return [event for event in events if event.disturbs and event.t >= self.begin]
+        return [event for event in self.run.disturbances() if event.t >= self.begin]
 
     def names(self, nodes: set[int]) -> str:
         """Nodes in words: "a, b and c"."""

@@ -14,7 +14,7 @@ from engine.check.case import Case, Event
 from engine.check.model import BURST, Model, is_connected, matches
 from engine.check.networks import NAMES, ROUND, Dice, network, size_of
 from engine.core.declare import ProtocolSpec
-from engine.core.promises import Promise
+from engine.core.promises import CHECKED_NODES, Promise
 from engine.run.inputs import Inputs
 
 Subject = Mapping[str, Any]
@@ -35,7 +35,6 @@ CONTENTS: list[Subject] = [
     {"channel": "x/z"},
 ]
 NEED_CYCLES = (Promise.LINK_FAILS, Promise.ONE_WAY, Promise.NODE_FAILS)
-MAX_NODES = 24
 
 
 def generate(
@@ -202,7 +201,7 @@ class _Story:
     def _join(self) -> None:
         dice, model = self.dice, self.model
         in_a_row = len(model.routers) > 5 and dice.chance(0.4)  # the network gets far deeper than it was
-        room = MAX_NODES - len(model.routers) - len(model.home)
+        room = CHECKED_NODES - len(model.routers) - len(model.home)
         for k in range(min(room, 14 if in_a_row else dice.between(1, 3))):
             others = dice.shuffled(model.live_routers())[: dice.between(1, 2)]
             node, x, y = NAMES[len(model.routers)], dice.below(300), dice.below(300)

@@ -4,6 +4,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+CHECKED_NODES = 24
+"""The checker's largest networks. A protocol's times hold up to this size."""
+
 
 class Promise(StrEnum):
     """After this, and time to settle, each publication reaches each connected subscriber once, and nobody else."""

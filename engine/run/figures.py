@@ -95,9 +95,8 @@ def _receivers(publications: list[Publication]) -> dict[str, int]:
 def _healings(run: Run, final: list[Publication], waiting: list[Publication]) -> Iterator[dict[str, Any]]:
     """What followed power-on and each fault, until all layers were correct or until the next fault."""
     causes: dict[float, list[Command]] = {0.0: []}
-    for index in run.applied:
-        _, event = run.event(index)
-        if event.t > 0 and event.disturbs and not event.service:  # a new subscription is nothing to heal
+    for event in run.disturbances():
+        if event.t > 0 and not event.service:  # a new subscription is nothing to heal
             causes.setdefault(event.t, []).append(event)
     recoveries = list(run.recoveries.all) if run.layers else []
     for t, following in list(pairwise([*causes, run.now]))[-LATEST:]:

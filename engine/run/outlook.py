@@ -13,13 +13,11 @@ from engine.commands.command import Command
 from engine.commands.move_node import MoveNode
 from engine.commands.node_registry import NodeRegistry
 from engine.core.declare import Role
-from engine.core.promises import Promise
+from engine.core.promises import CHECKED_NODES, Promise
 from engine.networks.network import components
 from engine.run.state import RunState
 from engine.scenario.schedule import Schedule
 
-CHECKED_NODES = 24
-"""Up to so many nodes a protocol's time to settle holds."""
 LOST = "It need not make up for lost messages."
 LOSSY = "Promises hold only on a radio that loses nothing."
 

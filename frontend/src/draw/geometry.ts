@@ -1,4 +1,5 @@
 /** Distances on the sheet, and which part of it is shown. */
+import { distanceToSegment } from '../canvas/grid'
 import type { Point } from '../canvas/types'
 import { nodeNamed } from './drawing'
 import type { Drawing, Item } from './drawing'
@@ -12,11 +13,8 @@ const EDGE = 12
 
 export const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2)
 
-export function distanceToLink(p: Point, a: Point, b: Point): number {
-  const [dx, dy] = [b.x - a.x, b.y - a.y]
-  const along = Math.max(0, Math.min(1, ((p.x - a.x) * dx + (p.y - a.y) * dy) / (dx * dx + dy * dy || 1)))
-  return distance(p, { x: a.x + along * dx, y: a.y + along * dy })
-}
+export const distanceToLink = (p: Point, a: Point, b: Point): number =>
+  distanceToSegment(p.x, p.y, a.x, a.y, b.x, b.y)
 
 const side = (a: Point, b: Point, p: Point): number => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)
 
