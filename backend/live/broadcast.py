@@ -322,8 +322,8 @@ class Broadcast:
 
     def _events(self, batch: TraceBatch) -> None:
         """Commands that took effect. Viewers first learn whether the protocol promises to heal them."""
-        if batch.commands and outlook(self.run).state != self._outlook:
-            self._outlook = outlook(self.run).state
+        if batch.commands and (state := outlook(self.run).state) != self._outlook:
+            self._outlook = state
             self.send(self.run_state())
         for index in batch.commands[-MAX_EVENTS:]:
             of, command = self.run.event(index)

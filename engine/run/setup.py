@@ -8,7 +8,7 @@ from functools import partial
 from importlib.util import find_spec
 from itertools import combinations
 from math import ceil, inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from engine.commands.command import Command
 from engine.commands.publish import Publish
@@ -30,9 +30,6 @@ from engine.run.sizes import ScenarioDemand, Sizes
 from engine.run.topics import Channels, ChannelsAndContents, Contents
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
-
-if TYPE_CHECKING:
-    pass
 
 NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
 RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be judged for minutes
