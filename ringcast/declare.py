@@ -26,6 +26,7 @@ from engine.core.declare import (
     Slot,
     Table,
     TooSmall,
+    Voids,
 )
 from engine.core.profile import Family, Profile
 from engine.core.promises import Promise, Promises
@@ -39,5 +40,5 @@ __all__ = [
     "Annotated", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message",
     "NamedTuple", "Net", "NodeId", "Param", "Period", "Position", "Profile", "Promise", "Promises", "ProtocolSpec",
     "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Subscribe", "Table", "TooSmall", "Unsubscribe",
-    "is_subscribed", "on_the_ring",
+    "Voids", "is_subscribed", "on_the_ring",
 ]  # fmt: skip

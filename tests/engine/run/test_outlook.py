@@ -1,10 +1,15 @@
 """Settings under which a protocol that stabilises does not heal."""
 
+from dataclasses import replace
+
 import pytest
 
+import ringcast
+from engine.protocols.flooding import FLOODING
 from engine.run.outlook import outlook
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from ringcast import declare
 
 LATE = {"kind": "ideal", "delay_s": 0.1, "order": "stale", "worst_delay_s": 5}
 
@@ -27,3 +32,18 @@ def test_healing_is_promised_only_where_it_comes(depth, radio, heals):
     assert outlook(run).state == ("promised" if heals else "unpromised")
     run.advance(200)
     assert all(since is not None and since < 150 for since in run.since) == heals
+
+
+def test_a_plug_in_can_void_a_promise_as_the_manual_shows(own_registry):
+    never = declare.Voids("never", tuple(declare.Promise), "A subscription is sent once.")
+    renewal = declare.Param(
+        "renewal", "never", choices=(("never", "once"), ("often", "always")), voids=(never,)
+    )
+    ringcast.register(replace(FLOODING, name="mine", params=(renewal,)))
+    document = {
+        "version": 1,
+        "topology": {"kind": "line", "n": 2},
+        "protocol": {"name": "mine"},
+        "duration_s": 1,
+    }
+    assert outlook(Run(load_scenario(document))) == ("unpromised", f"renewal = never: {never.reason}")
