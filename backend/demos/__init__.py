@@ -3,8 +3,8 @@
 from pydantic import BaseModel, Field
 
 from backend.demos import counterexamples
+from backend.demos.break_it import BREAK_IT
 from backend.demos.demo import Demo
-from backend.demos.hurt import HURT
 from backend.demos.show import SHOW
 from engine.core.declare import ProtocolSpec
 from engine.core.promises import MEANINGS, TITLES, Promise
@@ -38,7 +38,7 @@ def of(spec: ProtocolSpec) -> Demos:
         )
         for p in Promise
     ]
-    break_it = next((p.counterexample for p in promises if p.counterexample), HURT.get(spec.name))
+    break_it = next((p.counterexample for p in promises if p.counterexample), BREAK_IT.get(spec.name))
     return Demos(
         show=SHOW.get(spec.name), break_it=break_it, promises=promises, settle_s=spec.promised.settle_s
     )

@@ -18,7 +18,7 @@ class Where(Enum):
     """The process that answers, if sessions have their own."""
 
     SERVER = "the server's own"
-    CHECKER = "one that all requests with a heavy document share"
+    SHARED = "one that all requests with a heavy document share"
     NEW_SESSION = "a new one, which keeps the session that it makes"
     SESSION = "that of the session `{id}`, which is woken for it"
     SESSION_OR_DISK = "that of the session `{id}`; the server's own while its run is on disk"

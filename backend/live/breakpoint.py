@@ -28,9 +28,8 @@ class Breakpoint:
             self._index = run.network.index(until.name)
         elif until.what == "miss":
             self._published = 0
-            self._missed: dict[
-                int, int
-            ] = {}  # by how many so far, of publications that can still miss somebody
+            # For each publication that is not final: how many subscribers have missed it so far.
+            self._missed: dict[int, int] = {}
             self._somebody_missed(run)
 
     def next_look(self, now: float) -> float:

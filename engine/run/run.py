@@ -75,9 +75,9 @@ class Run(DeprecatedMembers):
         made = setup.Setup(scenario, state, drawn=drawn, judged=judged)
         super().__init__(made, made.simulate(engine, compiling))
         check_channels(scenario, spec, made.room)
-        self._tree = None
+        self._tree_setup = None
         if any(layer.waits_for_tree for layer in spec.layers):
-            self._tree = TreeSetup(
+            self._tree_setup = TreeSetup(
                 self.simulation, made.first_network, self.round_s + scenario.radio.slow_hop_s
             )
         self._step_s = inf if made.movement is None else made.movement.step_s
@@ -125,7 +125,7 @@ class Run(DeprecatedMembers):
             elif check <= stop:
                 self._check_tables()
                 self._follow_depth()
-                self._follow_setup()
+                self._follow_tree_setup()
                 self._next_check += CHECK_S
             elif due is not None and due <= stop:
                 self._check_tables()
@@ -150,9 +150,9 @@ class Run(DeprecatedMembers):
             self.params[name] = limit
             self.simulation.set_parameter(name, limit)
 
-    def _follow_setup(self) -> None:
-        if self._tree is not None:
-            self._tree.release_if_ready(self.simulation)
+    def _follow_tree_setup(self) -> None:
+        if self._tree_setup is not None:
+            self._tree_setup.release_if_ready(self.simulation)
 
     def _check_tables(self) -> None:
         """Raises ScenarioError when a table was too small, unless a memory fault may have filled it."""
@@ -182,7 +182,7 @@ class Run(DeprecatedMembers):
         return True
 
     def _apply(self, index: int, event: Command) -> None:
-        self._follow_setup()
+        self._follow_tree_setup()
         event.apply(self.simulation, index)
         self.simulation.sim.record((COMMAND, self.now, index))
         self.applied.append(index)

@@ -31,7 +31,7 @@ class Players(SessionHost[PlayerProcess]):
         self.app, self.host = app, host
         self._all: set[PlayerProcess] = set()
         self._free: list[PlayerProcess] = []  # they have no session
-        self._checker: PlayerProcess | None = None
+        self._shared: PlayerProcess | None = None
         self._faults: dict[str, list[tuple[float, str]]] = {}
 
     def viewers_by_session(self) -> dict[str, int]:
@@ -127,11 +127,11 @@ class Players(SessionHost[PlayerProcess]):
         """None if the session stays on disk, or is unknown: its route may find another mistake first."""
         if where is Where.SESSION_OR_DISK and "." not in id:  # of `ID.1` nothing is on disk
             return self.live.get(id)
-        if where is Where.CHECKER:
-            async with self._lock("checker"):
-                if self._checker not in self._all:
-                    self._checker = await self._take_process()
-            return self._checker
+        if where is Where.SHARED:
+            async with self._lock("shared"):
+                if self._shared not in self._all:
+                    self._shared = await self._take_process()
+            return self._shared
         try:
             process = await self.visit(id)
         except Refusal as refusal:

@@ -78,7 +78,7 @@ async def formats() -> list[file_formats.NetworkFormat]:
     return file_formats.listed()
 
 
-@router.post("/networks", Where.CHECKER, Cost.COUNTED, responses=refusals(413), openapi_extra=FILE_BODY)
+@router.post("/networks", Where.SHARED, Cost.COUNTED, responses=refusals(413), openapi_extra=FILE_BODY)
 async def read_network(
     server: Server,
     request: Request,
@@ -102,7 +102,7 @@ async def read_network(
     )
 
 
-@router.post("/mobility", Where.CHECKER, Cost.COUNTED, responses=refusals(413))
+@router.post("/mobility", Where.SHARED, Cost.COUNTED, responses=refusals(413))
 async def read_movements(server: Server, file: MovementFile) -> networks.UploadedNetwork:
     """Read a movement file: how nodes move, and the network that they form at first."""
     limits = server.settings
@@ -183,7 +183,7 @@ def named(text: str, names: list[str]) -> list[str]:
     return [word for word in dict.fromkeys(re.findall(r"\w+", text)) if word in names]
 
 
-@router.post("/scenarios/check", Where.CHECKER, Cost.COUNTED, responses=refusals(413))
+@router.post("/scenarios/check", Where.SHARED, Cost.COUNTED, responses=refusals(413))
 async def check(server: Server, scenario: Document) -> Checked:
     """Whether a scenario can be run; a refusal says why not."""
     run = await asyncio.to_thread(lambda: build(load_scenario(scenario), server.settings))

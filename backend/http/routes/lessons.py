@@ -37,7 +37,7 @@ async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: N
     return await asyncio.to_thread(player.judge, scenario, now_s)
 
 
-@router.post("/lessons/{name}/results", Where.CHECKER, Cost.COUNTED, responses=refusals(404, 413))
+@router.post("/lessons/{name}/results", Where.SHARED, Cost.COUNTED, responses=refusals(404, 413))
 async def judge_link(name: Name, body: FragmentBody) -> Result:
     """The same of a run that somebody shared as a link."""
 

@@ -28,8 +28,7 @@ export function sameSoFar(runs: readonly Observed[]): string {
   const ended = Math.min(...runs.map(({ publications }) => publications.reached.length))
   const what = [
     ended && `in how many got the first ${ended > 1 ? plural(ended, 'publication') : 'publication'}`,
-    runs.every((run) => judged([run]).length && changes(run).length) &&
-      'in being correct once all were ready',
+    runs.every((run) => judged([run]).length && changes(run).length) && 'in correctness after the start-up',
   ].filter(Boolean)
   return what.length ? `No difference yet ${what.join(', or ')}.` : 'Nothing to compare yet.'
 }

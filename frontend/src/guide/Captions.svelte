@@ -18,7 +18,7 @@
     {
       healing: [
         'The router is off, and nobody is told.',
-        'Its neighbours have only the silence to go by. During a healing, a report can miss somebody or flood the network.',
+        'Its neighbours learn of it only from its silence. While a network heals, a report can miss somebody or flood it.',
       ],
       detour: ['A report after the healing.', detourText(introduction.before, introduction.after)],
       layers: [

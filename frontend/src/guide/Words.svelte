@@ -3,7 +3,7 @@
   import { clock, count, plural } from '../format'
   import { ui } from '../openPanels.svelte'
   import { publicationSentence } from './publicationSentence'
-  import { helpSentences, kindOf, stateSentences } from './sentences'
+  import { routingSentences, kindOf, stateSentences } from './sentences'
   import { outcomeOf } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -16,7 +16,7 @@
     summary
       ? [
           ...(run.hunting ? [] : stateSentences(summary, kind, run.state?.outlook ?? null)),
-          ...helpSentences(run.state, latest?.number),
+          ...routingSentences(run.state, latest?.number),
           ...(latest && run.offers('publish') ? [publicationSentence(latest)] : []),
         ]
       : [],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Outlook } from '../wire/messages.gen'
-import { helpSentences, stateSentences } from './sentences'
+import { routingSentences, stateSentences } from './sentences'
 import type { Summary } from '../run/measures/summary'
 
 const healed: Summary = {
@@ -31,8 +31,8 @@ const said = (s: Partial<Summary>, kind = ring, outlook = promised): string[] =>
 
 describe('what helps publications along', () => {
   const travel = { PUB: { overlay: 1, underlay: 3, access: 1 } }
-  const help = (state: Partial<Parameters<typeof helpSentences>[0]>): string[] =>
-    helpSentences({ outlook: promised, flooded: null, travel: {}, ...state }, 5).map(({ text }) => text)
+  const help = (state: Partial<Parameters<typeof routingSentences>[0]>): string[] =>
+    routingSentences({ outlook: promised, flooded: null, travel: {}, ...state }, 5).map(({ text }) => text)
 
   it('is the assumed routing, once links have changed under far messages', () => {
     expect(help({ travel })).toEqual(['Routing is assumed, so detours are instant.'])

@@ -169,8 +169,8 @@ function apart({ parts }: Summary, rooted: boolean): Sentence[] {
   ]
 }
 
-/** What helps publications along without being the protocol's routing. `latest`: the number of the last one. */
-export function helpSentences(
+/** Names assumed routing and fallback floods. `latest`: the number of the last one. */
+export function routingSentences(
   state: Pick<RunState, 'outlook' | 'flooded' | 'travel'> | null,
   latest: number | undefined,
 ): Sentence[] {

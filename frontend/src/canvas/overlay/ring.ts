@@ -15,7 +15,7 @@ const JUST_S = 0.9
 const ALL_CHORDS = 500
 const SAMPLE = 90
 /** Up to so many positions, subscriptions that travel over the tree are drawn too. */
-const ROOMY = 64
+const MOST_POSITIONS = 64
 
 interface Spokes extends Scene {
   ring: Ring
@@ -64,7 +64,7 @@ function draw(scene: Scene): Drawing {
     paintGround: (ctx) => paintGround(ctx, spokes),
     paintFocus: (ctx, { node }) => length > ALL_CHORDS && node >= 0 && paintOwnChords(ctx, spokes, node),
     curve: (p, q) => (follows(p, q) || follows(q, p) ? g.arc(p, q) : g.chord(p, q)),
-    seatsOf: (from, to) => (length <= ROOMY ? stepBetween(ring.owner, from, to) : undefined),
+    seatsOf: (from, to) => (length <= MOST_POSITIONS ? stepBetween(ring.owner, from, to) : undefined),
     labels: (positions, widthOf) => labels(g, positions, widthOf),
   }
 }

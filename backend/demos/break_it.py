@@ -8,7 +8,7 @@ def _overwrite(t: float, node: str, layer: str, field: str, value: int) -> Part:
     return {"t": t, "do": "corrupt", "node": node, "layer": layer, "field": field, "value": value}
 
 
-HURT = dict([
+BREAK_IT = dict([
     written(
         "psvr", "Old entries mislead",
         "The link between a and c fails at 34 s, and the ring gets new numbers. Routing entries still name the old ones, "
