@@ -21,7 +21,7 @@ from typing import Any
 
 import numba
 from filelock import FileLock
-from numba.core.caching import UserProvidedCacheLocator
+from numba.core import caching
 from numba.extending import register_jitable
 from platformdirs import user_cache_path
 
@@ -129,7 +129,11 @@ def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None
             register_jitable(_nrt=False, **options)(f)
 
 
-class Locator(UserProvidedCacheLocator):
+# In numba 0.61 the class is private.
+_NumbaLocator: Any = getattr(caching, "UserProvidedCacheLocator", None) or caching._UserProvidedCacheLocator
+
+
+class Locator(_NumbaLocator):
     """Makes numba keep code in the folder itself, whatever the path, time and comments of the source file."""
 
     def __init__(self, function: Any, file: str) -> None:
