@@ -3,6 +3,7 @@
   import Icon from '../ui/Icon.svelte'
   import { count } from '../format'
   import { ui } from '../openPanels.svelte'
+  import { soFar } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
@@ -54,7 +55,7 @@
       <span>catching up</span>
     {:else}
       <b>{figure === undefined ? '–' : count(figure)}</b>
-      <span>{publication?.final ? 'messages' : 'messages so far'}</span>
+      <span>{soFar(figure === 1 ? 'message' : 'messages', publication?.final ?? false)}</span>
       {#if publication}<button class="link" onclick={askWhy}>Why?</button>{/if}
     {/if}
   </p>
