@@ -34,7 +34,8 @@ def _figure(name: str) -> str:
     return blocks(
         f"## {name}",
         f"[![The figure {name}]({name}.svg)]({name}.svg)",
-        f"`ringcast figure {name} --scale full --out docs/figures` · [All numbers as CSV]({name}.csv)",
+        f"`ringcast figure {name} --scale full --out docs/figures` · [All numbers as CSV]({name}.csv)"
+        f" · Measured with version {verdicts[0]['engine']}",
         *map(_verdict, verdicts),
     )
 
@@ -43,4 +44,5 @@ def _verdict(entry: dict[str, str]) -> str:
     verdict = entry["verdict"]
     details = [f"- {key.capitalize()}: {plain(entry[key])}" for key in ("measured", "why") if entry.get(key)]
     label = f'<span class="verdict {verdict}">{verdict.replace("-", " ")}</span>'
-    return blocks(f"{label} **{plain(entry['claim'])}** ({plain(entry['source'])})", "\n".join(details))
+    source = ("our own claim: " if entry["whose"] == "own" else "") + plain(entry["source"])
+    return blocks(f"{label} **{plain(entry['claim'])}** ({source})", "\n".join(details))

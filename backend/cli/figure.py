@@ -39,6 +39,8 @@ def _figure(args: argparse.Namespace) -> int:
         files = make(args.name, args.scale, args.out, lambda share: show_share(args.name, share))
     clear_progress()
     for verdict in json.loads(files[-1].read_text(encoding="utf-8")):
-        print(f"{verdict['verdict']:<10} {verdict['claim']}\n{'':<10} measured: {verdict['measured']}")
+        print(f"{verdict['verdict']:<10} {verdict['claim']}")
+        print(f"{'':<10} {'our own claim' if verdict['whose'] == 'own' else 'source'}: {verdict['source']}")
+        print(f"{'':<10} measured: {verdict['measured']}")
     print("\n".join(map(str, files)))
     return 0

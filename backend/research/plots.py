@@ -14,15 +14,17 @@ GREY = "#555555"
 SETTINGS: Any = {"svg.fonttype": "none", "svg.hashsalt": "ringcast", "font.size": 10}
 
 
-def save(path: Path, size: tuple[float, float], draw: Callable[[Figure], None]) -> None:
-    """Draw a figure and save it as SVG."""
+def save(
+    path: Path, size: tuple[float, float], draw: Callable[[Figure], None], description: str | None = None
+) -> None:
+    """Draw a figure and save it as SVG, with the description in its metadata."""
     import matplotlib as mpl  # takes half a second, which most commands do not need
     from matplotlib.figure import Figure
 
     with mpl.rc_context(SETTINGS):
         figure = Figure(figsize=size, layout="constrained")
         draw(figure)
-        figure.savefig(path, format="svg", metadata={"Date": None})
+        figure.savefig(path, format="svg", metadata={"Date": None, "Description": description})
 
 
 def style_axes(axes: Axes) -> None:

@@ -8,9 +8,10 @@ import math
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal
 
 from backend.research.plots import save
+from engine import ENGINE_VERSION
 from engine.sweeps.student_t import NORMAL, half_width
 
 if TYPE_CHECKING:
@@ -70,13 +71,15 @@ def agreement(agrees: bool) -> str:
 
 @dataclass(frozen=True)
 class Verdict:
-    """A claim of the paper, what was measured, and the verdict: agrees, differs or not-tested."""
+    """A claim, what was measured, and the verdict: agrees, differs or not-tested."""
 
     claim: str
     source: str
     measured: str
     verdict: str
     why: str = ""
+    whose: Literal["paper", "own"] = "paper"
+    """`paper`: a paper says so, and `source` tells where. `own`: all else. The two are counted apart."""
 
 
 @dataclass
@@ -89,21 +92,23 @@ class FigureResult:
     size: tuple[float, float] = field(default=(9.0, 4.4))
 
     def write(self, folder: Path, name: str) -> list[Path]:
-        """Write the three files. Equal results give equal bytes."""
+        """Write the three files, each with the version of the engine. Equal results give equal bytes."""
         folder.mkdir(parents=True, exist_ok=True)
         files = [folder / f"{name}.{kind}" for kind in ("csv", "svg", "verdict.json")]
         with files[0].open("w", newline="", encoding="utf-8") as file:
             self._write_table(csv.writer(file, lineterminator="\n"))
-        save(files[1], self.size, lambda figure: self.draw(figure, self.cells))
-        verdicts = [vars(v) for v in self.verdicts]
+        save(files[1], self.size, lambda figure: self.draw(figure, self.cells), f"engine {ENGINE_VERSION}")
+        verdicts = [vars(v) | {"engine": ENGINE_VERSION} for v in self.verdicts]
         files[2].write_text(json.dumps(verdicts, indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
         return files
 
     def _write_table(self, out: Any) -> None:
         axes = list(dict.fromkeys(axis for c in self.cells for axis in c.axes))
         quantiles = [f"p{100 * q:g}" for q in QUANTILES] if any(c.quantiles for c in self.cells) else []
-        out.writerow(["series", *axes, "metric", "n", "mean", "sd", "ci95_low", "ci95_high", *quantiles])
+        statistics = ["n", "mean", "sd", "ci95_low", "ci95_high", *quantiles]
+        out.writerow(["series", *axes, "metric", *statistics, "engine"])
         for c in self.cells:
             places = [x if isinstance(x, str) else f"{x:g}" for x in (c.axes.get(axis, "") for axis in axes)]
             numbers = [f"{x:.6g}" for x in (c.mean, c.sd, c.mean - c.half, c.mean + c.half, *c.quantiles)]
-            out.writerow([c.series, *places, c.metric, c.n, *numbers])
+            numbers += [""] * (len(quantiles) - len(c.quantiles))
+            out.writerow([c.series, *places, c.metric, c.n, *numbers, ENGINE_VERSION])

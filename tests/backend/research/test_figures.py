@@ -11,6 +11,7 @@ import pytest
 from backend.cli import main
 from backend.research.figures import FIGURES, psvr_7, psvr_9, psvr_10, ringps_flooding, routes, systems
 from backend.research.figures.result import Cell, Verdict, cell, quantile
+from engine import ENGINE_VERSION
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "hash-", "spine-", "mft-")  # other files test these
 PUBLISHED = Path(__file__).parents[3] / "docs" / "figures"
@@ -61,7 +62,11 @@ def test_a_figure_is_three_files_and_the_same_again(
     names = sorted(path.name for path in first.iterdir())
     assert names == [f"{figure}.csv", f"{figure}.svg", f"{figure}.verdict.json"]
     verdicts = json.loads((first / names[2]).read_text(encoding="utf-8"))
-    assert {tuple(v) for v in verdicts} == {("claim", "source", "measured", "verdict", "why")}
+    assert {tuple(v) for v in verdicts} == {
+        ("claim", "source", "measured", "verdict", "why", "whose", "engine")
+    }
+    assert {v["engine"] for v in verdicts} == {ENGINE_VERSION}
+    assert all(ENGINE_VERSION in (first / name).read_text(encoding="utf-8") for name in names)
     assert printed == [(v["verdict"], v["claim"]) for v in verdicts]
     published = json.loads((PUBLISHED / names[2]).read_text(encoding="utf-8"))
     assert len(verdicts) == (1 if figure == "systems" else len(published))  # it has one for each setting
@@ -87,6 +92,7 @@ def test_the_numbers_are_those_a_right_implementation_gives(made: Callable[[str]
         "sd",
         "ci95_low",
         "ci95_high",
+        "engine",
     ]
 
     def mean(series: str, subscribers: int) -> float:

@@ -125,7 +125,7 @@ def test_a_figure_is_three_files(name: str, tmp_path: Path, monkeypatch: pytest.
     with table.open(encoding="utf-8") as file:
         rows = list(csv.DictReader(file))
     axis = list(rows[0])[1]
-    assert list(rows[0]) == ["series", axis, "metric", "n", "mean", "sd", "ci95_low", "ci95_high"]
+    assert list(rows[0]) == ["series", axis, "metric", "n", "mean", "sd", "ci95_low", "ci95_high", "engine"]
     assert {int(row[axis]) for row in rows} == set(module.PLANS["quick"].places)
     assert picture.read_text(encoding="utf-8").startswith("<?xml")
     for verdict in json.loads(told.read_text(encoding="utf-8")):
