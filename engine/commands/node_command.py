@@ -1,19 +1,73 @@
 """Commands for one node, or for several."""
 
-from typing import Self
+from typing import Annotated, Literal, Self, get_args
 
 from pydantic import Field, model_validator
 
 from engine.commands.command import Command
-from engine.documents.field_types import NodeId, invalid
-from engine.networks.node_choice import NodeChoice
+from engine.commands.node_registry import NodeRegistry
+from engine.core.rng import Stream
+from engine.documents.field_types import NetworkSize, NodeId, Part, invalid
+from engine.networks.network import central_node
+from engine.networks.node_choice import Ids, NodeChoiceType, ShareOfNodes, draw
+
+Role = Literal["router", "centre", "failed"]
+COUNT = NetworkSize(1, "nodes")
+
+
+class NodesByRole(Part):
+    """The nodes that have a role when the command plays. It does not depend on the protocol."""
+
+    role: Role = Field(
+        description="router: every node but the clients; centre: the default root of a tree; failed: switched off"
+    )
+    count: Annotated[int, COUNT] | None = Field(
+        default=None, description="at most so many of them, at random; default: all"
+    )
+
+    def chosen(self, registry: NodeRegistry, stream: Stream) -> list[str]:
+        """Those that are meant. There may be none."""
+        nodes = registry.ids()
+        if self.role == "router":
+            nodes = [node for node in nodes if registry.home(node) == node]
+        elif self.role == "failed":
+            nodes = [node for node in nodes if node in registry.failed]
+        else:
+            centre = registry.network.ids[central_node(registry.network)]
+            nodes = [centre] if registry.has(centre) else []
+        return nodes if self.count is None else draw(min(self.count, len(nodes)), nodes, stream, "nodes")
+
+
+class _ChoiceOrRole(NodeChoiceType):
+    """Takes a role, too."""
+
+    def allowed(self) -> str:
+        return f'{super().allowed()}, or a role such as {{"role": "router", "count": 1}}'
+
+    def check(self, value: object) -> object:
+        if isinstance(value, NodesByRole):
+            return value
+        if not isinstance(value, dict) or "role" not in value:
+            return super().check(value)
+        if value["role"] not in get_args(Role):
+            raise invalid("no such role", f"one of the roles {', '.join(get_args(Role))}")
+        if not value.keys() <= NodesByRole.model_fields.keys():
+            raise invalid("not a choice of nodes", "role, and perhaps count")
+        if value.get("count") is not None:
+            COUNT.check(value["count"])
+        return value
+
+
+ChoiceOrRole = Annotated[
+    int | str | ShareOfNodes | NodesByRole | Ids, Field(union_mode="left_to_right"), _ChoiceOrRole()
+]
 
 
 class NodeCommand(Command):
     """It has either `node` or `nodes`."""
 
     node: NodeId | None = Field(default=None, description="the node; give either this or `nodes`")
-    nodes: NodeChoice | None = Field(default=None, description="instead of `node`: several")
+    nodes: ChoiceOrRole | None = Field(default=None, description="instead of `node`: several")
 
     @model_validator(mode="after")
     def _one_choice(self) -> Self:
@@ -21,6 +75,12 @@ class NodeCommand(Command):
             problem = "neither node nor nodes" if self.node is None else "both node and nodes"
             raise invalid(problem, "node (one id), or nodes (several)")
         return self
+
+    def named(self, registry: NodeRegistry, seed: int, index: int, path: str) -> Self:
+        if not isinstance(self.nodes, NodesByRole):
+            return super().named(registry, seed, index, path)
+        stream = Stream(seed, "nodes of a command", index)
+        return self.model_copy(update={"nodes": tuple(self.nodes.chosen(registry, stream))})
 
     @property
     def ids(self) -> tuple[str, ...]:

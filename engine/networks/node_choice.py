@@ -29,7 +29,7 @@ class ShareOfNodes(Part):
         return max(1, int(self.share * nodes + 0.5))
 
 
-class _NodeChoice(FieldType):
+class NodeChoiceType(FieldType):
     """Refuses what is neither a number, nor a share, nor a list of nodes, nor the beginning of ids."""
 
     def allowed(self) -> str:
@@ -52,7 +52,7 @@ class _NodeChoice(FieldType):
 
 
 Ids = Annotated[tuple[NodeId, ...], Field(min_length=1, max_length=MAX_NODES)]
-NodeChoice = Annotated[int | str | ShareOfNodes | Ids, Field(union_mode="left_to_right"), _NodeChoice()]
+NodeChoice = Annotated[int | str | ShareOfNodes | Ids, Field(union_mode="left_to_right"), NodeChoiceType()]
 
 
 def choose(

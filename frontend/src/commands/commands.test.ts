@@ -95,6 +95,9 @@ describe('marks', () => {
       { do: 'corrupt', t: 40, nodes: { share: 0.2 }, layer: '*' },
       { do: 'corrupt', t: 41, nodes: 's*', layer: 'tree' },
       { do: 'corrupt', t: 42, node: '*', layer: '*' },
+      { do: 'fail-node', t: 43, nodes: { role: 'router', count: 1 } },
+      { do: 'fail-node', t: 44, nodes: { role: 'centre' } },
+      { do: 'restore-node', t: 45, nodes: { role: 'failed' } },
     ]
     expect(marks(events, name, () => -1).map(({ symbol, label, end }) => [symbol, label, end])).toEqual([
       ['storm', 'a storm begins, for 20 s', 25],
@@ -102,6 +105,9 @@ describe('marks', () => {
       ['corrupted', 'a group of 20 % is corrupted', undefined],
       ['corrupted', 'the group s* is corrupted in its tree', undefined],
       ['corrupted', 'every node is corrupted', undefined],
+      ['cross', 'a random router fails', undefined],
+      ['cross', 'the central node fails', undefined],
+      ['restore', 'every failed node works again', undefined],
     ])
   })
 })

@@ -4,7 +4,7 @@ import { nameList } from '../format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'
 import type { Effect, Mark } from '../run/model'
-import type { CommandName, NodeChoice, ScenarioEvent } from '../run/scenario'
+import type { CommandName, NodeChoice, NodesByRole, ScenarioEvent } from '../run/scenario'
 import { inWords } from './topics'
 
 export interface Declaration {
@@ -35,9 +35,17 @@ type Name = (id: string) => string
 
 const percent = (x: number): string => `${Math.round(x * 1000) / 10} %`
 
-function nodesInWords(nodes: NodeChoice, name: Name): string {
+function roleInWords({ role, count }: NodesByRole): string {
+  if (role === 'centre') return 'the central node'
+  const noun = role === 'failed' ? 'failed node' : role
+  if (count === undefined) return `every ${noun}`
+  return count === 1 ? `a random ${noun}` : `a group of ${count} ${noun}s`
+}
+
+function nodesInWords(nodes: NodeChoice | NodesByRole, name: Name): string {
   if (Array.isArray(nodes)) return nameList(nodes.map(name))
   if (typeof nodes === 'string') return `the group ${nodes}`
+  if (typeof nodes === 'object' && 'role' in nodes) return roleInWords(nodes)
   return `a group of ${typeof nodes === 'number' ? nodes : percent(nodes.share)}`
 }
 

@@ -6,6 +6,11 @@ export type CommandName = keyof typeof COMMANDS
 /** Which nodes: so many, a share of all, a list, or the beginning of their ids, such as "s*". */
 export type NodeChoice = number | string | { share: number } | string[]
 
+export interface NodesByRole {
+  role: 'router' | 'centre' | 'failed'
+  count?: number
+}
+
 export interface ScenarioEvent {
   do: CommandName
   t?: number
@@ -23,7 +28,7 @@ export interface ScenarioEvent {
   links?: string[]
   layer?: string
   field?: string
-  nodes?: NodeChoice
+  nodes?: NodeChoice | NodesByRole
   share?: number
   duration_s?: number
   seed?: number

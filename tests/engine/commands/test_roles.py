@@ -1,0 +1,80 @@
+"""Commands that choose their nodes by role."""
+
+from collections import Counter
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.run.run import Run
+from engine.scenario.scenario import as_document, load_scenario
+
+LATTICE = {"kind": "zones", "Z": 2, "clients": 6}
+ANY_ROUTER = {"role": "router", "count": 1}
+
+
+def started(nodes, topology=LATTICE, protocol="flooding", seed=1):
+    events = [
+        {"t": 0.1, "do": "fail-node", "nodes": nodes},
+        {"t": 0.2, "do": "restore-node", "nodes": {"role": "failed"}},
+    ]
+    document = {"version": 1, "topology": topology, "protocol": {"name": protocol}, "seed": seed}
+    run = Run(load_scenario(document | {"events": events, "duration_s": 1}))
+    run.advance(0.1)
+    return run
+
+
+def off(run):
+    return [node for node, alive in zip(run.network.ids, run.simulation.sim.alive, strict=True) if not alive]
+
+
+def test_the_seed_draws_every_router_and_no_client():
+    drawn = Counter(node for seed in range(40) for node in off(started(ANY_ROUTER, seed=seed)))
+    assert drawn.keys() == {"r0-0", "r0-1", "r1-0", "r1-1"}
+    assert drawn.total() == 40
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_the_same_router_fails_under_every_protocol_and_returns(seed):
+    runs = [started(ANY_ROUTER, protocol=name, seed=seed) for name in ("flooding", "hash", "mft")]
+    assert off(runs[0]) == off(runs[1]) == off(runs[2])
+    for run in runs:
+        run.advance(0.2)
+        assert off(run) == []
+
+
+def test_the_centre_is_the_middle_of_a_grid_and_the_root():
+    run = started({"role": "centre"}, {"kind": "grid", "rows": 3, "cols": 3}, "shen")
+    assert off(run) == ["4"] == [run.network.ids[run.root]]
+
+
+def test_a_role_may_mean_fewer_nodes_than_its_count_or_none():
+    assert len(off(started({"role": "router", "count": 9}))) == 4
+    run = started({"role": "failed"})
+    assert off(run) == []
+    run.command({"do": "corrupt", "nodes": {"role": "failed", "count": 1}, "layer": "*"})
+    assert not run.simulation.corrupted
+
+
+def test_a_role_survives_the_document_and_a_snapshot():
+    run = started(ANY_ROUTER)
+    assert as_document(run.scenario)["events"][0]["nodes"] == ANY_ROUTER
+    resumed = Run.resume(run.snapshot())
+    resumed.advance(1)
+    run.advance(1)
+    assert (resumed.digest, off(resumed)) == (run.digest, [])
+
+
+@pytest.mark.parametrize(
+    ("nodes", "says"),
+    [
+        ({"role": "root"}, "router, centre, failed"),
+        ({"role": ["router"]}, "router, centre, failed"),
+        ({"role": "router", "count": 0}, "from 1"),
+        ({"role": "router", "share": 0.5}, "role, and perhaps count"),
+        ({"count": 1}, "or a role"),
+    ],
+)
+def test_a_wrong_role_is_refused(nodes, says):
+    with pytest.raises(ScenarioError, match=says) as refusal:
+        started(nodes)
+    assert refusal.value.path == "events[0].nodes"
