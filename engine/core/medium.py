@@ -84,11 +84,12 @@ class Mac(NamedTuple):
     field_bits: int = 0
     payload_bits: int = 0
     ack_bits: int = 0
+    standard: int = 0  # 1: the rules of IEEE 802.15.4
 
 
 # Columns of `mac`, in the order of Mac.
 (TRANSMISSIONS, CSMA, BACKOFFS, ACKS, RETRIES, QUEUE_SIZE, ORDER) = range(7)
-(OVERHEAD_BITS, FIELD_BITS, PAYLOAD_BITS, ACK_BITS) = range(7, 11)
+(OVERHEAD_BITS, FIELD_BITS, PAYLOAD_BITS, ACK_BITS, STANDARD) = range(7, 12)
 
 
 class Medium(NamedTuple):

@@ -1,18 +1,34 @@
 """The log-distance radio: path loss grows with the logarithm of the distance.
 
-Defaults are a CC2420 in Castalia: 55 dB at 1 m, exponent 2.4, shadowing of 4 dB, 0 dBm, 250 kbit/s, noise floor -100 dBm,
-sensitivity and carrier sense at -95 dBm.
+Defaults are Castalia's: 55 dB at 1 m, exponent 2.4, shadowing of 4 dB, 0 dBm, 250 kbit/s, noise floor -100 dBm,
+sensitivity and carrier sense at -95 dBm. `mac` chooses between a simple CSMA and IEEE 802.15.4, which fixes some settings
+and has other defaults for some: see `engine.radios.ieee802154`.
 """
 
+import json
+from collections.abc import Sequence
 from types import ModuleType
 from typing import Annotated, Any, Literal
 
-from pydantic import Field
+from pydantic import (
+    Field,
+    SerializationInfo,
+    SerializerFunctionWrapHandler,
+    ValidationError,
+    model_serializer,
+    model_validator,
+)
+from pydantic_core import InitErrorDetails
 
+from engine.core.medium import Medium
 from engine.core.portable_math import LN10
-from engine.documents.field_types import Number
+from engine.documents.field_types import Number, invalid
 from engine.documents.variant import Preset
-from engine.radios.propagation import Propagation
+from engine.networks.network import Position
+from engine.radios import ieee802154 as standard
+from engine.radios.propagation import ErrorCurve, Propagation, error_curve
+from engine.radios.scalar import milliwatts
+from engine.radios.shared_medium import BYTE
 
 
 class LogDistance(Propagation):
@@ -21,18 +37,30 @@ class LogDistance(Propagation):
     title = "Log-distance"
     presets = (
         Preset(
-            "CC2420 as in Castalia",
-            "IEEE 802.15.4 at 0 dBm: path loss, shadowing, fading, collisions, ACKs. Needs metres.",
-            {},
+            "IEEE 802.15.4",
+            "The standard’s channel access, ACKs and bit errors, checked against ns-3. Reaches 85 m. Needs metres.",
+            {"mac": standard.NAME},
         ),
         Preset(
-            "CC2420 at low power",
-            "The same at −24 dBm, heard some 5 m away: for dense test beds such as IoT-LAB.",
-            {"tx_dbm": -24.0},
+            "IEEE 802.15.4 at low power",
+            "The same at −24 dBm, reaching 8.5 m: for dense test beds such as IoT-LAB.",
+            {"mac": standard.NAME, "tx_dbm": -24.0},
         ),
+        Preset(
+            "Simple CSMA",
+            "No standard: Castalia’s signals, as in the papers’ figures, with long backoffs. Reaches 37 m.",
+            {},
+        ),
+        Preset("Simple CSMA at low power", "The same at −24 dBm, reaching 3.7 m.", {"tx_dbm": -24.0}),
     )
 
     kind: Literal["log-distance"]
+    mac: Literal["simple", "ieee802.15.4"] = Field(
+        default="simple",
+        description="how nodes share the channel; IEEE 802.15.4 fixes the bit rate, the bandwidth, listening, "
+        "all waiting times and the size of an ACK",
+        exclude_if=lambda mac: mac == "simple",  # documents without it stay readable for older versions
+    )
     path_loss_db: Annotated[float, Number(0.0, 150.0, "dB")] = Field(
         default=55.0, description="the power lost over the first metre"
     )
@@ -43,3 +71,92 @@ class LogDistance(Propagation):
     def loss_db(self, squared_m: Any, number: ModuleType) -> Any:
         """See Propagation: exponent · 10 · log₁₀ of the distance, from its square."""
         return self.path_loss_db + 5.0 * self.exponent * number.log(squared_m) / LN10
+
+    # --- under the standard
+
+    @property
+    def follows_standard(self) -> bool:
+        """Whether this is IEEE 802.15.4."""
+        return self.mac == standard.NAME
+
+    @property
+    def error_curve(self) -> ErrorCurve:
+        """See Propagation."""
+        return error_curve(standard.bit_error_rate) if self.follows_standard else super().error_curve
+
+    @property
+    def weakest_dbm(self) -> float:
+        """See Propagation."""
+        if not self.follows_standard:
+            return super().weakest_dbm
+        return min(super().weakest_dbm, self.carrier_sense_dbm - standard.BELOW_CARRIER_SENSE_DB)
+
+    @property
+    def sensitivity_mw(self) -> float:
+        """See Propagation."""
+        if not self.follows_standard:
+            return super().sensitivity_mw
+        return milliwatts(max(self.sensitivity_dbm, self.noise_dbm - standard.FOLLOWED_BELOW_NOISE_DB))
+
+    @property
+    def slow_hop_s(self) -> float:
+        """See Radio."""
+        if not self.follows_standard:
+            return super().slow_hop_s
+        return standard.slow_hop_s(self.backoffs, self.overhead_bytes, self.payload_bytes)
+
+    @property
+    def ack_bits(self) -> int:
+        """See SharedMedium. The standard's preamble does not depend on the overhead."""
+        if not self.follows_standard:
+            return super().ack_bits
+        return BYTE * (standard.PREAMBLE_BYTES + self.ack_bytes)
+
+    def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
+        """See Propagation."""
+        medium = super().medium(seed, peers, positions)
+        return medium._replace(mac=medium.mac._replace(standard=int(self.follows_standard)))
+
+    # --- its settings in documents
+
+    @model_validator(mode="before")
+    @classmethod
+    def _with_standard_defaults(cls, data: Any) -> Any:
+        if isinstance(data, dict) and data.get("mac") == standard.NAME:
+            return standard.FIXED | standard.DEFAULTS | data
+        return data
+
+    @model_validator(mode="after")
+    def _check(self) -> "LogDistance":
+        if self.follows_standard:
+            for name, value in standard.FIXED.items():
+                if getattr(self, name) != value:
+                    allowed = f"{json.dumps(value).removesuffix('.0')}: leave it out, or leave out mac"
+                    raise self._refusal(name, "fixed by IEEE 802.15.4", allowed)
+            for name, numbers in standard.RANGES.items():
+                if not numbers.low <= getattr(self, name) <= numbers.high:
+                    raise self._refusal(name, "out of range for IEEE 802.15.4", numbers.allowed())
+        return self
+
+    def _refusal(self, name: str, problem: str, allowed: str) -> ValidationError:
+        details = InitErrorDetails(type=invalid(problem, allowed), loc=(name,), input=getattr(self, name))
+        return ValidationError.from_exception_data(self.title, [details])
+
+    @model_serializer(mode="wrap")
+    def _written(self, write: SerializerFunctionWrapHandler, info: SerializationInfo) -> Any:
+        """Under the standard, fixed settings are left out, and the defaults to leave out are the standard's."""
+        written = write(self)
+        if self.follows_standard:
+            for name in standard.FIXED:
+                written.pop(name, None)
+            for name, default in standard.DEFAULTS.items() if info.exclude_defaults else ():
+                written[name] = getattr(self, name)
+                if written[name] == default:
+                    del written[name]
+        return written
+
+    @classmethod
+    def hints(cls) -> dict[str, Any]:
+        """See Variant. JSON schema's `if` and `then` say what the standard changes."""
+        chosen = {"properties": {"mac": {"const": standard.NAME}}, "required": ["mac"]}
+        return {**super().hints(), "if": chosen, "then": {"properties": standard.schema_of_settings()}}

@@ -1,8 +1,8 @@
 """Radios whose signals grow weaker with distance: who hears whom, and how loud, follows from positions in metres.
 
 A model says how much power is lost over a distance (`loss_db`). Shadowing is drawn once per pair of 5 m cells, the same
-both ways; fading is slow. A bit is wrong with probability ½·erfc √(SINR · bandwidth / bit rate), as in Castalia. Only
-+ − × / and √ decide, so a run is the same on every machine.
+both ways; fading is slow. A bit is wrong with probability ½·erfc √(SINR · bandwidth / bit rate), as in Castalia,
+unless the model has another `error_curve`. Only + − × / and √ decide, so a run is the same on every machine.
 
 `engine.radios.scalar` works out one pair of positions, `engine.radios.vectorised` many at once: the same to the bit.
 """
@@ -11,17 +11,18 @@ from __future__ import annotations
 
 import math
 from bisect import bisect_right
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from itertools import pairwise
 from types import ModuleType
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any, TypeAlias
 
 from pydantic import Field
 
 from engine.core.errors import ScenarioError
 from engine.core.medium import DECAY, MAX_HAZARD, Medium, Physical, survival
+from engine.core.portable_math import LN10
 from engine.core.rng import GOLD, MASK, UNIT, mix, stream_base
 from engine.documents import limits
 from engine.documents.field_types import Number
@@ -40,11 +41,14 @@ STEP_DB = 0.05  # between entries of the table of bit error rates
 LOWEST_DB, HIGHEST_DB = -20.0, 20.0  # its ends: nothing survives below, everything above
 BELOW_NOISE_DB = 6.0  # weaker signals than this below the noise are left out
 TYPICAL_BYTES = 30  # of the frame by which the quality of a link is measured
+SUMMARY_BYTES = 43  # of the frame whose range the summary gives: a publication of flooding
 LEAST_QUALITY = 0.1  # below this there is no link
 PAIR_BYTES = 500  # of memory, for two nodes that may hear each other
 
 Decibels = Annotated[float, Number(0.0, 30.0, "dB")]
 Power = Annotated[float, Number(-150.0, 50.0, "dBm")]
+ErrorCurve: TypeAlias = tuple[list[float], list[float]]
+"""`ratios` and `bit_hazards` of a Medium."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -90,17 +94,32 @@ class Propagation(SharedMedium):
         """
         raise NotImplementedError
 
+    @property
+    def error_curve(self) -> ErrorCurve:
+        """How likely bits are wrong."""
+        return _bit_hazards(self.bandwidth_hz / self.bitrate_bps)
+
+    @property
+    def weakest_dbm(self) -> float:
+        """Weaker signals count as silence."""
+        return self.noise_dbm - BELOW_NOISE_DB
+
+    @property
+    def sensitivity_mw(self) -> float:
+        """Weaker frames are not received."""
+        return milliwatts(self.sensitivity_dbm)
+
     # --- see Radio
 
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
         """Every signal at its mean power."""
         physical = Physical(
             noise_mw=milliwatts(self.noise_dbm),
-            sensitivity_mw=milliwatts(self.sensitivity_dbm),
+            sensitivity_mw=self.sensitivity_mw,
             carrier_sense_mw=milliwatts(self.carrier_sense_dbm),
             coherence_s=self.coherence_s if self.fading_db > 0.0 else 0.0,
         )
-        ratios, bit_hazards = _bit_hazards(self.bandwidth_hz / self.bitrate_bps)
+        ratios, bit_hazards = self.error_curve
         fades = _fades(self.fading_db)
         return self.shared(
             physical, self.gain(seed, positions), ratios=ratios, bit_hazards=bit_hazards, fades=fades
@@ -140,25 +159,34 @@ class Propagation(SharedMedium):
 
         count = 1 << signals.SHADOWING_BITS
         shadowing_db = self.shadowing_db * vectorised.normal((np.arange(count) + 0.5) / count)
-        weakest_dbm = self.noise_dbm - BELOW_NOISE_DB
-        farthest_m2 = self.reach_m(self.tx_dbm + float(shadowing_db.max()) - weakest_dbm) ** 2
+        farthest_m2 = self.reach_m(self.tx_dbm + float(shadowing_db.max()) - self.weakest_dbm) ** 2
         return signals.Signals(
             power_mw=self._power(signals.steps_up_to(farthest_m2), 0.0, vectorised),
             farthest_m2=farthest_m2,
             shadowing=vectorised.milliwatts(shadowing_db),
             cell_m=CELL_M,
             base=np.uint64(stream_base(seed, "shadowing")),
-            weakest_mw=milliwatts(weakest_dbm),
+            weakest_mw=milliwatts(self.weakest_dbm),
             least_mw=self._least_power(),
         )
 
     def summary(self) -> str:
-        """The reach."""
-        reach = self.reach_m(self.tx_dbm - self.sensitivity_dbm)
-        metres = f"{reach:.1f}" if reach < 10 else f"{reach:,.0f}"
-        return (
-            f"Without shadowing and fading a frame is heard some {metres} m away. The links follow from that."
-        )
+        """The range."""
+        range_m = self.range_m()
+        if range_m is None:
+            return f"At any distance, fewer than half of the frames of {SUMMARY_BYTES} bytes arrive."
+        metres = f"{range_m:.1f}" if range_m < 10 else f"{range_m:,.0f}"
+        shadowing = " Shadowing makes some links longer and some shorter." if self.shadowing_db else ""
+        return f"Half of the frames of {SUMMARY_BYTES} bytes arrive {metres} m away.{shadowing}"
+
+    def range_m(self) -> float | None:
+        """The distance at which half of the frames arrive, in silence and without shadowing; None: nowhere."""
+        if self.loss > 0.5:
+            return None
+        least_mw = self._least_power(0.5 / (1.0 - self.loss), SUMMARY_BYTES)
+        if self._power(1.0, 0.0, scalar) < least_mw:
+            return None
+        return self.reach_m(self.tx_dbm - 10.0 * scalar.log(least_mw) / LN10)
 
     # --- power
 
@@ -239,14 +267,13 @@ class Propagation(SharedMedium):
                 a, b, mw = last.pairs
                 same = still[a] & still[b]
                 kept.append((a[same], b[same], mw[same]))
-        weakest_dbm = self.noise_dbm - BELOW_NOISE_DB
-        reach = self.reach_m(self.tx_dbm + 4.0 * self.shadowing_db - weakest_dbm)
+        reach = self.reach_m(self.tx_dbm + 4.0 * self.shadowing_db - self.weakest_dbm)
         x, y, z = positions.T
         most = (limits.memory() or math.inf) / PAIR_BYTES
         a, b = vectorised.pairs_within(x, y, z, reach, np.flatnonzero(changed), most)
         pairs: Any = np.array((a, b)).T
         mw = np.array(self.mean_powers(seed, positions, pairs), float)
-        heard = mw >= milliwatts(weakest_dbm)
+        heard = mw >= milliwatts(self.weakest_dbm)
         kept.append((a[heard], b[heard], mw[heard]))
         a, b, mw = map(np.concatenate, zip(*kept, strict=True))
         self.latest[:] = [Heard(self, seed, positions, (a, b, mw))]
@@ -257,12 +284,12 @@ class Propagation(SharedMedium):
         """What `gain` worked out last, if anything. Copies of this radio with other settings share the list."""
         return []
 
-    def _least_power(self) -> float:
-        """The least mean power that makes a link, found by halving decibels."""
+    def _least_power(self, quality: float = LEAST_QUALITY, size: int = TYPICAL_BYTES) -> float:
+        """The least mean power with this quality, by default that of a link; found by halving decibels."""
         low, high = -300.0, 200.0
         for _ in range(50):
             middle = (low + high) / 2.0
-            if self.quality(milliwatts(middle)) >= LEAST_QUALITY:
+            if self.quality(milliwatts(middle), size) >= quality:
                 high = middle
             else:
                 low = middle
@@ -272,8 +299,8 @@ class Propagation(SharedMedium):
 
     def quality(self, mw: float, size: int = TYPICAL_BYTES) -> float:
         """The share of frames of `size` bytes that get through at this mean power, over all fading, in silence (0…1)."""
-        ratios, bit_hazards = _bit_hazards(self.bandwidth_hz / self.bitrate_bps)
-        noise, weakest, total = milliwatts(self.noise_dbm), milliwatts(self.sensitivity_dbm), 0.0
+        ratios, bit_hazards = self.error_curve
+        noise, weakest, total = milliwatts(self.noise_dbm), self.sensitivity_mw, 0.0
         fades = _fades(self.fading_db)
         for fade in fades:
             hazard = bit_hazards[bisect_right(ratios, mw * fade / noise)] * BYTE * size
@@ -288,8 +315,8 @@ class Propagation(SharedMedium):
         from engine.radios import vectorised
 
         decay = np.array(DECAY)
-        ratios, bit_hazards = map(np.array, _bit_hazards(self.bandwidth_hz / self.bitrate_bps))
-        noise, weakest = milliwatts(self.noise_dbm), milliwatts(self.sensitivity_dbm)
+        ratios, bit_hazards = map(np.array, self.error_curve)
+        noise, weakest = milliwatts(self.noise_dbm), self.sensitivity_mw
         mw, total, fades = np.array(powers), np.zeros(len(powers)), _fades(self.fading_db)
         for fade in fades:
             hazard = bit_hazards[np.searchsorted(ratios, mw * fade / noise, side="right")] * BYTE * size
@@ -309,11 +336,23 @@ def _pair_word(seed: int, smaller: Any, larger: Any) -> Any:
     return mix((key + (larger + 1) * GOLD) & MASK)
 
 
-@lru_cache(maxsize=64)
-def _bit_hazards(gain: float) -> tuple[list[float], list[float]]:
-    """Ratios, ascending, and the hazard of a bit from each on: -ln(1 - ½·erfc √(ratio · gain)), the first below all."""
+def _ratios() -> list[float]:
     count = int((HIGHEST_DB - LOWEST_DB) / STEP_DB) + 1
-    ratios = [milliwatts(LOWEST_DB + k * STEP_DB) for k in range(count)]
+    return [milliwatts(LOWEST_DB + k * STEP_DB) for k in range(count)]
+
+
+@lru_cache(maxsize=4)
+def error_curve(bit_error_rate: Callable[[float], float]) -> ErrorCurve:
+    """The table of a bit error rate by ratio. Each step has the rate of its middle, since such curves are steep."""
+    ratios, half_step = _ratios(), milliwatts(STEP_DB / 2.0)
+    errors = [bit_error_rate(ratio * half_step) for ratio in ratios[:-1]]
+    return ratios, [*(abs(scalar.log(1.0 - error)) for error in (0.5, *errors)), 0.0]
+
+
+@lru_cache(maxsize=64)
+def _bit_hazards(gain: float) -> ErrorCurve:
+    """Ratios, ascending, and the hazard of a bit from each on: -ln(1 - ½·erfc √(ratio · gain)), the first below all."""
+    ratios = _ratios()
     errors = [0.5 * erfc(math.sqrt(ratio * gain)) for ratio in ratios]
     hazards = [-scalar.log(1.0 - min(error, 0.5)) for error in errors]
     return ratios, [1e3, *hazards[:-1], 0.0]

@@ -62,15 +62,19 @@ class SharedMedium(Radio):
         frame_s = BYTE * (self.overhead_bytes + self.payload_bytes) / self.bitrate_bps
         return self.jitter_s + (1 + self.backoffs) * (self.backoff_s + frame_s)
 
+    @property
+    def ack_bits(self) -> int:
+        """The size of an ACK on the air."""
+        return BYTE * (max(0, self.overhead_bytes - HEADER_BYTES) + self.ack_bytes)
+
     def shared(self, physical: Physical, gain: list[list[tuple[int, float]]], **tables: Any) -> Medium:
         """The medium: `physical` has the powers, `gain` and `tables` are described at Medium, the settings say the rest."""
-        ack_bits = BYTE * (max(0, self.overhead_bytes - HEADER_BYTES) + self.ack_bytes)
         physical = physical._replace(
             bit_s=1.0 / self.bitrate_bps,
             jitter_s=self.jitter_s,
             backoff_s=self.backoff_s,
             turnaround_s=self.turnaround_s,
-            ack_s=ack_bits / self.bitrate_bps,
+            ack_s=self.ack_bits / self.bitrate_bps,
         )
         mac = Mac(
             carrier_sense=int(self.carrier_sense),
@@ -81,6 +85,6 @@ class SharedMedium(Radio):
             overhead_bits=BYTE * self.overhead_bytes,
             field_bits=BYTE * self.field_bytes,
             payload_bits=BYTE * self.payload_bytes,
-            ack_bits=ack_bits,
+            ack_bits=self.ack_bits,
         )
         return Medium(physical, mac, gain=gain, **tables)

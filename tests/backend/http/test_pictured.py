@@ -110,7 +110,7 @@ def test_a_radio_says_what_its_settings_amount_to(server: Serving) -> None:
     def check(radio: dict[str, Any]) -> Any:
         return server.http.post("/api/radio", json={"radio": radio})
 
-    assert "46 m away" in check({"kind": "log-distance"}).json()["summary"]
+    assert "37 m away" in check({"kind": "log-distance"}).json()["summary"]
     assert check({"kind": "unit-disk"}).json()["summary"] == ""
     assert refused(check({"kind": "lora"}), 422)["path"] == "radio.kind"
     assert refused(check({"order": "random", "delay_s": 1.0, "worst_delay_s": 0.5}), 422)["path"] == "radio"

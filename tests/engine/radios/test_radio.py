@@ -50,7 +50,7 @@ def test_carrier_sense_reaches_46_metres() -> None:
     radio = LogDistance(kind="log-distance", shadowing_db=0.0)
     reach = [d for d in range(1, 80) if radio.mean_power(1, (0, 0, 0), (d, 0, 0)) >= milliwatts(-95.0)]
     assert reach[-1] == 46
-    assert "46 m away" in radio.summary()
+    assert "37 m away" in radio.summary()
 
 
 def test_shadowing_is_fixed_for_a_pair_of_places_and_normal_over_many() -> None:
