@@ -15,7 +15,10 @@ BASE = {
         "start_s": TRAFFIC_S,
         "end_s": 100,
     },
-    "events": [{"t": 60, "do": "fail-node", "node": "0"}, {"t": 70, "do": "restore-node", "node": "0"}],
+    "events": [
+        {"t": 60, "do": "fail-node", "nodes": {"role": "router", "count": 1}},
+        {"t": 70, "do": "restore-node", "nodes": {"role": "failed"}},
+    ],
     "duration_s": 130,
 }
 FIRST, COLLIDING, WALKING = "36 nodes", "Frames collide", "Everybody walks"
