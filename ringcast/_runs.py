@@ -69,6 +69,14 @@ class Run:
             DELIVERY_COLUMNS
         )
 
+    @cached_property
+    def radio_use(self) -> pd.DataFrame:
+        """Bytes, air time and energy: a row for each node, by its label."""
+        import pandas as pd
+
+        nodes = pd.Index(self._played.nodes, name="node", tupleize_cols=False)
+        return pd.DataFrame(self._played.radio_use(), index=nodes)
+
     def graph(self, kind: Literal["links", "tree", "ring"] = "links") -> nx.Graph[Hashable]:
         """The working links, or the tree or ring that the nodes have built, at the end of the run.
 

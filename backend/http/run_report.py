@@ -137,6 +137,47 @@ class ReportedTravel(Part):
     access: int = Field(description="between clients and their routers")
 
 
+class ReportedTotal(Part):
+    """What the radios have done since the run began."""
+
+    bytes: int = Field(description="sent, with headers, retries and ACKs")
+    publication_bytes: int = Field(description="of these: for publications")
+    upkeep_bytes: int = Field(description="of these: for all other messages")
+    air_time_s: float = Field(description="the time spent sending")
+    receiving_s: float = Field(description="the time spent receiving, also frames for others")
+    listening_s: float = Field(description="the time spent switched on, neither sending nor receiving")
+    energy_j: float = Field(description="the energy for sending and receiving")
+    listening_j: float = Field(description="the energy for listening")
+
+
+class ReportedBusiest(ReportedTotal):
+    """The node with the highest `energy_j`; of equal ones the first."""
+
+    node: str = Field(description="its id")
+
+
+class ReportedRadios(Part):
+    """A table by columns. Each list has an entry for each node, in node order, also for removed nodes."""
+
+    node: list[str] = Field(description="the ids")
+    bytes: list[int] = Field(description="as in `total`")
+    publication_bytes: list[int] = Field(description="as in `total`")
+    upkeep_bytes: list[int] = Field(description="as in `total`")
+    air_time_s: list[float] = Field(description="as in `total`")
+    receiving_s: list[float] = Field(description="as in `total`")
+    listening_s: list[float] = Field(description="as in `total`")
+    energy_j: list[float] = Field(description="as in `total`")
+    listening_j: list[float] = Field(description="as in `total`")
+
+
+class ReportedRadioUse(Part):
+    """Bytes, air time and energy."""
+
+    total: ReportedTotal = Field(description="the sums over all nodes")
+    busiest: ReportedBusiest = Field(description="the node that has used the most energy")
+    nodes: ReportedRadios = Field(description="each node")
+
+
 class Report(Part):
     """A run report."""
 
@@ -154,6 +195,7 @@ class Report(Part):
         description="the same messages in three parts; only for protocols with subscriptions by content",
     )
     dropped: dict[str, int] = Field(description="receivers that a message did not reach, by reason")
+    radio_use: ReportedRadioUse = Field(description="bytes, air time and energy")
     publications: list[ReportedPublication] = Field(description="in order of publishing")
     legitimacy: dict[str, ReportedLayer] = Field(
         description="by judged layer, bottom up; empty if no layer is judged"

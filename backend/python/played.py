@@ -11,7 +11,7 @@ from backend.python.documents import Request
 from backend.terminal import progress_bar
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
-from engine.run.report import run_report
+from engine.run.report import radios, run_report
 
 ENGINES = ("auto", "compiled", "interpreted")
 DELIVERY_COLUMNS = {
@@ -84,6 +84,12 @@ class Played:
             for p in self.run.publications
             for v, (t, hops) in sorted(p.delivered.items(), key=lambda entry: (entry[1][0], entry[0]))
         ]
+
+    def radio_use(self) -> dict[str, list[Any]]:
+        """The report's columns of bytes, air time and energy, without the ids."""
+        columns: dict[str, list[Any]] = radios(self.run.simulation)["nodes"]
+        del columns["node"]
+        return columns
 
     def title(self) -> str:
         """What was played."""

@@ -16,6 +16,7 @@ from engine.compiled import event_loop, frames_in_flight, kernel, storage
 from engine.core.declare import NONE
 from engine.core.errors import ProtocolBug
 from engine.core.medium import DECAY, TRANSMISSIONS, Medium
+from engine.core.meter import RADIO_ROWS, TRAFFIC_ROWS, frame_sizes
 from engine.core.rng import GOLD, PURPOSES, stream_base
 from engine.core.storage import columns
 from engine.core.trace import CHUNK, REASONS
@@ -92,6 +93,9 @@ def create(
         "local_list": np.zeros((local, longest + 1 if any(stack.lists) else 0), np.int64),
         "counts": np.zeros(len(stack.kinds), np.int64),
         "sent_by": np.zeros(n, np.int64),
+        "traffic": np.zeros((TRAFFIC_ROWS, n), np.int64),
+        "radio_s": np.zeros((RADIO_ROWS, n)),
+        "sizes": np.array(frame_sizes(stack.spec, medium), np.int64).reshape(-1, 3),
         "dropped": np.zeros(len(REASONS), np.int64),
         "travel": np.zeros((len(stack.kinds), 3), np.int64),
         "words": np.zeros(WORDS_KEPT + need_words, np.int64),

@@ -106,6 +106,7 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "digest": [sim.digest, net.words[: k[kernel.WORDS]].tolist()],
         "counts": sim.counts,
         "sent_by": sim.sent_by,
+        "meter": list(sim.meter()),
         "dropped": sim.dropped,
         "travel": sim.travel,
         "drawn": net.drawn.tolist(),
@@ -195,6 +196,7 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     k[kernel.EVENTS], k[kernel.OBSERVE], k[kernel.LOSSY] = other.events, other.observing, other.lossy
     net.counts[:], net.dropped[:], net.travel[:] = other.counts, other.dropped, other.travel
     net.sent_by[:] = other.sent_by
+    net.traffic[:], net.radio_s[:] = other.meter()
     net.drawn[:] = [streams.drawn for streams in other.streams]
     net.alive[:] = sim.alive
     for v, row in enumerate(other.loss):

@@ -61,6 +61,7 @@ from engine.compiled.kernel import (
     add_word,
     begin_handling,
     bucket_at,
+    count_frame,
     first_entry,
     inlined,
     nearly_full,
@@ -237,7 +238,13 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
         if j == NONE and net.link[e][L_WORKS] == AWAY:
             k[EVENTS] -= 1
             continue
-        reason = loss_reason(net, e, v, 1 if j == NONE else k[TRIES])
+        reason = loss_reason(net, e, v, 1)
+        tries = 1
+        while reason != NONE and j != NONE and tries < k[TRIES]:
+            tries += 1
+            if net.alive[v]:
+                count_frame(net, v, j, kind, row[F_SIZE])
+            reason = loss_reason(net, e, v, 1)
         if reason == NONE and gate >= 0 and not gate_opens(st, gate, net.link[e][L_BACK]):
             reason = FILTERED
         count = record_outcome(net, frame, net.link[e][L_NODE], net.link[e][L_SLOT], reason, count)

@@ -20,6 +20,7 @@ import numpy as np
 from numba.extending import register_jitable
 
 from engine.compiled.memory import view
+from engine.core.meter import count_access
 from engine.core.rng import GOLD, UNIT
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND
 
@@ -30,6 +31,7 @@ FIELDS = (
     *("frame_t", "frame", "lists", "receivers"),  # frames in flight
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
     *("counts", "sent_by", "dropped", "travel"),  # counters
+    *("traffic", "radio_s", "sizes"),  # see engine.core.meter
     "words",  # of the digest, not yet hashed
     *("trace", "traced", "watched"),  # see engine.compiled.trace
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication
@@ -81,6 +83,8 @@ _30, _27, _31, _11 = np.uint64(30), np.uint64(27), np.uint64(31), np.uint64(11)
 inlined = register_jitable(forceinline=True, _nrt=False)
 not_inlined = register_jitable(forceinline=False, _nrt=False)
 """For long functions that are seldom called: inlined, they would only make the code larger."""
+
+not_inlined(count_access)
 
 
 class Fault(Exception):
@@ -259,6 +263,7 @@ def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
     at = allocate_list(net, kind, size)
     net.counts[kind] += 1
     net.sent_by[v] += 1
+    count_frame(net, v, j, kind, size)
     row[F_SEQ], row[F_NODE], row[F_SLOT], row[F_KIND], row[F_PUBLICATION] = k[SEQ], v, j, kind, 0
     row[F_LIST], row[F_SIZE] = at, size
     k[SEQ] += 1
@@ -267,6 +272,17 @@ def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
         add_word(net, v)
         add_word(net, j)
         add_word(net, kind)
+
+
+@inlined
+def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int) -> None:
+    """Count the bytes of a frame that v sends to slot j, with so many entries in its list."""
+    sizes = net.sizes[kind]
+    row, size = sizes[0], sizes[1] + sizes[2] * entries
+    if j < NONE:
+        count_access(net, v, NONE - 1 - j, row, size)
+    else:
+        net.traffic[row][v] += size
 
 
 @inlined

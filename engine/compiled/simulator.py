@@ -18,9 +18,11 @@ from numpy.typing import NDArray
 from engine.compiled import arrays, event_loop, frames_in_flight, kernel, legitimacy, signals, storage, trace
 from engine.compiled.codegen import Stack, stack_of
 from engine.compiled.memory import Ragged
+from engine.compiled.meter import settle, settle_all
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, Role, fields
 from engine.core.errors import ProtocolBug
 from engine.core.medium import FIFO, M_NODE, M_SLOT, Medium, clear_queue
+from engine.core.meter import Meter, switch
 from engine.core.port import LOCAL
 from engine.core.reach import Reach, SlotChange
 from engine.core.rng import GOLD, P_TIMER, UNIT, Stream
@@ -221,6 +223,10 @@ class CompiledSimulator:
     @property
     def travel(self) -> list[list[int]]:
         return self.net.travel.tolist()
+
+    def meter(self) -> Meter:
+        settle_all(self.net)
+        return Meter(self.net.traffic.tolist(), self.net.radio_s.tolist())
 
     @property
     def observing(self) -> bool:
@@ -460,10 +466,12 @@ class CompiledSimulator:
         """Update whether v's links work."""
         self.net.alive[v] = self.alive[v]
         if self.reach is None:
+            settle(self.net, v)
             slots = slice(self.links.offset[v], self.links.offset[v + 1])
             works = np.array(self._works[v], np.int8)
             self.net.link[slots, kernel.L_WORKS] = works & self.net.alive[self.links.near[slots]]
         else:
+            settle_all(self.net)
             signals.update_links(self.reach, self.net.alive, self.net.link)
         self._network_changed()
 
@@ -479,6 +487,8 @@ class CompiledSimulator:
             self.update_receivers(w)
 
     def set_alive(self, v: int, alive: bool) -> None:
+        if alive != self.alive[v]:
+            switch(self.net.radio_s, v, alive, self.now)
         self.alive[v] = alive
         self.update_receivers_around(v)
 
@@ -526,6 +536,7 @@ class CompiledSimulator:
 
     def set_reach(self, reach: Reach) -> None:
         net, self.reach = self.net, reach
+        settle_all(net)
         signals.update_links(reach, net.alive, net.link)
         self._network_changed()
         if self.medium is not None and self.medium.mac.order == FIFO:
@@ -534,6 +545,7 @@ class CompiledSimulator:
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
         net, links, left = self.net, self.links, []
+        settle_all(net)
         for v, j, w, back in changes:
             e = links.offset[v] + j
             if self.peers[v][j] != v:

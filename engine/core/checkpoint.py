@@ -4,6 +4,7 @@ from typing import Any
 
 from engine.core import storage
 from engine.core.medium import FRAME_DUE
+from engine.core.meter import Meter
 from engine.core.simulator import Simulator
 from engine.core.trace import Digest
 
@@ -35,6 +36,7 @@ def save(sim: Simulator) -> dict[str, Any]:
         "digest": [sim.digest.value, sim.digest.words],
         "counts": sim.counts,
         "sent_by": sim.sent_by,
+        "meter": list(sim.meter()),
         "dropped": sim.dropped,
         "travel": sim.travel,
         "drawn": [streams.drawn for streams in sim.streams],
@@ -65,6 +67,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.digest = Digest(saved["digest"][0], saved["digest"][1])
     sim.counts[:] = saved["counts"]
     sim.sent_by[:] = saved["sent_by"]
+    sim.traffic[:], sim.radio_s[:] = saved.get("meter") or Meter.starting(sim.now, sim.alive)
     sim.dropped[:] = saved["dropped"]
     sim.travel[:] = saved["travel"]
     for streams, drawn in zip(sim.streams, saved["drawn"], strict=True):

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Protocol
 
 from engine.core.medium import Medium
+from engine.core.meter import Meter
 from engine.core.reach import Reach, SlotChange
 from engine.core.rng import Stream
 from engine.core.trace import Record
@@ -55,6 +56,9 @@ class Engine(Protocol):
     @property
     def travel(self) -> list[list[int]]:
         """What `engine.core.underlay` counts, by kind."""
+
+    def meter(self) -> Meter:
+        """What the radio of each node has done so far; a copy."""
 
     def digest_hex(self) -> str:
         """The digest of everything so far, 16 hexadecimal digits."""

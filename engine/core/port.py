@@ -3,6 +3,7 @@
 from typing import Any
 
 from engine.core.errors import ProtocolBug
+from engine.core.meter import count_access
 from engine.core.rng import P_PROTOCOL
 from engine.core.simulator_state import SimulatorState
 from engine.core.trace import DEAD_LINK, DELIVER, ROUTE, SEND
@@ -33,8 +34,14 @@ class Port:
             raise self._bug(f"{name} is sent to slot {j} of a node with {len(sim.peers[v])} neighbours")
         sim.counts[kind] += 1
         sim.sent_by[v] += 1
+        row, size, entry = sim.sizes[kind]
         if sim.listed[kind]:
             m = self._own_list(m, kind)
+            size += entry * m.size
+        if j < -1:
+            count_access(sim, v, access_slot(j), row, size)
+        else:
+            sim.traffic[row][v] += size
         seq = sim.seq
         sim.seq = seq + 1
         if sim.observing:

@@ -27,6 +27,7 @@ from engine.core.event_queue import Event
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.loop_fusion import Fused, fuse
 from engine.core.medium import FRAME_DUE, Medium
+from engine.core.meter import frame_sizes, switch
 from engine.core.port import LOCAL, Port
 from engine.core.reach import Reach, SlotChange
 from engine.core.rng import P_TIMER, Stream
@@ -69,6 +70,7 @@ class Simulator(SimulatorState):
         rows = [[nodes[w] for w in row] for row in peers]
         st = storage.create(spec, Env(len(rows), root, channels), par, rows, guard, content, columns)
         super().__init__(spec, rows, st, seed, delay_s, loss, tries, nodes if home is None else home)
+        self.sizes = frame_sizes(spec, medium)
         self.guarded = guard is not list
         self.acting_node = NONE  # the node whose handler runs, for guards
         self.timers = [self._guarded_rule(rule) for layer in spec.layers for rule in layer.every]
@@ -254,7 +256,9 @@ class Simulator(SimulatorState):
             return []
         for slot in self.in_reach[v] if j == NONE else (j,):
             w, i = self.peers[v][slot], self.reverse_slots[v][slot]
-            reason = self.loss_reason(v, slot, 1 if j == NONE else self.tries)
+            reason = self.loss_reason(v, slot)
+            if reason != NONE and j != NONE:
+                reason = self._retry(v, j, kind, m, reason)
             if reason == NONE and gate is not None and not gate[w][i]:
                 reason = FILTERED
             if reason != NONE:
@@ -266,6 +270,18 @@ class Simulator(SimulatorState):
             if observing:
                 self.digest.words.append(w)
         return reached
+
+    def _retry(self, v: int, j: int, kind: int, m: Any, reason: int) -> int:
+        """Send a lost frame to slot j again until it arrives; returns why the last try was lost, or NONE."""
+        row, size, entry = self.sizes[kind]
+        if self.listed[kind]:
+            size += entry * len(m[-1])
+        for _ in range(self.tries - 1):
+            if self.alive[v]:
+                self.traffic[row][v] += size
+            if (reason := self.loss_reason(v, j)) == NONE:
+                break
+        return reason
 
     def hand_over(
         self, t: float, seq: int, v: int, kind: int, m: Any, receivers: list[tuple[int, int]]
@@ -331,6 +347,8 @@ class Simulator(SimulatorState):
     # --- changes of the network, between calls of `run`
 
     def set_alive(self, v: int, alive: bool) -> None:
+        if alive != self.alive[v]:
+            switch(self.radio_s, v, alive, self.now)
         self.alive[v] = alive
         self.update_receivers_around(v)
 
@@ -368,6 +386,11 @@ class Simulator(SimulatorState):
             table.append([])
         self.alive.append(True)
         self.sent_by.append(0)
+        for sizes in self.traffic:
+            sizes.append(0)
+        for times in self.radio_s:
+            times.append(0.0)
+        switch(self.radio_s, v, True, self.now)
         self.underlay.home.append(v)
         for streams in self.streams:
             streams.grow()

@@ -10,6 +10,7 @@ from typing import Any
 
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
+from engine.core.meter import Meter, settle
 from engine.core.rng import P_LOSS, PURPOSES, Streams
 from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, Digest, Record
 from engine.core.underlay import Underlay
@@ -19,6 +20,7 @@ class SimulatorState:
     """Links, pending events, counters and trace. It calls no rule: `engine.core.simulator.Simulator` does."""
 
     gates: list[Any]  # per message kind: the column that filters it, or None
+    sizes: list[tuple[int, int, int]]  # see engine.core.meter.frame_sizes
 
     def __init__(
         self,
@@ -52,6 +54,7 @@ class SimulatorState:
         self.digest = Digest()
         self.counts = [0] * len(spec.messages)
         self.sent_by = [0] * self.n
+        self.traffic, self.radio_s = Meter.starting(0.0, self.alive)
         self.travel = [[0, 0, 0] for _ in spec.messages]
         self.dropped = [0] * len(REASONS)
         self.event_queue = EventQueue(self.n * sum(1 / period for period in self.periods))
@@ -71,6 +74,7 @@ class SimulatorState:
     def update_receivers(self, v: int) -> None:
         """Determine who receives v's frames."""
         self.underlay.forget()
+        settle(self.traffic, v, self.receiver_nodes[v])
         peers, back, works, alive = self.peers[v], self.reverse_slots[v], self.works[v], self.alive
         near = self.in_reach[v]
         receivers = [(peers[j], back[j]) for j in near if works[j] and alive[peers[j]]]
@@ -85,6 +89,11 @@ class SimulatorState:
         self.update_receivers(v)
         for w in self.peers[v]:
             self.update_receivers(w)
+
+    def meter(self) -> Meter:
+        for v, receivers in enumerate(self.receiver_nodes):
+            settle(self.traffic, v, receivers)
+        return Meter([row[:] for row in self.traffic], [row[:] for row in self.radio_s])
 
     def return_message(self, v: int, j: int, kind: int, m: Any) -> None:
         """Nobody acknowledged what v sent to slot j: the message comes back to v if its layer has a rule for that."""

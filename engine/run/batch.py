@@ -53,6 +53,8 @@ def run_batch(
     - `subscribed` and `received`: the same for all subscribers, in reach or not; `routed`: the subscribers that a broker on
       the way knew, if the protocol counts them;
     - `upkeep.PURPOSE`: transmissions of a node a second for subscriptions and for structure;
+    - `bytes`, `bytes_for.PART`, `air_time_s`, `energy_j`, `listening_j`: of all radios (`engine.run.energy`);
+      `most_bytes`, `most_air_time_s`, `most_energy_j`: the most of one node;
     - `delay_s`, `last_delivery_s` and `most_hops`: from publication to a subscriber and to the last one, on average, and
       the longest way;
     - `healed_s`: from the last fault until all layers were legitimate;

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property
+from math import fsum
 from statistics import fmean
 from typing import Any, Literal, NamedTuple
 
@@ -10,6 +11,7 @@ from engine.core.trace import REASONS
 from engine.layers.records import end_of_records
 from engine.run import views
 from engine.run.deliveries import DeliveryLog
+from engine.run.energy import RadioUse, radio_use
 from engine.run.memory import values_in_use
 from engine.run.recoveries import rounds
 from engine.run.run import Run
@@ -62,6 +64,11 @@ class Results:
                 sent[m.shape] += cost["underlay"] + cost["access"]
         return sent
 
+    @cached_property
+    def radio_use(self) -> RadioUse:
+        """Bytes, air time and energy of each node."""
+        return radio_use(self.run.simulation)
+
     @property
     def healed_s(self) -> float | None:
         """From the last fault until all layers were legitimate; None: they are not, or nobody judged them."""
@@ -82,7 +89,7 @@ class Metric(NamedTuple):
     better: Literal["less", "more", ""]
     value: Callable[[Results], Any] | None = None
     ratio: tuple[str, str] | None = None
-    family: Literal["", "layer", "message", "reason", "cost", "nodes", "purpose", "senders"] = ""
+    family: Literal["", "layer", "message", "reason", "cost", "nodes", "purpose", "senders", "traffic"] = ""
     unit: str = ""
     counted: bool = True
     """Whether one says "fewer" instead of "a lower …"."""
@@ -108,6 +115,7 @@ class Metric(NamedTuple):
             "cost": [f"{name}.{part}" for name in sent for part in PARTS] if spec.by_content else [],
             "nodes": ["mean", "most"] if spec.name_of(Role.RECORDS) else [],
             "purpose": list(PURPOSES),
+            "traffic": ["publications", "upkeep"],
             "senders": ["mean", "most", *(["brokers", "clients"] if "brokers" in spec.overlays else [])],
         }
         return [f"{self.name}.{member}" for member in members[self.family]] if self.family else [self.name]
@@ -200,6 +208,11 @@ def _sent_by(results: Results) -> Mapping[str, float]:
     return found
 
 
+def _bytes_for(results: Results) -> Mapping[str, int]:
+    use = results.radio_use
+    return {"publications": sum(use.publication_bytes), "upkeep": sum(use.upkeep_bytes)}
+
+
 METRICS = (
     Metric(
         "delivery_ratio", "delivery ratio", "Outcome", "more", ratio=("delivered", "expected"), unit="%",
@@ -259,6 +272,38 @@ METRICS = (
     Metric(
         "memory", "numbers kept for {}", "Cost", "less", _memory, family="purpose", on_request=True,
         help="Of a node on average, at the end.",
+    ),
+    Metric(
+        "bytes", "bytes sent", "Cost", "less", lambda r: sum(r.radio_use.bytes), unit="B",
+        help="By all nodes, with headers, retries and ACKs. A message to a far node counts at every hop.",
+    ),
+    Metric(
+        "bytes_for", "bytes sent for {}", "Cost", "less", _bytes_for, family="traffic", unit="B",
+        help="By all nodes.",
+    ),
+    Metric(
+        "air_time_s", "air time", "Cost", "less", lambda r: fsum(r.radio_use.air_time_s), unit="s",
+        counted=False, help="For how long all nodes together have sent.",
+    ),
+    Metric(
+        "energy_j", "energy use", "Cost", "less", lambda r: fsum(r.radio_use.energy_j), unit="J",
+        counted=False, help="Of all nodes, to send and receive with a CC2420. Overheard frames count.",
+    ),
+    Metric(
+        "listening_j", "energy use for listening", "Cost", "", lambda r: fsum(r.radio_use.listening_j),
+        unit="J", counted=False, help="Of all nodes, while they neither send nor receive: radios never sleep.",
+    ),
+    Metric(
+        "most_bytes", "bytes sent by the busiest node", "Cost", "less", lambda r: max(r.radio_use.bytes),
+        unit="B", help="The most that one node has sent.",
+    ),
+    Metric(
+        "most_air_time_s", "air time of the busiest node", "Cost", "less",
+        lambda r: max(r.radio_use.air_time_s), unit="s", counted=False, help="The longest that one node has sent.",
+    ),
+    Metric(
+        "most_energy_j", "energy use of the busiest node", "Cost", "less", lambda r: max(r.radio_use.energy_j),
+        unit="J", counted=False, help="The most that one node has used to send and receive.",
     ),
     Metric("publications", "publications", "Outcome", "", _tally("publications")),
     Metric("expected", "deliveries expected", "Outcome", "", _tally("expected")),

@@ -6,6 +6,7 @@ from typing import Any
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
 from engine.run.deliveries import Publication
+from engine.run.energy import radio_use
 from engine.run.recoveries import Recoveries, rounds
 from engine.run.simulation import Simulation, Trees
 from engine.run.state import RunState
@@ -28,6 +29,7 @@ def run_report(run: RunState) -> dict[str, Any]:
         "messages": run.counts,
         **({"travel": run.travel} if run.protocol.by_content else {}),
         "dropped": dropped(simulation),
+        "radio_use": radios(simulation),
         "publications": [publication(simulation, p) for p in published],
         "legitimacy": {
             name: {"wrong": wrong, "since_s": None if since is None else round(since, 9)}
@@ -44,6 +46,20 @@ def run_report(run: RunState) -> dict[str, Any]:
         "parts": parts(simulation, trees, judged=bool(run.layers)),
         "warnings": run.warnings(),
         "ring": ring(simulation, trees),
+    }
+
+
+def radios(simulation: Simulation) -> dict[str, Any]:
+    """Bytes, air time and energy: of all nodes, of the busiest one, and of each in columns, which take less memory."""
+    use, ids = radio_use(simulation), simulation.network.ids
+    busiest = use.busiest()
+    return {
+        "total": {name: round(x, 9) for name, x in use.total().items()},
+        "busiest": {"node": ids[busiest], **{name: round(x, 9) for name, x in use.of(busiest).items()}},
+        "nodes": {
+            "node": list(ids),
+            **{name: [round(x, 9) for x in column] for name, column in use._asdict().items()},
+        },
     }
 
 

@@ -329,10 +329,10 @@ class Run(DeprecatedMembers):
     @staticmethod
     @renamed_argument("snapshot", "saved")
     def can_resume(saved: dict[str, Any]) -> bool:
-        """Whether this engine wrote it, and for a plug-in with the same source."""
+        """Whether this engine wrote it, with all its counters, and for a plug-in with the same source."""
         if "plugin" in saved and saved["plugin"] != digest_of(saved["scenario"]["protocol"]["name"]):
             return False
-        return saved.get("engine") == ENGINE_VERSION
+        return saved.get("engine") == ENGINE_VERSION and "meter" in saved["simulation"]["sim"]
 
     @classmethod
     @renamed_argument("snapshot", "saved")

@@ -41,6 +41,10 @@ def test_flooding_takes_shortest_paths_between_the_graphs_own_labels(graph):
     assert set(table["publisher"]) == {first}
     hops = dict(zip(table["subscriber"], table["hops"], strict=True))
     assert {first: 0, **hops} == nx.shortest_path_length(graph, first)
+    used = run.radio_use
+    assert used.index.tolist() == list(graph)
+    assert used["bytes"].tolist() == run.report["radio_use"]["nodes"]["bytes"]
+    assert used["energy_j"].sum() == pytest.approx(run.report["radio_use"]["total"]["energy_j"], abs=1e-7)
 
 
 def test_the_tree_has_shortest_paths_from_the_chosen_root_and_the_ring_walks_around_it():

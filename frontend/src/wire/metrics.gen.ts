@@ -142,6 +142,86 @@ export const METRICS = {
     "family": "purpose",
     "of_delivered": false
   },
+  "bytes": {
+    "title": "bytes sent",
+    "group": "Cost",
+    "better": "less",
+    "unit": "B",
+    "counted": true,
+    "help": "By all nodes, with headers, retries and ACKs. A message to a far node counts at every hop.",
+    "family": "",
+    "of_delivered": false
+  },
+  "bytes_for": {
+    "title": "bytes sent for {}",
+    "group": "Cost",
+    "better": "less",
+    "unit": "B",
+    "counted": true,
+    "help": "By all nodes.",
+    "family": "traffic",
+    "of_delivered": false
+  },
+  "air_time_s": {
+    "title": "air time",
+    "group": "Cost",
+    "better": "less",
+    "unit": "s",
+    "counted": false,
+    "help": "For how long all nodes together have sent.",
+    "family": "",
+    "of_delivered": false
+  },
+  "energy_j": {
+    "title": "energy use",
+    "group": "Cost",
+    "better": "less",
+    "unit": "J",
+    "counted": false,
+    "help": "Of all nodes, to send and receive with a CC2420. Overheard frames count.",
+    "family": "",
+    "of_delivered": false
+  },
+  "listening_j": {
+    "title": "energy use for listening",
+    "group": "Cost",
+    "better": "",
+    "unit": "J",
+    "counted": false,
+    "help": "Of all nodes, while they neither send nor receive: radios never sleep.",
+    "family": "",
+    "of_delivered": false
+  },
+  "most_bytes": {
+    "title": "bytes sent by the busiest node",
+    "group": "Cost",
+    "better": "less",
+    "unit": "B",
+    "counted": true,
+    "help": "The most that one node has sent.",
+    "family": "",
+    "of_delivered": false
+  },
+  "most_air_time_s": {
+    "title": "air time of the busiest node",
+    "group": "Cost",
+    "better": "less",
+    "unit": "s",
+    "counted": false,
+    "help": "The longest that one node has sent.",
+    "family": "",
+    "of_delivered": false
+  },
+  "most_energy_j": {
+    "title": "energy use of the busiest node",
+    "group": "Cost",
+    "better": "less",
+    "unit": "J",
+    "counted": false,
+    "help": "The most that one node has used to send and receive.",
+    "family": "",
+    "of_delivered": false
+  },
   "publications": {
     "title": "publications",
     "group": "Outcome",

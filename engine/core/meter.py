@@ -1,0 +1,77 @@
+"""What the radio of each node has done, as both engines count it. `engine.run.energy` turns it into seconds and joules.
+
+Theory of operation. Without a shared medium a frame only adds its bytes to its sender. Who hears a node changes seldom, so
+its bytes are *settled* late: they are added to all its receivers before these change, and before anybody reads the meter.
+Overhearing thus costs nothing for each frame.
+
+Both tables have a row for each name below and a column for each node: lists in one engine, arrays in the other.
+"""
+
+from collections.abc import Iterable
+from typing import Any, NamedTuple
+
+from engine.core.declare import ProtocolSpec, int_fields
+from engine.core.medium import FIFO, Medium
+
+BYTE = 8  # bits
+OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES, BITRATE_BPS = 17, 2, 20, 250_000.0
+"""The defaults of a shared medium. Radios without one are measured by them."""
+
+# Rows of `traffic`, in bytes: sent for upkeep and for publications; how many of those are settled; heard from others.
+UPKEEP, PUBLISHED, SETTLED, HEARD = range(4)
+TRAFFIC_ROWS = 4
+# Rows of `radio_s`. SWITCHED: the sum of the times at which the node went off, less those at which it came on.
+SWITCHED = 0
+RADIO_ROWS = 1
+
+
+class Meter(NamedTuple):
+    """The tables of an engine, all bytes settled."""
+
+    traffic: list[list[int]]
+    radio_s: list[list[float]]
+
+    @classmethod
+    def starting(cls, t: float, alive: list[bool]) -> "Meter":
+        """A meter that counts from time t on."""
+        radio_s = [[0.0] * len(alive) for _ in range(RADIO_ROWS)]
+        radio_s[SWITCHED] = [0.0 - t * on for on in alive]
+        return cls([[0] * len(alive) for _ in range(TRAFFIC_ROWS)], radio_s)
+
+
+def frame_sizes(spec: ProtocolSpec, medium: Medium | None) -> list[tuple[int, int, int]]:
+    """Per kind of message: its row of `traffic`, the bytes of its frame, and those of each entry of its list."""
+    overhead, field, payload = OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES
+    if medium is not None and medium.mac.order == FIFO:
+        mac = medium.mac
+        overhead, field, payload = (x // BYTE for x in (mac.overhead_bits, mac.field_bits, mac.payload_bits))
+    sizes = []
+    for m in spec.messages:
+        size = overhead + field * len(int_fields(m.type))
+        sizes.append(
+            (PUBLISHED, size + payload, field) if m.shape == "publication" else (UPKEEP, size, field)
+        )
+    return sizes
+
+
+def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:
+    """Count a frame between a client and its router, which nobody overhears. What a node sends to itself is no frame."""
+    if v != w:
+        net.traffic[row][v] += size
+        net.traffic[SETTLED][v] += size
+        if net.alive[w]:
+            net.traffic[HEARD][w] += size
+
+
+def settle(traffic: Any, v: int, receivers: Iterable[int]) -> None:
+    """Add to v's receivers what it has sent since the last call."""
+    if new := traffic[UPKEEP][v] + traffic[PUBLISHED][v] - traffic[SETTLED][v]:
+        traffic[SETTLED][v] += new
+        heard = traffic[HEARD]
+        for w in receivers:
+            heard[w] += new
+
+
+def switch(radio_s: Any, v: int, on: bool, t: float) -> None:
+    """Node v comes on, or goes off, at time t."""
+    radio_s[SWITCHED][v] += -t if on else t

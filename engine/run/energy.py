@@ -1,0 +1,76 @@
+"""Bytes, air time and energy of each node. docs/reference.md defines them.
+
+Source of the currents: the CC2420's data sheet (Texas Instruments, SWRS041).
+"""
+
+from itertools import pairwise
+from math import fsum
+from typing import Any, NamedTuple
+
+from engine.core.meter import BITRATE_BPS, BYTE, HEARD, PUBLISHED, SWITCHED, UPKEEP
+from engine.run.simulation import Simulation
+
+SUPPLY_V = 3.3
+RECEIVE_MA = 18.8
+SEND_MA = ((-25, 8.5), (-15, 9.9), (-10, 11.2), (-7, 12.5), (-5, 13.9), (-3, 15.2), (-1, 16.5), (0, 17.4))
+"""(dBm, mA), by rising power."""
+
+
+class RadioUse(NamedTuple):
+    """What the radios have done since the run began. Each list has an entry for each node."""
+
+    bytes: list[int]
+    publication_bytes: list[int]
+    upkeep_bytes: list[int]
+    air_time_s: list[float]
+    """Sending."""
+    receiving_s: list[float]
+    listening_s: list[float]
+    """On, but neither sending nor receiving."""
+    energy_j: list[float]
+    """Sending and receiving."""
+    listening_j: list[float]
+
+    def total(self) -> dict[str, Any]:
+        """The sums over all nodes, by name."""
+        return {name: (sum if name.endswith("bytes") else fsum)(x) for name, x in self._asdict().items()}
+
+    def of(self, v: int) -> dict[str, Any]:
+        """The values of node v, by name."""
+        return {name: column[v] for name, column in self._asdict().items()}
+
+    def busiest(self) -> int:
+        """The node that has used the most energy to send and receive; of equal ones the first."""
+        return self.energy_j.index(max(self.energy_j))
+
+
+def send_ma(tx_dbm: float) -> float:
+    """The current while sending: linear between the data sheet's powers, and that of the nearest one beyond them."""
+    for (low, low_ma), (high, high_ma) in pairwise(SEND_MA):
+        if tx_dbm < high:
+            return low_ma + (high_ma - low_ma) * max(0.0, tx_dbm - low) / (high - low)
+    return SEND_MA[-1][1]
+
+
+def radio_use(simulation: Simulation) -> RadioUse:
+    """What the radio of each node has done so far."""
+    sim, radio = simulation.sim, simulation.radio
+    (traffic, radio_s), now = sim.meter(), sim.now
+    byte_s = BYTE / getattr(radio, "bitrate_bps", BITRATE_BPS)
+    send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in (send_ma(getattr(radio, "tx_dbm", 0.0)), RECEIVE_MA))
+    sent = [a + b for a, b in zip(traffic[PUBLISHED], traffic[UPKEEP], strict=True)]
+    sending_s = [size * byte_s for size in sent]
+    on_s = [t + now * on for t, on in zip(radio_s[SWITCHED], sim.alive, strict=True)]
+    silent_s = [max(0.0, on - sending) for on, sending in zip(on_s, sending_s, strict=True)]
+    receiving_s = [min(size * byte_s, most) for size, most in zip(traffic[HEARD], silent_s, strict=True)]
+    listening_s = [silent - receiving for silent, receiving in zip(silent_s, receiving_s, strict=True)]
+    return RadioUse(
+        bytes=sent,
+        publication_bytes=traffic[PUBLISHED],
+        upkeep_bytes=traffic[UPKEEP],
+        air_time_s=sending_s,
+        receiving_s=receiving_s,
+        listening_s=listening_s,
+        energy_j=[send_w * a + receive_w * b for a, b in zip(sending_s, receiving_s, strict=True)],
+        listening_j=[receive_w * seconds for seconds in listening_s],
+    )

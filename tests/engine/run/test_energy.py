@@ -1,0 +1,170 @@
+"""Bytes, air time and energy: values worked out by hand, and a count of their own over the trace."""
+
+from collections import Counter
+
+import pytest
+
+from engine.core.trace import SEND
+from engine.run.batch import play_one
+from engine.run.energy import radio_use, send_ma
+from engine.run.report import run_report
+from engine.run.run import Run
+from tests.engine.support import document_of, play, publish, subscribe, subscriber_away
+
+BYTE_S = 32e-6  # at 250 kbit/s
+SEND_W, RECEIVE_W = 0.05742, 0.06204  # 17.4 mA and 18.8 mA at 3.3 V
+PUB = 17 + 3 * 2 + 20  # of flooding: overhead, three numbers, payload
+LINE = {"kind": "line", "n": 3}
+GRID = {"kind": "grid", "rows": 3, "cols": 3}
+
+
+def size(run, kind, m):
+    numbers = sum(len(x) if isinstance(x, tuple) else 1 for x in m)
+    return 17 + 2 * numbers + 20 * (run.protocol.messages[kind].shape == "publication")
+
+
+def burst(events=(), sender="0", **more):
+    """What flooding on a line of three uses for one publication: (run, change of each column). No hello is due then."""
+    document = document_of("flooding", LINE, [*events, publish(sender, 10)], 10.1, **more)
+    run = play(document, 9.999)
+    before, hellos = radio_use(run.simulation), run.counts["HELLO"]
+    run.advance(10.1)
+    assert run.counts["HELLO"] == hellos
+    pairs = zip(before._fields, before, radio_use(run.simulation), strict=True)
+    return {name: [y - x for x, y in zip(a, b, strict=True)] for name, a, b in pairs}
+
+
+def test_a_flood_on_a_line_of_three():
+    used, frame_s = burst(), PUB * BYTE_S
+    assert used["bytes"] == used["publication_bytes"] == [43, 43, 43]
+    assert used["air_time_s"] == pytest.approx([0.001376] * 3)
+    assert used["receiving_s"] == pytest.approx([frame_s, 2 * frame_s, frame_s])
+    assert used["listening_s"] == pytest.approx([0.101 - k * frame_s for k in (2, 3, 2)])
+    assert used["energy_j"] == pytest.approx([164.37696e-6, 249.744e-6, 164.37696e-6])
+    assert used["listening_j"] == pytest.approx([RECEIVE_W * s for s in used["listening_s"]])
+
+
+def test_under_an_unfair_scheduler_a_broadcast_is_one_frame():
+    used = burst(radio={"kind": "ideal", "order": "random", "delay_s": 0.001, "worst_delay_s": 0.01})
+    assert used["bytes"] == [PUB] * 3
+    assert used["receiving_s"] == pytest.approx([k * PUB * BYTE_S for k in (1, 2, 1)])
+
+
+@pytest.mark.parametrize(
+    ("dbm", "ma"), [(0, 17.4), (-25, 8.5), (-10, 11.2), (-24, 8.64), (-2, 15.85), (-40, 8.5), (10, 17.4)]
+)
+def test_the_current_follows_the_power(dbm, ma):
+    assert send_ma(dbm) == pytest.approx(ma)
+
+
+def test_a_node_uses_nothing_while_it_is_off():
+    events = [
+        {"t": 2, "do": "fail-node", "node": "0"},
+        {"t": 5, "do": "restore-node", "node": "0"},
+        {"t": 6, "do": "add-node", "id": "new", "x": 0, "y": 1, "links": ["1"]},
+        {"t": 7, "do": "remove-node", "node": "2"},
+    ]
+    run = play(document_of("flooding", LINE, events, 10), 2)
+    failed = radio_use(run.simulation).of(0)
+    run.advance(4.9)
+    assert radio_use(run.simulation).of(0) == failed
+    run.advance(10)
+    use = radio_use(run.simulation)
+    on_s = map(sum, zip(use.air_time_s, use.receiving_s, use.listening_s, strict=True))
+    assert list(on_s) == pytest.approx([7, 10, 7, 4])
+
+
+def test_a_node_never_receives_longer_than_it_is_on():
+    events = [publish(str(v), 0.001) for v in range(1, 9)]
+    use = radio_use(play(document_of("flooding", {"kind": "star", "n": 9}, events, 0.005)).simulation)
+    assert 8 * PUB * BYTE_S > 0.005
+    assert use.receiving_s[0] + use.air_time_s[0] == pytest.approx(0.005)
+    assert use.listening_s[0] == 0
+
+
+@pytest.mark.parametrize("protocol", ["psvr", "shen", "hash", "aodv", "sb"])
+def test_the_counters_are_those_of_the_trace(protocol):
+    events = [
+        *(subscribe(v, t=8) for v in "26"),
+        *(publish("8", t) for t in (12, 18, 24)),
+        {"t": 14, "do": "fail-node", "node": "4"},
+        {"t": 16, "do": "fail-link", "link": ["0", "1"]},
+        {"t": 20, "do": "restore-node", "node": "4"},
+    ]
+    run = play(document_of(protocol, GRID, events, 25, radio={"kind": "ideal", "loss": 0.05}), trace="all")
+    sent, heard = {True: Counter(), False: Counter()}, Counter()
+    for _, t, _, _, v, to, kind, m in (record for record in run.drain() if record[0] == SEND):
+        if to == v:
+            continue
+        sent[run.protocol.messages[kind].shape == "publication"][v] += size(run, kind, m)
+        for w in range(9):
+            is_near = abs(v // 3 - w // 3) + abs(v % 3 - w % 3) == 1
+            if is_near and not (w == 4 and 14 <= t < 20) and not ({v, w} == {0, 1} and t >= 16):
+                heard[w] += size(run, kind, m)
+    use = radio_use(run.simulation)
+    assert sent[True]
+    assert use.publication_bytes == [sent[True][v] for v in range(9)]
+    assert use.upkeep_bytes == [sent[False][v] for v in range(9)]
+    assert use.receiving_s == pytest.approx([heard[v] * BYTE_S for v in range(9)])
+
+
+def test_nobody_overhears_an_access_link():
+    events = [subscribe("c0", t=1), publish("c1", 2)]
+    run = play(document_of("hash", LINE, events, 3, clients={"at": ["0", "2"]}), trace="all")
+    sent, got = Counter(), Counter()
+    for _, _, _, _, v, to, kind, m in (record for record in run.drain() if record[0] == SEND):
+        if to != v:
+            sent[v] += size(run, kind, m)
+            for w in [to] if max(v, to) > 2 else {v - 1, v + 1} & {0, 1, 2}:
+                got[w] += size(run, kind, m)
+    use = radio_use(run.simulation)
+    assert all(sent[v] for v in range(5))
+    assert use.bytes == [sent[v] for v in range(5)]
+    assert use.receiving_s == pytest.approx([got[v] * BYTE_S for v in range(5)])
+
+
+def test_a_node_out_of_reach_receives_nothing():
+    run = play(subscriber_away(40), 22)
+    s, before = run.network.index("s"), radio_use(run.simulation)
+    run.advance(38)
+    away = radio_use(run.simulation)
+    run.advance(45)
+    assert 0 < before.receiving_s[s] == away.receiving_s[s] < radio_use(run.simulation).receiving_s[s]
+
+
+def test_reading_and_resuming_change_nothing():
+    events = [publish("0", 3), {"t": 4, "do": "fail-node", "node": "4"}, publish("0", 6)]
+    document = document_of("flooding", GRID, events, 8)
+    run = play(document, 5)
+    radio_use(run.simulation)
+    again = Run.resume(run.snapshot())
+    for each in (run, again):
+        each.advance(8)
+        assert radio_use(each.simulation) == radio_use(play(document).simulation)
+
+
+def test_a_snapshot_without_counters_is_replayed_or_counts_from_its_moment():
+    document = document_of("flooding", LINE, [], 8)
+    saved = play(document, 5).snapshot()
+    assert Run.can_resume(saved)
+    del saved["simulation"]["sim"]["meter"]
+    assert not Run.can_resume(saved)
+    run = Run.resume(saved)
+    run.advance(8)
+    assert run.digest == play(document).digest
+    total = radio_use(run.simulation).total()
+    assert total["air_time_s"] + total["receiving_s"] + total["listening_s"] == pytest.approx(3 * 3)
+
+
+def test_report_and_metrics_have_the_sums_and_the_busiest_node():
+    document = document_of("flooding", LINE, [publish("0", 3)], 5)
+    report, row = run_report(play(document))["radio_use"], play_one(document, {})
+    nodes, total = report["nodes"], report["total"]
+    assert nodes["node"] == ["0", "1", "2"]
+    assert report["busiest"] == {name: column[1] for name, column in nodes.items()}
+    assert row["bytes_for.publications"] == total["publication_bytes"] == 3 * PUB
+    assert row["bytes_for.upkeep"] == total["upkeep_bytes"] == row["bytes"] - 3 * PUB
+    for name in ("bytes", "air_time_s", "energy_j", "listening_j"):
+        assert [row[name], total[name]] == pytest.approx([sum(nodes[name])] * 2, abs=1e-8)
+    for name in ("bytes", "air_time_s", "energy_j"):
+        assert row[f"most_{name}"] == pytest.approx(max(nodes[name]), abs=1e-8)
