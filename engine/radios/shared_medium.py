@@ -5,10 +5,10 @@ from typing import Annotated, Any
 from pydantic import Field
 
 from engine.core.medium import Mac, Medium, Physical
+from engine.core.meter import BITRATE_BPS, BYTE, FIELD_BYTES, OVERHEAD_BYTES, PAYLOAD_BYTES
 from engine.documents.field_types import Boolean, Fraction, Number, WholeNumber
 from engine.radios.radio import Radio
 
-BYTE = 8  # bits
 HEADER_BYTES = 11  # of a frame's overhead; the rest is the preamble, which an ACK has too
 
 Seconds = Annotated[float, Number(0.0, 10.0, "seconds")]
@@ -25,16 +25,16 @@ class SharedMedium(Radio):
         description="the probability that a receiver misses a frame, besides what the medium loses",
     )
     bitrate_bps: Annotated[float, Number(1_000.0, 1e9, "bits a second")] = Field(
-        default=250_000.0, description="sets how long a frame is on the air"
+        default=BITRATE_BPS, description="sets how long a frame is on the air"
     )
     overhead_bytes: Annotated[int, WholeNumber(0, 1_000, "bytes")] = Field(
-        default=17, description="added to every frame: preamble, header, check sum"
+        default=OVERHEAD_BYTES, description="added to every frame: preamble, header, check sum"
     )
     field_bytes: Annotated[int, WholeNumber(0, 64, "bytes")] = Field(
-        default=2, description="the size of every number in a frame"
+        default=FIELD_BYTES, description="the size of every number in a frame"
     )
     payload_bytes: Annotated[int, WholeNumber(0, 10_000, "bytes")] = Field(
-        default=20, description="the size of a publication's data"
+        default=PAYLOAD_BYTES, description="the size of a publication's data"
     )
     carrier_sense: Boolean = Field(default=True, description="listen before sending (CSMA)")
     jitter_s: Seconds = Field(default=0.01, description="wait up to this long before every frame")
