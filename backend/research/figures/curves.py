@@ -51,6 +51,11 @@ class Points:
             for name, line in lines.items()
         )
 
+    def ratios(self, a: str, b: str, metric: str) -> list[float]:
+        """At each place, the mean of series a as a multiple of that of series b."""
+        pairs = zip(self.line(a, metric), self.line(b, metric), strict=True)
+        return [one.mean / other.mean for one, other in pairs]
+
     def where_less(self, a: str, b: str, metric: str) -> list[float]:
         """The places where series a has a smaller mean than series b."""
         pairs = zip(self.x, self.line(a, metric), self.line(b, metric), strict=True)
@@ -61,8 +66,8 @@ class Points:
 class Curves:
     """A figure: `play` gives the samples of all series at a place on the axis.
 
-    `axis` is its column in the table, `label` its name in the picture. The picture shows `metric`, of all series that have
-    several places.
+    `axis` is its column in the table, `label` its name in the picture. The picture shows `metric`, of the series in
+    `drawn`, or else of all that have several places.
     """
 
     axis: str
@@ -73,6 +78,7 @@ class Curves:
     metric: str
     unit: str
     scale: str = "linear"
+    drawn: Sequence[str] = ()
 
     def measure(self, scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         """Play all runs of one scale, quick or full."""
@@ -86,7 +92,7 @@ class Curves:
 
     def _draw(self, figure: Figure, cells: list[Cell]) -> None:
         axes, points = figure.subplots(), Points(self.axis, cells)
-        names = dict.fromkeys(c.series for c in cells if c.metric == self.metric)
+        names = self.drawn or dict.fromkeys(c.series for c in cells if c.metric == self.metric)
         lines = {name: points.line(name, self.metric) for name in names}
         lines = {name: line for name, line in lines.items() if len(line) > 1}
         for (name, line), colour in zip(lines.items(), COLOURS, strict=False):

@@ -24,7 +24,11 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 2",
             f"messages with {points.places} zones a side: "
             + points.in_words("messages", "hash", "hash-copies", "spine", "sb"),
-            agreement(points.where_less("spine", "sb", "messages") == points.x),
+            agreement(
+                all(
+                    points.where_less(name, "sb", "messages") == points.x for name in ("hash-copies", "spine")
+                )
+            ),
             f"Hash would need more with over {even:.0f} publications a subscription and {points.x[-1]:g} zones a side: SB "
             "floods only subscriptions",
         ),

@@ -15,7 +15,7 @@ def play(count: int, plan: Plan) -> Samples:
 
 def verdicts(points: Points) -> list[Verdict]:
     """Whether Hash needs fewer."""
-    fewer = points.where_less("hash", "spine", "messages") == points.x
+    fewer = points.where_less("hash-copies", "spine", "messages") == points.x
     share, copied = (
         points.last(name, "messages") / points.last("spine", "messages") for name in ("hash", "hash-copies")
     )
@@ -26,8 +26,8 @@ def verdicts(points: Points) -> list[Verdict]:
             f"messages of {points.places} subscriptions: {points.in_words('messages', 'hash', 'spine')}; "
             f"{share:.2f} of SPINE's",
             agreement(fewer),
-            f"with the copies for a broker's neighbours {copied:.2f} of SPINE's. Copies take up to 4 messages a "
-            "subscription, which turns the order around with fewer than 14 zones a side",
+            f"agrees if they are fewer even with the copies for a broker's neighbours: {copied:.2f} of SPINE's. "
+            "Copies take up to 4 messages a subscription, which turns the order around with fewer than 14 zones a side",
         )
     ]
 

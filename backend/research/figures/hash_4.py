@@ -47,6 +47,7 @@ def verdicts(points: Points) -> list[Verdict]:
             f"it does with up to {max(lower)} matches a publication"
             if lower
             else "with none of these numbers",
+            whose="own",
         ),
     ]
 

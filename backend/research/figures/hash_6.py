@@ -30,7 +30,8 @@ def verdicts(points: Points) -> list[Verdict]:
             f"matchings of {points.places} publications: {points.in_words('matchings', 'hash', 'spine')}; "
             f"SPINE {ratio:.0f} times as many",
             agreement(ratio > 5),
-            "agrees with more than five times as many. The brokers of popular topics do most of it: see hash-7",
+            "agrees with more than five times as many. SPINE's matchings are counted; Hash's follow from its rule, one "
+            "broker for each publication. The brokers of popular topics do most of it: see hash-7",
         )
     ]
 

@@ -46,6 +46,7 @@ def verdicts(points: Points) -> list[Verdict]:
             agreement(skewed[0] < skewed[1]),
             "it would hold if topics were equally popular: "
             + " and ".join(f"{points.last(name, 'most_kept'):.0f}" for name in ("hash", "spine")),
+            whose="own",
         ),
     ]
 

@@ -4,9 +4,12 @@ from collections.abc import Callable
 
 from matplotlib.figure import Figure
 
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, overlap
 from backend.research.figures.walking_lines import Lines, draw_systems, finish
 from backend.research.figures.walking_runs import PLANS, SIZE, SYSTEMS, cells
+
+OVERSTATED = 1.1
+"""From this factor on the paper's rate suggests a bigger lead than the deliveries show."""
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
@@ -33,16 +36,18 @@ def verdicts(lines: Lines) -> list[Verdict]:
             "MFT §6.1, Fig. 3b",
             f"{SIZE} at {', '.join(f'{x:g}' for x in lines.speeds)} m/s: "
             + lines.compared("mft", "delivered", by_speed=True),
-            agreement(most not in (by_speed[0], by_speed[-1])),
-            f"most at {most.axes['speed']:g} m/s",
+            agreement(most is not by_speed[-1] and not overlap(most, by_speed[0])),
+            "agrees if the most arrive neither at the highest speed nor, within the intervals, at the lowest. "
+            f"Most arrive at {most.axes['speed']:g} m/s",
         ),
         Verdict(
             "the difference in delivered messages is not as big as the delivery rate might suggest",
             "MFT §6.1, Fig. 3a",
             f"MFT-PubSub compared with AODV, {lines.places}: {times['delivered']} times as many messages; "
             f"{times['delivery']} times the rate",
-            agreement(all(a <= b for a, b in zip(*gains.values(), strict=True))),
-            f"messages that a subscriber got: MFT-PubSub {lines.compared('mft', 'delivered')}; "
+            agreement(gains["delivery"][-1] > OVERSTATED * gains["delivered"][-1]),
+            f"agrees if in the largest network the second factor is more than {OVERSTATED:g} times the first; it is never "
+            f"smaller. Messages that a subscriber got: MFT-PubSub {lines.compared('mft', 'delivered')}; "
             f"AODV {lines.compared('aodv', 'delivered')}",
         ),
     ]

@@ -27,7 +27,7 @@ def verdicts(lines: Lines) -> list[Verdict]:
             f"seconds, {lines.places}: MFT-PubSub {lines.compared('mft', 'delay_s')}; "
             f"AODV {lines.compared('aodv', 'delay_s')}",
             agreement(mft[-1].mean < aodv[-1].mean),
-            "agrees if its mean is lower in the largest network",
+            "agrees if its mean is lower in the largest network. Both means are of the events that arrive",
         ),
         Verdict(
             "the larger the network, the more deliveries are of events that brokers had kept",
@@ -35,6 +35,7 @@ def verdicts(lines: Lines) -> list[Verdict]:
             f"share of deliveries, {lines.places}: {lines.compared('mft', 'late')}",
             agreement(is_falling(lines.over_sizes("mft", "late")[::-1])),
             "here of those that took more than a second, there of those that were sent as kept events",
+            whose="own",
         ),
     ]
 

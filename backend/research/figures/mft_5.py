@@ -11,6 +11,9 @@ from backend.research.figures.walking_runs import AUTHORS, PLANS, SPEED, SYSTEMS
 PARTS = {"messages_of_brokers": "#56B4E9", "messages_of_clients": "#009E73"}
 FLAT = 2.0
 """A factor up to this is no great change, and no great difference."""
+MAGNITUDE = 10.0
+SMALL = ("C2", "C4")
+"""Sizes with up to 10 nodes."""
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
@@ -26,6 +29,7 @@ def verdicts(lines: Lines) -> list[Verdict]:
     mft, aodv = ([c.mean for c in lines.over_sizes(series, "messages")] for series in SYSTEMS)
     brokers, clients = (lines.over_sizes("mft", part) for part in PARTS)
     spread, growth = max(mft) / min(mft), max(aodv) / aodv[0]
+    times = {size: b / a for size, a, b in zip(lines.sizes, mft, aodv, strict=True) if size not in SMALL}
     return [
         Verdict(
             "for the smallest configuration AODV has better performance",
@@ -42,6 +46,14 @@ def verdicts(lines: Lines) -> list[Verdict]:
             "network with AODV",
             agreement(spread <= FLAT < growth),
             f"agrees if the first factor is at most {FLAT:g} and the second higher",
+        ),
+        Verdict(
+            "with more than 10 nodes the number of messages is an order of magnitude lower than AODV's",
+            "MFT §7",
+            f"AODV sends {', '.join(f'{x:.1f}' for x in times.values())} times as many in {', '.join(times)}",
+            agreement(min(times.values()) >= MAGNITUDE),
+            f"agrees with at least {MAGNITUDE:g} times as many at each of these sizes. Our numbers leave out the radio's "
+            "acknowledgements, which only MFT-PubSub uses",
         ),
         Verdict(
             "brokers send far more than publishers and subscribers",

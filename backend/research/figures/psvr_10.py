@@ -85,23 +85,20 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     lines = {
         series: [c for c in cells if c.series == series] for series in dict.fromkeys(c.series for c in cells)
     }
-    ends = [
-        f"{series}: from {a.mean:.1f} ± {a.half:.1f} % to {b.mean:.1f} ± {b.half:.1f} %"
+    ends = {
+        series: f"{series}: from {a.mean:.1f} ± {a.half:.1f} % to {b.mean:.1f} ± {b.half:.1f} %"
         for series, (a, *_, b) in lines.items()
-    ]
+    }
     printed = lines["PSVR, non-tree, ideal"]
     steps = [a.mean < b.mean and not overlap(a, b) for a, b in pairwise(printed)]
     others = [series for series in lines if not series.endswith("ideal")]
+    rises = {series: a.mean < b.mean and not overlap(a, b) for series, (a, *_, b) in lines.items()}
     return [
         Verdict(
             "the denser the network, the more messages are saved",
             "PSVR §5, Fig. 10",
-            f"degree {DEGREES[0]} to {DEGREES[-1]}, {'; '.join(ends)}",
-            agreement(
-                all(
-                    line[0].mean < line[-1].mean and not overlap(line[0], line[-1]) for line in lines.values()
-                )
-            ),
+            f"degree {DEGREES[0]} to {DEGREES[-1]}, {'; '.join(ends[x] for x in lines if x not in others)}",
+            agreement(all(rises[series] for series in lines if series not in others)),
             f"{sum(steps)} of {len(steps)} steps from one range to the next are beyond their confidence intervals",
         ),
         Verdict(
@@ -117,9 +114,9 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "this also holds with a radio model",
             "PSVR §5, Fig. 10",
-            f"links of quality {GOOD:g} or better under a CC2420 with shadowing: {', '.join(others)}",
-            agreement(all(lines[x][0].mean < lines[x][-1].mean for x in others)) if others else "not-tested",
-            "routes once settled: fading would only take links away for a while",
+            f"links of quality {GOOD:g} or better under a CC2420 with shadowing: {'; '.join(ends[x] for x in others)}",
+            agreement(all(rises[series] for series in others)) if others else "not-tested",
+            "routes once settled, with path loss and shadowing. The paper's radio also has slow fading",
         ),
     ]
 

@@ -36,6 +36,7 @@ from engine.scenario.scenario import load_scenario
 SETUP_S, PUBLICATION_INTERVAL_S, LAST_PUBLICATION_S = 600.0, 20.0, 60.0  # the last: before the end
 WINDOW_S = 600.0  # of the long run
 RECOVERY_S = 180.0  # after an episode; then the ratio should be as before
+RECOVERED = 0.05  # the most that may then be missing
 TX_DBM = -10.0
 DRAWS = {"connected": 0.0, "well connected": SETTLED["quality_in"]}  # least quality of the connecting links
 
@@ -246,7 +247,10 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "PSVR §5.1, Fig. 11 (right)",
             f"over {drop.n} episodes: {drop.mean:+.2f} ± {drop.half:.2f} during one, then {recovery.mean:+.2f} ± "
             f"{recovery.half:.2f}; {remaining.mean:+.2f} ± {remaining.half:.2f} from before to after",
-            agreement(drop.mean + drop.half < 0 < recovery.mean - recovery.half),
+            agreement(
+                drop.mean + drop.half < 0 < recovery.mean - recovery.half and remaining.mean > -RECOVERED
+            ),
+            f"agrees if it drops, and returns to within {RECOVERED:g} of the ratio before. "
             f"{len(episode_cells(cells))} episodes in every run; after: from {RECOVERY_S:g} s after its end on, for "
             f"{WINDOW_S:g} s",
         ),

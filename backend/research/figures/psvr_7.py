@@ -13,7 +13,7 @@ from matplotlib.figure import Figure
 
 from backend.research.figures.drawing import draw_means
 from backend.research.figures.parallel import map_calls
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell, overlap
 from backend.research.plots import GREY, style_axes
 from engine.kernels.studies import gains
 
@@ -73,24 +73,38 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 
     printed, literal = worst("over T_D, non-tree", least=10), worst("over T_D, all-links", least=10)
     at = {(c.series, *c.axes.values()): c for c in cells}
-    lower = []
-    for c in cells:
-        if c.series.startswith("over T_S"):
-            other = at["over T_D" + c.series.removeprefix("over T_S"), *c.axes.values()]
-            if c.mean - c.half > other.mean + other.half:
-                lower.append(c)
+    not_lower = [
+        c
+        for c in cells
+        if c.series.startswith("over T_S")
+        and c.mean >= at[c.series.replace("T_S", "T_D"), *c.axes.values()].mean
+    ]
+    by_density = [
+        (c, at[c.series, c.axes["nodes"], DEGREES[1], c.axes["subscribers"]])
+        for c in cells
+        if (c.series, c.axes["degree"]) == ("over T_D, non-tree", DEGREES[0])
+    ]
+    apart = [(a, b) for a, b in by_density if not overlap(a, b)]
+    rising = [(a, b) for a, b in apart if b.mean > a.mean]
     sparse = [
         c
         for c in cells
         if c.series == "over T_S, non-tree" and (c.axes["subscribers"], c.axes["degree"]) == (1, 8)
     ]
     denser = [(c, at[c.series, c.axes["nodes"], 16, 1]) for c in sparse]
-    falling = [
-        c
-        for c in cells
-        if c.series == "over T_D, non-tree" and c.axes["subscribers"] == 40 and c.axes["nodes"] <= 100
-        if c.mean >= at[c.series, c.axes["nodes"], c.axes["degree"], 10].mean
-    ]
+
+    def not_falling(series: str) -> list[Cell]:
+        return [
+            c
+            for c in cells
+            if c.series == series and c.axes["subscribers"] == 40 and c.axes["nodes"] <= 100
+            if c.mean >= at[c.series, c.axes["nodes"], c.axes["degree"], 10].mean
+        ]
+
+    against_t_d, against_t_s = (
+        not_falling("over T_D, non-tree"),
+        not_lower + not_falling("over T_S, non-tree"),
+    )
     return [
         Verdict(
             "for n ≤ 100 and s ≥ 10 the overhead of PSVR over T_D is less than 8 %",
@@ -99,7 +113,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             agreement(printed.mean - printed.half < 8),
             ""
             if printed.mean < 8
-            else "a smaller network or a denser one than the paper shows may lie above",
+            else "agrees if the interval reaches below 8 %. The paper may show other sizes and densities",
         ),
         Verdict(
             "the same, with every link as a shortcut (Definition 2)",
@@ -112,15 +126,29 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "the difference decreases with the number of subscribers",
             "PSVR §5",
             "from 10 to 40 subscribers it falls in every cell"
-            if not falling
-            else f"not in {text(falling[0])}",
-            agreement(not falling),
+            if not against_t_d
+            else f"not in {text(against_t_d[0])}",
+            agreement(not against_t_d),
+        ),
+        Verdict(
+            "the difference decreases with increasing density",
+            "PSVR §5",
+            f"over T_D, from degree {DEGREES[0]} to {DEGREES[1]}: of {len(by_density)} combinations of size and "
+            f"subscribers it falls in {len(apart) - len(rising)} and rises in {len(rising)}, beyond the intervals",
+            agreement(bool(apart) and not rising),
+            "agrees if it falls somewhere and rises nowhere"
+            + "".join(
+                f". It rises from {text(a)} to {text(b)}"
+                for a, b in sorted(rising, key=lambda x: x[0].mean - x[1].mean)[:1]
+            ),
         ),
         Verdict(
             "the same trend, at a lower level, for T_S",
             "PSVR §5",
-            "lower than T_D in every cell" if not lower else f"not in {text(lower[0])}",
-            agreement(not lower),
+            "lower than T_D in every cell, and it falls from 10 to 40 subscribers"
+            if not against_t_s
+            else f"not in {text(against_t_s[0])}",
+            agreement(not against_t_s),
         ),
         Verdict(
             "with increasing density there are more shortcuts, allowing for shorter routing paths",

@@ -114,6 +114,8 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
             sent = zip(columns["transmissions"], columns["publications"], strict=True)
             cells.append(cell(name, axes, "ratio", columns["ratio"]))
             cells.append(cell(name, axes, "messages", [a / b for a, b in sent]))
+            per_delivery = zip(columns["transmissions"], columns["delivered"], strict=True)
+            cells.append(cell(name, axes, "messages_per_delivery", [a / b for a, b in per_delivery]))
             for layer in LAYERS:
                 if f"wrong.{layer}" in columns:
                     cells.append(cell(name, axes, f"wrong_{layer}", columns[f"wrong.{layer}"]))
@@ -184,17 +186,17 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     base, tree = line(cells, "PSVR", "ratio"), line(cells, "Shen", "ratio")
     gained = fmean(a.mean - b.mean for a, b in zip(patient, base, strict=True))
     gap = fmean(a.mean - b.mean for a, b in zip(tree, base, strict=True))
-    sent, on_tree = line(cells, "PSVR", "messages"), line(cells, "Shen", "messages")
+    sent, on_tree = (line(cells, name, "messages_per_delivery") for name in ("PSVR", "Shen"))
     fewer = [a.mean < b.mean for a, b in zip(sent, on_tree, strict=True)]
     return [
         *verdicts,
         Verdict(
             "shorter routes compensate the handicap of maintaining the ring",
             "PSVR §5",
-            f"messages a publication {places}: PSVR {means(sent)}; Shen {means(on_tree)}",
+            f"messages per delivery {places}: PSVR {means(sent)}; Shen {means(on_tree)}",
             agreement(all(fewer) and gap <= CLOSE),
-            f"agrees if it takes fewer messages at every density and the ratio is at most {CLOSE:g} lower; but a "
-            f"publication that gets lost takes fewer messages too. On average the ratio is {gap:.2f} lower. Forgetting "
+            f"agrees if it takes fewer messages at every density and the ratio is at most {CLOSE:g} lower. "
+            f"On average the ratio is {gap:.2f} lower. Forgetting "
             f"subscriptions after 60 s instead of 25 s, nothing else changed, changes PSVR's ratio by {gained:+.2f}: "
             "so much is lost because entries are forgotten between renewals. The rest is not accounted for",
         ),
@@ -204,6 +206,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             f"depth of the tree {places}: {means(depth)}",
             agreement(all(c.mean > 1.5 for c in depth)),
             "from a central node; it is about half of the longest way",
+            whose="own",
         ),
     ]
 

@@ -149,6 +149,7 @@ def _compare_with_reference(
         measured,
         agreement(agrees),
         why,
+        whose="own",
     )
 
 

@@ -209,12 +209,12 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             + "; PSVR with its structure costs less than flooding from "
             + ", ".join(f"{x:.1f}" for x in even.values())
             + f" publications a second on, with {COUNTED_SUBSCRIBERS} subscribers",
-            agreement(all(x > 1 for x in even.values())),
-            f"agrees if one publication a second, about a structure's period, does not pay for it; {COUNTED_SUBSCRIBERS} "
+            "not-tested",
+            f"it holds by arithmetic, so no run could refute it. {COUNTED_SUBSCRIBERS} "
             f"subscribers' renewals add, messages a second: {', '.join(renewals)}",
         ),
         Verdict(
-            "with collisions and fading",
+            "all this holds with collisions and fading",
             "slides, Complete System Assessment",
             "nothing: the radio here is ideal",
             "not-tested",

@@ -17,16 +17,16 @@ def play(each: int, plan: Plan) -> Samples:
 
 def verdicts(points: Points) -> list[Verdict]:
     """What the paper says about the order of the systems."""
-    sf, spine, rb, covered = (points.last(name, "overlay") for name in ("sf", "spine", "rb", "sf, covering"))
+    spine, rb, covered = (points.last(name, "overlay") for name in ("spine", "rb", "sf, covering"))
     return [
         Verdict(
             "subscription forwarding performs at the largest overhead, SPINE and RB at a significantly lower one",
             "SPINE §4.1.2, Fig. 10",
             f"messages between peers with {points.places} subscriptions each: "
             + points.in_words("overlay", "sf", "spine", "rb"),
-            agreement(sf > 2 * max(spine, rb)),
-            "agrees with more than twice as many. SF sends every subscription to all nodes. If it sent equal ones over a "
-            f"link only once, it would need {covered / spine:.1f} times SPINE's messages at the right end",
+            agreement(all(min(points.ratios("sf", name, "overlay")) > 2 for name in ("spine", "rb"))),
+            "agrees with more than twice as many everywhere. SF sends every subscription to all nodes. If it sent equal "
+            f"ones over a link only once, it would need {covered / spine:.1f} times SPINE's messages at the right end",
         ),
         Verdict(
             "RB is more efficient than SPINE in messages between peers",

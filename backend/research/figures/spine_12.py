@@ -22,10 +22,10 @@ def publish(publications: int, length: int, runs: int) -> Samples:
 
 def compare(points: Points, figure: str, what: str) -> list[Verdict]:
     """What the paper says about Fig. 12 and 13."""
-    spine, rb, *trees = (points.last(name, "underlay") for name in ("spine", "rb", "sf", "sf, shortest tree"))
-    by_tree = zip(("a breadth-first tree", "the shortest tree"), trees, strict=True)
-    shares = {name: spine / tree for name, tree in by_tree}
-    similar = [name for name, share in shares.items() if 0.75 < share < 1.33]
+    trees = {"a breadth-first tree": "sf", "the shortest tree": "sf, shortest tree"}
+    shares = {tree: points.ratios("spine", name, "underlay") for tree, name in trees.items()}
+    similar = [tree for tree, line in shares.items() if all(0.75 < x < 1.33 for x in line)]
+    rb = points.ratios("rb", "spine", "underlay")
     return [
         Verdict(
             "SPINE achieves similar performance to subscription forwarding",
@@ -33,17 +33,19 @@ def compare(points: Points, figure: str, what: str) -> list[Verdict]:
             f"messages from router to router with {points.places} {what}: "
             + points.in_words("underlay", "sf", "sf, shortest tree", "spine", "rb"),
             agreement(len(similar) == len(shares)),
-            "agrees if SPINE needs 0.75 to 1.33 times as many, whatever tree SF has. At the right end it needs "
-            + ", ".join(f"{share:.2f} times as many as with {name}" for name, share in shares.items())
+            "agrees if SPINE needs 0.75 to 1.33 times as many everywhere, whatever tree SF has. It needs "
+            + ", ".join(
+                f"{min(x):.2f} to {max(x):.2f} times as many as with {tree}" for tree, x in shares.items()
+            )
             + f": so it holds for {' and '.join(similar) or 'neither'}",
         ),
         Verdict(
             "the overhead of RB is significantly larger",
             f"SPINE §4.1.2, {figure}",
-            f"{rb / spine:.1f} times SPINE's",
-            agreement(rb > 1.5 * spine),
-            "agrees with more than 1.5 times as many. RB sends a publication to a peer for each character, and from there "
-            "to each subscriber by itself",
+            f"{', '.join(f'{x:.2f}' for x in rb)} times SPINE's with {points.places} {what}",
+            agreement(min(rb) > 1.5),
+            "agrees with more than 1.5 times as many everywhere. RB sends a publication to a peer for each character, and "
+            "from there to each subscriber by itself",
         ),
     ]
 

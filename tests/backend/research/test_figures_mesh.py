@@ -8,7 +8,7 @@ from statistics import fmean
 
 import pytest
 
-from backend.research.figures import FIGURES, hash_4, make
+from backend.research.figures import FIGURES, hash_4, make, spine_12, spine_16
 from backend.research.figures.curves import Plan, Points
 from backend.research.figures.mesh_runs import HASH, SB, SPINE, play_systems, topics
 from backend.research.figures.result import Verdict, cell
@@ -112,6 +112,28 @@ def test_verdicts_follow_the_closed_forms() -> None:
     assert similar.verdict == "differs"
     assert "1.74 of SPINE's" in similar.measured
     assert "with 1.4 attributes" in similar.why
+
+
+def test_a_claim_about_a_whole_line_is_judged_at_every_place():
+    def costs(rb):
+        names = {"sf": 100, "sf, shortest tree": 100, "spine": 100, "rb": rb}
+        return [(name, [x, x]) for name, x in names.items()]
+
+    for first, word in ((100, "differs"), (200, "agrees")):
+        cells = [
+            cell(name, {"x": x}, "underlay", s) for x, rb in ((1, first), (9, 300)) for name, s in costs(rb)
+        ]
+        assert spine_12.compare(Points("x", cells), "Fig. 13", "characters")[1].verdict == word
+
+
+def test_the_claims_on_churn_are_judged_on_the_papers_protocol():
+    params = spine_16.document(1.0, 0, spine_16.PAPER)["protocol"]["params"]
+    assert (params["zones"], params["renewal"]) == ("joined", "never")
+    ratios = {spine_16.PAPER: 0.5, spine_16.WITH_LEASES: 1.0, spine_16.OURS: 1.0}
+    found = {(spine_16.series(name, h), "ratio"): x for name, x in ratios.items() for h in spine_16.HELLOS_S}
+    found[spine_16.series(spine_16.PAPER), "lost_early"] = 0.5
+    words = [(v.whose, v.verdict) for v in verdicts("spine_16", "t_s", {10: found, 38: found})]
+    assert words == [("paper", "differs")] * 2 + [("own", "agrees")] * 2
 
 
 # --- the files

@@ -157,7 +157,7 @@ def cells_8(apart: float) -> list[Cell]:
     for name in psvr_8.SERIES:
         less = 0.0 if name.startswith("Shen") else apart
         cells.append(cell(name, axes, "ratio", [0.95 - less, 0.94 - less]))
-        cells.append(cell(name, axes, "messages", [9.0 + 5 * less, 9.1 + 5 * less]))
+        cells.append(cell(name, axes, "messages_per_delivery", [9.0 + 5 * less, 9.1 + 5 * less]))
         cells.append(cell(name, axes, "wrong_tree", [0.0, 1.0]))
     differences = [-apart, -apart + 0.01]
     return cells + [cell(f"PSVR - Shen, {pair}", axes, "difference", differences) for pair in psvr_8.PAIRS]
@@ -207,6 +207,13 @@ def test_the_verdicts_on_the_testbed_follow_the_numbers() -> None:
     assert words(0.88, 0.82, -0.5) == ["agrees"] * 5
     assert words(0.82, 0.88, -0.5) == ["agrees", "differs"] * 2 + ["agrees"]
     assert words(0.98, 0.92, 0.0) == ["differs", "agrees"] * 2 + ["differs"]
+
+
+def test_a_ratio_that_rises_a_little_after_an_episode_has_not_recovered():
+    cells = [c for c in cells_11(0.88, 0.82, -0.5) if c.metric != "change"]
+    for name, x in (("during - before", -0.5), ("after - during", 0.1), ("after - before", -0.4)):
+        cells.append(cell(f"episodes, {name}", {}, "change", [x, x]))
+    assert psvr_11._verdicts(cells)[-1].verdict == "differs"
 
 
 def test_cells_of_a_small_sample_are_written_with_their_interval(tmp_path: Path) -> None:

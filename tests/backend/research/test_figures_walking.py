@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from backend.research.figures import FIGURES, make, walking_runs
+from backend.research.figures import FIGURES, make, mft_2, mft_3, walking_runs
 from engine.run.batch import play_one
 from engine.sweeps.metrics import with_ratios
 
@@ -37,7 +37,7 @@ def as_published(system: str, size: str, speed: float, count: int) -> list[Mappi
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_the_authors_data_agrees_with_their_paper(
+def test_the_authors_data_agrees_with_their_paper_but_for_the_lead_over_aodv(
     name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(walking_runs, "play", as_published)
@@ -50,7 +50,31 @@ def test_the_authors_data_agrees_with_their_paper(
         if (theirs := means.get((f"{series}-authors", size, speed, metric))) is not None:
             assert mean == pytest.approx(theirs, rel=0.03)
     assert picture.read_text(encoding="utf-8").startswith("<?xml")
-    assert {v["verdict"] for v in json.loads(told.read_text(encoding="utf-8"))} == {"agrees"}
+    differing = [v["claim"] for v in json.loads(told.read_text(encoding="utf-8")) if v["verdict"] != "agrees"]
+    assert differing == (["we improve on the message delivery rate of AODV"] if name == "mft-2" else [])
+
+
+@pytest.mark.parametrize(("received", "higher", "word"), [(400, 0, "differs"), (600, 25, "agrees")])
+def test_delivery_rates_are_compared_with_the_same_denominator(received, higher, word, monkeypatch):
+    """MFT-PubSub delivers all that its brokers routed, AODV half of everything."""
+
+    def play(system, *point):
+        counts = {"received": received, "routed": received} if system == "mft" else {"received": 500}
+        return [with_ratios({"publications": 500, "subscribed": 1000, **counts})] * 2
+
+    monkeypatch.setattr(walking_runs, "play", play)
+    verdict = mft_2.measure("full", lambda share: None).verdicts[-1]
+    assert verdict.verdict == word
+    assert f"higher at {higher} of 25" in verdict.measured
+    assert verdict.why.endswith("That rate is higher at 25")
+
+
+def test_a_rate_that_leaves_out_nobody_suggests_no_bigger_lead(monkeypatch):
+    def play(*point):
+        return [with_ratios({**row, "routed": row["subscribed"]}) for row in as_published(*point)]
+
+    monkeypatch.setattr(walking_runs, "play", play)
+    assert mft_3.measure("full", lambda share: None).verdicts[-1].verdict == "differs"
 
 
 def test_verdicts_differ_where_the_systems_change_places(monkeypatch: pytest.MonkeyPatch) -> None:
