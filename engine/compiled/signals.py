@@ -11,7 +11,8 @@ import numba
 import numpy as np
 
 from engine.compiled.cache import compiled
-from engine.compiled.kernel import AWAY, L_NODE, L_WORKS, mix
+from engine.compiled.kernel import AWAY, L_NODE, L_WORKS, WORKS, mix
+from engine.core.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
 from engine.core.reach import Reach
 from engine.core.rng import GOLD
 from engine.core.signals import (
@@ -36,9 +37,13 @@ def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
     return mw, linked
 
 
-def update_links(reach: Reach, alive: Any, link: Any) -> None:
-    """Write into the links of all slots whether they work."""
-    _updating()(reach.near, reach.works, alive, link)
+def update_links(reach: Reach, net: Any) -> None:
+    """Write into the links of all slots whether they work.
+
+    Few links change, so only these are settled (`engine.core.meter`): a receiver that leaves gets the sender's unsettled
+    bytes, and one that comes gives them back in advance.
+    """
+    _updating()(reach.near, reach.works, net.alive, net.link, net.offset, net.traffic)
 
 
 @cache
@@ -52,7 +57,13 @@ def _hearing() -> Any:
 @cache
 def _updating() -> Any:
     flags = np.zeros(0, np.bool_)
-    return _compiled(_update_links, flags, flags, np.zeros(0, np.int8), np.zeros((0, 4), np.int32))
+    arrays = (
+        np.zeros(0, np.int8),
+        np.zeros((0, 4), np.int32),
+        np.zeros(0, np.int32),
+        np.zeros((0, 0), np.int64),
+    )
+    return _compiled(_update_links, flags, flags, *arrays)
 
 
 def _compiled(function: Callable[..., None], *examples: Any) -> Any:
@@ -62,9 +73,16 @@ def _compiled(function: Callable[..., None], *examples: Any) -> Any:
     return made.get_overload(types)
 
 
-def _update_links(near: Any, works: Any, alive: Any, link: Any) -> None:
+def _update_links(near: Any, works: Any, alive: Any, link: Any, offset: Any, traffic: Any) -> None:
+    v = 0
     for e in range(len(near)):
-        link[e, L_WORKS] = works[e] & alive[link[e, L_NODE]] if near[e] else AWAY
+        state, before = works[e] & alive[link[e, L_NODE]] if near[e] else AWAY, link[e, L_WORKS]
+        if state != before:
+            link[e, L_WORKS] = state
+            while offset[v + 1] <= e:
+                v += 1
+            unsettled = traffic[UPKEEP, v] + traffic[PUBLISHED, v] - traffic[SETTLED, v]
+            traffic[HEARD, link[e, L_NODE]] += unsettled * (int(before == WORKS) - int(state == WORKS))
 
 
 def _hear(signals: Any, positions: Any, keys: Any, mw: Any, linked: Any) -> None:

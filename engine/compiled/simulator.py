@@ -471,8 +471,7 @@ class CompiledSimulator:
             works = np.array(self._works[v], np.int8)
             self.net.link[slots, kernel.L_WORKS] = works & self.net.alive[self.links.near[slots]]
         else:
-            settle_all(self.net)
-            signals.update_links(self.reach, self.net.alive, self.net.link)
+            signals.update_links(self.reach, self.net)
         self._network_changed()
 
     def _network_changed(self) -> None:
@@ -536,8 +535,7 @@ class CompiledSimulator:
 
     def set_reach(self, reach: Reach) -> None:
         net, self.reach = self.net, reach
-        settle_all(net)
-        signals.update_links(reach, net.alive, net.link)
+        signals.update_links(reach, net)
         self._network_changed()
         if self.medium is not None and self.medium.mac.order == FIFO:
             net.mean_mw[:], net.signal_mw[:] = reach.mean_mw, reach.signal_mw
@@ -545,9 +543,10 @@ class CompiledSimulator:
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
         net, links, left = self.net, self.links, []
-        settle_all(net)
         for v, j, w, back in changes:
             e = links.offset[v] + j
+            if net.link[e, kernel.L_WORKS] == kernel.WORKS:
+                settle(net, v)
             if self.peers[v][j] != v:
                 left.append(e)
             self.peers[v][j] = links.near[e] = w
