@@ -162,7 +162,7 @@ def _records(results: Results) -> Mapping[str, float]:
             table = getattr(run.simulation.sim.st, layer.key)
             ends = [end_of_records(table, v) for v in range(len(table.who))]
             kept += [end - list(table.who[v][:end]).count(NONE) for v, end in enumerate(ends)]
-    return {"mean": fmean(kept), "most": max(kept)} if kept else {}
+    return {"mean": fmean(kept), "most": int(max(kept))} if kept else {}
 
 
 def _upkeep(results: Results) -> Mapping[str, float]:
