@@ -38,6 +38,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "promise-meanings": promises.meanings,
     "promises": promises.overview,
     "report": reference.report,
+    "role": reference.role,
     "scenario": reference.scenario,
     "sources": systems.sources,
     "systems": systems.overview,

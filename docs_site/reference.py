@@ -7,6 +7,7 @@ from typing import get_args, get_origin
 from backend.http.run_report import Report
 from docs_site.field_table import Links, Model, default, fields, meaning, models
 from docs_site.markup import blocks, plain, table
+from engine.commands.node_command import NodesByRole
 from engine.scenario.scenario import Scenario
 
 TAGS = ("kind", "do")
@@ -29,6 +30,11 @@ def scenario(name: str = "") -> str:
     if len(kinds) == 1:
         return _table(_rows(kinds[0]))
     return blocks(_index(kinds), *(_kind(kind, kinds[:k]) for k, kind in enumerate(kinds)))
+
+
+def role() -> str:
+    """The table of a choice of nodes by role."""
+    return _table(_rows(NodesByRole))
 
 
 def report() -> str:

@@ -37,6 +37,7 @@ SCHEMA = schema("scenario")
 PLACES = {
     "Clients": "`clients`",
     "NodeSpec": "`explicit`",
+    "NodesByRole": "Roles",
     "ProtocolChoice": "`protocol`",
     "Variant": "`compare`",
     "Workload": "`workload`",
