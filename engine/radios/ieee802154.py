@@ -16,6 +16,7 @@ MIN_EXPONENT, MAX_EXPONENT = 3, 5  # macMinBE, macMaxBE
 PREAMBLE_BYTES, LONGEST_BYTES = 6, 127  # before a frame; of the frame itself
 FOLLOWED_BELOW_NOISE_DB = 5.0  # as in ns-3, a receiver follows frames from this far below the noise
 BELOW_CARRIER_SENSE_DB = 11.0  # weaker signals are left out: it takes a dozen to make the channel busy
+LEAST_QUALITY = 0.005  # of a link; over a worse one, four tries deliver less than 2 %
 
 FIXED: dict[str, Any] = {
     "bitrate_bps": 250_000.0,

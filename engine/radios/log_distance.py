@@ -99,6 +99,11 @@ class LogDistance(Propagation):
         return milliwatts(max(self.sensitivity_dbm, self.noise_dbm - standard.FOLLOWED_BELOW_NOISE_DB))
 
     @property
+    def least_quality(self) -> float:
+        """See Propagation."""
+        return standard.LEAST_QUALITY if self.follows_standard else super().least_quality
+
+    @property
     def slow_hop_s(self) -> float:
         """See Radio."""
         if not self.follows_standard:

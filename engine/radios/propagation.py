@@ -109,6 +109,11 @@ class Propagation(SharedMedium):
         """Weaker frames are not received."""
         return milliwatts(self.sensitivity_dbm)
 
+    @property
+    def least_quality(self) -> float:
+        """Below this there is no link."""
+        return LEAST_QUALITY
+
     # --- see Radio
 
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
@@ -135,7 +140,9 @@ class Propagation(SharedMedium):
         gain = self.gain(seed, network.positions)
         pairs = [(v, w, mw) for v, row in enumerate(gain) for w, mw in row if v < w]
         qualities = self.qualities([mw for _, _, mw in pairs])
-        heard = [((v, w), q) for (v, w, _), q in zip(pairs, qualities, strict=True) if q >= LEAST_QUALITY]
+        heard = [
+            ((v, w), q) for (v, w, _), q in zip(pairs, qualities, strict=True) if q >= self.least_quality
+        ]
         return replace(
             network, links=tuple(link for link, _ in heard), quality=tuple((q, q) for _, q in heard)
         )
@@ -146,7 +153,7 @@ class Propagation(SharedMedium):
         @lru_cache(maxsize=100_000)
         def quality(a: Position, b: Position) -> float:
             found = self.quality(self.mean_power(seed, a, b))
-            return found if found >= LEAST_QUALITY else 0.0
+            return found if found >= self.least_quality else 0.0
 
         return quality
 
@@ -167,7 +174,7 @@ class Propagation(SharedMedium):
             cell_m=CELL_M,
             base=np.uint64(stream_base(seed, "shadowing")),
             weakest_mw=milliwatts(self.weakest_dbm),
-            least_mw=self._least_power(),
+            least_mw=self._least_power(self.least_quality, TYPICAL_BYTES),
         )
 
     def summary(self) -> str:
@@ -284,8 +291,8 @@ class Propagation(SharedMedium):
         """What `gain` worked out last, if anything. Copies of this radio with other settings share the list."""
         return []
 
-    def _least_power(self, quality: float = LEAST_QUALITY, size: int = TYPICAL_BYTES) -> float:
-        """The least mean power with this quality, by default that of a link; found by halving decibels."""
+    def _least_power(self, quality: float, size: int) -> float:
+        """The least mean power with this quality, found by halving decibels."""
         low, high = -300.0, 200.0
         for _ in range(50):
             middle = (low + high) / 2.0
