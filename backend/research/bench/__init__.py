@@ -10,6 +10,7 @@ PARTS = (
     "kernels",
     "live",
     "moving",
+    "ns3",
     "radio",
     "scale",
     "spark",

@@ -11,7 +11,7 @@ import psutil
 if sys.platform == "darwin":
     import resource
 
-LEFT_ALIGNED = ("contender", "engine")
+LEFT_ALIGNED = ("case", "contender", "engine")
 
 
 def peak_mb(pid: int | str = "self") -> float:

@@ -1,0 +1,134 @@
+"""`ringcast bench ns3`: the radio IEEE 802.15.4 beside that of ns-3, with the same traffic: agreement and speed.
+
+It also measures the cost of a frame as the network grows, which needs no ns-3.
+"""
+
+import argparse
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from backend.research.bench.ns3 import traffic
+from backend.research.bench.ns3.agreement import DELAY_SHARE, DELIVERY_POINTS, Comparison
+from backend.research.bench.ns3.cases import CASES, HIDDEN, SEEDS, Case, Outcome, floods
+from backend.research.bench.ns3.program import Ns3, Ns3Error
+from backend.research.bench.report import machine, publish, table, three_digits
+from backend.terminal import clear_progress, show_progress
+from engine.radios.log_distance import LogDistance
+from engine.radios.radio import Radio
+
+PARTS = ("agreement", "speed", "growth")
+FLOODED_NODES, FLOODS = (50, 200, 1000), 20
+GROWING_NODES = (250, 1000, 4000, 8000)
+REPETITIONS = 3
+
+
+def agreement(ns3: Ns3, cases: tuple[Case, ...]) -> tuple[str, bool]:
+    """The table of all cases, and whether all agree."""
+    found = []
+    for k, case in enumerate(cases, 1):
+        show_progress(f"case {k} of {len(cases)}: {case.title}")
+        theirs = [ns3.play(case, seed) for seed in SEEDS]
+        found.append(Comparison(case, theirs, [traffic.play(case, seed, "compiled") for seed in SEEDS]))
+    rows = [
+        (
+            c.case.title,
+            *(f"{c.delivery(runs):.1f}" for runs in (c.ns3, c.ringcast)),
+            *(three_digits(c.delay_ms(runs)) if c.has_delay else "–" for runs in (c.ns3, c.ringcast)),
+            "no" if c.disagreements() else "yes",
+        )
+        for c in found
+    ]
+    head = ("case", "ns-3 %", "Ringcast %", "ns-3 ms", "Ringcast ms", "agrees")
+    agreeing = sum(not c.disagreements() for c in found)
+    points = max(abs(c.delivery_difference) for c in found)
+    percent = max(abs(c.delay_difference) for c in found if c.has_delay)
+    text = (
+        f"{table(head, rows)}\n\n{agreeing} of {len(found)} cases agree: delivery within {DELIVERY_POINTS:g} points "
+        f"and delay within {100 * DELAY_SHARE:g} % of the range of ns-3's {len(SEEDS)} seeds.\n"
+        f"The means differ by at most {points:.1f} points in delivery and {percent:.1f} % in delay.\n"
+    )
+    return text, agreeing == len(found)
+
+
+def typical(case: Case, radio: Radio | None = None) -> Outcome:
+    """The median of some compiled runs, since they are short."""
+    runs = [traffic.play(case, SEEDS[0], "compiled", radio) for _ in range(REPETITIONS)]
+    return sorted(runs, key=lambda run: run.play_cpu_s)[REPETITIONS // 2]
+
+
+def speed(ns3: Ns3, sizes: tuple[int, ...]) -> str:
+    """The table of CPU times of floods."""
+    rows = []
+    for nodes in sizes:
+        show_progress(f"{FLOODS} floods on {nodes:,} nodes")
+        case = floods(nodes, FLOODS)
+        theirs, own = ns3.play(case, SEEDS[0]), typical(case)
+        whole = (theirs.setup_cpu_s + theirs.play_cpu_s) / (own.setup_cpu_s + own.play_cpu_s)
+        numbers = (theirs.play_cpu_s, own.play_cpu_s, theirs.play_cpu_s / own.play_cpu_s, whole)
+        rows.append(
+            (f"{nodes:,}", f"{theirs.delivered:,}", f"{own.delivered:,}", *map(three_digits, numbers))
+        )
+    head = ("nodes", "ns-3 delivers", "Ringcast delivers", "ns-3 s", "Ringcast s", "ratio", "with set-up")
+    return f"{table(head, rows)}\n"
+
+
+def growth(sizes: tuple[int, ...]) -> str:
+    """The table of CPU times of a frame. The density is that of the floods, and each node broadcasts twice a second."""
+    simple = LogDistance(kind="log-distance", shadowing_db=0.0, field_bytes=0, payload_bytes=26)
+    costs = []
+    for nodes in sizes:
+        show_progress(f"broadcasts on {nodes:,} nodes")
+        case = floods(nodes, 5)._replace(pattern="broadcast", rate_per_s=2)
+        costs.append([1e6 * run.play_cpu_s / run.offered for run in (typical(case), typical(case, simple))])
+    rows = [
+        (
+            f"{nodes:,}",
+            *(three_digits(x) for us, first in zip(row, costs[0], strict=True) for x in (us, us / first)),
+        )
+        for nodes, row in zip(sizes, costs, strict=True)
+    ]
+    return f"{table(('nodes', 'IEEE 802.15.4 µs', 'ratio', 'simple CSMA µs', 'ratio'), rows)}\n"
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """The command's options."""
+    parser.add_argument("--only", choices=PARTS, help="one of the three tables; growth needs no ns-3")
+    parser.add_argument("--quick", action="store_true", help="a few cases and small networks only")
+    parser.add_argument("--write", metavar="DIR", help="also write the tables into DIR/performance.md")
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Run the benchmark and print the tables. The status is 1 if a case disagrees, 2 if ns-3 cannot be used."""
+    try:
+        with TemporaryDirectory() as folder:
+            return 0 if _print_tables(args, Path(folder)) else 1
+    except Ns3Error as error:
+        clear_progress()
+        sys.stderr.write(f"{error}\n")
+        return 2
+
+
+def _print_tables(args: argparse.Namespace, folder: Path) -> bool:
+    """Returns whether all cases agree."""
+
+    def show(part: str, text: str, beside: str = "") -> None:
+        clear_progress()
+        mark = f"ringcast bench ns3 --only {part} --write docs"
+        publish(f"Machine: {machine()}.{beside}\n\n{text}", mark, args.write)
+        sys.stdout.write("\n")
+
+    parts, agrees = [args.only] if args.only else PARTS, True
+    show_progress("compiling")
+    ns3 = None if args.only == "growth" else Ns3(folder)
+    traffic.play(floods(50, 1), SEEDS[0], "compiled")
+    if ns3 is not None:
+        build = f"\nPeer: {ns3.build()}."
+        if "agreement" in parts:
+            text, agrees = agreement(ns3, HIDDEN if args.quick else CASES)
+            show("agreement", text, build)
+        if "speed" in parts:
+            show("speed", speed(ns3, FLOODED_NODES[:1] if args.quick else FLOODED_NODES), build)
+    if "growth" in parts:
+        show("growth", growth(GROWING_NODES[:2] if args.quick else GROWING_NODES))
+    return agrees

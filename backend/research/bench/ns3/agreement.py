@@ -1,0 +1,54 @@
+"""Whether Ringcast's runs of a case agree with those of ns-3."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from backend.research.bench.ns3.cases import Case, Outcome
+
+DELIVERY_POINTS, DELAY_SHARE = 2.0, 0.1  # by which Ringcast's mean may lie outside the range of ns-3's seeds
+FEWEST_DELAYS = 100  # the mean of fewer says little
+
+
+class Comparison(NamedTuple):
+    """The runs of a case in both simulators, one for each seed."""
+
+    case: Case
+    ns3: Sequence[Outcome]
+    ringcast: Sequence[Outcome]
+
+    def delivery(self, runs: Sequence[Outcome]) -> float:
+        """The messages delivered, in percent."""
+        return (
+            100 * sum(run.delivered for run in runs) / sum(run.offered for run in runs) / self.case.receivers
+        )
+
+    def delay_ms(self, runs: Sequence[Outcome]) -> float:
+        """Their mean delay; infinite if there are none."""
+        delivered = sum(run.delivered for run in runs)
+        return 1000 * sum(run.delay_sum_s for run in runs) / delivered if delivered else float("inf")
+
+    @property
+    def has_delay(self) -> bool:
+        """Whether ns-3 delivers enough to compare delays."""
+        return sum(run.delivered for run in self.ns3) >= FEWEST_DELAYS
+
+    @property
+    def delivery_difference(self) -> float:
+        """Ringcast's mean minus that of ns-3, in points."""
+        return self.delivery(self.ringcast) - self.delivery(self.ns3)
+
+    @property
+    def delay_difference(self) -> float:
+        """The same for the delay, in percent of that in ns-3."""
+        return 100 * (self.delay_ms(self.ringcast) / self.delay_ms(self.ns3) - 1)
+
+    def disagreements(self) -> list[str]:
+        """What differs by more than is allowed."""
+        found = []
+        own, theirs = self.delivery(self.ringcast), sorted(self.delivery([run]) for run in self.ns3)
+        if not theirs[0] - DELIVERY_POINTS <= own <= theirs[-1] + DELIVERY_POINTS:
+            found.append(f"delivers {own:.1f} %, ns-3 {theirs[0]:.1f} to {theirs[-1]:.1f} %")
+        own, theirs = self.delay_ms(self.ringcast), sorted(self.delay_ms([run]) for run in self.ns3)
+        if self.has_delay and not theirs[0] * (1 - DELAY_SHARE) <= own <= theirs[-1] * (1 + DELAY_SHARE):
+            found.append(f"takes {own:.2f} ms, ns-3 {theirs[0]:.2f} to {theirs[-1]:.2f} ms")
+        return found

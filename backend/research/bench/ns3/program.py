@@ -1,0 +1,75 @@
+"""`traffic.cpp`, built against the installed ns-3."""
+
+import os
+import shutil
+import subprocess
+from importlib.resources import as_file, files
+from pathlib import Path
+
+from backend.research.bench.ns3.cases import DRAIN_S, Case, Outcome
+
+PACKAGES = ("g++", "libns3-dev")
+MODULES = ("lr-wpan", "spectrum", "propagation", "mobility", "network", "core")
+REMEDY = f"It is written for ns-3.37. On Debian 12: sudo apt-get install {' '.join(PACKAGES)}"
+
+
+class Ns3Error(Exception):
+    """ns-3 cannot be used. The message says why."""
+
+
+class Ns3:
+    """The program, compiled into a folder. Raises Ns3Error."""
+
+    def __init__(self, folder: Path) -> None:
+        compiler = shutil.which("g++")
+        if compiler is None:
+            raise Ns3Error(f"This benchmark needs g++ and ns-3, and g++ is missing.\n{REMEDY}")
+        self._program = folder / "traffic"
+        libraries = [f"-lns3-{module}" for module in MODULES]
+        with as_file(files(__package__) / "traffic.cpp") as source:
+            command = [
+                compiler,
+                "-std=c++17",
+                "-O2",
+                str(source),
+                "-o",
+                str(self._program),
+                *libraries,
+                "-ldl",
+            ]
+            done = subprocess.run(
+                command, capture_output=True, encoding="utf-8", errors="replace", check=False
+            )
+        if done.returncode:
+            said = next((line for line in done.stderr.splitlines() if "error" in line), done.stderr.strip())
+            raise Ns3Error(f"This benchmark cannot be built against ns-3: {said}\n{REMEDY}")
+
+    def build(self) -> str:
+        """Which ns-3 this is. Its headers do not say whether it logs and asserts, so the library is asked."""
+        version, profile, logs, library = self._ask("", "describe").splitlines()
+        asserts = b"assert failed" in Path(library).read_bytes()
+        logging = "compiled in but switched off" if logs == "1" else "not compiled in"
+        assertions = "compiled in" if asserts else "not compiled in"
+        return f"ns-{version}, build profile {profile}, logging {logging}, assertions {assertions}"
+
+    def play(self, case: Case, seed: int) -> Outcome:
+        """Play a case. Both simulators leave out the same weak signals."""
+        head = (case.pattern, case.rate_per_s, case.duration_s, case.duration_s + DRAIN_S, case.payload_bytes)
+        radio = (case.noise_dbm, case.radio.weakest_dbm)
+        lines = [(*head, *radio, seed, case.nodes), *case.positions(seed), case.origins]
+        offered, delivered, *seconds = self._ask("\n".join(" ".join(map(str, x)) for x in lines)).split()
+        return Outcome(int(offered), int(delivered), *map(float, seconds))
+
+    def _ask(self, given: str, *arguments: str) -> str:
+        quiet = {name: value for name, value in os.environ.items() if not name.startswith("NS_")}
+        done = subprocess.run(
+            [self._program, *arguments],
+            input=given,
+            capture_output=True,
+            encoding="utf-8",
+            env=quiet,
+            check=False,
+        )
+        if done.returncode:
+            raise Ns3Error(f"ns-3 ended with status {done.returncode}: {done.stderr.strip()}")
+        return done.stdout
