@@ -1,0 +1,139 @@
+"""One tuning procedure for all systems that publish.
+
+A system's times (periods, timeouts, leases) form two groups: those of its top layer, and those of the layers below. A
+candidate multiplies each group by a factor. Every system has 16 candidates. If it has a spanning tree, all of them use
+the tree of PSVR 2. The tuned candidate has the least upkeep among those that heal and deliver as well as the published
+parameters. `ringcast figure tuning` plays them.
+"""
+
+from collections.abc import Mapping
+from itertools import product
+from typing import Any, NamedTuple
+
+from backend.research.common_scenario import BASE
+from engine.core.declare import Param
+from engine.registry import PROTOCOLS
+from engine.run.batch import varied
+
+Params = dict[str, Any]
+
+SYSTEMS = [name for name, spec in PROTOCOLS.items() if "publish" in spec.services]
+PUBLISHED = "published"
+"""The label of the default parameters."""
+BELOW = (0.5, 1.0, 1.5, 2.0)
+"""Factors for the layers below. With larger ones, neighbours would not notice a failure of ten seconds."""
+TOP = (0.5, 1.0, 2.0, 4.0)
+ALONE = tuple(round(0.5 + 0.1 * k, 1) for k in range(len(BELOW) * len(TOP)))
+"""Factors for a system whose top layer has no times, or that has no other."""
+QUIET_TREE: Params = {"parent": "sticky", "beacon_s": 0.25, "number_s": 0.25, "repeat": 16}
+"""Tree and ring as PSVR 2 has them: changes are sent at once, and repeated rarely."""
+
+WATCH_S = 120
+SCENARIO = varied(
+    BASE,
+    {
+        "workload.subscribe_s": 40,
+        "workload.start_s": 80,
+        "workload.end_s": 140,
+        "events": [
+            {"t": 100, "do": "fail-node", "nodes": {"role": "router", "count": 1}},
+            {"t": 110, "do": "restore-node", "nodes": {"role": "failed"}},
+        ],
+        "duration_s": 110 + WATCH_S,
+    },
+)
+"""The common scenario with twice the time to start and to heal, which slow candidates need."""
+TUNING_SEEDS, REPORTED_SEEDS = range(1000, 1010), range(1, 31)
+DELIVERY_MARGIN = 1.0  # percentage points
+
+
+class Score(NamedTuple):
+    """The means of a candidate's runs. A run that does not heal counts with WATCH_S."""
+
+    upkeep: float
+    healing_s: float
+    healed: float
+    """% of the runs"""
+    delivered: float
+    """%"""
+
+
+def candidates(system: str) -> dict[str, Params]:
+    """By label, the parameters that differ from the defaults: first the published ones, then the 16 candidates."""
+    spec = PROTOCOLS[system]
+    defaults = {p.name: p.default for p in spec.all_params()}
+    start = defaults | quiet_tree(system)
+    top = [p.name for p in spec.layers[-1].params if _is_time(p)]
+    below = [p.name for p in spec.all_params() if _is_time(p) and p.name not in top]
+    factors = (
+        {
+            f"below ×{a:g}, top ×{b:g}": dict.fromkeys(below, a) | dict.fromkeys(top, b)
+            for a, b in product(BELOW, TOP)
+        }
+        if top and below
+        else {f"all ×{a:g}": dict.fromkeys(below + top, a) for a in ALONE}
+    )
+    found: dict[str, Params] = {PUBLISHED: {}}
+    for label, by_name in factors.items():
+        params = start | {name: round(start[name] * factor, 6) for name, factor in by_name.items()}
+        found[label] = {name: value for name, value in params.items() if value != defaults[name]}
+    return found
+
+
+def quiet_tree(system: str) -> Params:
+    """The part of QUIET_TREE that a system has parameters for."""
+    return {p.name: QUIET_TREE[p.name] for p in PROTOCOLS[system].all_params() if p.name in QUIET_TREE}
+
+
+def _is_time(param: Param) -> bool:
+    return param.unit == "s"
+
+
+def choose(scores: Mapping[str, Score]) -> str:
+    """The label of the tuned candidate. It is PUBLISHED if no other is cheaper and as good."""
+    limit_s = scores[PUBLISHED].healing_s
+    quick = [label for label in _reliable(scores) if scores[label].healing_s <= limit_s]
+    return min(quick, key=lambda label: scores[label].upkeep)
+
+
+def _reliable(scores: Mapping[str, Score]) -> list[str]:
+    """The candidates that heal as often as the published one, and deliver about as much."""
+    old = scores[PUBLISHED]
+    return [
+        label
+        for label, new in scores.items()
+        if new.healed >= old.healed and new.delivered >= old.delivered - DELIVERY_MARGIN
+    ]
+
+
+def front(scores: Mapping[str, Score]) -> list[str]:
+    """The Pareto front of the reliable candidates: each heals later than the one before, and has less upkeep."""
+    found: list[str] = []
+    for label in sorted(_reliable(scores), key=lambda label: (scores[label].healing_s, scores[label].upkeep)):
+        if not found or scores[label].upkeep < scores[found[-1]].upkeep:
+            found.append(label)
+    return found
+
+
+CHOSEN = {
+    "psvr": "below ×2, top ×0.5",
+    "psvr2": PUBLISHED,
+    "ringps": "below ×1, top ×1",
+    "shen": "below ×1, top ×1",
+    "single-tree": "below ×1, top ×2",
+    "source-trees": PUBLISHED,
+    "flooding": PUBLISHED,
+    "hash": "below ×1.5, top ×0.5",
+    "sb": PUBLISHED,
+    "sf": PUBLISHED,
+    "brokers": "below ×1, top ×1",
+    "spine": "below ×2, top ×0.5",
+    "rb": "below ×1.5, top ×0.5",
+    "simple-routing": "all ×2",
+    "phoenix": "below ×2, top ×0.5",
+    "mft": "below ×1, top ×0.5",
+    "aodv": "all ×2",
+}
+"""What `choose` gives on the tuning seeds. A test compares it with docs/figures/tuning.csv."""
+TUNED = {system: candidates(system)[CHOSEN.get(system, PUBLISHED)] for system in SYSTEMS}
+"""By system: the tuned parameters that differ from the defaults."""
