@@ -19,7 +19,8 @@ def commands_from(run: Run, publication: Publication) -> list[Command]:
         own = isinstance(command, Publish) and command.node == run.network.ids[publication.node]
         return command.t < publication.t or (command.t == publication.t and not own)
 
-    return list(dropwhile(is_earlier, (run.event(index)[1] for index in run.applied)))
+    played = (run.schedule.played.get(index) or run.event(index)[1] for index in run.applied)
+    return list(dropwhile(is_earlier, played))
 
 
 def _during(run: Run, publication: Publication) -> list[Command]:

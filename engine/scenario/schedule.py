@@ -43,6 +43,7 @@ class Schedule:
         moving = [network.ids[v] for v in scenario.mobility.ways(network, scenario.seed).legs]
         self.registry = NodeRegistry(network, scenario.radio.link_quality(scenario.seed), moving)
         self.written: list[Written] = []
+        self.played: dict[int, Command] = {}  # events of the document, with the ids of their nodes
         self._seed = scenario.seed
         self._events = scenario.in_order()
         self._next = 0
@@ -94,6 +95,7 @@ class Schedule:
         """Event `index` of the document plays: what it stands for is written out. Raises: ScenarioError."""
         self._plan(index, event.expand(self.registry, self._seed, index, self._taken))
         event.follow(self.registry)
+        self.played[index] = event
 
     def _plan(self, of: int | None, events: Sequence[Command]) -> None:
         total = self._planned + len(events)
