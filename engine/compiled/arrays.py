@@ -7,15 +7,18 @@ doubles every array that is too small.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from engine.compiled import event_loop, frames_in_flight, kernel, storage
+from engine.core import ieee802154, transmissions
 from engine.core.declare import NONE
 from engine.core.errors import ProtocolBug
-from engine.core.medium import DECAY, TRANSMISSIONS, Medium
+from engine.core.ieee802154 import AT_POWER_ON
+from engine.core.medium import DECAY, Medium
 from engine.core.meter import RADIO_ROWS, TRAFFIC_ROWS, frame_sizes
 from engine.core.rng import GOLD, PURPOSES, stream_base
 from engine.core.storage import columns
@@ -136,29 +139,44 @@ def create(
             "frames": np.zeros((local, frames_in_flight.FRAME_WIDTH), np.int64),
             "start_s": np.zeros(local),
             "queue": np.tile(np.array([NONE, NONE, 0], np.int64), (n, 1)),
-            "tx_node": np.zeros(2 * n + 16, np.int64),
-            "tx_time": np.zeros((2 * n + 16, 2)),
-            **signals(links, medium.gain),
+            **signals(links, medium, {}),
         }
     return stack.net(**fields)
 
 
-def signals(links: storage.Links, gain: Sequence[Sequence[tuple[int, float]]]) -> dict[str, Any]:
-    """The arrays of signal strengths between nodes; fading is not known yet."""
-    n, m = len(links.offset) - 1, len(links.near)
-    levels = [dict(gain[v]) if v < len(gain) else {} for v in range(n)]
-    senders = np.repeat(np.arange(n), links.degree).tolist()
+def signals(links: storage.Links, medium: Medium, air: dict[str, Any]) -> dict[str, Any]:
+    """The arrays of signal strengths between nodes, and those of `on_air`; fading is not known yet."""
+    n, m, gain = len(links.offset) - 1, len(links.near), medium.gain
+    sizes = np.array([len(gain[v]) if v < len(gain) else 0 for v in range(n)], np.int64)
+    pairs = np.fromiter(chain.from_iterable(chain.from_iterable(gain[:n])), np.float64).reshape(-1, 2)
+    signals_at, signal_to, signal_mw = storage.ends(sizes), pairs[:, 0].astype(np.int32), pairs[:, 1].copy()
+    # Pairs of nodes as numbers, ascending; the last is larger than any link's.
+    heard = np.append(np.repeat(np.arange(n, dtype=np.int64), sizes) * n + signal_to, n * n)
+    linked = np.repeat(np.arange(n, dtype=np.int64), links.degree) * n + links.near
+    found = np.searchsorted(heard, linked)
     return {
-        "signals_at": storage.ends(np.array([len(row) for row in levels], np.int64)),
-        "signal_to": np.array([w for row in levels for w in row], np.int64),
-        "signal_mw": np.array([mw for row in levels for mw in row.values()], np.float64),
-        "mean_mw": np.array(
-            [levels[v].get(w, 0.0) for v, w in zip(senders, links.near.tolist(), strict=True)], np.float64
-        ),
+        "signals_at": signals_at,
+        "signal_to": signal_to,
+        "signal_mw": signal_mw,
+        "mean_mw": np.where(heard[found] == linked, np.append(signal_mw, 0.0)[found], 0.0),
         "link_mw": np.zeros(m),
         "link_hazard": np.zeros(m),
         "link_period": np.full(m, NONE, np.int64),
+        **on_air(medium, air, signals_at, signal_to),
     }
+
+
+def on_air(medium: Medium, air: dict[str, Any], signals_at: Any, signal_to: Any) -> dict[str, Any]:
+    """The arrays of transmissions and transceivers, from what `engine.core.frames_in_flight.plain_air` gave."""
+    tables = ieee802154.tables(air, signals_at, signal_to) if medium.mac.standard else {}
+    return _as_arrays(transmissions.tables(air, signals_at)) | {
+        "transceiver": np.array(tables.get("transceiver", []), np.float64).reshape(-1, len(AT_POWER_ON)),
+        "reassembly": np.array(tables.get("reassembly", []), np.int32),
+    }
+
+
+def _as_arrays(tables: dict[str, list[Any]]) -> dict[str, Any]:
+    return {name: np.array(table) for name, table in tables.items()}
 
 
 def enlarge(net: Any) -> Any:
@@ -174,9 +192,10 @@ def enlarge(net: Any) -> Any:
         (k[kernel.DELIVERIES] + k[kernel.NEED_FRAMES], ("deliveries", "deliveries_t")),
         (k[kernel.SENDS] + k[kernel.NEED_FRAMES], ("sends", "sends_t")),
         (k[kernel.SAMPLES] + 1, ("sample", "sample_t")),
-        *([(net.mac[TRANSMISSIONS] + 2, ("tx_node", "tx_time"))] if "mac" in net._fields else []),
     ):
         net = doubled(net, names, int(rows))
+    if "mac" in net._fields and transmissions.lacks_room(net):
+        net = net._replace(**_as_arrays(transmissions.tables(transmissions.plain(net), net.signals_at)))
     return net
 
 

@@ -53,12 +53,12 @@ _NET_SCOPE: dict[str, Any] = {
 """All that the methods of `net` may call and read. It is part of the cache's key."""
 NO_SHARED_MEDIUM = "@inlined\ndef end_flight(st, net, x):\n    pass\n"
 SHARED_MEDIUM = """
-from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION, return_frame, trace_airborne
-from engine.compiled.kernel import nearly_full as arrays_nearly_full
-from engine.core.medium import (
-    ACKS, DELAYED, M_BITS, M_KIND, M_NODE, M_REASON, M_RECEIVED, M_SEQ, M_SLOT, M_STATE, TRANSMISSIONS, continue_frame,
-    finish_transmission, reception_loss, BIT_S, ON_AIR,
+from engine.compiled.frames_in_flight import (
+    M_HOPS, M_PUBLICATION, bits_on_air, continue_frame, finish_transmission, frame_loss, return_frame, trace_airborne,
 )
+from engine.compiled.kernel import nearly_full as arrays_nearly_full
+from engine.core.medium import ACKS, BIT_S, DELAYED, M_KIND, M_NODE, M_REASON, M_RECEIVED, M_SEQ, M_SLOT, M_STATE, ON_AIR
+from engine.core.transmissions import lacks_room
 """
 
 
@@ -600,3 +600,5 @@ _provide("signal_index", frames_in_flight.signal_index)
 _provide("call_at", frames_in_flight.call_at)
 _provide("free_frame", frames_in_flight.free_frame)
 _provide("report_loss", frames_in_flight.report_loss)
+_provide("link_loss", frames_in_flight.link_loss)
+_provide("in_reach", frames_in_flight.in_reach)

@@ -25,7 +25,6 @@ from engine.core.medium import (
     M_SEQ,
     M_STATE,
     ORDER,
-    TRANSMISSIONS,
     UNUSED,
 )
 from engine.core.simulator import Simulator
@@ -149,11 +148,8 @@ def _radio(sim: CompiledSimulator) -> tuple[dict[str, Any], dict[int, int]]:
         _message(sim, frame[M_KIND], row[kernel.E_SIZE + 1 :], entries, row[kernel.E_SIZE])
         for frame, row, entries in zip(flight, net.local.tolist(), net.local_list, strict=True)
     ]
-    on, stamp = int(net.mac[TRANSMISSIONS]), None if net.mac[ORDER] == FIFO else net.link_period.tolist()
-    tx, tx_time = net.tx_node[:on].tolist(), net.tx_time[:on].tolist()
-    return frames_in_flight.plain(
-        flight, net.start_s.tolist(), messages, net.queue.tolist(), tx, tx_time, stamp
-    )
+    air, stamp = frames_in_flight.plain_air(net), None if net.mac[ORDER] == FIFO else net.link_period.tolist()
+    return frames_in_flight.plain(flight, net.start_s.tolist(), messages, net.queue.tolist(), air, stamp)
 
 
 def _frame(sim: CompiledSimulator, number: int) -> list[Any]:
@@ -264,16 +260,14 @@ def _take_radio(
             number_of[x] = i
             sim.net.frames[i] = [*frame, *frames.get(frame[M_SEQ], (0, 0))]
             sim.net.start_s[i] = radio.start_s[x]
-    on = radio.mac[TRANSMISSIONS]
-    sim.net = net = arrays.doubled(sim.net, ("tx_node", "tx_time"), on + 2)
+    assert sim.medium is not None
+    air = arrays.on_air(sim.medium, frames_in_flight.plain_air(radio), sim.net.signals_at, sim.net.signal_to)
+    sim.net = net = sim.net._replace(**air)
     for i in number_of.values():
         if i != NONE:
             net.frames[i, M_NEXT] = number_of[int(net.frames[i, M_NEXT])]
     for v, (first, last, count) in enumerate(radio.queue):
         net.queue[v] = (number_of[first], number_of[last], count) if count else (NONE, NONE, 0)
-    net.tx_node[:on] = radio.tx_node[:on]
-    net.tx_time[:on] = np.array(radio.tx_time[:on]).reshape(on, 2)
-    net.mac[TRANSMISSIONS] = on
     if net.mac[ORDER] != FIFO and len(radio.link_period) == len(net.link_period):
         net.link_period[:] = radio.link_period  # else a link is new, and `update_signals` comes next
     return number_of

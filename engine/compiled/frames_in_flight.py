@@ -8,8 +8,9 @@ unfair. The text below the mark is copied into the generated module of a protoco
 from typing import Any
 
 import numpy as np
-from numba.extending import register_jitable
 
+from engine.compiled.cache import let_compile
+from engine.compiled.event_loop import loss_reason
 from engine.compiled.kernel import (
     AWAY,
     D_SEQ,
@@ -57,7 +58,7 @@ from engine.compiled.kernel import (
     uniform,
 )
 from engine.compiled.memory import view
-from engine.core import medium
+from engine.core import ieee802154, medium
 from engine.core.declare import NONE
 from engine.core.medium import (
     ACKS,
@@ -76,21 +77,21 @@ from engine.core.medium import (
     M_STATE,
     ON_AIR,
     ORDER,
-    TRANSMISSIONS,
+    STANDARD,
     UNUSED,
     bits_of,
-    continue_frame,
-    enqueue,
-    finish_transmission,
-    reception_loss,
     scheduler_delay_s,
 )
 from engine.core.rng import GOLD, P_LOSS
+from engine.core.source import reachable
 from engine.core.trace import AIRBORNE, FILTERED
+from engine.core.transmissions import lacks_room
 
 FIELDS = (
     *("radio", "mac", "ratios", "bit_hazards", "decay", "fades", "fade_base"),
-    *("frames", "start_s", "queue", "tx_node", "tx_time"),
+    *("frames", "start_s", "queue", "transceiver", "reassembly"),
+    *("tx_counters", "tx_since", "tx_node", "tx_time", "tx_entry"),
+    *("latest_heard", "heard_before", "nearby", "nearby_mw"),
     *("signals_at", "signal_to", "signal_mw", "mean_mw", "link_mw", "link_hazard", "link_period"),
 )
 """Fields of `net` besides those of `kernel`; see engine.core.frames_in_flight."""
@@ -98,20 +99,47 @@ M_PUBLICATION, M_HOPS, FRAME_WIDTH = 12, 13, 14  # of `frames`, besides those of
 SENDING_ROW = 1  # behind the frames in flight and the row of a local message
 _GOLD = np.uint64(GOLD)
 
-for _name in (
-    *(
-        "bit_hazard",
-        "fading",
-        "fading_period",
-        "survival",
-        "update_link",
-        "received_mw",
-        "hazard_among_others",
-    ),
-    *("reception_loss", "channel_busy", "transmit", "schedule_attempt", "dequeue", "give_up", "check_ack"),
-    *("try_to_send", "finish_transmission", "continue_frame", "enqueue", "scheduler_delay_s", "bits_of"),
-):
-    register_jitable(_nrt=False)(getattr(medium, _name))
+_RULES = ("enqueue", "continue_frame", "bits_on_air", "frame_loss", "finish_transmission")
+let_compile(reachable([getattr(rules, name) for rules in (medium, ieee802154) for name in _RULES]))
+let_compile((bits_of, scheduler_delay_s, lacks_room))
+
+
+# --- the rules that the nodes follow
+
+
+@inlined
+def enqueue(net: Any, x: int, t: float) -> None:
+    if net.mac[STANDARD] == 1:
+        ieee802154.enqueue(net, x, t)
+    else:
+        medium.enqueue(net, x, t)
+
+
+@inlined
+def continue_frame(net: Any, x: int, t: float) -> int:
+    if net.mac[STANDARD] == 1:
+        return ieee802154.continue_frame(net, x, t)
+    return medium.continue_frame(net, x, t)
+
+
+@inlined
+def bits_on_air(net: Any, x: int) -> int:
+    return ieee802154.bits_on_air(net, x) if net.mac[STANDARD] == 1 else medium.bits_on_air(net, x)
+
+
+@inlined
+def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
+    if net.mac[STANDARD] == 1:
+        return ieee802154.frame_loss(net, x, w, e, t)
+    return medium.frame_loss(net, x, w, e, t)
+
+
+@inlined
+def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
+    if net.mac[STANDARD] == 1:
+        ieee802154.finish_transmission(net, x, e, t, heard)
+    else:
+        medium.finish_transmission(net, x, e, t, heard)
 
 
 # --- what the medium calls on `net`
@@ -174,10 +202,20 @@ def free_frame(net: Any, x: int) -> None:
 
 
 @inlined
+def link_loss(net: Any, e: int, v: int) -> int:
+    return loss_reason(net, e, v, 1)
+
+
+@inlined
+def in_reach(net: Any, e: int, v: int) -> bool:
+    return bool(net.link[e][L_WORKS] != AWAY)
+
+
+@inlined
 def is_addressed(net: Any, e: int, v: int, j: int) -> bool:
     """Whether a frame of v for slot j is for the node at the end of v's link e."""
     if j == NONE:
-        return bool(net.link[e][L_WORKS] != AWAY)
+        return in_reach(net, e, v)
     return e == net.offset[v] + j
 
 
@@ -267,11 +305,6 @@ def new_flight(net: Any, row: Any, j: int, numbers: int, carries: int) -> Any:
     return x
 
 
-def loss_reason(net: Any, e: int, v: int, tries: int) -> int:
-    """See engine.compiled.event_loop."""
-    raise NotImplementedError
-
-
 def record_outcome(net: Any, frame: Any, w: Int, slot: Int, reason: Int, count: Int) -> Int:
     """See engine.compiled.event_loop."""
     raise NotImplementedError
@@ -298,7 +331,7 @@ def load_local(net: Any, x: int) -> None:
 @inlined
 def nearly_full(net: Any) -> bool:
     """Whether two more rules, or the frames on the air, might fill an array."""
-    return arrays_nearly_full(net) or net.mac[TRANSMISSIONS] + 2 > len(net.tx_node)
+    return arrays_nearly_full(net) or lacks_room(net)
 
 
 @not_inlined
@@ -309,7 +342,7 @@ def end_flight(st: Any, net: Any, x: int) -> None:
     frame = net.frames[place]
     if continue_frame(net, place, t) == 0:
         if frame[M_STATE] == ON_AIR:
-            trace_airborne(net, place, t + frame[M_BITS] * net.radio[BIT_S])
+            trace_airborne(net, place, t + bits_on_air(net, place) * net.radio[BIT_S])
         return
     v, j, kind, seq = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ]
     delayed, again = frame[M_STATE] == DELAYED, frame[M_RECEIVED] == 1
@@ -332,7 +365,7 @@ def end_flight(st: Any, net: Any, x: int) -> None:
         w, back = link[L_NODE], link[L_BACK]
         reason = loss_reason(net, e, v, 1)
         if reason == NONE and not delayed:
-            reason = reception_loss(net, v, w, e, net.start_s[place], t, frame[M_BITS])
+            reason = frame_loss(net, place, np.int64(w), e, t)
         if awaited:
             heard = 1 if reason == NONE else 0
             if again or heard == 0:

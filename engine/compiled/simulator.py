@@ -21,6 +21,7 @@ from engine.compiled.memory import Ragged
 from engine.compiled.meter import settle, settle_all
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, Role, fields
 from engine.core.errors import ProtocolBug
+from engine.core.frames_in_flight import plain_air
 from engine.core.medium import FIFO, M_NODE, M_SLOT, Medium, clear_queue
 from engine.core.meter import Meter, switch
 from engine.core.port import LOCAL
@@ -28,6 +29,7 @@ from engine.core.reach import Reach, SlotChange
 from engine.core.rng import GOLD, P_TIMER, UNIT, Stream
 from engine.core.storage import columns
 from engine.core.trace import CHUNK, Record, chained
+from engine.core.transmissions import clear_lists
 from engine.layers.truth import Truth
 
 
@@ -531,7 +533,7 @@ class CompiledSimulator:
 
     def update_signals(self, medium: Medium) -> None:
         self.medium = medium
-        self.net = self.net._replace(**arrays.signals(self.links, medium.gain))
+        self.net = self.net._replace(**arrays.signals(self.links, medium, plain_air(self.net)))
 
     def set_reach(self, reach: Reach) -> None:
         net, self.reach = self.net, reach
@@ -540,6 +542,7 @@ class CompiledSimulator:
         if self.medium is not None and self.medium.mac.order == FIFO:
             net.mean_mw[:], net.signal_mw[:] = reach.mean_mw, reach.signal_mw
             net.link_period[:] = NONE
+            clear_lists(net)
 
     def change_slots(self, changes: Sequence[SlotChange]) -> None:
         net, links, left = self.net, self.links, []

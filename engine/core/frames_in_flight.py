@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Sequence
 from itertools import accumulate, count
 from typing import Any, TypeAlias
 
-from engine.core import medium, storage
+from engine.core import ieee802154, medium, storage, transmissions
 from engine.core.declare import NONE, int_fields
 from engine.core.event_queue import Event
 from engine.core.medium import (
@@ -25,7 +25,7 @@ from engine.core.medium import (
     NEGLIGIBLE_HAZARD,
     ON_AIR,
     ORDER,
-    TRANSMISSIONS,
+    STANDARD,
     UNUSED,
     Medium,
 )
@@ -44,11 +44,14 @@ class FramesInFlight:
     """`net` for the functions of `engine.core.medium`, and what the simulator needs of it.
 
     `frames`, `start_s` (when its transmission began) and `messages` have an entry a frame; `free` lists unused ones.
+    `rules` is the module whose rules the nodes follow. `transmissions.tables` and `ieee802154.tables` give more attributes.
     """
 
     def __init__(self, sim: SimulatorState, given: Medium, hand_over: HandOver) -> None:
         self.sim, self._hand_over = sim, hand_over
         self.radio, self.mac = list(given.radio), list(given.mac)
+        self.rules = ieee802154 if given.mac.standard else medium
+        self.alive = sim.alive
         self.bit_hazards, self.ratio_index = given.bit_hazards, given.ratio_index
         self.decay, self.fades = medium.DECAY, given.fades
         self.fade_base = stream_base(sim.seed, "fading")
@@ -61,16 +64,35 @@ class FramesInFlight:
         self.messages: list[Any] = []
         self.free: list[int] = []
         self.queue = [[NONE, NONE, 0] for _ in range(sim.n)]
-        self.tx_node: list[int] = []
-        self.tx_time: list[list[float]] = []
-        self.lay_out(given.gain)
+        self._take_signals(given.gain)
+        self._take_air({})
 
     def lay_out(self, gain: Sequence[Sequence[tuple[int, float]]]) -> None:
         """Take over the signals of the present network; frames in flight stay."""
+        air = plain_air(self)
+        self._take_signals(gain)
+        self._take_air(air)
+
+    def _take_air(self, air: dict[str, Any]) -> None:
+        """Take over what `plain_air` gave."""
+        tables = transmissions.tables(air, self.signals_at)
+        if self.mac[STANDARD]:
+            tables |= ieee802154.tables(air, self.signals_at, self.signal_to)
+        self._set(tables)
+
+    def _set(self, tables: dict[str, Any]) -> None:
+        for name, table in tables.items():
+            setattr(self, name, table)
+
+    def _take_signals(self, gain: Sequence[Sequence[tuple[int, float]]]) -> None:
         sim = self.sim
         while len(self.queue) < sim.n:
             self.queue.append([NONE, NONE, 0])
-        self.signal_to: list[dict[int, int]] = []  # per node: who receives its signal -> index in `signal_mw`
+        self._signal_of: list[
+            dict[int, int]
+        ] = []  # per node: who receives its signal -> index in `signal_mw`
+        self.signals_at = [0]  # per node: its first signal
+        self.signal_to: list[int] = []
         self.signal_mw: list[float] = []
         self.link: list[tuple[int, int]] = []
         self.mean_mw: list[float] = []
@@ -79,8 +101,10 @@ class FramesInFlight:
             levels = dict(gain[v]) if v < len(gain) else {}
             self.link += [(w, offset[w] + slot) for w, slot in zip(peers, sim.reverse_slots[v], strict=True)]
             self.mean_mw += [levels.get(w, 0.0) for w in peers]
-            self.signal_to.append(dict(zip(levels, count(len(self.signal_mw)), strict=False)))
+            self._signal_of.append(dict(zip(levels, count(len(self.signal_mw)), strict=False)))
+            self.signal_to += levels
             self.signal_mw += levels.values()
+            self.signals_at.append(len(self.signal_to))
         self.link_mw = [0.0] * len(self.link)
         self.link_hazard = [0.0] * len(self.link)
         self.link_period = [NONE] * len(self.link)
@@ -93,6 +117,7 @@ class FramesInFlight:
             self.mean_mw, self.signal_mw = mean_mw, signal_mw
             self.link_period = [NONE] * len(mean_mw)
             self.probabilities = [(NONE, {})] * self.sim.n
+            transmissions.clear_lists(self)
 
     def change_slots(self, changes: Sequence[SlotChange], left: Collection[tuple[int, int]]) -> None:
         """See the simulator; `left`: slots whose neighbour lost them."""
@@ -107,7 +132,15 @@ class FramesInFlight:
 
     def signal_index(self, v: int, w: int) -> int:
         """The index in `signal_mw` of v's signal at w; NONE: w does not receive it."""
-        return self.signal_to[v].get(w, NONE)
+        return self._signal_of[v].get(w, NONE)
+
+    def in_reach(self, e: int, v: int) -> bool:
+        """Whether v's broadcasts are for the node behind its link e."""
+        return e - self.offset[v] in self.sim.in_reach[v]
+
+    def link_loss(self, e: int, v: int) -> int:
+        """Why v's link e loses a frame now, apart from the medium; NONE if it does not."""
+        return self.sim.loss_reason(v, e - self.offset[v])
 
     def fade_index(self, pair: int, period: int) -> int:
         """The index in `fades` for a pair of nodes and a coherence time."""
@@ -147,7 +180,7 @@ class FramesInFlight:
             return
         t = self.sim.now
         if self.mac[ORDER] == FIFO:
-            medium.enqueue(self, self._frame(seq, v, j, kind, m), t)
+            self.rules.enqueue(self, self._frame(seq, v, j, kind, m), t)
             return
         for slot in self.sim.in_reach[v] if j == NONE else (j,):
             x = self._frame(seq, v, slot, kind, m)
@@ -179,23 +212,24 @@ class FramesInFlight:
 
     def play(self, x: int, t: float) -> int:
         """Continue frame x; at its end serve whoever receives it. Returns how many might have."""
-        while self.mac[TRANSMISSIONS] + 2 > len(self.tx_node):
-            self.tx_node.append(NONE)
-            self.tx_time.append([0.0, 0.0])
-        if not medium.continue_frame(self, x, t):
+        if transmissions.lacks_room(self):
+            self._set(transmissions.tables(transmissions.plain(self), self.signals_at))
+        rules = self.rules
+        if not rules.continue_frame(self, x, t):
             if self.frames[x][M_STATE] == ON_AIR:
-                self._record_airborne(x, t, t + self.frames[x][M_BITS] * self.radio[medium.BIT_S])
+                self._record_airborne(x, t, t + rules.bits_on_air(self, x) * self.radio[medium.BIT_S])
             return 0
         sim, frame = self.sim, self.frames[x]
         v, j, kind, seq, m = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ], self.messages[x]
         sim.cause = seq
         slots = sim.in_reach[v] if j == NONE else (j,)
         clear = j == NONE and not (sim.lossy or sim.unreachable[v])
-        if clear and frame[M_STATE] != DELAYED and self._is_undisturbed(v, self.start_s[x], t):
+        simple = clear and frame[M_STATE] != DELAYED and rules is medium
+        if simple and not transmissions.others_send(self, v, self.start_s[x], t):
             reached, heard = self._receivers_undisturbed(x, t), 0
         else:
             reached, heard = self._receivers(x, t, slots, clear)
-        medium.finish_transmission(self, x, self.offset[v] + max(0, j), t, heard)
+        rules.finish_transmission(self, x, self.offset[v] + max(0, j), t, heard)
         self._hand_over(t, seq, v, kind, m, reached)
         return len(slots)
 
@@ -206,9 +240,8 @@ class FramesInFlight:
 
         `clear`: all of these links work.
         """
-        sim, frame, begin = self.sim, self.frames[x], self.start_s[x]
-        v, j, kind = frame[M_NODE], frame[M_SLOT], frame[M_KIND]
-        seq, bits = frame[M_SEQ], frame[M_BITS]
+        sim, frame, frame_loss = self.sim, self.frames[x], self.rules.frame_loss
+        v, j, kind, seq = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ]
         delayed, again = frame[M_STATE] == DELAYED, frame[M_RECEIVED] == 1
         awaited = not delayed and j != NONE and self.mac[medium.ACKS] == 1
         gate, heard, offset, back = sim.gates[kind], 0, self.offset[v], sim.reverse_slots[v]
@@ -219,7 +252,7 @@ class FramesInFlight:
             w, i = sim.peers[v][slot], back[slot]
             reason = NONE if clear else sim.loss_reason(v, slot)
             if reason == NONE and not delayed:
-                reason = medium.reception_loss(self, v, w, offset + slot, begin, t, bits)
+                reason = frame_loss(self, x, w, offset + slot, t)
             if awaited:
                 heard = int(reason == NONE)
                 if again or not heard:
@@ -275,16 +308,6 @@ class FramesInFlight:
             return NEVER
         return ALWAYS if hazard < NEGLIGIBLE_HAZARD else medium.survival(self.decay, hazard)
 
-    def _is_undisturbed(self, v: int, begin: float, end: float) -> bool:
-        """Whether nobody else sent between these times."""
-        tx, tx_time = self.tx_node, self.tx_time
-        for i in range(self.mac[TRANSMISSIONS]):
-            if tx[i] != v:
-                a, b = tx_time[i]
-                if a < end and b > begin:
-                    return False
-        return True
-
     def clear_queue(self, v: int) -> None:
         """Drop what node v had to send, because it failed."""
         medium.clear_queue(self, v)
@@ -307,16 +330,13 @@ class FramesInFlight:
         """Plain data for a snapshot, and the number there of every frame."""
         messages = [None if m is None else storage.listed(m) for m in self.messages]
         stamp = None if self.mac[ORDER] == FIFO else self.link_period  # else a cache, filled anew
-        on = self.mac[TRANSMISSIONS]
-        return plain(
-            self.frames, self.start_s, messages, self.queue, self.tx_node[:on], self.tx_time[:on], stamp
-        )
+        return plain(self.frames, self.start_s, messages, self.queue, plain_air(self), stamp)
 
     def load(self, saved: dict[str, Any]) -> None:
         """Take over what `saved` returned for the same network."""
-        for name in ("frames", "start_s", "queue", "tx_node", "tx_time"):
-            setattr(self, name, saved[name])
-        self.free, self.mac[TRANSMISSIONS] = [], len(self.tx_node)
+        self.frames, self.start_s, self.queue = saved["frames"], saved["start_s"], saved["queue"]
+        self.free = []
+        self._take_air(saved)
         kinds = [m.type for m in self.sim.spec.messages]
         self.messages = [
             kinds[frame[M_KIND]](*(tuple(x) if isinstance(x, list) else x for x in m))
@@ -326,13 +346,17 @@ class FramesInFlight:
             self.link_period = saved["link_period"]
 
 
+def plain_air(net: Any) -> dict[str, Any]:
+    """The transmissions of either engine as plain data, and under IEEE 802.15.4 what the transceivers do."""
+    return transmissions.plain(net) | (ieee802154.plain(net) if net.mac[STANDARD] else {})
+
+
 def plain(
     frames: list[list[int]],
     start_s: list[float],
     messages: list[Any],
     queue: list[list[int]],
-    tx_node: list[int],
-    tx_time: list[list[float]],
+    air: dict[str, Any],
     link_period: list[int] | None,
 ) -> tuple[dict[str, Any], dict[int, int]]:
     """The frames in flight as plain data, equal for both engines, and the new number of each."""
@@ -349,8 +373,7 @@ def plain(
         "start_s": [start_s[x] if frames[x][M_STATE] == ON_AIR else 0.0 for x in used],
         "messages": [messages[x] for x in used],
         "queue": [[number[a], number[b], count] if count else [NONE, NONE, 0] for a, b, count in queue],
-        "tx_node": tx_node,
-        "tx_time": tx_time,
+        **air,
         "link_period": link_period,
     }
     return kept, number

@@ -7,14 +7,15 @@ e is a link as its sender sees it, x a frame in `frames`, t the time.
 
 Theory of operation. The frames of a node wait in a queue. The first one waits a random moment, then listens (CSMA):
 if the channel is busy, it waits again, longer each time. Then it is transmitted for as long as its bits take.
-`tx_node` and `tx_time` list the transmissions that overlap any that is not over yet. When a frame ends, each
+`engine.core.transmissions` knows who sends when, and who hears it. When a frame ends, each
 receiver's signal to interference and noise ratio is worked out for every stretch of time in which the same nodes
 send. A bit is wrong with probability ½·erfc √(ratio · bandwidth / bit rate). The hazard of a bit is -ln(1 - that
 probability); the hazards of a frame's bits add up to h, and the frame survives with probability e^-h. A unicast frame
 is answered by an ACK, which can be lost like any frame. Without an ACK the frame is sent again. A node that sends
 receives nothing.
 
-An unfair scheduler on an ideal radio needs none of this: each receiver gets a frame of its own, delayed by itself.
+`engine.core.ieee802154` has other rules for the same queues and signals. An unfair scheduler on an ideal radio needs
+none of this: each receiver gets a frame of its own, delayed by itself.
 
 Powers are in milliwatts, times in seconds. Only + − × / decide, so a run is the same on every machine.
 Source: the radio of Castalia, which the papers' authors used: additive interference, one ratio for each stretch of time.
@@ -27,6 +28,7 @@ from typing import Any, NamedTuple
 from engine.core.declare import NONE
 from engine.core.portable_math import exp
 from engine.core.trace import BUSY, COLLISION, FADING
+from engine.core.transmissions import BEGIN, END, add_transmission, find_nearby, others_send, search_all
 
 FRAME_DUE = -3  # in place of a slot in the event queue: `continue_frame` is due
 
@@ -36,8 +38,8 @@ FRAME_DUE = -3  # in place of a slot in the event queue: `continue_frame` is due
 (M_NODE, M_SLOT, M_KIND, M_BITS, M_SEQ, M_STATE, M_BACKOFFS, M_RETRIES) = range(8)
 (M_RECEIVED, M_HEARD, M_REASON, M_NEXT) = range(8, 12)
 (UNUSED, IN_QUEUE, WAITING, ON_AIR, AWAITING_ACK, DELAYED, CANCELLED) = range(7)  # values of M_STATE
+(TURNING, ACK_DUE, ACK_ON_AIR) = range(7, 10)  # further ones of IEEE 802.15.4
 (Q_FIRST, Q_LAST, Q_COUNT) = range(3)  # columns of `queue`, a row a node
-(BEGIN, END) = range(2)  # columns of `tx_time`
 (FIFO, RANDOM, NEWEST_FIRST, SLOW_LINKS, STALE) = range(5)  # values of ORDER
 L_NODE, L_BACK = 0, 1  # columns of `link`: the neighbour, and the link back
 
@@ -73,7 +75,6 @@ class Physical(NamedTuple):
 class Mac(NamedTuple):
     """How a radio shares the medium. Bits: of every frame, of a number in it, of a publication's data, of an ACK."""
 
-    transmissions: int = 0  # that `tx_node` lists now
     carrier_sense: int = 0
     backoffs: int = 0
     acks: int = 0
@@ -88,8 +89,8 @@ class Mac(NamedTuple):
 
 
 # Columns of `mac`, in the order of Mac.
-(TRANSMISSIONS, CSMA, BACKOFFS, ACKS, RETRIES, QUEUE_SIZE, ORDER) = range(7)
-(OVERHEAD_BITS, FIELD_BITS, PAYLOAD_BITS, ACK_BITS, STANDARD) = range(7, 12)
+(CSMA, BACKOFFS, ACKS, RETRIES, QUEUE_SIZE, ORDER) = range(6)
+(OVERHEAD_BITS, FIELD_BITS, PAYLOAD_BITS, ACK_BITS, STANDARD) = range(6, 11)
 
 
 class Medium(NamedTuple):
@@ -123,8 +124,8 @@ def bits_of(net: Any, kind_fields: int, listed: int, carries: int) -> int:
 # --- queues
 
 
-def enqueue(net: Any, x: int, t: float) -> None:
-    """Append frame x to its node's queue; a full queue loses it."""
+def join_queue(net: Any, x: int) -> bool:
+    """Append frame x to its node's queue, unless that is full and loses it. Returns whether it is the first there."""
     frame = net.frames[x]
     queue = net.queue[frame[M_NODE]]
     frame[M_NEXT] = NONE
@@ -134,12 +135,46 @@ def enqueue(net: Any, x: int, t: float) -> None:
         net.free_frame(x)
     elif queue[Q_COUNT] == 0:
         queue[Q_FIRST], queue[Q_LAST], queue[Q_COUNT] = x, x, 1
-        schedule_attempt(net, x, t)
+        return True
     else:
         net.frames[queue[Q_LAST]][M_NEXT] = x
         queue[Q_LAST] = x
         queue[Q_COUNT] += 1
         frame[M_STATE] = IN_QUEUE
+    return False
+
+
+def leave_queue(net: Any, x: int) -> int:
+    """Remove frame x, the first of its queue; returns the next one, or NONE."""
+    frame = net.frames[x]
+    queue = net.queue[frame[M_NODE]]
+    queue[Q_FIRST] = frame[M_NEXT]
+    queue[Q_COUNT] -= 1
+    net.free_frame(x)
+    return queue[Q_FIRST] if queue[Q_COUNT] > 0 else NONE
+
+
+def clear_queue(net: Any, v: int) -> None:
+    """Drop everything that node v had to send, because it failed."""
+    queue = net.queue[v]
+    x, first = queue[Q_FIRST], True
+    for _ in range(queue[Q_COUNT]):
+        after = net.frames[x][M_NEXT]
+        if first:
+            net.frames[x][M_STATE] = CANCELLED  # the event queue still has an entry for it
+        else:
+            net.free_frame(x)
+        x, first = after, False
+    queue[Q_COUNT] = 0
+
+
+# --- the simple CSMA
+
+
+def enqueue(net: Any, x: int, t: float) -> None:
+    """Append frame x to its node's queue; a full queue loses it."""
+    if join_queue(net, x):
+        schedule_attempt(net, x, t)
 
 
 def schedule_attempt(net: Any, x: int, t: float) -> None:
@@ -178,7 +213,7 @@ def try_to_send(net: Any, x: int, t: float) -> None:
         end = t + frame[M_BITS] * net.radio[BIT_S]
         frame[M_STATE] = ON_AIR
         net.start_s[x] = t
-        transmit(net, v, t, t, end)
+        transmit(net, x, v, frame[M_BITS], t, t, end)
         net.call_at(x, end)
 
 
@@ -195,7 +230,7 @@ def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
         frame[M_STATE], frame[M_HEARD] = AWAITING_ACK, heard
         if heard == 1:
             frame[M_RECEIVED] = 1
-            transmit(net, net.link[e][L_NODE], t, begin, end)
+            transmit(net, x, net.link[e][L_NODE], net.mac[ACK_BITS], t, begin, end)
         net.call_at(x, end)
 
 
@@ -225,59 +260,29 @@ def give_up(net: Any, x: int, t: float) -> None:
 
 def dequeue(net: Any, x: int, t: float) -> None:
     """Remove frame x, the first of its queue, and start with the next one."""
-    frame = net.frames[x]
-    queue = net.queue[frame[M_NODE]]
-    queue[Q_FIRST] = frame[M_NEXT]
-    queue[Q_COUNT] -= 1
-    net.free_frame(x)
-    if queue[Q_COUNT] > 0:
-        schedule_attempt(net, queue[Q_FIRST], t)
+    following = leave_queue(net, x)
+    if following != NONE:
+        schedule_attempt(net, following, t)
 
 
-def clear_queue(net: Any, v: int) -> None:
-    """Drop everything that node v had to send, because it failed."""
-    queue = net.queue[v]
-    x, first = queue[Q_FIRST], True
-    for _ in range(queue[Q_COUNT]):
-        after = net.frames[x][M_NEXT]
-        if first:
-            net.frames[x][M_STATE] = CANCELLED  # the event queue still has an entry for it
-        else:
-            net.free_frame(x)
-        x, first = after, False
-    queue[Q_COUNT] = 0
-
-
-# --- the channel
+def bits_on_air(net: Any, x: int) -> int:
+    """The size of what frame x transmits: all of it."""
+    return net.frames[x][M_BITS]
 
 
 def channel_busy(net: Any, v: int, t: float) -> bool:
     """Whether node v sends, or receives more power than its carrier sense tolerates."""
-    tx, tx_time, listens, total = net.tx_node, net.tx_time, net.mac[CSMA] == 1, 0.0
-    for i in range(net.mac[TRANSMISSIONS]):
-        if tx_time[i][END] > t:
-            if tx[i] == v:
-                return True
-            if listens and tx_time[i][BEGIN] <= t:
-                total += received_mw(net, tx[i], v, t)
-    return listens and total >= net.radio[CARRIER_SENSE]
+    count = find_nearby(net, v, NONE, t)
+    for k in range(count):
+        if net.tx_node[net.nearby[k]] == v:
+            return True
+    return net.mac[CSMA] == 1 and nearby_power(net, v, count, t, t) >= net.radio[CARRIER_SENSE]
 
 
-def transmit(net: Any, v: int, now: float, begin: float, end: float) -> None:
-    """Add a transmission by node v; remove those that overlap none that is still going on."""
-    tx, tx_time, oldest, kept = net.tx_node, net.tx_time, now, 0
-    for i in range(net.mac[TRANSMISSIONS]):
-        if tx_time[i][END] >= now and tx_time[i][BEGIN] < oldest:
-            oldest = tx_time[i][BEGIN]
-    for i in range(net.mac[TRANSMISSIONS]):
-        if tx_time[i][END] >= oldest:
-            if kept < i:
-                tx[kept] = tx[i]
-                tx_time[kept][BEGIN], tx_time[kept][END] = tx_time[i][BEGIN], tx_time[i][END]
-            kept += 1
-    tx[kept] = v
-    tx_time[kept][BEGIN], tx_time[kept][END] = begin, end
-    net.mac[TRANSMISSIONS] = kept + 1
+def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
+    """Why w, at the other end of link e, did not receive frame x, which ends now; NONE: it did."""
+    frame = net.frames[x]
+    return reception_loss(net, frame[M_NODE], w, e, net.start_s[x], t, frame[M_BITS])
 
 
 def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, bits: int) -> int:
@@ -285,18 +290,30 @@ def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, b
     period = fading_period(net, end)
     if net.link_period[e] != period:
         update_link(net, v, w, e, period)
-    signal, quiet_hazard = net.link_mw[e], net.link_hazard[e] * bits
-    hazard, count = quiet_hazard, net.mac[TRANSMISSIONS]
-    if count > 1:
-        tx, tx_time, clash = net.tx_node, net.tx_time, False
-        for i in range(count):
-            if tx[i] != v and tx_time[i][BEGIN] < end and tx_time[i][END] > begin:
-                if tx[i] == w:
-                    return COLLISION
-                clash = True
-        if clash:
-            hazard = hazard_among_others(net, v, w, signal, begin, end)
-    if signal < net.radio[SENSITIVITY] or quiet_hazard >= MAX_HAZARD:
+    if not others_send(net, v, begin, end):
+        return draw_loss(net, v, e, bits, net.link_hazard[e] * bits)
+    count = find_nearby(net, w, v, begin)
+    for k in range(count):
+        if net.tx_node[net.nearby[k]] == w and net.tx_time[net.nearby[k]][BEGIN] < end:
+            return COLLISION
+    if count > 0 and fading_period(net, begin) != period:
+        # The interference fades anew with the next stretch of time, and any transmission begins one.
+        count = search_all(net, w, v, begin, 1)
+    return draw_loss(net, v, e, bits, hazard_among_others(net, w, count, net.link_mw[e], begin, end))
+
+
+# --- the channel
+
+
+def transmit(net: Any, x: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
+    """Node v sends so many bits: frame x, a fragment of it, or its ACK. Every transmission passes here."""
+    add_transmission(net, v, now, begin, end)
+
+
+def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:
+    """Why so many bits with this hazard are lost on v's link e, whose power is up to date; NONE: they are not."""
+    quiet_hazard = net.link_hazard[e] * bits
+    if net.link_mw[e] < net.radio[SENSITIVITY] or quiet_hazard >= MAX_HAZARD:
         return FADING
     if hazard < NEGLIGIBLE_HAZARD:
         return NONE
@@ -308,18 +325,28 @@ def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, b
     return COLLISION if u < survival(net.decay, quiet_hazard) else FADING
 
 
-def hazard_among_others(net: Any, v: int, w: int, signal: float, begin: float, end: float) -> float:
-    """The hazard of a frame from v at w with all interference; `signal` is the power of v there."""
-    tx, tx_time, t, total = net.tx_node, net.tx_time, begin, 0.0
+def nearby_power(net: Any, w: int, count: int, begun: float, t: float) -> float:
+    """The power at w, at time t, of those among the `count` in `nearby` that have begun by the time `begun`."""
+    total, period = 0.0, fading_period(net, t)
+    for k in range(count - 1, -1, -1):
+        times = net.tx_time[net.nearby[k]]
+        if times[BEGIN] <= begun and times[END] > t:
+            total += net.nearby_mw[k] * fading(net, net.tx_node[net.nearby[k]], w, period)
+    return total
+
+
+def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: float, end: float) -> float:
+    """The hazard of a frame that has the power `signal` at w, with the interference of the `count` in `nearby`."""
+    t, total = begin, 0.0
     while t < end:
-        until, noise = end, net.radio[NOISE]
-        for i in range(net.mac[TRANSMISSIONS]):
-            if tx[i] != v:
-                if tx_time[i][BEGIN] > t:
-                    until = min(until, tx_time[i][BEGIN])
-                elif tx_time[i][END] > t:
-                    noise += received_mw(net, tx[i], w, t)
-                    until = min(until, tx_time[i][END])
+        until, noise, period = end, net.radio[NOISE], fading_period(net, t)
+        for k in range(count - 1, -1, -1):
+            times = net.tx_time[net.nearby[k]]
+            if times[BEGIN] > t:
+                until = min(until, times[BEGIN])
+            elif times[END] > t:
+                noise += net.nearby_mw[k] * fading(net, net.tx_node[net.nearby[k]], w, period)
+                until = min(until, times[END])
         total += (until - t) / net.radio[BIT_S] * bit_hazard(net, signal / noise)
         t = until
     return total
@@ -335,12 +362,6 @@ def update_link(net: Any, v: int, w: int, e: int, period: int) -> None:
     net.link_period[e] = period
     net.link_mw[e] = net.mean_mw[e] * fading(net, v, w, period)
     net.link_hazard[e] = bit_hazard(net, net.link_mw[e] / net.radio[NOISE])
-
-
-def received_mw(net: Any, v: int, w: int, t: float) -> float:
-    """The power of v's signal at w."""
-    index = net.signal_index(v, w)
-    return 0.0 if index == NONE else net.signal_mw[index] * fading(net, v, w, fading_period(net, t))
 
 
 def fading(net: Any, v: int, w: int, period: int) -> float:

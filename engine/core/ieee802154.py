@@ -1,0 +1,423 @@
+"""The medium access of IEEE 802.15.4 without beacons, at 2.4 GHz. It takes the place of the rules in `engine.core.medium`.
+
+Both engines run this source. `net` is described there; it also brings `link_loss` (why a link loses a frame now, apart
+from the medium) and `in_reach` (whether a broadcast is for the node behind a link).
+
+Theory of operation. The first frame of a queue goes through these states. Each ends with one event.
+
+    WAITING       a random number of backoff periods, then clear channel assessment (CCA); if busy, again and longer
+    TURNING       the radio turns from receiving to sending, and hears nothing
+    ON_AIR        after which a broadcast is done
+    ACK_DUE       the receiver has the frame and turns around
+    ACK_ON_AIR    if the sender receives this, the frame is done
+    AWAITING_ACK  no ACK came; when the wait is over, the frame is sent again
+
+A pause follows a frame that is done. A message that is too long goes in fragments, each through all these states.
+
+The standard leaves the receiver open; these choices are ns-3's. A receiver follows the first frame that begins while it is
+idle and that is at most 5 dB weaker than noise and interference. It misses all others until that frame ends, and its CCA
+says busy. Otherwise CCA compares the peak power of the signals with a threshold. Interference is measured whenever
+another frame begins and at the end, so a signal that ends in between does less harm than it would in the air.
+
+Source: IEEE 802.15.4-2006: 7.5.1.4 (CSMA-CA), 7.5.1.3 (pauses), 7.5.6.4 (ACKs). A fragment's header is that of RFC 4944.
+"""
+
+from collections.abc import Sequence
+from typing import Any
+
+from engine.core.declare import NONE
+from engine.core.medium import (
+    ACK_BITS,
+    ACK_DUE,
+    ACK_ON_AIR,
+    ACK_S,
+    ACKS,
+    AWAITING_ACK,
+    BACKOFFS,
+    BIT_S,
+    CANCELLED,
+    CARRIER_SENSE,
+    CSMA,
+    ENDED,
+    L_BACK,
+    L_NODE,
+    M_BACKOFFS,
+    M_BITS,
+    M_NODE,
+    M_REASON,
+    M_RECEIVED,
+    M_RETRIES,
+    M_SLOT,
+    M_STATE,
+    MAX_HAZARD,
+    NOISE,
+    ON_AIR,
+    OVERHEAD_BITS,
+    RETRIES,
+    SENSITIVITY,
+    TURNAROUND_S,
+    TURNING,
+    WAITING,
+    bit_hazard,
+    draw_loss,
+    fading,
+    fading_period,
+    join_queue,
+    leave_queue,
+    nearby_power,
+    transmit,
+    update_link,
+)
+from engine.core.trace import BUSY, FADING
+from engine.core.transmissions import BEGIN, find_nearby, others_send
+
+# Durations, in bits: a symbol has four.
+BACKOFF_PERIOD, CCA, SHORT_PAUSE, LONG_PAUSE = 80, 32, 48, 160  # aUnitBackoffPeriod, 8 symbols, SIFS, LIFS
+MIN_EXPONENT, MAX_EXPONENT = 3, 5  # macMinBE, macMaxBE
+PREAMBLE_BITS = 8 * 6  # with the delimiter and the length
+LONGEST_BITS = PREAMBLE_BITS + 8 * 127  # aMaxPHYPacketSize
+SHORT_BITS = PREAMBLE_BITS + 8 * 18  # aMaxSIFSFrameSize
+FRAGMENT_HEADER_BITS = 8 * 5
+FOLLOW_RATIO = 0.31622776601683794  # -5 dB
+SAME_MOMENT_S = 1e-6  # of frames that begin so close together, the nearest arrives first: the strongest
+
+# Columns of `transceiver`, a row of floats a node. FOLLOWED: the sender of the latest frame that it followed, or NONE if it
+# has sent since; SINCE, POWER: of that frame; IDLE_AT: when it can follow another; READY_AT: when its next backoff may
+# begin; FRAGMENT: which one of its first message it sends; ANSWERER: who sends the ACK that it waits for.
+(FOLLOWED, SINCE, POWER, IDLE_AT, READY_AT, FRAGMENT, ANSWERER) = range(7)
+AT_POWER_ON = (float(NONE), 0.0, 0.0, 0.0, 0.0, 0.0, float(NONE))
+
+
+# --- fragments
+
+
+def fragment_room(net: Any) -> int:
+    """The bits of a message that fit into a fragment."""
+    return max(8, LONGEST_BITS - net.mac[OVERHEAD_BITS] - FRAGMENT_HEADER_BITS)
+
+
+def bits_left(net: Any, x: int) -> int:
+    """The bits of the message in frame x from its present fragment on, without headers."""
+    frame = net.frames[x]
+    sent = int(net.transceiver[frame[M_NODE]][FRAGMENT]) * fragment_room(net)
+    return frame[M_BITS] - net.mac[OVERHEAD_BITS] - sent
+
+
+def is_last_fragment(net: Any, x: int) -> bool:
+    """Whether frame x is sent whole, or its last fragment is being sent."""
+    return net.frames[x][M_BITS] <= LONGEST_BITS or bits_left(net, x) <= fragment_room(net)
+
+
+def bits_on_air(net: Any, x: int) -> int:
+    """The size of what frame x transmits: all of it, or its present fragment."""
+    if net.frames[x][M_BITS] <= LONGEST_BITS:
+        return net.frames[x][M_BITS]
+    return net.mac[OVERHEAD_BITS] + FRAGMENT_HEADER_BITS + min(bits_left(net, x), fragment_room(net))
+
+
+# --- sending
+
+
+def enqueue(net: Any, x: int, t: float) -> None:
+    """Append frame x to its node's queue; a full queue loses it."""
+    if join_queue(net, x):
+        start_fragment(net, x, t, 0.0)
+
+
+def dequeue(net: Any, x: int, t: float) -> None:
+    """Remove frame x, the first of its queue, and start with the next one."""
+    following = leave_queue(net, x)
+    if following != NONE:
+        start_fragment(net, following, t, 0.0)
+
+
+def start_fragment(net: Any, x: int, t: float, fragment: float) -> None:
+    """Begin with this fragment of frame x; a short frame has only the first."""
+    frame = net.frames[x]
+    net.transceiver[frame[M_NODE]][FRAGMENT] = fragment
+    frame[M_RETRIES], frame[M_BACKOFFS] = 0, 0
+    back_off(net, x, t)
+
+
+def back_off(net: Any, x: int, t: float) -> None:
+    """Let frame x wait for up to 2^BE - 1 backoff periods, and then for CCA."""
+    frame, bit_s = net.frames[x], net.radio[BIT_S]
+    v = frame[M_NODE]
+    periods = int((1 << min(MIN_EXPONENT + frame[M_BACKOFFS], MAX_EXPONENT)) * net.chance(v))
+    frame[M_STATE] = WAITING
+    net.call_at(x, max(t, net.transceiver[v][READY_AT]) + (periods * BACKOFF_PERIOD + CCA) * bit_s)
+
+
+def continue_frame(net: Any, x: int, t: float) -> int:
+    """Do what frame x waited for. ENDED: the caller finds out who received it, then calls `finish_transmission`."""
+    state = net.frames[x][M_STATE]
+    if state == WAITING:
+        assess_channel(net, x, t)
+    elif state == TURNING:
+        net.frames[x][M_STATE], net.start_s[x] = ON_AIR, t
+        bits = bits_on_air(net, x)
+        send(net, x, net.frames[x][M_NODE], bits, t, t + bits * net.radio[BIT_S])
+    elif state == ACK_DUE:
+        send_ack(net, x, t)
+    elif state == ACK_ON_AIR:
+        check_ack(net, x, t)
+    elif state == AWAITING_ACK:
+        retry(net, x, t)
+    elif state == CANCELLED:
+        net.free_frame(x)
+    elif is_last_fragment(net, x):
+        return ENDED
+    else:
+        end_fragment(net, x, t)
+    return 0
+
+
+def assess_channel(net: Any, x: int, t: float) -> None:
+    """CCA ends: turn around to send frame x, back off, or give up."""
+    frame = net.frames[x]
+    v = frame[M_NODE]
+    if t < net.transceiver[v][READY_AT] + CCA * net.radio[BIT_S]:  # the radio was needed for an ACK
+        frame[M_BACKOFFS] = 0
+        back_off(net, x, t)
+    elif net.mac[CSMA] == 0 or not channel_busy(net, v, t):
+        frame[M_STATE] = TURNING
+        turn_around(net, x, v, t, bits_on_air(net, x) * net.radio[BIT_S])
+    elif frame[M_BACKOFFS] < net.mac[BACKOFFS]:
+        frame[M_BACKOFFS] += 1
+        back_off(net, x, t)
+    else:
+        frame[M_REASON] = BUSY
+        give_up(net, x, t)
+
+
+def channel_busy(net: Any, v: int, t: float) -> bool:
+    """Whether v follows a frame at t, or the signals were too strong then or when one began during CCA."""
+    if net.transceiver[v][IDLE_AT] > t:
+        return True
+    start = t - CCA * net.radio[BIT_S]
+    count = find_nearby(net, v, v, start)
+    for k in range(count):
+        begin = net.tx_time[net.nearby[k]][BEGIN]
+        if begin <= start:
+            break
+        if nearby_power(net, v, count, begin, begin) >= net.radio[CARRIER_SENSE]:
+            return True
+    return nearby_power(net, v, count, t, t) >= net.radio[CARRIER_SENSE]
+
+
+def turn_around(net: Any, x: int, v: int, t: float, sending_s: float) -> None:
+    """Node v stops receiving in order to send for frame x, and needs as long to turn back."""
+    radio, begin = net.transceiver[v], t + net.radio[TURNAROUND_S]
+    radio[FOLLOWED] = float(NONE)
+    radio[IDLE_AT] = begin + sending_s + net.radio[TURNAROUND_S]
+    radio[READY_AT] = max(radio[READY_AT], radio[IDLE_AT])
+    net.call_at(x, begin)
+
+
+def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
+    """Node v transmits frame x or its ACK from now on. Idle receivers follow it if it is strong enough."""
+    transmit(net, x, v, bits, t, t, end)
+    net.call_at(x, end)
+    period, alone = fading_period(net, t), not others_send(net, v, t, t)
+    weakest = FOLLOW_RATIO * net.radio[NOISE]
+    for signal in range(net.signals_at[v], net.signals_at[v + 1]):
+        w = net.signal_to[signal]
+        mw = net.signal_mw[signal] * fading(net, v, w, period)
+        if mw <= weakest or mw < net.radio[SENSITIVITY]:
+            continue
+        radio = net.transceiver[w]
+        if radio[IDLE_AT] > t:
+            follows = radio[FOLLOWED] != NONE and radio[SINCE] > t - SAME_MOMENT_S and mw > radio[POWER]
+        elif alone:
+            follows = True
+        else:
+            others = nearby_power(net, w, find_nearby(net, w, v, t), t - SAME_MOMENT_S, t)
+            follows = mw > weakest + FOLLOW_RATIO * others
+        if follows:
+            radio[FOLLOWED], radio[SINCE], radio[POWER], radio[IDLE_AT] = float(v), t, mw, end
+
+
+def finish_transmission(net: Any, x: int, e: int, t: float, heard: int) -> None:
+    """After its end a unicast frame waits for its ACK, which the receiver sends if it `heard` the frame (1 or 0)."""
+    frame = net.frames[x]
+    if frame[M_SLOT] == NONE or net.mac[ACKS] == 0:
+        complete(net, x, t)
+    elif heard == 1:
+        w = net.link[e][L_NODE]
+        frame[M_STATE], frame[M_RECEIVED] = ACK_DUE, 1 if is_last_fragment(net, x) else 0
+        net.transceiver[frame[M_NODE]][ANSWERER] = float(w)
+        turn_around(net, x, w, t, net.radio[ACK_S])
+    else:
+        await_ack(net, x, t + net.radio[TURNAROUND_S] + net.radio[ACK_S])
+
+
+def complete(net: Any, x: int, t: float) -> None:
+    """Frame x, or its fragment, is done: pause, then go on."""
+    radio = net.transceiver[net.frames[x][M_NODE]]
+    pause = SHORT_PAUSE if bits_on_air(net, x) <= SHORT_BITS else LONG_PAUSE
+    radio[READY_AT] = max(radio[READY_AT], t + pause * net.radio[BIT_S])
+    if is_last_fragment(net, x):
+        dequeue(net, x, t)
+    else:
+        start_fragment(net, x, t, radio[FRAGMENT] + 1.0)
+
+
+def give_up(net: Any, x: int, t: float) -> None:
+    """Stop trying. The message is lost unless the receiver has all of it and only ACKs were lost."""
+    if net.frames[x][M_RECEIVED] == 0:
+        net.report_loss(x)
+    dequeue(net, x, t)
+
+
+# --- ACKs
+
+
+def send_ack(net: Any, x: int, t: float) -> None:
+    """The receiver of frame x has turned around. It answers without CCA, unless it has failed."""
+    w = int(net.transceiver[net.frames[x][M_NODE]][ANSWERER])
+    net.frames[x][M_STATE] = ACK_ON_AIR
+    if net.alive[w]:
+        send(net, x, w, net.mac[ACK_BITS], t, t + net.radio[ACK_S])
+    else:
+        net.call_at(x, t + net.radio[ACK_S])
+
+
+def check_ack(net: Any, x: int, t: float) -> None:
+    """The ACK of frame x ends."""
+    frame = net.frames[x]
+    v = frame[M_NODE]
+    e, w = net.offset[v] + frame[M_SLOT], int(net.transceiver[v][ANSWERER])
+    if net.link[e][L_NODE] != w or not net.alive[w]:  # it has moved away or failed
+        reason = net.link_loss(e, v)
+    else:
+        reason = net.link_loss(net.link[e][L_BACK], w)
+        if reason == NONE:
+            reason = reception_loss(net, w, v, net.link[e][L_BACK], t, net.mac[ACK_BITS])
+    if reason == NONE:
+        complete(net, x, t)
+    else:
+        frame[M_REASON] = reason
+        await_ack(net, x, t)
+
+
+def await_ack(net: Any, x: int, end: float) -> None:
+    """Wait in vain: macAckWaitDuration lasts one backoff period beyond the `end` of an ACK."""
+    net.frames[x][M_STATE] = AWAITING_ACK
+    net.call_at(x, end + BACKOFF_PERIOD * net.radio[BIT_S])
+
+
+def retry(net: Any, x: int, t: float) -> None:
+    """No ACK came for frame x: send it again, or give up."""
+    frame = net.frames[x]
+    if frame[M_RETRIES] < net.mac[RETRIES]:
+        frame[M_RETRIES] += 1
+        frame[M_BACKOFFS] = 0
+        back_off(net, x, t)
+    else:
+        give_up(net, x, t)
+
+
+# --- receiving
+
+
+def reception_loss(net: Any, v: int, w: int, e: int, end: float, bits: int) -> int:
+    """Why w, at the other end of link e, did not receive the bits that v has sent until now; NONE: it did."""
+    period, radio = fading_period(net, end), net.transceiver[w]
+    if net.link_period[e] != period:
+        update_link(net, v, w, e, period)
+    signal, hazard = net.link_mw[e], net.link_hazard[e] * bits
+    if signal <= FOLLOW_RATIO * net.radio[NOISE]:
+        return FADING
+    if radio[FOLLOWED] != v or radio[IDLE_AT] != end:
+        return draw_loss(net, v, e, bits, MAX_HAZARD)
+    count = find_nearby(net, w, v, radio[SINCE])
+    if count > 0:
+        hazard = hazard_among_others(net, w, count, signal, radio[SINCE], end)
+    return draw_loss(net, v, e, bits, hazard)
+
+
+def hazard_among_others(net: Any, w: int, count: int, signal: float, begin: float, end: float) -> float:
+    """The hazard of a frame that has the power `signal` at w, with the interference of the `count` in `nearby`.
+
+    As in ns-3, a stretch of time ends only where another frame begins, and has the interference of its last moment.
+    """
+    t, total = begin, 0.0
+    for k in range(count - 1, -2, -1):
+        until = end if k < 0 else net.tx_time[net.nearby[k]][BEGIN]
+        if until > t + SAME_MOMENT_S:
+            noise = net.radio[NOISE] + nearby_power(net, w, count, t + SAME_MOMENT_S, until - SAME_MOMENT_S)
+            total += (until - t) / net.radio[BIT_S] * bit_hazard(net, signal / noise)
+            t = until
+    return total
+
+
+def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
+    """Why w, at the other end of link e, lacks frame x, which ends now, or a fragment before it; NONE: it has all."""
+    frame = net.frames[x]
+    v = frame[M_NODE]
+    fragment = int(net.transceiver[v][FRAGMENT])
+    if fragment > 0 and (frame[M_SLOT] == NONE or net.mac[ACKS] == 0):
+        signal = net.signal_index(v, w)
+        received = 0 if signal == NONE else net.reassembly[signal]
+        if received != fragment:
+            return ~received if received < 0 else FADING  # it was out of reach
+    return reception_loss(net, v, w, e, t, bits_on_air(net, x))
+
+
+def end_fragment(net: Any, x: int, t: float) -> None:
+    """A fragment of frame x ends, and more are to come.
+
+    `reassembly` has an entry for each signal: how many fragments its receiver has, or ~reason once it has missed one.
+    With ACKs it is not needed: the sender only goes on when a fragment has arrived.
+    """
+    frame = net.frames[x]
+    v, j = frame[M_NODE], frame[M_SLOT]
+    first, last = net.offset[v] + max(0, j), net.offset[v + 1] if j == NONE else net.offset[v] + j + 1
+    awaited, heard = j != NONE and net.mac[ACKS] == 1, 0
+    if net.transceiver[v][FRAGMENT] == 0.0:
+        for signal in range(net.signals_at[v], net.signals_at[v + 1]):
+            net.reassembly[signal] = 0
+    for e in range(first, last):
+        if j == NONE and not net.in_reach(e, v):
+            continue
+        w, reason = net.link[e][L_NODE], net.link_loss(e, v)
+        if reason == NONE:
+            reason = frame_loss(net, x, w, e, t)
+        if awaited:
+            frame[M_REASON], heard = reason, 1 if reason == NONE else 0
+            continue
+        signal = net.signal_index(v, w)
+        if signal != NONE and net.reassembly[signal] >= 0:
+            net.reassembly[signal] = net.reassembly[signal] + 1 if reason == NONE else ~reason
+    finish_transmission(net, x, first, t, heard)
+
+
+# --- between stretches of play
+
+
+def plain(net: Any) -> dict[str, Any]:
+    """The transceivers, and (sender, receiver, entry) of `reassembly` for messages under way, as plain data."""
+    radios = [[float(x) for x in row] for row in net.transceiver]
+    return {
+        "transceiver": radios,
+        "reassembly": [
+            [v, int(net.signal_to[signal]), int(net.reassembly[signal])]
+            for v, radio in enumerate(radios)
+            if radio[FRAGMENT] > 0.0
+            for signal in range(net.signals_at[v], net.signals_at[v + 1])
+            if net.reassembly[signal] != 0
+        ],
+    }
+
+
+def tables(
+    saved: dict[str, Any], signals_at: Sequence[int], signal_to: Sequence[int]
+) -> dict[str, list[Any]]:
+    """The tables of `net` with what `plain` gave, perhaps for fewer nodes and other signals."""
+    radios, reassembly = saved.get("transceiver", []), [0] * len(signal_to)
+    for v, w, entry in saved.get("reassembly", []):
+        for signal in range(signals_at[v], signals_at[v + 1]):
+            if signal_to[signal] == w:
+                reassembly[signal] = entry
+    new = [list(AT_POWER_ON) for _ in range(len(radios), len(signals_at) - 1)]
+    return {"transceiver": [*radios, *new], "reassembly": reassembly}
