@@ -67,7 +67,7 @@ const MEASURED: readonly Measured[] = [
   },
   {
     key: 'publication',
-    label: 'Messages a publication',
+    label: 'Messages per publication',
     help: 'Of all nodes together, on average.',
     better: 'less',
     value: (f) => f.messages_per_publication,
@@ -96,7 +96,7 @@ const MEASURED: readonly Measured[] = [
   },
   {
     key: 'upkeep',
-    label: 'Upkeep a second',
+    label: 'Upkeep per second',
     help: 'All messages but publications, of all nodes together, since the start.',
     better: 'less',
     value: (f) => f.upkeep_per_s,
@@ -104,7 +104,7 @@ const MEASURED: readonly Measured[] = [
   },
   {
     key: 'subscription',
-    label: 'Messages a subscription',
+    label: 'Messages per subscription',
     help: 'Part of the upkeep: an equal share of all messages about subscriptions, for each minute that it lasts.',
     better: 'less',
     value: (f) => f.messages_per_subscription,
