@@ -18,7 +18,6 @@
   import Conditions from '../setup/Conditions.svelte'
   import Help from './Help.svelte'
   import Icon from '../ui/Icon.svelte'
-  import NetworkPicker from '../setup/network/NetworkPicker.svelte'
   import PageInfo from './PageInfo.svelte'
   import Popover from '../ui/Popover.svelte'
   import Share from '../share/Share.svelte'
@@ -108,7 +107,9 @@
             </small>{/if}
           <Icon name="chevron" small />
         {/snippet}
-        <NetworkPicker />
+        {#await import('../setup/network/NetworkPicker.svelte') then { default: NetworkPicker }}
+          <NetworkPicker />
+        {/await}
       </Popover>
       <Popover
         label="Choose a protocol and its parameters"
