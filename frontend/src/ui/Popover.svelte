@@ -50,10 +50,11 @@
     place = `position: fixed; inset: auto; left: ${left}px; ${vertical};`
   }
 
-  /** Moves a panel to the left that would leave the screen on the right. */
+  /** Moves a panel to the left that would leave the screen on the right. One that opens upwards scrolls. */
   function keepOnScreen(element: HTMLElement): void {
     const beyond = element.getBoundingClientRect().right - (document.documentElement.clientWidth - 8)
     if (beyond > 0) element.style.marginLeft = `${-beyond}px`
+    if (side === 'above') element.style.maxHeight = `${element.getBoundingClientRect().bottom - 8}px`
   }
 
   async function toggle(): Promise<void> {
