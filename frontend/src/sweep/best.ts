@@ -165,7 +165,9 @@ function bySo(percent: number, { better, counted, unit, title }: Measure): strin
   return `a ${percent} % ${word} ${title}`
 }
 
-const amount = (cell: Cell, measure: Measure): string =>
-  measure.counted
-    ? `${formatMeasure(mean(cell), measure)} ${measure.title}`
-    : `a ${measure.title} of ${formatMeasure(mean(cell), measure)}`
+/** "12 messages", "12.3 kB sent", "an air time of 4.00 s" */
+function amount(cell: Cell, measure: Measure): string {
+  const [value, { title }] = [formatMeasure(mean(cell), measure), measure]
+  if (measure.counted) return `${value} ${title.replace(/^bytes /, '')}`
+  return `${/^[aeiou]/.test(title) ? 'an' : 'a'} ${title} of ${value}`
+}

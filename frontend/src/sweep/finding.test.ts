@@ -69,6 +69,13 @@ const whole = ({ headline, details }: Answer): string => [headline, ...details].
 describe('a comparison', () => {
   const apart = [cell(0, 0, 6), cell(0, 1, 6.1), cell(2, 0, 2), cell(2, 1, 4)]
 
+  it('gives bytes and joules the prefix of their size', () => {
+    const far = (least: number, name: string): string =>
+      find([cell(0, 0, least, least / 9), cell(0, 1, least * 1000, least)], measureOf(name))
+    expect(far(1200, 'bytes')).toContain('PSVR has 1.20 kB sent, Shen 1.20 MB')
+    expect(far(0.004, 'energy_j')).toContain('PSVR has an energy use of 4.00 mJ, Shen 4.00 J')
+  })
+
   it('tells where the series are furthest apart, in per cent', () =>
     expect(find(apart).split(' | ')).toEqual([
       'Hops per delivery: at mean degree 8 the intervals do not tell yet; PSVR is best at mean degree 30',

@@ -8,7 +8,7 @@ import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
 import { effectOf, trend } from './effect'
 import { few, relating } from './intervals'
-import { DELIVERY_RATIO, formatMeasure, formatMean } from './measures'
+import { DELIVERY_RATIO, formatMeasure, formatMean, unitOf } from './measures'
 import type { Measure } from './measures'
 import type { Cell } from './results'
 
@@ -119,10 +119,11 @@ function spreadOf(cell: Cell, measure: Measure): Answer {
   const [low, high] = [formatMeasure(min, measure), formatMeasure(max, measure)]
   if (few(cell)) return answer(`${name}: ${low}, but too few runs to tell how they differ`, true)
   if (low === high) return answer(`${name}: ${low} in all ${plural(n, 'run')}`)
-  const [value, half] = formatMean(mean ?? NaN, (ci95_high ?? NaN) - (mean ?? NaN), measure)
+  const unit = unitOf(measure, [mean])
+  const [value, half] = formatMean(mean ?? NaN, (ci95_high ?? NaN) - (mean ?? NaN), measure, unit.size)
   return {
     ...answer(`${name}: from ${low} to ${high} in ${plural(n, 'run')}`),
-    details: [`The mean is ${value} ± ${half}${measure.unit && ` ${measure.unit}`}.`],
+    details: [`The mean is ${value} ± ${half}${unit.name && ` ${unit.name}`}.`],
   }
 }
 

@@ -1,5 +1,6 @@
 /** Titles, units and directions of what a sweep measures, and number formats. */
 import { capitalise } from '../format'
+import { unitFor, type Unit } from '../units'
 import type { Protocol } from '../wire/messages.gen'
 import { METRICS } from '../wire/metrics.gen'
 import { formatNumber } from './document'
@@ -71,11 +72,22 @@ export function defaultMeasures(protocol: Protocol | null): string[] {
   return [...(protocol.services.includes('publish') ? outcome : []), 'messages', ...healing]
 }
 
+/** Bytes and joules span many orders of magnitude. */
+export const takesPrefix = ({ unit }: Pick<Measure, 'unit'>): boolean => unit === 'B' || unit === 'J'
+
+/** The one unit to show these values in: kB or mJ, where that suits the largest. */
+export function unitOf(measure: Pick<Measure, 'unit'>, values: readonly (number | null)[]): Unit {
+  if (!takesPrefix(measure)) return { name: measure.unit, size: 1 }
+  const largest = values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0)
+  return unitFor(largest, measure.unit)
+}
+
 /** A value with its unit. */
 export function formatMeasure(value: number | null | undefined, measure: Pick<Measure, 'unit'>): string {
   if (value === null || value === undefined || !Number.isFinite(value)) return '–'
   if (measure.unit === '%') return `${formatShort(value * 100)} %`
-  return measure.unit ? `${formatShort(value)} ${measure.unit}` : formatShort(value)
+  const { name, size } = unitOf(measure, [value])
+  return name ? `${formatShort(value / size)} ${name}` : formatShort(value)
 }
 
 /** Three significant digits, all of a larger whole number. */
@@ -88,13 +100,14 @@ export function formatShort(x: number): string {
   return x.toFixed(decimals)
 }
 
-/** Mean and half its confidence interval: "6.08", "0.42". */
+/** Mean and half its confidence interval: "6.08", "0.42". `size`: of the unit to show them in. */
 export function formatMean(
   mean: number,
   half: number | null,
   measure: Pick<Measure, 'unit'>,
+  size = 1,
 ): [string, string] {
-  const k = measure.unit === '%' ? 100 : 1
+  const k = measure.unit === '%' ? 100 : 1 / size
   return [formatShort(mean * k), half === null ? '' : shortLike(half * k, mean * k)]
 }
 

@@ -207,3 +207,22 @@ it('breaks a title for a file between its words', () => {
   expect(wrapped('a line that is long', 9)).toEqual(['a line', 'that is', 'long'])
   expect(wrapped('unbreakable', 4)).toEqual(['unbreakable'])
 })
+
+it('an axis of bytes has one prefix, that of the largest mean', () => {
+  const large = [500, 12_000].map((mean, xi) => ({ ...cells[xi]!, spread: spread(mean) }))
+  const given = {
+    view,
+    cells: large,
+    dots: null,
+    measure: measureOf('bytes'),
+    x: degree,
+    series: null,
+    facet: null,
+  }
+  const { y, means, formatMean } = specOf(given)
+  expect(y.label).toBe('bytes sent (kB)')
+  expect(means.map((mean) => mean.y)).toEqual([0.5, 12])
+  expect(formatMean(12, 0.3)).toBe('12.0 ± 0.3')
+  const { tiles } = specOf({ ...given, view: { ...view, chart: 'heat' } })
+  expect(tiles.map(({ label }) => label)).toEqual(['500 B', '12.0 kB'])
+})

@@ -1,6 +1,6 @@
 /** The data of a chart, without pixels and colours. */
 import type { SweepDots } from '../../wire/messages.gen'
-import { titleWithUnit, formatMeasure, formatMean } from '../measures'
+import { titleWithUnit, formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
 import { capitalise } from '../../format'
 import { fullNames } from '../dimensions'
@@ -60,7 +60,7 @@ export interface ChartSpec {
   steps: Bin[]
   tiles: Tile[]
   dots: Dot[]
-  /** Factor from values to the axis: 100 for percentages. */
+  /** Factor from values to the axis: 100 for percentages, 0.001 for kB. */
   unit: number
   formatMeasure: (value: number) => string
   /** "6.08 ± 0.42" */
@@ -81,8 +81,18 @@ const MOST_TICKS = 24
 
 export function specOf(given: Given): ChartSpec {
   const { view, cells, measure, x, series, facet } = given
-  const unit = measure.unit === '%' ? 100 : 1
-  const outcome: Scale = { label: label(measure), log: view.logY, names: null, at: null, extent: null }
+  const { name, size } = unitOf(
+    measure,
+    cells.map(({ spread }) => spread.mean),
+  )
+  const unit = measure.unit === '%' ? 100 : 1 / size
+  const outcome: Scale = {
+    label: label({ ...measure, unit: name }),
+    log: view.logY,
+    names: null,
+    at: null,
+    extent: null,
+  }
   const spec: ChartSpec = {
     kind: view.chart,
     x: alongX(x, view.logX),
@@ -98,7 +108,7 @@ export function specOf(given: Given): ChartSpec {
     unit,
     formatMeasure: (value) => formatMeasure(value / unit, measure),
     formatMean: (mean, half) =>
-      formatMean(mean / unit, half / unit, measure)
+      formatMean(mean / unit, half / unit, measure, size)
         .filter(Boolean)
         .join(' ± '),
   }
@@ -134,7 +144,7 @@ export function specOf(given: Given): ChartSpec {
         extent: null,
       }
       spec.x = { ...alongX(x, false), names: x?.names ?? [''], at: null }
-      spec.tiles = cells.flatMap((c) => tileOf(c, unit, spec.formatMeasure))
+      spec.tiles = cells.flatMap((c) => tileOf(c, unit, measure))
       spec.series = []
   }
   if (spec.y.log) keepPositive(spec)
@@ -196,10 +206,11 @@ function boxOf({ spread, si, fi }: Cell, x: number, unit: number): Box[] {
   return [{ x, s: si, f: fi, q: q.map((v) => Number(v) * unit) as Box['q'] }]
 }
 
-function tileOf({ spread, xi, si, fi, biased }: Cell, unit: number, words: (v: number) => string): Tile[] {
+function tileOf({ spread, xi, si, fi, biased }: Cell, unit: number, measure: Measure): Tile[] {
   if (spread.mean === null) return []
   const mean = spread.mean * unit
-  const value = words(mean).replace(/ \D+$/, '')
+  const words = formatMeasure(spread.mean, measure)
+  const value = takesPrefix(measure) ? words : words.replace(/ \D+$/, '')
   return [{ x: xi, y: si, mean, label: biased ? `${value}*` : value, run: spread.median_run, f: fi }]
 }
 

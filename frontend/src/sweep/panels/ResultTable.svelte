@@ -2,7 +2,7 @@
 <script lang="ts">
   import { outline, styleOf } from '../charts/style'
   import { blocksOf } from '../columns'
-  import { formatMean } from '../measures'
+  import { formatMean, unitOf } from '../measures'
   import { fullNames } from '../dimensions'
   import type { Result } from '../result.svelte'
 
@@ -28,7 +28,12 @@
       : `n = ${Math.min(...counts)} to ${Math.max(...counts)}`,
   )
   const palette = $derived(result.chart?.theme)
-  const unit = $derived(result.measure.unit ? `, ${result.measure.unit}` : '')
+  const unit = $derived(
+    unitOf(
+      result.measure,
+      result.cells.map(({ spread }) => spread.mean),
+    ),
+  )
 
   /** Columns that do not fit go into further blocks below. */
   const CHARACTER_PX = 8
@@ -44,7 +49,7 @@
     const cell = row.cells.get(xi)
     if (!cell || cell.spread.mean === null) return null
     const { mean, ci95_high } = cell.spread
-    return formatMean(mean, ci95_high === null ? null : ci95_high - mean, result.measure)
+    return formatMean(mean, ci95_high === null ? null : ci95_high - mean, result.measure, unit.size)
   }
 </script>
 
@@ -61,7 +66,9 @@
       <table>
         <thead>
           <tr>
-            <th scope="col" style:width="{labels_px}px">mean ± 95 % CI{unit}, {n}</th>
+            <th scope="col" style:width="{labels_px}px">
+              mean ± 95 % CI{unit.name && `, ${unit.name}`}, {n}
+            </th>
             {#each block as xi (xi)}<th scope="col" class="r">{x?.names[xi] ?? ''}</th>{/each}
           </tr>
         </thead>
