@@ -42,6 +42,10 @@ class Figures(BaseModel):
     )
     duplicates: int = Field(description="deliveries beyond the first of a node")
     upkeep_per_s: float | None = Field(description="messages but for publications, of all nodes together")
+    bytes: int = Field(description="sent by all nodes since the start, pending publications included")
+    most_bytes: int = Field(description="of these: the most of one node")
+    air_time_s: float = Field(description="for how long all nodes together have sent")
+    energy_j: float = Field(description="of all nodes, to send and receive")
     healings: list[HealingFigures] = Field(
         description="after power-on and each of the latest faults, in order"
     )

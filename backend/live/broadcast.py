@@ -19,6 +19,7 @@ from backend.live.explanations import flooded, outlook_of
 from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
 from backend.live.messages import MAX_HISTORY, MAX_LINES, MAX_LOG, By, EventMessage, Log, RunState, Welcome
+from backend.live.radio_meter import RadioMeter
 from backend.live.start import ExpectedDigest
 from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
@@ -87,6 +88,7 @@ class Broadcast:
         """Show this run from now on: the present one, or another that is at a moment of its past."""
         self.run = run
         self.reader = TraceReader(run)
+        self.meter = RadioMeter(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = 0.0
         self._outlook = outlook(run).state  # at the latest command
@@ -264,6 +266,7 @@ class Broadcast:
             if not viewer.lagging:
                 viewer.send_frame(self.frames.for_newcomers(), full=True)
         self._note_progress()
+        self.meter.emit(self.viewers, now, at_once=True)
         self._inspections(now, at_once=True)
 
     def send_document(self, common: int) -> None:
@@ -286,6 +289,7 @@ class Broadcast:
         batch = self._read()
         if not self.viewers:
             self.frames.forget()
+            self.meter.forget()
             self._note_progress()
             return
         if self.looks_back:
@@ -304,6 +308,7 @@ class Broadcast:
         if at_once or now >= self._run_state_due:
             self.send(self.run_state(), "run")
             self._run_state_due = now + RUN_STATE_S
+        self.meter.emit(self.viewers, now, at_once)
         self._inspections(now, at_once)
 
     def take_in(self) -> None:
@@ -412,7 +417,8 @@ class Broadcast:
 
     def _inspect(self, v: int, channel: str | None) -> str:
         """The `inspect` message about node v."""
-        return run_messages.inspect(self.run, v, channel, self.reader.node_lines(v)).model_dump_json()
+        lines, usage = self.reader.node_lines(v), self.meter.of(v)
+        return run_messages.inspect(self.run, v, channel, lines, usage).model_dump_json()
 
 
 def _progress(run: Run, p: Publication) -> Progress:

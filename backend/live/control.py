@@ -109,8 +109,10 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 done(len(session.main.present.scenario.events))
             case Select(node=node, channel=channel):
                 track.broadcast.select(viewer, node, channel)
-            case Show(messages=names, losses=losses):
+            case Show(messages=names, losses=losses, totals=totals, tint=tint):
                 track.broadcast.show(viewer, names, losses)
+                viewer.totals, viewer.tint = totals, tint
+                track.broadcast.meter.send(viewer)
             case Point(x=x, y=y):
                 session.hall.point(viewer, x, y)
             case Look(box=box):

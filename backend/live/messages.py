@@ -21,6 +21,7 @@ MAX_COMPARED = 3
 
 Short = Annotated[str, Field(max_length=200)]
 Ref = Annotated[int, Field(ge=0, le=2**53 - 1, description="chosen by the browser, repeated in the answer")]
+Tint = Literal["bytes", "air_time_s", "energy_j"]
 
 
 class Strict(BaseModel):
@@ -170,6 +171,8 @@ class Show(Strict):
     type: Literal["show"]
     messages: Annotated[list[Short], Field(max_length=64, description="names: these in flight, and lost")]
     losses: bool = Field(False, description="what the radio loses of every message")
+    totals: bool = Field(False, description="send `radio-use` messages")
+    tint: Tint | None = Field(None, description="the same, with this number of each node")
 
 
 class Point(Strict):
@@ -644,6 +647,31 @@ class Table(Outgoing):
     note: str
 
 
+class Usage(Outgoing):
+    """What one radio or all have used since the start, as in the run report."""
+
+    bytes: int = Field(description="sent")
+    publication_bytes: int
+    upkeep_bytes: int
+    air_time_s: float = Field(description="sending")
+    receiving_s: float
+    listening_s: float
+    energy_j: float = Field(description="sending and receiving")
+    listening_j: float
+
+
+class RadioUse(Outgoing):
+    """Bytes, air time and energy, for a viewer whose `show` asks for them."""
+
+    type: Literal["radio-use"] = "radio-use"
+    t: float
+    total: Usage
+    busiest: str = Field(description="id of the node that has the highest `energy_j`")
+    most_energy_j: float
+    tint: Tint | None
+    values: list[float] = Field(description="of `tint`, by node index; empty without one")
+
+
 class Inspect(Outgoing):
     """The selected node from inside."""
 
@@ -655,6 +683,7 @@ class Inspect(Outgoing):
     subscriptions: list[str] = Field(description="channels, or attributes in words")
     table: Table | None
     messages: list[Line] = Field(description="the node's latest log lines, newest last")
+    radio_use: Usage
 
 
 class Done(Outgoing):
@@ -801,6 +830,7 @@ ServerMessage: TypeAlias = Annotated[
     | Publication
     | Log
     | Inspect
+    | RadioUse
     | Done
     | ErrorMessage
     | Bye

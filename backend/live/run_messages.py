@@ -85,9 +85,13 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
     )
 
 
-def inspect(run: Run, v: int, channel: str | None, lines: list[messages.Line]) -> Inspect:
+def inspect(
+    run: Run, v: int, channel: str | None, lines: list[messages.Line], usage: messages.Usage
+) -> Inspect:
     """Node v from inside, with its latest log lines."""
-    return Inspect.model_validate({**views.inspect(run.simulation, v, channel), "messages": lines})
+    return Inspect.model_validate(
+        {**views.inspect(run.simulation, v, channel), "messages": lines, "radio_use": usage}
+    )
 
 
 def branches(branches: Branches, run: Run) -> messages.Branches:

@@ -16,7 +16,7 @@ from typing import Literal, Protocol
 from pydantic import BaseModel
 from starlette.websockets import WebSocketDisconnect
 
-from backend.live.messages import Bye, Close
+from backend.live.messages import Bye, Close, Tint
 
 MAX_FRAMES = 12
 MAX_FRAME_BYTES = 2_000_000
@@ -52,6 +52,8 @@ class Viewer:
         self.channel: str | None = None
         self.follows = role == "watcher"  # its map shows what the owner's shows
         self.show: frozenset[int] = frozenset()
+        self.totals = False
+        self.tint: Tint | None = None
         self.inspected = 0.0  # when, on the monotonic clock
         self.wants_full = True
         self.lagging = False  # it skipped frames; a complete one follows when the rest is sent

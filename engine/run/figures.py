@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
+from math import fsum
 from statistics import fmean
 from typing import Any
 
@@ -53,6 +54,10 @@ def _figures(run: Run, pending: set[tuple[float, int]]) -> dict[str, Any]:
         "last_delivery_s": fmean(took) if took else None,
         "duplicates": sum(p.duplicates for p in final),
         "upkeep_per_s": upkeep / run.now if run.now else None,
+        "bytes": sum(results.radio_use.bytes),
+        "most_bytes": max(results.radio_use.bytes),
+        "air_time_s": fsum(results.radio_use.air_time_s),
+        "energy_j": fsum(results.radio_use.energy_j),
         "healings": list(_healings(run, final, waiting)),
     }
 

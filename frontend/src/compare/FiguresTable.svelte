@@ -6,7 +6,7 @@
   import { withoutBreaks } from '../sweep/measures'
   import { sweepPage } from '../sweep/page.svelte'
   import { api } from '../wire/api'
-  import { findingOf, inWords, notesOf, rowsOf, worthFrom } from './figures'
+  import { findingOf, inWords, notesOf, rowsOf, totalsOf, worthFrom } from './figures'
   import type { ComparedFigures } from './figures'
   import { questionOf } from './question'
 
@@ -15,6 +15,7 @@
   const names = $derived(new Map(run.world.ids.map((id, v) => [id, run.world.names[v] ?? id])))
   const rows = $derived(rowsOf(runs, (id) => names.get(id) ?? id))
   const finding = $derived(findingOf(runs))
+  const totals = $derived(totalsOf(runs))
   const worth = $derived(worthFrom(runs))
   const biased = $derived(rows.some(({ cells }) => cells.some((cell) => cell.biased)))
   const pending = $derived(
@@ -32,6 +33,7 @@
 
 <section class="figures" data-testid="figures" aria-label="Figures">
   {#if finding}<h2>{withoutBreaks(finding)}</h2>{/if}
+  {#if totals}<p class="worth">{totals}</p>{/if}
   <div class="scroll">
     <table class={[runs.length > 2 && 'many']} style:--runs={runs.length}>
       <thead>

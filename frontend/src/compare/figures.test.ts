@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
-import { findingOf, inWords, notesOf, rowsOf, worthFrom } from './figures'
+import { findingOf, inWords, notesOf, rowsOf, totalsOf, worthFrom } from './figures'
 import type { ComparedFigures } from './figures'
 import { questionOf } from './question'
 
@@ -19,6 +19,10 @@ const FIGURES = {
   last_delivery_s: 1.44,
   duplicates: 0,
   upkeep_per_s: 1801,
+  bytes: 7_400_000,
+  most_bytes: 91_000,
+  air_time_s: 236.8,
+  energy_j: 58.2,
   healings: [
     {
       t: 0,
@@ -56,6 +60,10 @@ const flooding: ComparedFigures = {
     messages_per_subscription: 0,
     last_delivery_s: 1.2,
     upkeep_per_s: 209,
+    bytes: 820_000,
+    most_bytes: 4_100,
+    air_time_s: 26.24,
+    energy_j: 0.95,
     healings: FIGURES.healings.map((healing) => ({
       ...healing,
       seconds: 3.5,
@@ -76,6 +84,8 @@ describe('the table', () => {
     expect(row(runs, 'last')).toEqual(['1.44 s', '1.20 s best'])
     expect(row(runs, 'duplicates')).toEqual(['0', '0'])
     expect(row(runs, 'upkeep')).toEqual(['1,801', '209 best'])
+    expect(row(runs, 'bytes')).toEqual(['7.4 MB', '820 kB best'])
+    expect(row(runs, 'energy')).toEqual(['58.2 J', '950 mJ best'])
     expect(row(runs, 'healed 80')).toEqual(['27 s', '3.5 s best'])
     expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14 best'])
   })
@@ -115,10 +125,21 @@ describe('the table', () => {
 describe('in words', () => {
   test('who saves how much', () => {
     expect(findingOf([flooding, psvr])).toBe(
-      'Both reach every connected subscriber. PSVR sends a fifth as much.',
+      'Both reach every connected subscriber. PSVR sends a fifth as much per publication.',
     )
     expect(findingOf([psvr, psvr])).toBe('Both reach every connected subscriber.')
     expect(findingOf([psvr])).toBe('')
+  })
+
+  test('who sends the fewest bytes, in all and at the busiest node', () => {
+    const against = (change: object): string =>
+      totalsOf([{ title: 'PSVR', figures: { ...FIGURES, ...change } }, flooding])
+    const fewest = 'With upkeep, Flooding has sent the fewest bytes'
+    expect(against({})).toBe(`${fewest}, in all and at the busiest node.`)
+    expect(against({ most_bytes: 900 })).toBe(`${fewest}, but PSVR puts the least load on its busiest node.`)
+    expect(against({ most_bytes: 4_101 })).toBe(`${fewest}.`)
+    for (const change of [{ delivered: 70 }, { pending: 1, kept: 1 }, { t: 50 }])
+      expect(against({ bytes: 1, ...change })).toBe('')
   })
 
   test('a tie is no win', () => {

@@ -2,6 +2,7 @@
 import { andList, capitalise, count, durationText, momentText, percentOf, plural } from '../format'
 import { eventTitle } from '../commands/commands'
 import type { ScenarioEvent } from '../run/scenario'
+import { quantityText } from '../units'
 import type { Figures, HealingFigures } from '../wire/messages.gen'
 
 export interface ComparedFigures {
@@ -109,6 +110,46 @@ const MEASURED: readonly Measured[] = [
     better: 'less',
     value: (f) => f.messages_per_subscription,
     text: (x) => `${number(x)}/min`,
+  },
+  {
+    key: 'bytes',
+    label: 'Bytes in all',
+    help: 'Publications and upkeep that all nodes have sent since the start.',
+    better: 'less',
+    value: (f) => f.bytes,
+    state: ofPublications,
+    text: (x) => quantityText(x, 'B'),
+    ofReached: true,
+  },
+  {
+    key: 'busiest',
+    label: 'Bytes of the busiest node',
+    help: 'The most bytes that one node has sent.',
+    better: 'less',
+    value: (f) => f.most_bytes,
+    state: ofPublications,
+    text: (x) => quantityText(x, 'B'),
+    ofReached: true,
+  },
+  {
+    key: 'air time',
+    label: 'Air time',
+    help: 'How long all nodes together have been sending.',
+    better: 'less',
+    value: (f) => f.air_time_s,
+    state: ofPublications,
+    text: (x) => quantityText(x, 's'),
+    ofReached: true,
+  },
+  {
+    key: 'energy',
+    label: 'Energy, without listening',
+    help: 'Of all nodes together, to send and receive with the currents of a CC2420.',
+    better: 'less',
+    value: (f) => f.energy_j,
+    state: ofPublications,
+    text: (x) => quantityText(x, 'J'),
+    ofReached: true,
   },
 ]
 
@@ -227,7 +268,7 @@ function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | nul
   return cells.map(({ value, best }, i) => ({ title: runs[i]?.title ?? '', value: Number(value), best }))
 }
 
-/** "Both reach every connected subscriber. PSVR sends a fifth as much." Empty: nothing to say yet. */
+/** "Both reach every connected subscriber. PSVR sends a fifth as much per publication." Empty: nothing to say yet. */
 export function findingOf(runs: readonly ComparedFigures[]): string {
   const shares = finalRow('reached', runs)
   if (!shares) return ''
@@ -249,7 +290,20 @@ function savingOf(runs: readonly ComparedFigures[]): string {
   const times = least?.value && next ? Math.floor(next.value / least.value + 0.25) : 0
   if (times < 2) return ''
   const part = PARTS[times] ?? (times === 10 ? 'a tenth' : 'less than a tenth')
-  return ` ${least?.title} sends ${part} as much${runs.length > 2 ? ' as the next' : ''}.`
+  return ` ${least?.title} sends ${part} as much${runs.length > 2 ? ' as the next' : ''} per publication.`
+}
+
+/** Who sends the fewest bytes, upkeep included, in all and at the busiest node. Empty: the figures do not tell. */
+export function totalsOf(runs: readonly ComparedFigures[]): string {
+  const [total, busiest] = ['bytes', 'busiest'].map((key) => {
+    const best = finalRow(key, runs)?.filter((cell) => cell.best) ?? []
+    return best.length === 1 ? best[0] : undefined
+  })
+  const fewest = `With upkeep, ${total?.title} has sent the fewest bytes`
+  if (!busiest) return total ? `${fewest}.` : ''
+  if (busiest.title === total?.title) return `${fewest}, in all and at the busiest node.`
+  const spares = `${busiest.title} puts the least load on its busiest node.`
+  return total ? `${fewest}, but ${spares}` : spares
 }
 
 /**

@@ -15,6 +15,10 @@ const METRICS = [
   'duplicates',
   'healed_s',
   'upkeep.structure',
+  'bytes',
+  'most_bytes',
+  'air_time_s',
+  'energy_j',
 ]
 
 /**

@@ -351,6 +351,14 @@ export interface Figures {
   duplicates: number;
   /** messages but for publications, of all nodes together */
   upkeep_per_s: number | null;
+  /** sent by all nodes since the start, pending publications included */
+  bytes: number;
+  /** of these: the most of one node */
+  most_bytes: number;
+  /** for how long all nodes together have sent */
+  air_time_s: number;
+  /** of all nodes, to send and receive */
+  energy_j: number;
   /** after power-on and each of the latest faults, in order */
   healings: HealingFigures[];
 }
@@ -481,6 +489,7 @@ export interface Inspect {
   table: Table | null;
   /** the node's latest log lines, newest last */
   messages: (SendLine | ReceiveLine | LossLine | DeliveryLine | LayerLine | PublicationLine | CompletionLine)[];
+  radio_use: Usage;
 }
 
 /** A sweep on this server and its progress. */
@@ -936,6 +945,19 @@ export interface RadioSummary {
   summary: string;
 }
 
+/** Bytes, air time and energy, for a viewer whose `show` asks for them. */
+export interface RadioUse {
+  type: 'radio-use';
+  t: number;
+  total: Usage;
+  /** id of the node that has the highest `energy_j` */
+  busiest: string;
+  most_energy_j: number;
+  tint: 'bytes' | 'air_time_s' | 'energy_j' | null;
+  /** of `tint`, by node index; empty without one */
+  values: number[];
+}
+
 /** What became of the latest publications, at most 2,000, in the order of their numbers. */
 export interface Reached {
   /** number of the first one here */
@@ -1150,6 +1172,10 @@ export interface Show {
   messages: string[];
   /** what the radio loses of every message */
   losses?: boolean;
+  /** send `radio-use` messages */
+  totals?: boolean;
+  /** the same, with this number of each node */
+  tint?: 'bytes' | 'air_time_s' | 'energy_j' | null;
 }
 
 /** A line of the protocol. */
@@ -1405,6 +1431,21 @@ export interface UploadedNetwork {
   mobility: Record<string, unknown> | null;
 }
 
+/** What one radio or all have used since the start, as in the run report. */
+export interface Usage {
+  /** sent */
+  bytes: number;
+  publication_bytes: number;
+  upkeep_bytes: number;
+  /** sending */
+  air_time_s: number;
+  receiving_s: number;
+  listening_s: number;
+  /** sending and receiving */
+  energy_j: number;
+  listening_j: number;
+}
+
 /** Answer the question, in place of an earlier answer of the same voter. */
 export interface Vote {
   type: 'vote';
@@ -1586,6 +1627,7 @@ export type ServerMessage =
   | Publication
   | Log
   | Inspect
+  | RadioUse
   | Done
   | ErrorMessage
   | Bye

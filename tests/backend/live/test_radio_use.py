@@ -1,0 +1,70 @@
+"""Bytes, air time and energy on the socket are those of the report, and go only to viewers who ask."""
+
+import pytest
+
+from tests.backend.live.test_past import play_to, shown
+from tests.backend.support import kind, scenario, wait_for
+
+pytestmark = pytest.mark.hosts("local", "processes")
+
+EVENTS = [
+    {"t": 1, "do": "subscribe", "node": "4", "channel": "c"},
+    {"t": 20, "do": "publish", "node": "0", "channel": "c"},
+    {"t": 22, "do": "fail-node", "node": "3"},
+]
+FLOODING = {"protocol": {"name": "flooding"}}
+
+
+def reported(server, t, **changes):
+    """`radio_use` of another session, which has played to t without a viewer."""
+    id = server.create({"scenario": scenario(events=EVENTS, **changes), "from_s": t, "play": False})["id"]
+    wait_for(lambda: server.http.get(f"/api/sessions/{id}").json()["t"] == t, "the replay")
+    return server.http.get(f"/api/sessions/{id}/report").json()["radio_use"]
+
+
+def check(viewer, t, tint, report):
+    found = viewer.until(lambda m: kind(m) == "radio-use" and (m["t"], m["tint"]) == (t, tint))
+    assert found["values"] == pytest.approx(report["nodes"].get(tint, []), abs=1e-9)
+    assert found["total"] == pytest.approx(report["total"], abs=1e-9)
+    assert found["total"]["publication_bytes"] > 0
+    assert found["busiest"] == report["busiest"]["node"]
+    assert found["most_energy_j"] == pytest.approx(report["busiest"]["energy_j"], abs=1e-9)
+
+
+def test_watchers_of_each_track_get_the_report_of_the_moment_shown(server):
+    session = server.create(events=EVENTS, compare=[FLOODING])
+    with (
+        server.viewer(session) as owner,
+        server.viewer(session, owner=False) as watcher,
+        server.viewer({"ws": f"/ws/{session['id']}.1"}, owner=False) as track,
+    ):
+        watcher.send(type="show", messages=[], tint="energy_j")
+        track.send(type="show", messages=[], tint="bytes")
+        play_to(owner, 24.0)
+        check(watcher, 24.0, "energy_j", reported(server, 24))
+        check(track, 24.0, "bytes", reported(server, 24, **FLOODING))
+
+        owner.send(type="seek", t=21.0)
+        shown(owner, 21.0)
+        report, flooded = reported(server, 21), reported(server, 21, **FLOODING)
+        check(watcher, 21.0, "energy_j", report)
+        check(track, 21.0, "bytes", flooded)
+        watcher.send(type="show", messages=[], totals=True)
+        check(watcher, 21.0, None, report)
+
+        owner.send(type="select", node="3")
+        own = owner.until("inspect")["radio_use"]
+        assert own == pytest.approx({name: report["nodes"][name][3] for name in report["total"]}, abs=1e-9)
+        assert not owner.all("radio-use")
+
+        runs = server.http.get(f"/api/sessions/{session['id']}/comparison").json()["runs"]
+        for figures, expected in zip(runs.values(), (report, flooded), strict=True):
+            assert figures["most_bytes"] == max(expected["nodes"]["bytes"])
+            for name in ("bytes", "air_time_s", "energy_j"):
+                assert figures[name] == pytest.approx(expected["total"][name], abs=1e-9)
+
+
+def test_an_unknown_tint_is_refused(server):
+    with server.viewer(server.create()) as viewer:
+        viewer.send(type="show", messages=[], tint="count")
+        assert "tint" in viewer.until("error")["path"]
