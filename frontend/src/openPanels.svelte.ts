@@ -2,6 +2,7 @@
 import type { Point, Via } from './canvas/types'
 import { embedding } from './embed/embedding'
 import { media } from './media.svelte'
+import type { Tint } from './radioUse/tints'
 import type { CommandName } from './run/scenario'
 
 /** A command that waits for its place in the picture; node: null for a new one. */
@@ -32,6 +33,8 @@ class Ui {
   pane = $state<Pane>(media.phone && !embedding ? 'network' : 'both')
   tab = $state<Tab>('run')
   view = $state<View>('overlay')
+  /** What the nodes of the maps are tinted by. */
+  tint = $state<Tint | null>(null)
   /** On the phone: the sheet shows everything about the node. */
   sheetOpen = $state(false)
   setup = $state<Setup | null>(null)

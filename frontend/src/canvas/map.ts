@@ -16,7 +16,7 @@ import { pressKey } from './map/keyboard'
 import type { Focus } from './map/names'
 import { Painter, type Moment } from './map/painter'
 import { centremost, pickAt } from './map/pick'
-import { createScene, project, type Scene } from './map/scene'
+import { createScene, project, type Scene, type TintPainter } from './map/scene'
 import { Viewpoint } from './map/viewpoint'
 import type { Direction, Hit, Padding, Point, TopologyOptions, Via } from './types'
 
@@ -76,6 +76,11 @@ export class TopologyView extends Picture {
 
   setPadding(padding: Partial<Padding>): void {
     this.view.pad(padding, this.scene !== null)
+  }
+
+  /** null: none. */
+  setTint(tint: TintPainter | null): void {
+    this.painter.setTint(tint)
   }
 
   select(node: number | null): void {

@@ -10,7 +10,6 @@
   import { overlayOf, run } from '../run/run.svelte'
   import EventLog from './EventLog.svelte'
   import LinkFacts from './LinkFacts.svelte'
-  import MessageCounts from './MessageCounts.svelte'
   import NodeFacts from './NodeFacts.svelte'
   import OverlayPane from '../stage/OverlayPane.svelte'
   import Words from '../guide/Words.svelte'
@@ -54,7 +53,8 @@
     </div>
     <div class="lower">
       {#if view === 'events'}<EventLog />
-      {:else if view === 'messages'}<MessageCounts />
+      {:else if view === 'messages'}{#await import('./MessageCounts.svelte') then { default: MessageCounts }}<MessageCounts
+          />{/await}
       {:else if overlay}{#key `${overlay}/${shown.session}`}<OverlayPane {shown} name={overlay} />{/key}{/if}
     </div>
   {/if}

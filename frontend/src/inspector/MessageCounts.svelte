@@ -2,6 +2,9 @@
 <script lang="ts">
   import { count, plural } from '../format'
   import { comparison } from '../compare/comparison.svelte'
+  import { media } from '../media.svelte'
+  import RadioTotals from '../radioUse/RadioTotals.svelte'
+  import TintChoice from '../radioUse/TintChoice.svelte'
   import { run } from '../run/run.svelte'
   import { lossReasons } from '../run/measures/losses'
   import { reachedText, sendsText } from '../run/measures/outcome'
@@ -89,6 +92,12 @@
       </ul>
     {/if}
   </section>
+  <section>
+    <h2>All radios</h2>
+    <RadioTotals {shown} />
+    <!-- On a small screen the symbols follow, with the same choice. -->
+    {#if !media.compact}<div class="tint"><TintChoice /></div>{/if}
+  </section>
   {#if summary}
     <section class="mute">
       {plural(summary.links, 'link')}{#if shown.offers('subscribe')}, {plural(
@@ -107,6 +116,9 @@
   h2 {
     font-weight: 600;
     margin-bottom: 6px;
+  }
+  .tint {
+    margin-top: 10px;
   }
   .pub {
     display: grid;

@@ -141,6 +141,9 @@
         />{/key}
     </section>
   {/if}
+  {#await import('../radioUse/RadioFacts.svelte') then { default: RadioFacts }}
+    <section><RadioFacts usage={facts.radio_use} /></section>
+  {/await}
 {:else if !seen.up}
   <section class="mute">This node has failed. Its neighbours notice when they no longer hear it.</section>
 {:else}

@@ -17,8 +17,10 @@ import type {
   Inspect,
   Protocol,
   Publication,
+  RadioUse,
   RunState,
   ServerMessage,
+  Show,
   Welcome,
   World as WorldMessage,
 } from '../wire/messages.gen'
@@ -76,6 +78,7 @@ export class Run {
   private index = new Map<string, number>()
   /** The pictures have forgotten who got the latest publication. */
   private cleared = false
+  private wanted: Pick<Show, 'tint' | 'totals'> = {}
 
   link = $state.raw<Link>({ state: 'connecting' })
   welcomed = $state(false)
@@ -87,6 +90,8 @@ export class Run {
   state = $state.raw<RunState | null>(null)
   publications = $state.raw<Publication[]>([])
   inspect = $state.raw<Inspect | null>(null)
+  /** The latest numbers, if some are wanted. */
+  radioUse = $state.raw<RadioUse | null>(null)
   selection = $state.raw<Selection>(null)
   hovered = $state.raw<Selection>(null)
   channel = $state<string | null>(null)
@@ -145,7 +150,7 @@ export class Run {
     this.socket?.close()
     this.socket = null
     this.welcomed = false
-    this.selection = this.hovered = this.inspect = null
+    this.selection = this.hovered = this.inspect = this.radioUse = null
     this.channel = this.shownPublication = null
     this.shownMessages = []
   }
@@ -170,7 +175,16 @@ export class Run {
   }
   show(messages: string[]): void {
     this.shownMessages = messages
-    this.send({ type: 'show', messages, losses: this.lossesShown })
+    this.send({ type: 'show', messages, losses: this.lossesShown, ...this.wanted })
+  }
+  /** Asks for bytes, air time and energy, or for no more of them. */
+  want(change: typeof this.wanted): void {
+    this.wanted = { ...this.wanted, ...change }
+    if (!this.counts) this.radioUse = null
+    untrack(() => this.show(this.shownMessages))
+  }
+  private get counts(): boolean {
+    return Boolean(this.wanted.tint || this.wanted.totals)
   }
   /** Shows losses of beacons and other structure messages, too. */
   showLosses(lossesShown: boolean): void {
@@ -261,7 +275,7 @@ export class Run {
     this.restoreDeliveries()
     if (this.selection || this.channel) this.select(this.selection)
     if (!again) this.lossesShown = radioOf(this.scenario).kind !== 'ideal'
-    if (this.shownMessages.length || this.lossesShown) this.show(this.shownMessages)
+    if (this.shownMessages.length || this.lossesShown || this.counts) this.show(this.shownMessages)
     this.measures.summarise()
   }
 
@@ -331,6 +345,9 @@ export class Run {
         return this.measures.addLines(message.lines)
       case 'inspect':
         if (message.node === this.world.ids[this.node]) this.inspect = message
+        return
+      case 'radio-use':
+        if (this.counts) this.radioUse = message
         return
       default:
     }

@@ -3,7 +3,7 @@ import { SvgContext } from '../canvas/svg'
 import { readTheme } from '../canvas/theme'
 import { comparison } from '../compare/comparison.svelte'
 import { clock } from '../format'
-import { shownMaps } from '../stage/picture.svelte'
+import { shownMaps, tinting } from '../stage/picture.svelte'
 import { run } from '../run/run.svelte'
 
 const TITLE_PX = 44
@@ -49,7 +49,9 @@ export function draw(ctx: CanvasRenderingContext2D, question: string): void {
   ctx.fillStyle = color['ink-2']
   ctx.textAlign = 'right'
   const protocol = compares ? [] : [run.protocol?.title]
-  const facts = [...protocol, clock(run.model.state.t, 1), 'Ringcast'].join(' · ')
+  const facts = [tinting.now?.caption, ...protocol, clock(run.model.state.t, 1), 'Ringcast']
+    .filter(Boolean)
+    .join(' · ')
   ctx.fillText(facts, width - 16, TITLE_PX / 2)
   const room = width - 48 - ctx.measureText(facts).width
   ctx.font = `650 15px ${sans}`

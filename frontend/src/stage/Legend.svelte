@@ -7,7 +7,6 @@
   import Popover from '../ui/Popover.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Term from '../guide/Term.svelte'
-  import Symbols from './Symbols.svelte'
 
   /** What the radio has lost in this run. */
   const lost = $derived(
@@ -45,7 +44,7 @@
   {/if}
   <Popover label="All symbols" align="right" side="above" width={380} buttonClass="link">
     {#snippet button()}All symbols{/snippet}
-    <Symbols />
+    {#await import('./Symbols.svelte') then { default: Symbols }}<Symbols />{/await}
   </Popover>
 </div>
 

@@ -20,7 +20,7 @@
   import StillNetwork from './StillNetwork.svelte'
   import Spotlight from './Spotlight.svelte'
   import { describeNode } from '../inspector/node'
-  import { describePicture, exposeMap, followPage, paintRun } from './picture.svelte'
+  import { describePicture, exposeMap, followPage, paintRun, tinting } from './picture.svelte'
 
   interface Props {
     hidden?: boolean
@@ -161,6 +161,7 @@
     if (host && view) describePicture(host, shown === run ? 'network' : shown.session, label, `${uid}-text`)
   })
   $effect(() => view?.setPadding(padding()))
+  $effect(() => view?.setTint(tinting.now?.of(shown) ?? null))
   $effect(() => {
     void shown.world
     view?.name(ui.pointed.map((id) => shown.indexOf(id)))

@@ -21,7 +21,6 @@
   import FindNode from '../inspector/FindNode.svelte'
   import Icon from '../ui/Icon.svelte'
   import Legend from './Legend.svelte'
-  import MoreTab from '../shell/MoreTab.svelte'
   import NodeSheet from '../inspector/NodeSheet.svelte'
   import OnDisk from '../shell/OnDisk.svelte'
   import OpeningRun from '../shell/OpeningRun.svelte'
@@ -133,6 +132,11 @@
   </div>
   <div class="tracks">
     <Pictures bind:this={network} pane={shown} {overlays} />
+    {#if ui.tint}
+      {#await import('../radioUse/TintLegend.svelte') then { default: TintLegend }}
+        <TintLegend tint={ui.tint} />
+      {/await}
+    {/if}
     <Reconnecting />
     <OnDisk />
   </div>
@@ -149,7 +153,9 @@
       />{/if}
   </div>
   {#if media.compact && ui.tab === 'events'}<div class="over events"><RunChoice /><EventLog /></div>{/if}
-  {#if media.compact && ui.tab === 'more'}<div class="over"><MoreTab /></div>{/if}
+  {#if media.compact && ui.tab === 'more'}<div class="over">
+      {#await import('../shell/MoreTab.svelte') then { default: MoreTab }}<MoreTab />{/await}
+    </div>{/if}
   {#if !run.summary}
     <p class={['opening', opening.still && 'still']} role="status"><span><OpeningRun /></span></p>
   {/if}
@@ -270,6 +276,7 @@
   .tracks {
     position: relative;
     display: flex;
+    flex-direction: column;
     min-height: 0;
     min-width: 0;
   }

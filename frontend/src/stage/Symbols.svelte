@@ -1,8 +1,9 @@
-<!-- All symbols of the pictures, and which other messages to show. -->
+<!-- All symbols of the pictures, which other messages to show, and the tint. -->
 <script lang="ts">
   import type { Glyph } from '../canvas/glyphs'
   import { lossReasons } from '../run/measures/losses'
   import { comparison } from '../compare/comparison.svelte'
+  import TintChoice from '../radioUse/TintChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
   const shown = $derived(comparison.inspected)
@@ -81,6 +82,8 @@
 </script>
 
 <div class="all">
+  <h2>Tint the nodes by</h2>
+  <TintChoice />
   {#each known as [title, list] (title)}
     <h2>{title}</h2>
     <ul>

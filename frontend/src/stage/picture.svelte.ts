@@ -1,4 +1,5 @@
 /** What the pictures of the network and of its ring have in common: they follow the run and the theme. */
+import type { TintPainter } from '../canvas/map/scene'
 import type { Picture } from '../canvas/picture'
 import { onTick } from '../animationLoop'
 import { introduction } from '../introduction.svelte'
@@ -15,6 +16,12 @@ export interface ShownMap {
 
 /** The pictures of networks that are shown, each with its run, to be saved. */
 export const shownMaps = new Map<ShownMap, Run>()
+
+class Tinting {
+  /** How the map of each track is tinted, and the scale in words; null: not at all. */
+  now = $state.raw<{ of: (shown: Run) => TintPainter; caption: string } | null>(null)
+}
+export const tinting = new Tinting()
 
 /** Called by the picture of a network while it is there. */
 export function exposeMap(view: ShownMap, of: Run): () => void {

@@ -1,6 +1,6 @@
 /**
  * The canvases of the network, each repainted only after changes. From the bottom: links and healing region;
- * paths; the healing wave; nodes; messages, selections and names.
+ * paths; the tint; the healing wave; nodes; messages, selections and names.
  */
 import type { Flights, MessageKind } from '../../run/model'
 import type { Grid } from '../grid'
@@ -16,7 +16,7 @@ import { Labels, paintLink, paintRings } from './labels'
 import { paintLinks } from './links'
 import { namesToShow, type Focus } from './names'
 import { paintNodes, repaintNodes } from './nodes'
-import type { Scene } from './scene'
+import type { Scene, TintPainter } from './scene'
 import { paintMessages, paintTrails } from './traffic'
 import { Walking } from './walking'
 import { paintWave, waveState } from './wave'
@@ -51,6 +51,7 @@ export interface Moment {
 export class Painter {
   private readonly ground: CrossFade
   private readonly trails: Layer
+  private readonly tints: Layer
   private readonly wave: Layer
   private readonly nodes: Layer
   private readonly top: Layer
@@ -59,6 +60,9 @@ export class Painter {
   private readonly messageSprites = new MessageSprites()
   private stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
   private changed: number[] = []
+  private tint: TintPainter | null = null
+  private tintStale = true
+  private tintPainted = 0
   private groundPainted = 0
   /** Version of the state that the wave shows. */
   private wavePainted = -1
@@ -67,6 +71,7 @@ export class Painter {
   constructor(surface: HTMLElement) {
     this.ground = new CrossFade(surface, 'links', { overscan: OVERSCAN, opaque: true })
     this.trails = new Layer(surface, 'trails')
+    this.tints = new Layer(surface, 'tint', { overscan: OVERSCAN })
     this.wave = new Layer(surface, 'wave')
     this.nodes = new Layer(surface, 'nodes', { overscan: OVERSCAN })
     this.top = new Layer(surface, 'messages')
@@ -74,7 +79,7 @@ export class Painter {
 
   /** True when the size is another. */
   resize({ width, height, ratio }: Size): boolean {
-    return [this.ground, this.trails, this.wave, this.nodes, this.top]
+    return [this.ground, this.trails, this.tints, this.wave, this.nodes, this.top]
       .map((l) => l.resize(width, height, ratio))
       .includes(true)
   }
@@ -82,6 +87,7 @@ export class Painter {
   /** Everything is different: a new world, size or theme. */
   everything(): void {
     this.wavePainted = -1
+    this.tintStale = true
     this.stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
     this.changed = []
   }
@@ -96,17 +102,24 @@ export class Painter {
     this.stale.trails = true
   }
 
+  setTint(tint: TintPainter | null): void {
+    this.tint = tint
+    this.tintStale = true
+  }
+
   note(changes: Changes): void {
     for (const v of changes.nodes) this.changed.push(v)
     if (changes.links) this.stale.ground = this.stale.fade = true
+    if (changes.nodes.length) this.tintStale = true
     if (changes.region) this.stale.ground = true
     if (changes.names) this.refocus()
   }
 
   paint(m: Moment): void {
-    if (m.scene.layout.moving) this.stale.ground = this.stale.nodes = true
+    if (m.scene.layout.moving) this.stale.ground = this.stale.nodes = this.tintStale = true
     this.paintGround(m)
     this.paintTrails(m)
+    this.paintTint(m)
     this.paintWave(m)
     this.paintNodes(m)
     this.paintTop(m)
@@ -144,6 +157,18 @@ export class Painter {
     const any = paths.path.length > 0 || paths.older.length > 0
     this.trails.show(any)
     if (any) this.trails.repaint(scene.camera, (ctx) => paintTrails(ctx, scene, paths, now, reducedMotion))
+  }
+
+  private paintTint({ scene, settled, wall }: Moment): void {
+    const { tint, tints } = this
+    tints.show(tint !== null)
+    if (!tint) return
+    // As with the links: a fifth of the time at most, unless nodes move.
+    const due = scene.layout.moving || wall - this.tintPainted > tints.cost * 5
+    if (!tints.follow(scene.camera, settled) && !(this.tintStale && due)) return
+    tints.repaint(scene.camera, (ctx) => tint(ctx, scene))
+    this.tintPainted = wall
+    this.tintStale = false
   }
 
   private paintWave({ scene, now, speed, moved, reducedMotion }: Moment): void {
@@ -209,6 +234,7 @@ export class Painter {
     const bounds = { left: 0, top: 0, right: scene.camera.width, bottom: scene.camera.height }
     this.drawGround(ctx, scene, bounds)
     if (paths.path.length || paths.older.length) paintTrails(ctx, scene, paths, now, reducedMotion)
+    this.tint?.(ctx, scene)
     const { tint } = waveState(scene, now, speed)
     if (tint >= 0) paintWave(ctx, scene, now, speed, tint, reducedMotion)
     paintNodes(ctx, scene, bounds, null, false)

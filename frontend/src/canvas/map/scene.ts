@@ -36,6 +36,9 @@ export interface Scene {
   badge: Int32Array
 }
 
+/** Paints a number of each node, above links and paths and below the nodes. */
+export type TintPainter = (ctx: CanvasRenderingContext2D, scene: Scene) => void
+
 export function createScene(world: World, state: State, camera: Camera, layout: Layout, theme: Theme): Scene {
   const { n, m } = world
   return {

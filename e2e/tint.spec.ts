@@ -1,0 +1,56 @@
+/** Bytes, air time and energy: on the maps, in the inspector and in the table of a comparison. */
+import type { Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { clickNode, expect, openSession, showView, speed, until } from './page.ts'
+
+const STAR = {
+  version: 1,
+  topology: { kind: 'star', n: 6 },
+  protocol: { name: 'flooding' },
+  compare: [{ protocol: { name: 'psvr' } }],
+  duration_s: 600,
+}
+
+const kB = (bytes: number): string =>
+  bytes < 1000 ? `${bytes} B` : `${Number((bytes / 1000).toPrecision(3))} kB`
+
+/** The bytes of each node, as the report of a track has them. */
+async function reported(page: Page, track: string): Promise<number[]> {
+  const id = await page.evaluate(() => window.ringcast.session)
+  const answer = await page.request.get(`/api/sessions/${id}${track}/report`)
+  return ((await answer.json()) as { radio_use: { nodes: { bytes: number[] } } }).radio_use.nodes.bytes
+}
+
+/** For each map: whether it has the colour of the top of the scale. */
+const reachesTop = (page: Page): Promise<boolean[]> =>
+  page.locator('canvas[data-layer=tint]').evaluateAll((canvases: HTMLCanvasElement[]) =>
+    canvases.map((canvas) => {
+      const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height)
+      return canvas.checkVisibility() && new Uint32Array(data.buffer).includes(0xff78370b)
+    }),
+  )
+
+test('compared maps are tinted on one scale, with the numbers of the report', async ({ page }) => {
+  await openSession(page, STAR)
+  await showView(page, 'Messages')
+  await page.getByRole('button', { name: 'Bytes', exact: true }).click()
+  await speed(page, 20)
+  await page.getByRole('button', { name: 'Play' }).click()
+  await until(page, () => window.ringcast.t > 12)
+  await page.getByRole('button', { name: 'Pause' }).click()
+  await until(page, () => !window.ringcast.playing)
+
+  const [flooding, psvr] = [await reported(page, ''), await reported(page, '.1')]
+  const legend = page.getByRole('group', { name: 'Tint', exact: true })
+  await expect(legend).toContainText(kB(Math.max(...psvr)))
+  await expect.poll(() => reachesTop(page)).toEqual([false, true])
+  const row = page.getByRole('row', { name: /^Bytes of the busiest node/ })
+  await expect(row.getByRole('cell')).toHaveText([flooding, psvr].map((bytes) => kB(Math.max(...bytes))))
+
+  const bytes = page.getByTestId('radio-use').locator('dd:first-of-type')
+  await clickNode(page, '0')
+  await expect(bytes).toHaveText([kB(flooding[0]!), kB(flooding.reduce((sum, own) => sum + own))])
+
+  await legend.getByRole('button', { name: 'Remove the tint' }).click()
+  await expect.poll(() => reachesTop(page)).toEqual([false, false])
+})

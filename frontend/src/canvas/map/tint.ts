@@ -1,0 +1,57 @@
+/** A number of each node as a coloured disc around it. Its symbol stays as it is, on a ground of its own. */
+import { mix } from '../theme'
+import { DOTS, LOOK, reach, type Scene } from './scene'
+
+/** More stands out more from the paper. Lightness alone tells the order, so the scales suit colour-blind readers. */
+const STOPS = {
+  light: ['#d8efd3', '#a8ddb5', '#6ec4c4', '#3a9ac6', '#1665ab', '#0b3778'],
+  dark: ['#22304d', '#28548a', '#2c80a6', '#41b0ad', '#8bdab2', '#e0f7d9'],
+}
+const STEPS = 31
+
+/** The colours from nothing to the top of the scale. */
+export function tintColors(dark: boolean): string[] {
+  const stops = STOPS[dark ? 'dark' : 'light']
+  return Array.from({ length: STEPS }, (_, step) => {
+    const at = (step * (stops.length - 1)) / (STEPS - 1)
+    return mix(stops[Math.floor(at)]!, stops[Math.ceil(at)]!, at % 1)
+  })
+}
+
+/** Which of the colours a value has, from 0 to `top`. By the square root, or one hub would leave all others alike. */
+export const stepOf = (value: number, top: number): number =>
+  top > 0 ? Math.round(Math.sqrt(Math.min(1, value / top)) * (STEPS - 1)) : 0
+
+/** The value that has the middle colour. */
+export const middleOf = (top: number): number => top / 4
+
+/** Paints `values`, by node. A higher value has a wider disc, which lies on top. */
+export function paintTint(
+  ctx: CanvasRenderingContext2D,
+  { theme, world, look, sx, sy, r }: Scene,
+  values: readonly number[],
+  top: number,
+): void {
+  // A removed node is at no place, and one that has just joined has no value yet.
+  const nodes = [...values.keys()].filter((v) => v < world.n && !Number.isNaN(sx[v]))
+  const band = r < DOTS ? r : r * 0.3 + 2
+  const core = (v: number): number => (r < DOTS && look[v]! <= LOOK.inner ? r : reach(look[v]!, r) - 1.5)
+  const discs = (list: readonly number[], color: string, beyond: number): void => {
+    ctx.fillStyle = color
+    for (const v of list) {
+      ctx.beginPath()
+      ctx.arc(sx[v]!, sy[v]!, core(v) + beyond, 0, 2 * Math.PI)
+      ctx.fill()
+    }
+  }
+  const colors = tintColors(theme.dark)
+  const byStep = colors.map((): number[] => [])
+  for (const v of nodes) byStep[stepOf(values[v]!, top)]!.push(v)
+  byStep.forEach((list, step) => discs(list, colors[step]!, band * (1 + step / STEPS)))
+  // Plain nodes have a filling of their own.
+  discs(
+    nodes.filter((v) => look[v]! > LOOK.inner),
+    theme.color.paper,
+    0,
+  )
+}

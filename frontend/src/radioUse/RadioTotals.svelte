@@ -1,0 +1,31 @@
+<!-- What the radios of a track have used together. The server counts it while this is shown. -->
+<script lang="ts">
+  import { comparison } from '../compare/comparison.svelte'
+  import type { Run } from '../run/run.svelte'
+  import { quantityText } from '../units'
+  import RadioFacts from './RadioFacts.svelte'
+
+  let { shown }: { shown: Run } = $props()
+
+  $effect(() => {
+    const track = shown
+    track.want({ totals: true })
+    return () => track.want({ totals: false })
+  })
+</script>
+
+{#if shown.radioUse}
+  {const { total, busiest, most_energy_j } = $derived(shown.radioUse)}
+  <RadioFacts usage={total}>
+    {#if most_energy_j}
+      <dt title="The busiest node, by its energy to send and receive">Most energy</dt>
+      <dd>
+        <button class="link" onclick={() => comparison.select({ node: shown.indexOf(busiest) }, shown)}>
+          {shown.name(busiest)}
+        </button>, {quantityText(most_energy_j, 'J')}
+      </dd>
+    {/if}
+  </RadioFacts>
+{:else}
+  <p class="mute">Counting…</p>
+{/if}

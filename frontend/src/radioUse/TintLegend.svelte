@@ -1,0 +1,84 @@
+<!-- Tints the maps of all tracks on one scale while it is shown, and explains the colours. -->
+<script lang="ts">
+  import { middleOf, paintTint, tintColors } from '../canvas/map/tint'
+  import { comparison } from '../compare/comparison.svelte'
+  import { ui } from '../openPanels.svelte'
+  import { tinting } from '../stage/picture.svelte'
+  import { theme } from '../theme.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import { quantityText } from '../units'
+  import { scaleText, TINTS, topOf, type Tint } from './tints'
+
+  let { tint }: { tint: Tint } = $props()
+
+  const values = $derived(
+    new Map(comparison.runs.map((one) => [one, one.radioUse?.tint === tint ? one.radioUse.values : []])),
+  )
+  const top = $derived(topOf([...values.values()]))
+  const counted = $derived([...values.values()].some(({ length }) => length))
+
+  $effect(() => {
+    const { runs } = comparison
+    for (const one of runs) one.want({ tint })
+    return () => runs.forEach((one) => one.want({ tint: null }))
+  })
+  $effect(() => {
+    const [byRun, end] = [values, top]
+    tinting.now = {
+      caption: scaleText(tint, end),
+      of: (shown) => (ctx, scene) => paintTint(ctx, scene, byRun.get(shown) ?? [], end),
+    }
+    return () => (tinting.now = null)
+  })
+</script>
+
+<div class="legend" role="group" aria-label="Tint">
+  <span>{TINTS[tint].title}</span>
+  <span class="scale">
+    <i style:background="linear-gradient(to right, {tintColors(theme.name === 'dark').join()})"></i>
+    <span>0</span>
+    {#each [middleOf(top), top] as value, k (k)}
+      <span>{counted ? quantityText(value, TINTS[tint].unit) : '…'}</span>
+    {/each}
+  </span>
+  <button class="icon" aria-label="Remove the tint" title="Remove the tint" onclick={() => (ui.tint = null)}>
+    <Icon name="close" small />
+  </button>
+</div>
+
+<style>
+  .legend {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 1em;
+    padding: 4px 14px 2px 22px;
+    font-size: var(--t0);
+    line-height: 1.25;
+    color: var(--ink-2);
+  }
+  .legend > span:first-child {
+    font-weight: 600;
+    color: var(--ink);
+  }
+  .scale {
+    flex: 0 0 14em;
+    display: grid;
+    grid-template-columns: 1fr auto 1fr;
+    row-gap: 2px;
+    white-space: nowrap;
+  }
+  .scale :last-child {
+    text-align: right;
+  }
+  i {
+    grid-column: 1 / -1;
+    height: 0.7em;
+    border-radius: 2px;
+  }
+  .icon {
+    flex: none;
+    width: 28px;
+    height: 28px;
+  }
+</style>
