@@ -29,7 +29,7 @@ def ideal(degree: float, networks: int) -> list[Hops]:
 
 
 def log_distance(degree: float, networks: int) -> list[Hops]:
-    """Hops over the links that a CC2420 with shadowing gives, if they deliver the share `GOOD` of frames of 30 bytes.
+    """Hops over the links that the log-distance radio gives, if they deliver the share `GOOD` of frames of 30 bytes.
 
     The positions are those of `ideal`, scaled so that the radio's range without shadowing is the range of the box. Seeds
     whose network is not connected are skipped.
@@ -114,7 +114,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "this also holds with a radio model",
             "PSVR §5, Fig. 10",
-            f"links of quality {GOOD:g} or better under a CC2420 with shadowing: {'; '.join(ends[x] for x in others)}",
+            f"links of quality {GOOD:g} or better on the log-distance radio: {'; '.join(ends[x] for x in others)}",
             agreement(all(rises[series] for series in others)) if others else "not-tested",
             "routes once settled, with path loss and shadowing. The paper's radio also has slow fading",
         ),

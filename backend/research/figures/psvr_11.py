@@ -1,6 +1,6 @@
 """PSVR Fig. 11: delivery ratio on positions of the FIT IoT-LAB in Grenoble, by number of nodes and over ten hours.
 
-The event engine plays the complete stack on a log-distance radio (CC2420). The seed of a test chooses its nodes from the
+The event engine plays the complete stack on the log-distance radio. The seed of a test chooses its nodes from the
 testbed. After ten minutes of set-up, the nodes publish in turn, one publication every 20 s, and a fifth of them subscribes.
 At full power almost all nodes hear each other. So the power is reduced until networks are several hops deep; other powers
 are measured too. Few nodes may lie far apart in the building, so there are two kinds of draws: the first seeds whose nodes

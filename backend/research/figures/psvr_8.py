@@ -1,10 +1,13 @@
-"""PSVR Fig. 8: delivery ratio by density, PSVR beside Shen's approach, on a log-distance radio (CC2420).
+"""PSVR Fig. 8: delivery ratio by density, PSVR beside Shen's approach, on the log-distance radio.
 
 The event engine plays the complete stack. Every series uses the same networks, tree layer, subscribers and publications, so
 series are compared network by network. The side of the square sets the density. The networks are the first connected ones,
 by seed. The paper's radio has slow fading of unknown strength: here one radio has none and one has 3 dB. One series differs
 from PSVR only in a larger T_wb (`forget_s`): it shows how much is lost because subscriptions expire after two or three lost
 renewals. PSVR 2 has lines of its own; verdicts are about the published PSVR.
+
+The paper's claims are judged with the simple CSMA. IEEE 802.15.4 stands beside it, on the same places. It reaches farther,
+so its power is reduced until nodes have as many neighbours.
 """
 
 from collections.abc import Callable
@@ -14,7 +17,7 @@ from typing import Any, NamedTuple
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from backend.research.figures.radio_runs import SETTLED, connected_networks, delivery_columns
+from backend.research.figures.radio_runs import SETTLED, connected_networks, delivery_columns, network_of
 from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
 from backend.research.plots import GREY, style_axes
 from engine.networks.network import central_node, hops_from
@@ -51,8 +54,15 @@ SERIES: dict[str, dict[str, Any]] = {
     "PSVR 2": PSVR_2,
     "PSVR 2, slow fading": PSVR_2 | FADING,
 }
+IEEE = ", IEEE 802.15.4"  # ends the names of the series with the standard's radio
+STANDARD = {"radio.mac": "ieee802.15.4", "radio.tx_dbm": -8.0}
+ON_STANDARD = {name + IEEE: SERIES[name] | STANDARD for name in ("PSVR", "Shen", "PSVR 2")}
 LAYERS = ("tree", "ring", "pubsub")  # the verdict names their wrong variables at the end
-PAIRS = {"without fading": ("PSVR", "Shen"), "slow fading": ("PSVR, slow fading", "Shen, slow fading")}
+PAIRS = {
+    "without fading": ("PSVR", "Shen"),
+    "slow fading": ("PSVR, slow fading", "Shen, slow fading"),
+    "IEEE 802.15.4": ("PSVR" + IEEE, "Shen" + IEEE),
+}
 STYLES = {
     "PSVR": ("#0072B2", "-"),
     "Shen": ("#D55E00", "-"),
@@ -93,20 +103,22 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     """Compute all cells. `quick` takes under a minute on two cores once the code is compiled."""
     plan = PLANS[scale]
     base, cells = document(plan), []
-    total, done = len(plan.sides) * len(SERIES), 0
+    total, done = len(plan.sides) * (len(SERIES) + len(ON_STANDARD)), 0
     for side in plan.sides:
         square = varied(base, {"topology.side_m": side})
         by_seed = connected_networks(square, plan.networks)
         seeds, networks = list(by_seed), list(by_seed.values())
         degrees = [2 * len(network.links) / NODES for network in networks]
         depths = [max(hops_from(central_node(net), net.adjacency).values()) for net in networks]
+        on_standard = [network_of(varied(square, STANDARD | {"seed": seed})) for seed in seeds]
         axes = {"side_m": side, "degree": fmean(degrees)}
         cells += [
             cell("network", axes, "degree", degrees),
             cell("network", axes, "tree_depth", depths),
+            cell("network" + IEEE, axes, "degree", [2 * len(net.links) / NODES for net in on_standard]),
         ]
         ratios: dict[str, list[float]] = {}
-        for name, changes in SERIES.items():
+        for name, changes in (SERIES | ON_STANDARD).items():
             columns = delivery_columns(square, [changes | {"seed": seed} for seed in seeds])
             done += 1
             on_progress(done / total)
@@ -122,7 +134,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         for name, (ours, theirs) in PAIRS.items():
             both = zip(ratios[ours], ratios[theirs], strict=True)
             cells.append(cell(f"PSVR - Shen, {name}", axes, "difference", [a - b for a, b in both]))
-    return FigureResult(cells, _verdicts(cells), _draw, (7.5, 4.6))
+    return FigureResult(cells, _verdicts(cells), _draw, (10.5, 4.6))
 
 
 def line(cells: list[Cell], series: str, metric: str) -> list[Cell]:
@@ -165,21 +177,28 @@ def _wrong(cells: list[Cell], series: str) -> str:
     return ", ".join(f"{layer} {fmean(c.mean for c in row):.1f}" for layer, row in by_layer.items() if row)
 
 
+def _at_degrees(degrees: list[Cell]) -> str:
+    return "at degree " + ", ".join(f"{c.mean:.0f}" for c in degrees)
+
+
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
     depth, degree = line(cells, "network", "tree_depth"), line(cells, "network", "degree")
-    places = "at degree " + ", ".join(f"{c.mean:.0f}" for c in degree)
+    places = _at_degrees(degree)
     verdicts: list[Verdict] = []
     for name, (ours, theirs) in PAIRS.items():
         apart = line(cells, f"PSVR - Shen, {name}", "difference")
+        is_standard = ours in ON_STANDARD
+        at = _at_degrees(line(cells, "network" + IEEE, "degree")) if is_standard else places
         verdicts.append(
             Verdict(
                 f"the throughput of both approaches is close to identical ({name})",
-                "PSVR §5, Fig. 8",
-                f"delivery ratio {places}: PSVR {means(line(cells, ours, 'ratio'))}; Shen "
+                "PSVR's Fig. 8 on another radio" if is_standard else "PSVR §5, Fig. 8",
+                f"delivery ratio {at}: PSVR {means(line(cells, ours, 'ratio'))}; Shen "
                 f"{means(line(cells, theirs, 'ratio'))}; PSVR less Shen, network by network: {means(apart)}",
                 agreement(all(abs(c.mean) <= CLOSE for c in apart)),
                 f"agrees if the mean difference is at most {CLOSE:g} at every density. Variables wrong when a run "
                 f"ends, on average: PSVR {_wrong(cells, ours)}; Shen {_wrong(cells, theirs)}",
+                whose="own" if is_standard else "paper",
             )
         )
     patient = line(cells, "PSVR, forgetting after 60 s", "ratio")
@@ -212,10 +231,16 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:
-    axes = figure.subplots()
+    left, right = figure.subplots(1, 2, sharex=True, sharey=True)
     for k, (name, (colour, dashes)) in enumerate(STYLES.items()):
-        plot_line(axes, line(cells, name, "ratio"), 100, colour, dashes, name, shift=0.1 * (k - 3))
-    axes.set(xlabel=f"mean number of neighbours ({NODES} nodes)", ylim=(0, 104))
-    axes.set_ylabel("publications delivered (%)", color=GREY)
-    style_axes(axes)
-    axes.legend(frameon=False, fontsize=9, loc="best")
+        plot_line(left, line(cells, name, "ratio"), 100, colour, dashes, name, shift=0.1 * (k - 3))
+        if name + IEEE in ON_STANDARD:
+            plot_line(
+                right, line(cells, name + IEEE, "ratio"), 100, colour, dashes, name, shift=0.1 * (k - 3)
+            )
+    for axes, title in ((left, "simple CSMA"), (right, "IEEE 802.15.4 with the same reach")):
+        axes.set(xlabel=f"mean number of neighbours ({NODES} nodes)", ylim=(0, 104))
+        axes.set_title(title, loc="left", fontsize=11)
+        style_axes(axes)
+        axes.legend(frameon=False, fontsize=9, loc="lower right")
+    left.set_ylabel("publications delivered (%)", color=GREY)

@@ -119,7 +119,8 @@ def verdicts(points: Points) -> list[Verdict]:
     small, quick = _judge(points, PAPER)
     cause = (
         f". Where no neighbours can merge an empty zone, all peers join anew, which the paper leaves open. {early:.1f} % "
-        f"are lost before that. With leases {leased:.1f} % are lost"
+        "are lost before that. Ringcast lacks the paper's rule that tells a newcomer the subscriptions of its zone; with "
+        f"leases, which do that too, {leased:.1f} % are lost"
     )
     ours = [
         replace(

@@ -59,7 +59,13 @@ def test_a_figure_comes_out_the_same_again(name: str, tmp_path: Path) -> None:
             assert 0 <= float(row["mean"]) <= 1, row
     found = {row["series"] for row in rows(first[0])}
     if name == "psvr-8":
-        assert found == {"network", *psvr_8.SERIES, *(f"PSVR - Shen, {pair}" for pair in psvr_8.PAIRS)}
+        assert found == {
+            "network",
+            "network" + psvr_8.IEEE,
+            *psvr_8.SERIES,
+            *psvr_8.ON_STANDARD,
+            *(f"PSVR - Shen, {pair}" for pair in psvr_8.PAIRS),
+        }
     elif name == "psvr2":
         assert {f"{title}{suffix}" for title in psvr2.PROTOCOLS for suffix in psvr2.RADIOS} < found
         assert {row["metric"] for row in rows(first[0])} == {
@@ -90,6 +96,16 @@ def test_denser_squares_have_more_neighbours_and_both_protocols_the_same_network
         assert run.protocol.title == series
         assert run.network.links == list(networks[0].links)
         assert "tree" in run.layers
+
+
+@pytest.mark.parametrize("side", [200.0, 100.0])
+def test_both_radios_have_the_same_density(side):
+    square = varied(psvr_8.document(psvr_8.PLANS["full"]), {"topology.side_m": side})
+    simple, standard = (
+        sum(len(network_of(varied(square, radio | {"seed": seed})).links) for seed in range(3))
+        for radio in ({}, psvr_8.STANDARD)
+    )
+    assert standard == pytest.approx(simple, rel=0.03)
 
 
 def test_seeds_are_the_first_whose_nodes_are_connected() -> None:
@@ -152,9 +168,10 @@ def cells_8(apart: float) -> list[Cell]:
     axes = {"side_m": 1.0, "degree": 8.0}
     cells = [
         cell("network", axes, "degree", [8.0, 8.1]),
+        cell("network" + psvr_8.IEEE, axes, "degree", [8.0, 8.1]),
         cell("network", axes, "tree_depth", [3.0, 3.0]),
     ]
-    for name in psvr_8.SERIES:
+    for name in psvr_8.SERIES | psvr_8.ON_STANDARD:
         less = 0.0 if name.startswith("Shen") else apart
         cells.append(cell(name, axes, "ratio", [0.95 - less, 0.94 - less]))
         cells.append(cell(name, axes, "messages_per_delivery", [9.0 + 5 * less, 9.1 + 5 * less]))
@@ -164,8 +181,8 @@ def cells_8(apart: float) -> list[Cell]:
 
 
 def test_the_verdict_on_equal_throughput_follows_the_difference() -> None:
-    assert [v.verdict for v in psvr_8._verdicts(cells_8(0.01))][:2] == ["agrees", "agrees"]
-    assert [v.verdict for v in psvr_8._verdicts(cells_8(0.2))][:3] == ["differs"] * 3
+    assert [v.verdict for v in psvr_8._verdicts(cells_8(0.01))][:3] == ["agrees"] * 3
+    assert [v.verdict for v in psvr_8._verdicts(cells_8(0.2))][:4] == ["differs"] * 4
 
 
 def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
