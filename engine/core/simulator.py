@@ -392,6 +392,7 @@ class Simulator(SimulatorState):
             times.append(0.0)
         switch(self.radio_s, v, True, self.now)
         self.underlay.home.append(v)
+        self.underlay.forget()
         for streams in self.streams:
             streams.grow()
         storage.append_node(self.spec, self.st, self.peers)

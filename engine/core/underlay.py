@@ -10,7 +10,9 @@ A client has no radio link. `home[v]` is the router that it is attached to; a ro
 message takes as long as a frame on an ideal radio, and does not get lost. Such a frame has the slot `access_slot(w)`.
 """
 
+from collections import deque
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from engine.core.declare import NONE
 
@@ -26,8 +28,15 @@ def access_slot(w: int) -> int:
     return NONE - 1 - w
 
 
+class _Search(NamedTuple):
+    """A breadth-first search from a router, which goes on when a route from farther away is needed."""
+
+    hops: list[int]
+    ahead: deque[int]
+
+
 class Underlay:
-    """The routes to every router, found when they are first needed. The simulator changes the given lists in place."""
+    """The routes to every router, found as far as they are needed. The simulator changes the given lists in place."""
 
     def __init__(
         self,
@@ -39,17 +48,19 @@ class Underlay:
     ) -> None:
         self._peers, self._back, self._open, self._alive = peers, back, works, alive
         self.home = list(home)
-        self._hops: dict[int, list[int]] = {}  # by router: the hops to it from every router
+        self._searches: dict[int, _Search] = {}  # by the router that they begin at
+        self._links: list[dict[int, int]] = []  # `_usable` of each node, once there is a search
 
     def forget(self) -> None:
         """A link or node has changed."""
-        self._hops.clear()
+        self._searches.clear()
+        self._links.clear()
 
     def distance(self, v: int, w: int) -> int:
         """Hops between the routers of two nodes; NONE: there is no route."""
         if not 0 <= w < len(self._peers):
             return NONE
-        return self._hops_to(self.home[w])[self.home[v]]
+        return self._hops_to(self.home[w], self.home[v])[self.home[v]]
 
     def next_slot(self, v: int, w: int) -> int:
         """The slot of v that leads to node w; NONE: there is no route."""
@@ -60,24 +71,36 @@ class Underlay:
             return access_slot(w)
         if home[v] != v:
             return access_slot(home[v])
-        hops = self._hops_to(home[w])
-        for j, peer in enumerate(self._peers[v]):
-            if self._works(v, j) and hops[peer] != NONE and hops[peer] == hops[v] - 1:
-                return j
+        hops = self._hops_to(home[w], v)
+        if (left := hops[v] - 1) >= 0:
+            for peer, j in self._links[v].items():
+                if hops[peer] == left:
+                    return j
         return NONE
 
-    def _works(self, v: int, j: int) -> bool:
-        """Whether the link at slot j of v works both ways."""
-        return self._open[v][j] and self._open[self._peers[v][j]][self._back[v][j]]
+    def _hops_to(self, goal: int, v: int) -> list[int]:
+        """The hops to a router from v, and from all routers that are closer to it. Of the others some are still NONE."""
+        if (search := self._searches.get(goal)) is None:
+            self._links = self._links or [self._usable(x) for x in range(len(self._peers))]
+            search = self._searches[goal] = _Search([NONE] * len(self._peers), deque())
+            if self._alive[goal]:
+                search.hops[goal] = 0
+                search.ahead.append(goal)
+        hops, ahead = search
+        links = self._links
+        while hops[v] == NONE and ahead:
+            x = ahead.popleft()
+            for peer in links[x]:
+                if hops[peer] == NONE:
+                    hops[peer] = hops[x] + 1
+                    ahead.append(peer)
+        return hops
 
-    def _hops_to(self, goal: int) -> list[int]:
-        if (found := self._hops.get(goal)) is None:
-            found = self._hops[goal] = [NONE] * len(self._peers)
-            found[goal] = 0 if self._alive[goal] else NONE
-            order = [goal] if self._alive[goal] else []
-            for v in order:
-                for j, peer in enumerate(self._peers[v]):
-                    if found[peer] == NONE and self._works(v, j) and self._alive[peer]:
-                        found[peer] = found[v] + 1
-                        order.append(peer)
-        return found
+    def _usable(self, v: int) -> dict[int, int]:
+        """The slot of each neighbour that works, and whose link with v works both ways."""
+        works, back = self._open, self._back[v]
+        return {
+            peer: j
+            for j, peer in enumerate(self._peers[v])
+            if works[v][j] and works[peer][back[j]] and self._alive[peer]
+        }
