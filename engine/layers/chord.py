@@ -39,6 +39,7 @@ from engine.core.declare import (
     Table,
 )
 from engine.layers.lone_peers import ALONE, SEARCHES, can_ask, counted
+from engine.layers.sorting import sort_nodes
 from engine.layers.stack_state import StackState
 from engine.layers.truth import Truth
 
@@ -254,6 +255,9 @@ class RightCircle(NamedTuple):
 
     part: Annotated[Column[int], Int("part it was worked out for", NONE - 1, "n", NONE - 1)]
     before: Annotated[Column[int], NodeId("right predecessor")]
+    id: Annotated[Column[int], Int("place on the circle", 0, SIZE)]
+    order: Annotated[Column[int], NodeId("nodes by their ids")]
+    last: Annotated[Column[int], NodeId("by part: the latest peer on the way around the circle")]
 
 
 def works(st: ChordState, truth: Truth, w: int) -> bool:
@@ -274,13 +278,16 @@ def update(st: ChordState, truth: Any) -> bool:
         part = truth.part[st.chord.home[a]]
         changed = changed or right.part[a] != part
         right.part[a] = part
-    for a in range(st.env.n if changed else 0):
-        right.before[a], least = a, SIZE
-        for b in range(st.env.n):
-            apart = ahead(id_of(b), id_of(a))
-            if apart < least and are_connected(st, truth, a, b):
-                right.before[a], least = b, apart
-    return changed
+    if not changed:
+        return False
+    for a in range(st.env.n):
+        right.before[a], right.id[a] = a, id_of(a)
+    sort_nodes(right.order, right.id, st.env.n)
+    for i in range(2 * st.env.n):  # twice around: the last peer of a part is before its first
+        a = right.order[i % st.env.n]
+        if works(st, truth, a):
+            right.before[a], right.last[right.part[a]] = right.last[right.part[a]], a
+    return True
 
 
 def wrong(st: ChordState, truth: Any, v: int) -> int:

@@ -22,7 +22,6 @@ from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import (
     NONE,
-    Column,
     Flag,
     Int,
     Ints,
@@ -45,9 +44,9 @@ from engine.layers.rectangles import (
     halve,
     is_near,
     overlap,
-    overlaps,
 )
-from engine.layers.truth import Truth
+from engine.layers.right_zones import RightZones, is_needed, right_zone, update
+from engine.layers.right_zones import are_connected as are_connected
 from engine.layers.zone_repair import Dissolve, enter, give_back, merge, note_loss, on_dissolve, repair
 from engine.layers.zone_state import (
     HANDOVER,
@@ -302,61 +301,6 @@ def on_zone(st: ZonesState, net: RoutedNet, v: int, j: int, m: Zone) -> None:
 # --- for readers
 
 
-class RightZones(NamedTuple):
-    """The zones that follow from the places of all peers; as joined, those that the peers have."""
-
-    x: Annotated[Column[int], Int("place it was worked out for", NONE, SIDE, NONE)]
-    y: Annotated[Column[int], Int("place it was worked out for", NONE, SIDE, NONE)]
-    left: Annotated[Column[int], Int("left edge", 0, SIDE)]
-    right: Annotated[Column[int], Int("right edge", 0, SIDE)]
-    top: Annotated[Column[int], Int("upper edge", 0, SIDE)]
-    bottom: Annotated[Column[int], Int("lower edge", 0, SIDE)]
-
-
-def are_connected(st: ZonesState, truth: Truth, node: int, other: int) -> bool:
-    """Whether node and other are peers whose messages reach each other."""
-    z = st.zones
-    part = truth.part[z.home[node]]
-    if part == NONE or part != truth.part[z.home[other]]:
-        return False
-    return (
-        node != other
-        and z.is_peer[node] == 1
-        and z.is_peer[other] == 1
-        and truth.alive[node] == 1
-        and truth.alive[other] == 1
-    )
-
-
-def update(st: ZonesState, truth: Any) -> bool:
-    """Work out the right zones when a peer is at another place, or as joined has another zone."""
-    z, right, changed = st.zones, truth.zones, False
-    for v in range(st.env.n):
-        x, y = place_of(st, v)
-        changed = changed or right.x[v] != x or right.y[v] != y
-        right.x[v], right.y[v] = x, y
-        if st.par.zones == JOINED and z.is_peer[v] == 1:
-            changed = changed or right_zone(truth, v) != zone_of(st, v)
-    for v in range(st.env.n if changed else 0):
-        zone = zone_of(st, v) if st.par.zones == JOINED else Area(0, SIDE, 0, SIDE)
-        for w in range(st.env.n):
-            if st.par.zones == PLACES and are_connected(st, truth, v, w):
-                zone = cut(zone, right.x[v], right.y[v], right.x[w], right.y[w])
-        right.left[v], right.right[v], right.top[v], right.bottom[v] = (
-            zone.left,
-            zone.right,
-            zone.top,
-            zone.bottom,
-        )
-    return changed
-
-
-def right_zone(truth: Any, v: int) -> Area:
-    """The zone that node v should have."""
-    right = truth.zones
-    return Area(right.left[v], right.right[v], right.top[v], right.bottom[v])
-
-
 def judge(st: ZonesState, truth: Any, v: int) -> int:
     """Edges that are not where they should be, and contacts too many or missing.
 
@@ -368,14 +312,11 @@ def judge(st: ZonesState, truth: Any, v: int) -> int:
     for d in range(4):
         wrong += gap(st, v, d) != NONE if st.par.zones == JOINED else mine[d] != right[d]
     wrong += distance_to(right, truth.zones.x[v], truth.zones.y[v]) > 0
-    for w in range(st.env.n):
-        theirs = right_zone(truth, w)
-        needed = are_connected(st, truth, v, w) and is_near(right, theirs)
-        wrong += needed != (find_contact(st, v, w) != NONE)
-        if needed and truth.zones.x[w] == truth.zones.x[v] and truth.zones.y[w] == truth.zones.y[v]:
-            wrong += theirs != right
-        elif needed:
-            wrong += overlaps(theirs, right)
+    wrong += truth.zones.needed[v] + truth.zones.clashes[v]
+    for k in range(len(st.zones.contact[v])):
+        w = st.zones.contact[v][k]
+        if 0 <= w < st.env.n and find_contact(st, v, w) == k:
+            wrong += -1 if is_needed(truth, v, w) else 1  # one less is missing, or it is one too many
     return wrong
 
 

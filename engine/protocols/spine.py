@@ -352,7 +352,7 @@ def judge(st: SpineState, truth: Truth, wrong: Any) -> None:
             for d in range(4):
                 wrong[v] += not is_next(st, truth, v, d)
             for k in range(len(st.zones.contact[v])):
-                if direction_to(st, v, k, OWN) != NONE:
+                if st.zones.contact[v][k] != NONE and direction_to(st, v, k, OWN) != NONE:
                     wrong[v] += missing(st, truth, v, k)
             for k in range(end_of_records(p, v)):
                 wrong[v] += p.who[v][k] != NONE and not is_right(st, truth, v, k)

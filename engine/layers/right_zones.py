@@ -1,0 +1,133 @@
+"""For the judge of the zones: which zone each peer should have, and how many contacts.
+
+Peers are sorted by their places first, so that each is compared only with some of the others.
+"""
+
+from typing import Annotated, Any, NamedTuple
+
+from engine.core.declare import NONE, Column, Int, NodeId
+from engine.layers.rectangles import SIDE, Area, cut, is_near, overlaps
+from engine.layers.sorting import sort_nodes
+from engine.layers.truth import Truth
+from engine.layers.zone_state import JOINED, PLACES, ZonesState, place_of, zone_of
+
+BITS = SIDE.bit_length()  # of a place along one axis
+
+
+class RightZones(NamedTuple):
+    """The zones that follow from the places of all peers; as joined, those that the peers have."""
+
+    x: Annotated[Column[int], Int("place it was worked out for", NONE, SIDE, NONE)]
+    y: Annotated[Column[int], Int("place it was worked out for", NONE, SIDE, NONE)]
+    part: Annotated[Column[int], Int("part it was worked out for", NONE, "n", NONE)]
+    left: Annotated[Column[int], Int("left edge", 0, SIDE)]
+    right: Annotated[Column[int], Int("right edge", 0, SIDE)]
+    top: Annotated[Column[int], Int("upper edge", 0, SIDE)]
+    bottom: Annotated[Column[int], Int("lower edge", 0, SIDE)]
+    needed: Annotated[Column[int], Int("contacts that it should have", 0, "n")]
+    clashes: Annotated[Column[int], Int("those of them whose zones do not fit its own", 0, "n")]
+    key: Annotated[Column[int], Int("its place in Z-order", 0, 1 << 2 * BITS)]
+    order: Annotated[Column[int], NodeId("nodes, sorted")]
+
+
+def part_of(st: ZonesState, truth: Truth, node: int) -> int:
+    """The part of the network that a peer is in; NONE: it is no peer, or it or its router has failed."""
+    if st.zones.is_peer[node] == 1 and truth.alive[node] == 1:
+        return truth.part[st.zones.home[node]]
+    return NONE
+
+
+def are_connected(st: ZonesState, truth: Truth, node: int, other: int) -> bool:
+    """Whether node and other are peers whose messages reach each other."""
+    part = part_of(st, truth, node)
+    return node != other and part != NONE and part == part_of(st, truth, other)
+
+
+def right_zone(truth: Any, v: int) -> Area:
+    """The zone that node v should have."""
+    right = truth.zones
+    return Area(right.left[v], right.right[v], right.top[v], right.bottom[v])
+
+
+def is_needed(truth: Any, v: int, w: int) -> bool:
+    """Whether v and w should be contacts of each other."""
+    part = truth.zones.part
+    if v == w or part[v] == NONE or part[v] != part[w]:
+        return False
+    return is_near(right_zone(truth, v), right_zone(truth, w))
+
+
+def update(st: ZonesState, truth: Any) -> bool:
+    """Work out the right zones when a peer is at another place or in another part, or as joined has another zone."""
+    right, n, changed = truth.zones, st.env.n, False
+    for v in range(n):
+        x, y = place_of(st, v)
+        part = part_of(st, truth, v)
+        changed = changed or right.x[v] != x or right.y[v] != y or right.part[v] != part
+        right.x[v], right.y[v], right.part[v] = x, y, part
+        if st.par.zones == JOINED and st.zones.is_peer[v] == 1:
+            changed = changed or right_zone(truth, v) != zone_of(st, v)
+    if not changed:
+        return False
+    for v in range(n):
+        right.key[v] = z_order(right.x[v], right.y[v]) if st.par.zones == PLACES else 0
+    sort_nodes(right.order, right.key, n)
+    for i in range(n):
+        v = right.order[i]
+        zone = zone_of(st, v) if st.par.zones == JOINED else zone_by_places(right, i, n)
+        right.left[v], right.right[v] = zone.left, zone.right
+        right.top[v], right.bottom[v] = zone.top, zone.bottom
+    count_contacts(truth, n)
+    return True
+
+
+def z_order(x: int, y: int) -> int:
+    """The bits of a place in the order in which the area is halved: x before y, the highest first."""
+    key = 0
+    for bit in range(BITS - 1, -1, -1):
+        key = key << 2 | (x >> bit & 1) << 1 | y >> bit & 1
+    return key
+
+
+def zone_by_places(right: Any, i: int, n: int) -> Area:
+    """The zone of the i-th node in Z-order.
+
+    Peers before it cut on the left and at the top, those after it on the other two sides. The first cut on a side is the
+    closest.
+    """
+    v, zone = right.order[i], Area(0, SIDE, 0, SIDE)
+    for step in (-1, 1):
+        k = i + step
+        while right.part[v] != NONE and 0 <= k < n:
+            w = right.order[k]
+            if right.part[w] == right.part[v]:
+                zone = cut(zone, right.x[v], right.y[v], right.x[w], right.y[w])
+            if min(zone.left, zone.top) > 0 if step < 0 else max(zone.right, zone.bottom) < SIDE:
+                break
+            k += step
+    return zone
+
+
+def count_contacts(truth: Any, n: int) -> None:
+    """Count for each peer those that it has to know, in a sweep from left to right.
+
+    Zones clash if they overlap; those of peers at the same place, if they differ.
+    """
+    right = truth.zones
+    for v in range(n):
+        right.needed[v], right.clashes[v] = 0, 0
+    sort_nodes(right.order, right.left, n)
+    for i in range(n):
+        v = right.order[i]
+        for k in range(i + 1, n if right.part[v] != NONE else 0):
+            w = right.order[k]
+            if right.left[w] > right.right[v]:
+                break
+            if right.top[w] <= right.bottom[v] and right.top[v] <= right.bottom[w] and is_needed(truth, v, w):
+                mine, theirs = right_zone(truth, v), right_zone(truth, w)
+                is_mate = right.x[w] == right.x[v] and right.y[w] == right.y[v]
+                clash = mine != theirs if is_mate else overlaps(mine, theirs)
+                right.needed[v] += 1
+                right.needed[w] += 1
+                right.clashes[v] += clash
+                right.clashes[w] += clash
