@@ -46,6 +46,18 @@ def has_filter(table: Any, v: int, s: int, f: int) -> bool:
     return bool(k < end_of_records(table, v) and table.who[v][k] == s and table.filters[v][k] == f)
 
 
+def has_same_records(table: Any, v: int, w: int) -> bool:
+    """For judges: whether two brokers have the same pairs in the same places."""
+    end = end_of_records(table, v)
+    if end != end_of_records(table, w):
+        return False
+    who, filters, their_who, their_filters = table.who[v], table.filters[v], table.who[w], table.filters[w]
+    for k in range(end):
+        if who[k] != their_who[k] or filters[k] != their_filters[k]:
+            return False
+    return True
+
+
 def set_filter(table: Any, v: int, s: int, f: int, on: int) -> bool:
     """Subscriber s wants filter f, or no longer. Returns whether the table has changed."""
     if has_filter(table, v, s, f) == (on == 1):

@@ -21,9 +21,10 @@ from engine.core.declare import NONE, Input, Int, Judge, Message, Net, Param, Sl
 from engine.core.demand import Demand, Size
 from engine.core.deprecation import keep_constants
 from engine.layers import application
-from engine.layers.broker_filters import has_filter, places_of
+from engine.layers.broker_filters import has_filter, has_same_records, places_of
 from engine.layers.broker_tree import OverlayState, broker_of, in_tree, is_broker
 from engine.layers.by_content import MOST, Publish, matches
+from engine.layers.chains import end_of
 from engine.layers.event_store import LARGEST
 from engine.layers.records import end_of_records, in_use, is_wanted
 
@@ -118,17 +119,20 @@ def matched_subscriber(st: RoutesState, v: int, k: int, event: int) -> int:
     return s if s != v and matches(st, st.routes.filters[v][k], event) else NONE
 
 
-def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
-    """One copy to each next hop, but not back to slot j, where the event came from."""
-    routes = st.routes
+def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> bool:
+    """One copy to each next hop, but not back to slot j, where the event came from. False: a subscriber has none."""
+    routes, reaches_all = st.routes, True
     for k in range(end_of_records(routes, v)):
         s = matched_subscriber(st, v, k, m.channel)
         if s != NONE:
             net.count_routed(s, m.publication)
             y = routes.next[v][s]
-            if is_open(st, v, s) and y != j and routes.told[v][y] != m.publication:
+            if not is_open(st, v, s):
+                reaches_all = False
+            elif y != j and routes.told[v][y] != m.publication:
                 routes.told[v][y] = m.publication
                 net.unicast(v, y, m)
+    return reaches_all
 
 
 # --- what is right, and what readers see
@@ -137,16 +141,40 @@ def forward(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 def judge(st: RoutesState, truth: Any, wrong: Any) -> None:
     """For every node, the subscribers in its part that its events would miss, and those that it only believes in."""
     routes = st.routes
+    find_equal_tables(st, truth)
     for s in range(st.env.n):
-        if routes.owned[s] > 0:
-            home = broker_of(st, truth, s)
-            for x in range(st.env.n):
-                wrong[x] += is_cut_off(st, truth, x, s, home) or is_wrong(st, truth, x, s, home)
+        if routes.owned[s] > 0 and truth.alive[s]:
+            count_misses(st, truth, s, wrong)
     for x in range(st.env.n):
         for k in range(end_of_records(routes, x)):
             s = routes.who[x][k]
             if s != NONE and routes.owned[s] == 0 and (k == 0 or routes.who[x][k - 1] != s):
                 wrong[x] += is_wrong(st, truth, x, s, broker_of(st, truth, s))
+
+
+def find_equal_tables(st: RoutesState, truth: Any) -> None:
+    """Set `truth.spare[n + x]` to a broker that has the same records as broker x. As a rule all have the same."""
+    routes, first = st.routes, NONE
+    for x in range(st.env.n):
+        if st.overlay.brokers[x] == 1:
+            if first == NONE or not has_same_records(routes, x, first):
+                first = x
+            truth.spare[st.env.n + x] = first
+
+
+def count_misses(st: RoutesState, truth: Any, s: int, wrong: Any) -> None:
+    """`is_cut_off` or `is_wrong` at all nodes. Ways that join are followed once, and equal tables are searched once."""
+    n, leader, spare, home = st.env.n, truth.overlay.leader, truth.spare, broker_of(st, truth, s)
+    for x in range(n):
+        spare[x] = next_hop(st, truth, x, s)
+    asked, knows = NONE, False
+    for x in range(n):
+        if home == NONE or st.overlay.brokers[x] == 0 or leader[x] != leader[home]:
+            wrong[x] += is_cut_off(st, truth, x, s, home)
+        elif x != s:
+            if spare[n + x] != asked:
+                asked, knows = spare[n + x], knows_filters(st.routes, x, s)
+            wrong[x] += not knows or end_of(spare, x) != s
 
 
 def is_cut_off(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
@@ -164,22 +192,32 @@ def is_wrong(st: RoutesState, truth: Any, x: int, s: int, home: int) -> bool:
         return False
     if x == s:  # it delivers by its own subscriptions
         return False
+    return not knows_filters(routes, x, s) or (routes.owned[s] > 0 and not leads_to(st, truth, x, s))
+
+
+def knows_filters(routes: Any, x: int, s: int) -> bool:
+    """Whether broker x has the filters that subscriber s wants, and no others of it."""
     for k in range(routes.owned[s]):
         if not has_filter(routes, x, s, routes.own[s][k]):
-            return True
-    known = len(places_of(routes, x, s))
-    return bool(known != routes.owned[s] or (known > 0 and not leads_to(st, truth, x, s)))
+            return False
+    return bool(len(places_of(routes, x, s)) == routes.owned[s])
+
+
+def next_hop(st: RoutesState, truth: Any, x: int, s: int) -> int:
+    """The node that an event for subscriber s gets to from node x; x: it stays there."""
+    j = st.routes.next[x][s]
+    if x == s or st.overlay.brokers[x] == 0 or not is_open(st, x, s) or truth.up[x][j] == 0:
+        return x
+    return int(truth.peer[x][j])
 
 
 def leads_to(st: RoutesState, truth: Any, x: int, s: int) -> bool:
     """Whether an event that broker x sends to subscriber s arrives there."""
     for _ in range(st.env.n):
-        if x == s:
-            return True
-        if st.overlay.brokers[x] == 0 or not is_open(st, x, s) or truth.up[x][st.routes.next[x][s]] == 0:
-            return False
-        x = truth.peer[x][st.routes.next[x][s]]
-    return False
+        before, x = x, next_hop(st, truth, x, s)
+        if x == before:
+            break
+    return x == s
 
 
 def entry(st: RoutesState, truth: Any, x: int, channel: int, s: int) -> bool:

@@ -32,6 +32,7 @@ from engine.core.declare import (
     Table,
 )
 from engine.core.errors import ScenarioError
+from engine.layers.chains import end_of
 from engine.layers.stack_state import StackState
 
 ROUNDS = 1 << 28
@@ -176,16 +177,17 @@ def broker_of(st: OverlayState, truth: Any, x: int) -> int:
 
 def judge(st: OverlayState, truth: Any, wrong: Any) -> None:
     """Leaders, parents that do not lead to them, and what brokers know of their children."""
-    o, leader, peer = st.overlay, truth.overlay.leader, truth.peer
+    o, leader, peer, above = st.overlay, truth.overlay.leader, truth.peer, truth.spare
+    for x in range(st.env.n):
+        j = o.parent[x]
+        above[x] = peer[x][j] if j != NONE and truth.up[x][j] == 1 else x
     for x in range(st.env.n):
         if o.brokers[x] == 0:
             for j in range(len(peer[x])):
                 if truth.up[x][j] == 1 and o.brokers[peer[x][j]] == 1 and broker_of(st, truth, x) == NONE:
                     wrong[x] = 1
             continue
-        top, steps = x, 0
-        while o.parent[top] != NONE and truth.up[top][o.parent[top]] == 1 and steps < st.env.n:
-            top, steps = peer[top][o.parent[top]], steps + 1
+        top = end_of(above, x)
         wrong[x] += (o.leader[x] != leader[x]) + (top != leader[x] or o.parent[top] != NONE)
         for j in range(len(peer[x])):
             w = peer[x][j]

@@ -109,7 +109,8 @@ def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 
 def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     """Forward an event, and keep it for those that cannot be reached."""
-    forward(st, net, v, j, m)
+    if forward(st, net, v, j, m):
+        return
     for k in range(end_of_records(st.routes, v)):
         s = matched_subscriber(st, v, k, m.channel)
         if s != NONE and not is_open(st, v, s):

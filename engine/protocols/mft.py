@@ -431,8 +431,8 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
         return
     if has_doubt(st, v) or not is_plain(st, v, j, m):
         doubt(st, net, v)
-    for s in range(st.env.n):
-        if m.h == 0 and not is_noted(m, s):
+    for s in range(st.env.n if m.h == 0 else 0):
+        if routes.t[v][s] > 0 and not is_noted(m, s):
             tell(st, net, v, j, s)
     for i in range(0, m.size - 2, 3):
         s, t, h = m.entries[i], min(m.entries[i + 1], MOST_T), min(m.entries[i + 2], st.env.n)

@@ -41,6 +41,7 @@ from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application, by_content, filters
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
+from engine.layers.chains import end_of
 from engine.layers.filters import Sub, Unsub, keep
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots, up
 from engine.layers.records import (
@@ -223,8 +224,10 @@ def judge(st: SbState, truth: Truth, wrong: Any) -> None:
     for who in range(st.env.n):
         for i in range(table.owned[who] if truth.alive[who] else 0):
             for node in range(st.env.n):
+                truth.spare[node] = step_back(st, truth, node, who, table.own[who][i])
+            for node in range(st.env.n):
                 if truth.part[node] == truth.part[who]:
-                    wrong[node] += not leads_back(st, truth, node, who, table.own[who][i])
+                    wrong[node] += end_of(truth.spare, node) != who
     for node in range(st.env.n):
         for k in range(end_of_records(table, node) if truth.alive[node] else 0):
             who = table.who[node][k]
@@ -232,17 +235,13 @@ def judge(st: SbState, truth: Truth, wrong: Any) -> None:
                 wrong[node] += find_own(table, who, table.filter[node][k]) == NONE
 
 
-def leads_back(st: SbState, truth: Truth, node: int, who: int, f: int) -> bool:
-    """Whether the records of this subscription lead from a node to its subscriber."""
-    for _ in range(st.env.n):
-        if node == who:
-            return True
-        k = find_record(st.filters, node, who, f)
-        j = NONE if k == NONE else st.filters.towards[node][k]
-        if not 0 <= j < len(truth.peer[node]) or truth.up[node][j] == 0:
-            return False
-        node = truth.peer[node][j]
-    return False
+def step_back(st: SbState, truth: Truth, node: int, who: int, f: int) -> int:
+    """The neighbour that a node's record of this subscription leads to; the node itself where the way ends."""
+    k = find_record(st.filters, node, who, f)
+    j = NONE if k == NONE else st.filters.towards[node][k]
+    if node == who or not 0 <= j < len(truth.peer[node]) or truth.up[node][j] == 0:
+        return node
+    return truth.peer[node][j]
 
 
 PATHS = Layer(
