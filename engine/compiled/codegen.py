@@ -589,7 +589,10 @@ def _provide(name: str, function: Callable[..., Any]) -> None:
     def of_two(net: Any, a: Any, b: Any) -> Any:
         return of_one(net, a)
 
-    method = of_one if len(inspect.signature(function).parameters) == 2 else of_two
+    def of_six(net: Any, a: Any, b: Any, c: Any, d: Any, e: Any, f: Any) -> Any:
+        return of_one(net, a)
+
+    method = {1: of_one, 2: of_two, 6: of_six}[len(inspect.signature(function).parameters) - 1]
     overload_method(Reference, name, jit_options=INLINE, strict=False)(method)
 
 
@@ -599,6 +602,7 @@ _provide("ratio_index", frames_in_flight.ratio_index)
 _provide("signal_index", frames_in_flight.signal_index)
 _provide("call_at", frames_in_flight.call_at)
 _provide("free_frame", frames_in_flight.free_frame)
+_provide("count_transmission", frames_in_flight.count_transmission)
 _provide("report_loss", frames_in_flight.report_loss)
 _provide("link_loss", frames_in_flight.link_loss)
 _provide("in_reach", frames_in_flight.in_reach)

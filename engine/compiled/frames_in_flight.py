@@ -42,11 +42,13 @@ from engine.compiled.kernel import (
     TIMERS,
     TOO_MANY_LOCAL,
     TRACING,
+    WORKS,
     Int,
     add_word,
     begin_frame,
     begin_handling,
     bits_of_time,
+    count_frame,
     fault,
     inlined,
     mix,
@@ -82,6 +84,7 @@ from engine.core.medium import (
     bits_of,
     scheduler_delay_s,
 )
+from engine.core.meter import BYTE, occupy
 from engine.core.rng import GOLD, P_LOSS
 from engine.core.source import reachable
 from engine.core.trace import AIRBORNE, FILTERED
@@ -98,6 +101,8 @@ FIELDS = (
 M_PUBLICATION, M_HOPS, FRAME_WIDTH = 12, 13, 14  # of `frames`, besides those of the medium; and its width
 SENDING_ROW = 1  # behind the frames in flight and the row of a local message
 _GOLD = np.uint64(GOLD)
+
+inlined(occupy)
 
 _RULES = ("enqueue", "continue_frame", "bits_on_air", "frame_loss", "finish_transmission")
 let_compile(reachable([getattr(rules, name) for rules in (medium, ieee802154) for name in _RULES]))
@@ -194,6 +199,16 @@ def call_at(net: Any, x: int, t: float) -> None:
     push(net, entry)
 
 
+@not_inlined
+def count_transmission(net: Any, kind: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
+    radio_s = net.radio_s
+    net.traffic[net.sizes[kind][0]][v] += bits // BYTE
+    occupy(radio_s, v, now, begin, end)
+    for e in range(net.offset[v], net.offset[v + 1]):
+        if net.link[e][L_WORKS] == WORKS:
+            occupy(radio_s, net.link[e][L_NODE], now, begin, end)
+
+
 @inlined
 def free_frame(net: Any, x: int) -> None:
     net.frames[x][M_STATE] = UNUSED
@@ -254,6 +269,8 @@ def start_flight(net: Any, v: int, j: int, kind: int, size: int) -> int:
         fault(net, TOO_MANY_LOCAL, kind, 1, 0)
     f = len(net.frame_t) + SENDING_ROW
     begin_frame(net, f, v, j, kind, size)
+    if net.mac[ORDER] != FIFO:
+        count_frame(net, v, j, kind, size)
     return f
 
 

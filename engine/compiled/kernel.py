@@ -249,6 +249,7 @@ def start_frame(net: Any, v: int, j: int, kind: int, size: int) -> int:
         fault(net, TOO_MANY_FRAMES, kind, k[TAIL] - k[HEAD] + 1, len(net.frame_t))
     f = k[TAIL] & (len(net.frame_t) - 1)
     begin_frame(net, f, v, j, kind, size)
+    count_frame(net, v, j, kind, size)
     net.frame_t[f] = net.clock[NOW] + net.clock[DELAY]
     k[TAIL] += 1
     return f
@@ -263,7 +264,6 @@ def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
     at = allocate_list(net, kind, size)
     net.counts[kind] += 1
     net.sent_by[v] += 1
-    count_frame(net, v, j, kind, size)
     row[F_SEQ], row[F_NODE], row[F_SLOT], row[F_KIND], row[F_PUBLICATION] = k[SEQ], v, j, kind, 0
     row[F_LIST], row[F_SIZE] = at, size
     k[SEQ] += 1

@@ -29,6 +29,7 @@ from engine.core.medium import (
     UNUSED,
     Medium,
 )
+from engine.core.meter import BUSY_UNTIL, BYTE, PAUSE_BEGIN, PAUSE_END, occupy
 from engine.core.reach import SlotChange
 from engine.core.rng import GOLD, MASK, P_LOSS, mix, stream_base
 from engine.core.simulator_state import SimulatorState
@@ -152,6 +153,20 @@ class FramesInFlight:
         sim = self.sim
         sim.event_queue.push((t, sim.seq, self.frames[x][M_NODE], FRAME_DUE, x, None))
         sim.seq += 1
+
+    def count_transmission(self, kind: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
+        """Count that v sends these bits for a message of this kind. The loop is `occupy`, but faster in silence."""
+        sim = self.sim
+        radio_s, early = sim.radio_s, begin > now
+        until, pause_begin, pause_end = radio_s[BUSY_UNTIL], radio_s[PAUSE_BEGIN], radio_s[PAUSE_END]
+        sim.traffic[sim.sizes[kind][0]][v] += bits // BYTE
+        for w in (v, *sim.receiver_nodes[v]):
+            if until[w] > begin:
+                occupy(radio_s, w, now, begin, end)
+            elif early:
+                pause_begin[w], pause_end[w], until[w] = until[w], begin, end
+            else:
+                until[w] = end
 
     def free_frame(self, x: int) -> None:
         """Frame x is over."""

@@ -2,8 +2,8 @@
 
 Both engines run this source. `net` holds nested lists in one and arrays in the other, and brings its own functions:
 `chance` (the next random number of a node), `fade_index`, `ratio_index` and `signal_index` (where to find something
-in `fades`, `bit_hazards`, `signal_mw`), `call_at`, `free_frame` and `report_loss`. In arguments v and w are nodes,
-e is a link as its sender sees it, x a frame in `frames`, t the time.
+in `fades`, `bit_hazards`, `signal_mw`), `call_at`, `count_transmission`, `free_frame` and `report_loss`.
+In arguments v and w are nodes, e is a link as its sender sees it, x a frame in `frames`, t the time.
 
 Theory of operation. The frames of a node wait in a queue. The first one waits a random moment, then listens (CSMA):
 if the channel is busy, it waits again, longer each time. Then it is transmitted for as long as its bits take.
@@ -308,6 +308,7 @@ def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, b
 def transmit(net: Any, x: int, v: int, bits: int, now: float, begin: float, end: float) -> None:
     """Node v sends so many bits: frame x, a fragment of it, or its ACK. Every transmission passes here."""
     add_transmission(net, v, now, begin, end)
+    net.count_transmission(net.frames[x][M_KIND], v, bits, now, begin, end)
 
 
 def draw_loss(net: Any, v: int, e: int, bits: int, hazard: float) -> int:

@@ -1,8 +1,9 @@
 """What the radio of each node has done, as both engines count it. `engine.run.energy` turns it into seconds and joules.
 
-Theory of operation. Without a shared medium a frame only adds its bytes to its sender. Who hears a node changes seldom, so
+Theory of operation. A frame only adds its bytes to its sender. Who hears a node changes seldom, so
 its bytes are *settled* late: they are added to all its receivers before these change, and before anybody reads the meter.
-Overhearing thus costs nothing for each frame.
+Without a shared medium, overhearing thus costs nothing for each frame. On one, frames can overlap at a node, and that time
+counts once: `occupy` sums up what would count twice.
 
 Both tables have a row for each name below and a column for each node: lists in one engine, arrays in the other.
 """
@@ -21,8 +22,10 @@ OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES, BITRATE_BPS = 17, 2, 20, 250_000.0
 UPKEEP, PUBLISHED, SETTLED, HEARD = range(4)
 TRAFFIC_ROWS = 4
 # Rows of `radio_s`. SWITCHED: the sum of the times at which the node went off, less those at which it came on.
-SWITCHED = 0
-RADIO_ROWS = 1
+# OVERLAP: for how long frames that it sent or heard overlapped earlier ones. BUSY_UNTIL: when the last of them ends.
+# PAUSE_BEGIN, PAUSE_END: the silence before the latest one that was counted before it began, as an ACK may be.
+SWITCHED, OVERLAP, BUSY_UNTIL, PAUSE_BEGIN, PAUSE_END = range(5)
+RADIO_ROWS = 5
 
 
 class Meter(NamedTuple):
@@ -39,10 +42,15 @@ class Meter(NamedTuple):
         return cls([[0] * len(alive) for _ in range(TRAFFIC_ROWS)], radio_s)
 
 
+def is_shared(medium: Medium | None) -> bool:
+    """Whether frames count when they go on the air. Otherwise they count when they are sent."""
+    return medium is not None and medium.mac.order == FIFO
+
+
 def frame_sizes(spec: ProtocolSpec, medium: Medium | None) -> list[tuple[int, int, int]]:
     """Per kind of message: its row of `traffic`, the bytes of its frame, and those of each entry of its list."""
     overhead, field, payload = OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES
-    if medium is not None and medium.mac.order == FIFO:
+    if medium is not None and is_shared(medium):
         mac = medium.mac
         overhead, field, payload = (x // BYTE for x in (mac.overhead_bits, mac.field_bits, mac.payload_bits))
     sizes = []
@@ -61,6 +69,22 @@ def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:
         net.traffic[SETTLED][v] += size
         if net.alive[w]:
             net.traffic[HEARD][w] += size
+
+
+def occupy(radio_s: Any, w: int, now: float, begin: float, end: float) -> None:
+    """Node w sends or hears a frame from `begin` to `end`, on a shared medium."""
+    until = radio_s[BUSY_UNTIL][w]
+    if until > begin:
+        overlap = min(until, end) - begin
+        if radio_s[PAUSE_END][w] > begin:
+            silent = min(end, radio_s[PAUSE_END][w]) - max(begin, radio_s[PAUSE_BEGIN][w])
+            if silent > 0.0:
+                overlap -= silent
+                radio_s[PAUSE_BEGIN][w] = end
+        radio_s[OVERLAP][w] += overlap
+    elif begin > now:
+        radio_s[PAUSE_BEGIN][w], radio_s[PAUSE_END][w] = until, begin
+    radio_s[BUSY_UNTIL][w] = max(until, end)
 
 
 def settle(traffic: Any, v: int, receivers: Iterable[int]) -> None:

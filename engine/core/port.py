@@ -40,7 +40,7 @@ class Port:
             size += entry * m.size
         if j < -1:
             count_access(sim, v, access_slot(j), row, size)
-        else:
+        elif not sim.shares_medium:
             sim.traffic[row][v] += size
         seq = sim.seq
         sim.seq = seq + 1

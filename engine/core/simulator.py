@@ -27,7 +27,7 @@ from engine.core.event_queue import Event
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.loop_fusion import Fused, fuse
 from engine.core.medium import FRAME_DUE, Medium
-from engine.core.meter import frame_sizes, switch
+from engine.core.meter import frame_sizes, is_shared, switch
 from engine.core.port import LOCAL, Port
 from engine.core.reach import Reach, SlotChange
 from engine.core.rng import P_TIMER, Stream
@@ -70,7 +70,7 @@ class Simulator(SimulatorState):
         rows = [[nodes[w] for w in row] for row in peers]
         st = storage.create(spec, Env(len(rows), root, channels), par, rows, guard, content, columns)
         super().__init__(spec, rows, st, seed, delay_s, loss, tries, nodes if home is None else home)
-        self.sizes = frame_sizes(spec, medium)
+        self.sizes, self.shares_medium = frame_sizes(spec, medium), is_shared(medium)
         self.guarded = guard is not list
         self.acting_node = NONE  # the node whose handler runs, for guards
         self.timers = [self._guarded_rule(rule) for layer in spec.layers for rule in layer.every]

@@ -20,6 +20,7 @@ class SimulatorState:
     """Links, pending events, counters and trace. It calls no rule: `engine.core.simulator.Simulator` does."""
 
     gates: list[Any]  # per message kind: the column that filters it, or None
+    shares_medium: bool  # see engine.core.meter.is_shared
     sizes: list[tuple[int, int, int]]  # see engine.core.meter.frame_sizes
 
     def __init__(

@@ -21,6 +21,7 @@ from pydantic import (
 from pydantic_core import InitErrorDetails
 
 from engine.core.medium import Medium
+from engine.core.meter import BYTE
 from engine.core.portable_math import LN10
 from engine.documents.field_types import Number, invalid
 from engine.documents.variant import Preset
@@ -28,7 +29,6 @@ from engine.networks.network import Position
 from engine.radios import ieee802154 as standard
 from engine.radios.propagation import ErrorCurve, Propagation, error_curve
 from engine.radios.scalar import milliwatts
-from engine.radios.shared_medium import BYTE
 
 
 class LogDistance(Propagation):

@@ -22,6 +22,7 @@ from pydantic import Field
 
 from engine.core.errors import ScenarioError
 from engine.core.medium import DECAY, MAX_HAZARD, Medium, Physical, survival
+from engine.core.meter import BYTE
 from engine.core.portable_math import LN10
 from engine.core.rng import GOLD, MASK, UNIT, mix, stream_base
 from engine.documents import limits
@@ -30,7 +31,7 @@ from engine.networks.network import Network, Position
 from engine.radios import scalar
 from engine.radios.radio import LinkQuality, ProtocolHints
 from engine.radios.scalar import erfc, milliwatts, normal
-from engine.radios.shared_medium import BYTE, SharedMedium
+from engine.radios.shared_medium import SharedMedium
 
 if TYPE_CHECKING:
     from engine.core.signals import Signals

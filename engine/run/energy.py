@@ -7,7 +7,7 @@ from itertools import pairwise
 from math import fsum
 from typing import Any, NamedTuple
 
-from engine.core.meter import BITRATE_BPS, BYTE, HEARD, PUBLISHED, SWITCHED, UPKEEP
+from engine.core.meter import BITRATE_BPS, BYTE, HEARD, OVERLAP, PUBLISHED, SWITCHED, UPKEEP
 from engine.run.simulation import Simulation
 
 SUPPLY_V = 3.3
@@ -62,7 +62,8 @@ def radio_use(simulation: Simulation) -> RadioUse:
     sending_s = [size * byte_s for size in sent]
     on_s = [t + now * on for t, on in zip(radio_s[SWITCHED], sim.alive, strict=True)]
     silent_s = [max(0.0, on - sending) for on, sending in zip(on_s, sending_s, strict=True)]
-    receiving_s = [min(size * byte_s, most) for size, most in zip(traffic[HEARD], silent_s, strict=True)]
+    heard_s = [size * byte_s - twice for size, twice in zip(traffic[HEARD], radio_s[OVERLAP], strict=True)]
+    receiving_s = [min(max(0.0, heard), most) for heard, most in zip(heard_s, silent_s, strict=True)]
     listening_s = [silent - receiving for silent, receiving in zip(silent_s, receiving_s, strict=True)]
     return RadioUse(
         bytes=sent,

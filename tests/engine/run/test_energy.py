@@ -4,7 +4,7 @@ from collections import Counter
 
 import pytest
 
-from engine.core.trace import SEND
+from engine.core.trace import AIRBORNE, SEND
 from engine.run.batch import play_one
 from engine.run.energy import radio_use, send_ma
 from engine.run.report import run_report
@@ -12,9 +12,10 @@ from engine.run.run import Run
 from tests.engine.support import document_of, play, publish, subscribe, subscriber_away
 
 BYTE_S = 32e-6  # at 250 kbit/s
-SEND_W, RECEIVE_W = 0.05742, 0.06204  # 17.4 mA and 18.8 mA at 3.3 V
+RECEIVE_W = 0.06204  # 18.8 mA at 3.3 V
 PUB = 17 + 3 * 2 + 20  # of flooding: overhead, three numbers, payload
 LINE = {"kind": "line", "n": 3}
+STANDARD = {"kind": "log-distance", "mac": "ieee802.15.4"}
 GRID = {"kind": "grid", "rows": 3, "cols": 3}
 
 
@@ -106,6 +107,46 @@ def test_the_counters_are_those_of_the_trace(protocol):
     assert use.publication_bytes == [sent[True][v] for v in range(9)]
     assert use.upkeep_bytes == [sent[False][v] for v in range(9)]
     assert use.receiving_s == pytest.approx([heard[v] * BYTE_S for v in range(9)])
+
+
+def covered_s(spans):
+    """The length of the union of (begin, end)."""
+    total = last = 0.0
+    for begin, end in sorted(spans):
+        total, last = total + max(0.0, end - max(begin, last)), max(last, end)
+    return total
+
+
+@pytest.mark.parametrize("protocol", ["psvr", "flooding", "aodv"])
+@pytest.mark.parametrize("radio", [{"kind": "unit-disk"}, STANDARD], ids=["simple", "standard"])
+def test_on_a_shared_medium_the_times_are_those_of_the_trace(protocol, radio):
+    """Without ACKs, which the trace leaves out."""
+    events = [subscribe("2", t=1), *(publish(str(v), 6) for v in range(9))]
+    topology = {"kind": "geometric", "n": 12, "side_m": 150, "range_m": 70}
+    radio = {**radio, "acks": False, "payload_bytes": 200}
+    run = play(document_of(protocol, topology, events, 8, radio=radio), trace="all")
+    sent = [[] for _ in range(12)]
+    for _, t, _, until, v, *_ in (record for record in run.drain() if record[0] == AIRBORNE):
+        sent[v].append((t, until))
+    near = [[span for w in row for span in sent[w]] for row in run.network.peers()]
+    use = radio_use(run.simulation)
+    assert use.air_time_s == pytest.approx(list(map(covered_s, sent)))
+    expected = [covered_s(own + others) - covered_s(own) for own, others in zip(sent, near, strict=True)]
+    assert use.receiving_s == pytest.approx(expected)
+    assert sum(expected) < sum(end - begin for spans in near for begin, end in spans) - 1e-4, "some overlap"
+
+
+def test_each_fragment_has_headers_and_an_ack():
+    """A fragment has 17 + 5 bytes of headers and up to 111 of the message."""
+    pair = {"kind": "explicit", "nodes": [{"id": v, "x": 5 * int(v), "y": 0} for v in "01"], "range_m": 9}
+    radio = {**STANDARD, "payload_bytes": 200, "tx_dbm": -10}
+    run = play(document_of("shen", pair, [subscribe("1"), publish("0", 20)], 21, radio=radio))
+    (publication,) = run.publications
+    ((_, _, to, m),) = publication.sends
+    use = radio_use(run.simulation)
+    assert to == 1
+    assert use.publication_bytes == [200 + 2 * len(m) + 2 * 22, 2 * 11]
+    assert use.energy_j[0] == pytest.approx(0.03696 * use.air_time_s[0] + RECEIVE_W * use.receiving_s[0])
 
 
 def test_nobody_overhears_an_access_link():
