@@ -16,7 +16,7 @@ const MOTES = {
   version: 1,
   name: 'Motes in a field',
   seed: 3,
-  topology: { kind: 'geometric', n: 25, range_m: 35, side_m: 90 },
+  topology: { kind: 'geometric', n: 25, range_m: 78, side_m: 200 },
   protocol: { name: 'psvr' },
   duration_s: 600,
 }
@@ -27,7 +27,7 @@ test('a radio that needs metres says so where it was chosen, and the run is unto
   await openMesh(page)
   const before = await page.evaluate(() => window.ringcast.session)
   const panel = await openCondition(page, 'Radio')
-  await panel.getByRole('button', { name: /^CC2420 as in Castalia/ }).click()
+  await panel.getByRole('button', { name: /^IEEE 802.15.4(?! at)/ }).click()
   await panel.getByRole('button', { name: 'Start a new run' }).click()
   await expect(panel.getByRole('alert')).toContainText('no positions in metres')
   await expect(panel.getByRole('alert')).toContainText('Allowed: unit-disk or ideal here')
@@ -42,13 +42,13 @@ test('a real radio brings its parameters along, loses messages for a reason, and
   await openScenario(page, MOTES)
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('ideal')
   const panel = await openCondition(page, 'Radio')
-  await panel.getByRole('button', { name: /^CC2420 as in Castalia/ }).click()
-  await expect(panel).toContainText('heard some 46 m away')
+  await panel.getByRole('button', { name: /^IEEE 802.15.4(?! at)/ }).click()
+  await expect(panel).toContainText('arrive 85 m away')
   await expect(panel.getByRole('checkbox', { name: /^Hello period/ })).toBeChecked()
   await panel.getByRole('checkbox', { name: /^Lease(?! per)/ }).uncheck()
   const ideal = await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('log-distance')
-  await expect(conditions(page)).toContainText('CC2420 as in Castalia')
+  await expect(conditions(page)).toContainText('IEEE 802.15.4')
 
   await speed(page, 10)
   await until(page, () => (window.ringcast.dropped['fading'] ?? 0) > 0 && window.ringcast.bursts > 0)
@@ -83,6 +83,26 @@ test('settings are those of the schema, and numbers out of range are named', asy
   await expect(conditions(page)).toContainText('Unit disk')
   await openCondition(page, 'Radio')
   await expect(panel.getByLabel(/^Retries/)).toHaveValue('1')
+})
+
+test('the standard hides the settings that it fixes, and has its own defaults', async ({ page }) => {
+  await openMesh(page)
+  await openScenario(page, MOTES)
+  const panel = await openCondition(page, 'Radio')
+  await panel.getByLabel('Kind').selectOption('log-distance')
+  await expect(panel).toContainText('arrive 37 m away')
+  await panel.getByRole('button', { name: 'Send with 8 dBm to reach as far' }).click()
+  await expect(panel).toContainText('arrive 80 m away')
+  await panel.getByLabel(/^Transmit power/).fill('0')
+  await panel.getByLabel(/^Jitter/).fill('0.5')
+  await panel.getByLabel('Medium access').selectOption('ieee802.15.4')
+  await expect(panel.getByLabel(/^Jitter/)).toHaveCount(0)
+  await expect(panel.getByLabel('Backoffs')).toHaveValue('4')
+  await panel.getByLabel(/^Sensitivity/).fill('-95')
+  await expect(panel).toContainText('arrive 46 m away')
+  await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
+  await openCondition(page, 'Radio')
+  await expect(panel.getByLabel(/^Sensitivity/)).toHaveValue('-95')
 })
 
 test('a link tells how good it is both ways, where that is known', async ({ page }) => {

@@ -210,7 +210,7 @@ test.describe('a sweep', () => {
     await form.getByRole('checkbox', { name: /^17-node mesh/ }).check()
     await listed('Radio').filter({ hasText: 'Unit disk' }).click()
     await form.getByRole('button', { name: /^Radio/ }).click()
-    await form.getByRole('checkbox', { name: /^CC2420 as in Castalia/ }).uncheck()
+    await form.getByRole('checkbox', { name: /^IEEE 802.15.4(?! at)/ }).uncheck()
     await expect(page.getByTestId('sweep-runs')).toHaveText('360 runs')
     // The server has nothing against it.
     await expect(page.getByText(/^6 × 60 seeds, compiled/)).toBeVisible({ timeout: 60_000 })

@@ -184,6 +184,7 @@ class RadioSummary(BaseModel):
     """What the settings of a radio amount to."""
 
     summary: str = Field(description="a sentence, or empty")
+    range_m: float | None = Field(None, description="where half of the frames arrive; null: no such distance")
 
 
 class Caution(BaseModel):

@@ -188,7 +188,7 @@ class Propagation(SharedMedium):
         return f"Half of the frames of {SUMMARY_BYTES} bytes arrive {metres} m away.{shadowing}"
 
     def range_m(self) -> float | None:
-        """The distance at which half of the frames arrive, in silence and without shadowing; None: nowhere."""
+        """See Radio."""
         if self.loss > 0.5:
             return None
         least_mw = self._least_power(0.5 / (1.0 - self.loss), SUMMARY_BYTES)

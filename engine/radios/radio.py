@@ -90,6 +90,10 @@ class Radio(Variant):
         squared, shadowing = range_m * range_m, np.ones(1 << SHADOWING_BITS)
         return Signals(np.ones(len(steps_up_to(squared))), squared, shadowing, 1.0, np.uint64(0), 0.5, 0.5)
 
+    def range_m(self) -> float | None:
+        """The distance at which half of the frames arrive, in silence and without shadowing; None: there is none."""
+        return None
+
     def summary(self) -> str:
         """What these settings amount to, in a sentence for the page; empty: they speak for themselves."""
         return ""

@@ -157,7 +157,8 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
 @router.post("/radio", Where.SERVER, Cost.FREE, responses=refusals(413))
 async def check_radio(body: RadioAsked) -> RadioSummary:
     """What these settings of a radio amount to, such as its reach; a refusal where they cannot work together."""
-    return RadioSummary(summary=load_radio(body.radio).summary())
+    radio = load_radio(body.radio)
+    return RadioSummary(summary=radio.summary(), range_m=radio.range_m())
 
 
 @router.get("/examples", Where.SERVER, Cost.FREE)

@@ -1,4 +1,4 @@
-"""`ringcast bench radio`: two virtual hours of PSVR on 50 positions of the IoT-LAB under a CC2420 radio, in both engines.
+"""`ringcast bench radio`: two virtual hours of PSVR on 50 positions of the IoT-LAB under the simple CSMA, in both engines.
 
 The runs are tests of Fig. 11 (`backend.research.figures.psvr_11`) with judge, digest and publications. The compiled engine
 plays everything. The interpreted one continues from the middle for a while, and its CPU time is scaled by the number of

@@ -1,6 +1,7 @@
 /** What compared runs are called: by their protocol, and where two have the same, by what else differs. */
 import { capitalise } from '../format'
 import { radioOf } from '../setup/radios'
+import type { Radio } from '../setup/radios'
 import type { Scenario } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
 
@@ -11,16 +12,18 @@ export interface Described {
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
+const macOf = (radio: Radio): string => (radio['mac'] === 'ieee802.15.4' ? 'IEEE 802.15.4' : 'simple CSMA')
+
 /** The settings of a radio that differ from those of the others: "Loss 0.1". */
 function settings(run: Described, others: readonly Described[]): string[] {
   const radio = radioOf(run.scenario)
   const differing = Object.entries(radio).filter(([name, value]) =>
     others.some(({ scenario }) => !same(radioOf(scenario)[name], value)),
   )
-  const kind = differing.some(([name]) => name === 'kind')
-  return kind
-    ? [`${capitalise(radio.kind.replaceAll('-', ' '))} radio`]
-    : differing.map(([name, value]) => `${name.replace(/_s$/, '').replaceAll('_', ' ')} ${String(value)}`)
+  if (differing.some(([name]) => name === 'kind'))
+    return [`${capitalise(radio.kind.replaceAll('-', ' '))} radio`]
+  if (others.some(({ scenario }) => macOf(radioOf(scenario)) !== macOf(radio))) return [macOf(radio)]
+  return differing.map(([name, value]) => `${name.replace(/_s$/, '').replaceAll('_', ' ')} ${String(value)}`)
 }
 
 function parameters({ protocol, scenario }: Described, others: readonly Described[]): string[] {

@@ -4,10 +4,20 @@
   import { debounce } from '../debounce'
   import { plural } from '../format'
 
-  import { companions, presetOf, presetsOf, radioModels, radioName, radioOf } from './radios'
+  import {
+    companions,
+    edited,
+    longestLink,
+    powerFor,
+    presetOf,
+    presetsOf,
+    radioModels,
+    radioName,
+    radioOf,
+  } from './radios'
   import type { Radio } from './radios'
   import { run } from '../run/run.svelte'
-  import { allValid, changed, valuesOf } from '../wire/schema'
+  import { allValid, changed, fieldsWith, valuesOf } from '../wire/schema'
   import type { Variant } from '../wire/schema'
 
   import type { Problem } from '../wire/messages.gen'
@@ -45,7 +55,7 @@
   const chosen = $derived(model(kind))
   /** A radio as measured needs measurements. */
   const offered = $derived(models.filter(({ schema }) => !schema.needs_quality || run.world.quality !== null))
-  const fields = $derived(chosen?.fields ?? [])
+  const fields = $derived(fieldsWith(chosen, values))
   const invalid = $derived(!fields.length || !allValid(fields, values))
   const radio = $derived<Radio>({ kind, ...changed(fields, values) })
   const preset = $derived(presetOf(radio, models))
@@ -53,18 +63,23 @@
 
   /** What these settings amount to, in the server's words; and why they cannot be. */
   let summary = $state('')
+  /** A radio that makes its own links replaces these. With this power it would make about the same. */
+  const linksReach = $derived(model(before.kind)?.schema.needs_metres ? 0 : longestLink(run.world))
+  let power = $state<number | null>(null)
   $effect(() => {
-    const asked = radio
+    const [asked, all] = [radio, values]
     if (invalid) return
     return debounce(async (signal) => {
-      const answer = await api.radioSummary(asked).catch(() => '') // starting a run reports the error
-      if (!signal.aborted) summary = answer
+      const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
+      if (signal.aborted) return
+      summary = answer?.summary ?? ''
+      power = answer?.range_m ? powerFor(all, answer.range_m, linksReach) : null
     })
   })
 
   function take({ kind: wanted, ...given }: Radio): void {
     kind = wanted
-    values = valuesOf(model(wanted)?.fields ?? [], given)
+    values = valuesOf(fieldsWith(model(wanted), given), given)
   }
 
   const taken = $derived(along.filter(({ param }) => !declined[param.name]))
@@ -111,9 +126,23 @@
         </select>
         <span class="help">{chosen?.about}</span>
       </div>
-      <SchemaForm {fields} bind:values id="radio" />
+      <SchemaForm
+        {fields}
+        bind:values={() => values, (after) => (values = edited(chosen, values, after))}
+        id="radio"
+      />
     </details>
-    {#if summary}<p class="help">{summary}</p>{/if}
+    {#if summary}
+      <p class="help">
+        {summary}
+        {#if power !== null}
+          The links of this network are up to {shown(Number(linksReach.toPrecision(2)))} m long.
+          <button type="button" class="link" onclick={() => (values = { ...values, tx_dbm: power })}>
+            Send with {power} dBm to reach as far
+          </button>
+        {/if}
+      </p>
+    {/if}
     {#if along.length}
       <fieldset>
         <legend>{run.protocol?.title} changes with it</legend>

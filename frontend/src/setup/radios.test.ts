@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { companions, radioModels, radioName, radioOf } from './radios'
+import { companions, edited, longestLink, powerFor, radioModels, radioName, radioOf } from './radios'
 import { SCHEMA } from './schemaFixture'
 import type { Param, Protocol } from '../wire/messages.gen'
 
@@ -63,7 +63,10 @@ describe('what goes with a radio', () => {
 describe('a radio', () => {
   it('is called as the preset it is', () => {
     expect(radioName({ kind: 'ideal', order: 'slow-links', delay_s: 0.02 }, models)).toBe('Unfair scheduler')
-    expect(radioName({ kind: 'log-distance' }, models)).toBe('CC2420 as in Castalia')
+    expect(radioName({ kind: 'log-distance' }, models)).toBe('Simple CSMA')
+    expect(radioName({ kind: 'log-distance', mac: 'ieee802.15.4', backoffs: 4 }, models)).toBe(
+      'IEEE 802.15.4',
+    )
     expect(radioName({ kind: 'log-distance', tx_dbm: -5 }, models)).toBe('Log-distance')
     expect(radioName({ kind: 'ideal' }, [])).toBe('Ideal')
   })
@@ -71,4 +74,34 @@ describe('a radio', () => {
   it('is ideal where a document has none', () => {
     expect(radioOf(null)).toEqual({ kind: 'ideal' })
   })
+})
+
+describe('another MAC', () => {
+  const simple = { tx_dbm: -5, jitter_s: 0.5, backoffs: 7, mac: 'simple' }
+  const standard = { tx_dbm: -5, backoffs: 4, mac: 'ieee802.15.4' }
+  const edit = (before: Record<string, unknown>, change: Record<string, unknown>) =>
+    edited(model('log-distance'), before, { ...before, ...change })
+
+  it('drops what it fixes, and brings its defaults', () => {
+    expect(edit(simple, { mac: 'ieee802.15.4' })).toEqual(standard)
+    expect(edit(standard, { mac: 'simple' })).toEqual({ ...simple, jitter_s: 0.01 })
+  })
+
+  it('keeps what was typed, also an empty field', () => {
+    expect(edit({ ...simple, backoffs: 2 }, { mac: 'ieee802.15.4' })).toEqual({ ...standard, backoffs: 2 })
+    expect(edit(standard, { backoffs: null })).toEqual({ ...standard, backoffs: null })
+  })
+})
+
+it('finds the power that reaches as far as the longest link', () => {
+  const world = {
+    x: Float32Array.of(0, 3, 3),
+    y: Float32Array.of(0, 4, 5),
+    z: [0, 12, 12],
+    from: Uint32Array.of(0, 1),
+    to: Uint32Array.of(1, 2),
+  }
+  expect([longestLink(world), longestLink({ ...world, z: null })]).toEqual([13, 0])
+  const powers = [850, 8.5, 90, 0].map((wanted) => powerFor({ tx_dbm: -5, exponent: 2.4 }, 85, wanted))
+  expect(powers).toEqual([19, -29, null, null])
 })

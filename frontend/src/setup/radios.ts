@@ -1,8 +1,9 @@
 /** Radios as the scenario's schema describes them, and what a protocol should change along with its radio. */
 import { capitalise } from '../format'
-import { valuesOf, variants } from '../wire/schema'
+import { fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
 import type { Scenario } from '../run/scenario'
+import type { World } from '../run/network'
 import type { Param, Protocol } from '../wire/messages.gen'
 
 export type Radio = { kind: string } & Record<string, unknown>
@@ -26,8 +27,8 @@ export function radioOf(scenario: Scenario | null): Radio {
 
 /** The preset that a radio is, whether or not its settings name the defaults. */
 export function presetOf(radio: Radio, models: readonly Variant[]): RadioPreset | undefined {
-  const fields = models.find(({ name }) => name === radio.kind)?.fields ?? []
-  const all = (some: Radio): string => JSON.stringify(valuesOf(fields, some))
+  const model = models.find(({ name }) => name === radio.kind)
+  const all = (some: Radio): string => JSON.stringify(valuesOf(fieldsWith(model, some), some))
   return presetsOf(models).find(
     (preset) => preset.radio.kind === radio.kind && all(preset.radio) === all(radio),
   )
@@ -38,6 +39,42 @@ export const radioName = (radio: Radio, models: readonly Variant[]): string =>
   presetOf(radio, models)?.title ??
   models.find(({ name }) => name === radio.kind)?.title ??
   capitalise(radio.kind)
+
+/** The values of a form after an edit. Where the edit changes defaults, fields that had the old one get the new one. */
+export function edited(
+  model: Variant | undefined,
+  before: Record<string, unknown>,
+  after: Record<string, unknown>,
+): Record<string, unknown> {
+  const defaults = new Map(fieldsWith(model, before).map(({ name, start }) => [name, start]))
+  return Object.fromEntries(
+    fieldsWith(model, after).map(({ name, start }) => {
+      const untouched = before[name] === defaults.get(name) && after[name] === before[name]
+      return [name, untouched ? start : after[name]]
+    }),
+  )
+}
+
+/** The length of the longest link; 0 without positions in metres. */
+export function longestLink({ x, y, z, from, to }: Pick<World, 'x' | 'y' | 'z' | 'from' | 'to'>): number {
+  if (!z) return 0
+  let longest = 0
+  for (let k = 0; k < from.length; k++) {
+    const apart = (axis: ArrayLike<number>): number => axis[from[k]!]! - axis[to[k]!]!
+    longest = Math.max(longest, Math.hypot(apart(x), apart(y), apart(z)))
+  }
+  return longest
+}
+
+/** Smaller changes of power, in dB, are not worth a hint. */
+const NOTICEABLE_DB = 3
+
+/** The transmit power in whole dBm at which a radio reaches as far as wanted; null: it nearly does. */
+export function powerFor(values: Record<string, unknown>, range_m: number, wanted_m: number): number | null {
+  const more = 10 * Number(values['exponent']) * Math.log10(wanted_m / range_m)
+  if (!Number.isFinite(more) || Math.abs(more) < NOTICEABLE_DB) return null
+  return Math.round(Number(values['tx_dbm']) + more)
+}
 
 /** A parameter that suits another radio better. */
 export interface Companion {

@@ -57,10 +57,21 @@ export const SCHEMA: Schema = {
     },
     'log-distance': {
       title: 'Log-distance',
-      presets: [{ title: 'CC2420 as in Castalia', summary: '', settings: {} }],
+      presets: [
+        { title: 'IEEE 802.15.4', summary: '', settings: { mac: 'ieee802.15.4' } },
+        { title: 'Simple CSMA', summary: '', settings: {} },
+      ],
       protocol_hints: { period_factor: 4, timeout_factor: 10, values: { quality_in: 0.7, quality_out: 0.4 } },
       needs_metres: true,
-      properties: { tx_dbm: { type: 'number', default: 0 } },
+      properties: {
+        tx_dbm: { type: 'number', default: 0 },
+        jitter_s: { type: 'number', default: 0.01 },
+        backoffs: { ...integer(0, 100), default: 7 },
+        mac: { enum: ['simple', 'ieee802.15.4'], default: 'simple' },
+      },
+      if: { properties: { mac: { const: 'ieee802.15.4' } } },
+      // oxlint-disable-next-line unicorn/no-thenable -- a keyword of JSON schema
+      then: { properties: { jitter_s: { const: 0.00224 }, backoffs: { maximum: 5, default: 4 } } },
     },
   },
 }

@@ -87,16 +87,12 @@ describe('radios to choose from', () => {
     const found = radios({ kind: 'geometric' })
     expect(found[0]).toMatchObject({ value: { kind: 'ideal' }, label: 'Ideal' })
     expect(found.filter((o) => o.label === 'Ideal')).toHaveLength(1)
-    expect(found.filter((o) => o.usual).map((o) => o.label)).toEqual([
-      'Ideal',
-      'Unit disk',
-      'CC2420 as in Castalia',
-    ])
+    expect(found.filter((o) => o.usual).map((o) => o.label)).toEqual(['Ideal', 'Unit disk', 'IEEE 802.15.4'])
   })
 
   it('say what cannot be everywhere', () => {
     const found = radios({ kind: 'gnp' }, { kind: 'unit-disk' })
-    expect(found.find((o) => o.label === 'CC2420 as in Castalia')?.note).toBe('needs metres')
+    expect(found.find((o) => o.label === 'IEEE 802.15.4')?.note).toBe('needs metres')
     expect(found.filter((o) => o.usual).map((o) => o.label)).toEqual(['Unit disk', 'Ideal'])
   })
 })

@@ -3,11 +3,12 @@ import { eventTitle } from '../commands/commands'
 import { SEED } from '../numberRange'
 import { mobilityOf } from '../setup/mobility'
 import type { Scenario } from '../run/scenario'
-import { fieldsOf, resolve, titleOf, variants } from '../wire/schema'
+import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField } from '../wire/schema'
 import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
 import type { Option, PlainAxis } from './document'
+import { radioModels, radioOf } from '../setup/radios'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
 
 /** A field of the document that can vary. */
@@ -30,8 +31,8 @@ export interface SweepField {
   along: { path: string; base: number }[]
 }
 
-/** Fields that cannot vary: the sweep sets seeds, and kinds define an object. */
-const NOT = new Set(['seed', 'kind', 'allow_disconnected'])
+/** Fields that cannot vary: the sweep sets seeds, and a kind or a MAC decides which fields an object has. */
+const NOT = new Set(['seed', 'kind', 'mac', 'allow_disconnected'])
 const MOST_EVENTS = 40
 
 const NUMBERS: Omit<SweepField, 'path' | 'title' | 'group' | 'base'> = {
@@ -57,7 +58,8 @@ export function fieldsToVary(
   const part = (property: string, name: string): SchemaField[] =>
     variants(schema, schema.properties?.[property]).find((v) => v.name === name)?.fields ?? []
   const workload = resolve(schema, 'Workload')
-  const radio = (base['radio'] as { kind?: string } | undefined)?.kind ?? 'ideal'
+  const radio = radioOf(base)
+  const radioModel = radioModels(schema).find(({ name }) => name === radio.kind)
   const busy = typeof base['workload'] === 'object' && base['workload'] !== null
   return [
     compositeField('topology', 'Network', networkOptions(base, schema, networks), NETWORKS_HELP),
@@ -65,7 +67,7 @@ export function fieldsToVary(
     ...(protocols.length > 1 ? [protocolField(base, protocols)] : []),
     ...(protocol?.params ?? []).flatMap((p) => (protocol && paramField(p, protocol, base)) ?? []),
     compositeField('radio', 'Radio', radioOptions(base, schema, networks), RADIOS_HELP),
-    ...fields('radio', 'Radio', part('radio', radio), base),
+    ...fields('radio', 'Radio', fieldsWith(radioModel, radio), base),
     ...fields('mobility', 'Movement', part('mobility', mobilityOf(base).kind), base),
     ...(busy ? fields('workload', 'Traffic', fieldsOf(workload), base) : []),
     ...events(base, schema),

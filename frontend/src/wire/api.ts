@@ -200,8 +200,7 @@ export const api = {
   cautions: (protocol: string, params: Record<string, unknown>) =>
     json<Caution[]>(`/api/protocols/${part(protocol)}/check`, post({ params })),
   /** Summary of a radio's settings; may be empty. */
-  radioSummary: async (radio: Record<string, unknown>) =>
-    (await json<RadioSummary>('/api/radio', post({ radio }))).summary,
+  radioSummary: (radio: Record<string, unknown>) => json<RadioSummary>('/api/radio', post({ radio })),
   examples: () => once<Example[]>('/api/examples'),
   /** The document of an example. */
   example: (name: string) => json<unknown>(`/api/examples/${part(name)}`),

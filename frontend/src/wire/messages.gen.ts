@@ -943,6 +943,8 @@ export interface RadioAsked {
 export interface RadioSummary {
   /** a sentence, or empty */
   summary: string;
+  /** where half of the frames arrive; null: no such distance */
+  range_m: number | null;
 }
 
 /** Bytes, air time and energy, for a viewer whose `show` asks for them. */

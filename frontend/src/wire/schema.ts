@@ -23,6 +23,9 @@ export interface Schema {
   oneOf?: Schema[]
   discriminator?: { mapping: Record<string, string>; propertyName: string }
   $ref?: string
+  /** Where the constants of `if` hold, `then` changes the properties. */
+  if?: Schema
+  then?: Schema
   /** Keywords of ours. */
   presets?: Preset[]
   protocol_hints?: ProtocolHints
@@ -91,6 +94,7 @@ const SPELLED: Record<string, string> = {
 const NAMED: Record<string, { title: string; unit: string }> = {
   n: { title: 'Nodes', unit: '' },
   Z: { title: 'Zones a side', unit: '' },
+  mac: { title: 'Medium access', unit: '' },
   cols: { title: 'Columns', unit: '' },
   t: { title: 'Time', unit: 's' },
   zipf: { title: 'Zipf exponent', unit: '' },
@@ -164,6 +168,16 @@ export function variants(schema: Schema, property: Schema | undefined): Variant[
     const { title = name, description = '', presets = [] } = found
     return { name, title, about: description, fields: fieldsOf(found), presets, schema: found }
   })
+}
+
+/** The fields of a variant with these values, which can fix others or change their defaults and ranges. */
+export function fieldsWith(variant: Variant | undefined, values: Record<string, unknown>): SchemaField[] {
+  const { if: condition, then: changes, properties = {} } = variant?.schema ?? {}
+  const holds = Object.entries(condition?.properties ?? {}).every(([name, s]) => values[name] === s.const)
+  if (!changes || !holds) return variant?.fields ?? []
+  return Object.entries(properties).flatMap(
+    ([name, schema]) => fieldOf(name, { ...schema, ...changes.properties?.[name] }) ?? [],
+  )
 }
 
 export const resolve = (schema: Schema, ref: string): Schema | undefined =>

@@ -111,6 +111,7 @@ def test_a_radio_says_what_its_settings_amount_to(server: Serving) -> None:
         return server.http.post("/api/radio", json={"radio": radio})
 
     assert "37 m away" in check({"kind": "log-distance"}).json()["summary"]
-    assert check({"kind": "unit-disk"}).json()["summary"] == ""
+    assert round(check({"kind": "log-distance", "mac": "ieee802.15.4"}).json()["range_m"]) == 85  # as in ns-3
+    assert check({"kind": "unit-disk"}).json() == {"summary": "", "range_m": None}
     assert refused(check({"kind": "lora"}), 422)["path"] == "radio.kind"
     assert refused(check({"order": "random", "delay_s": 1.0, "worst_delay_s": 0.5}), 422)["path"] == "radio"

@@ -11,6 +11,7 @@ from engine.radios.log_distance import LogDistance
 from engine.radios.registry import load_radio
 from engine.scenario.scenario import as_document, canonical_tree, load_scenario
 from engine.scenario.share_link import Shared, decode, encode
+from engine.sweeps.document import load_sweep
 
 STANDARD = {"kind": "log-distance", "mac": "ieee802.15.4"}
 
@@ -99,3 +100,10 @@ def test_a_preset_names_the_range_of_its_summary(preset):
 @pytest.mark.parametrize("given", [{"tx_dbm": -80}, {"loss": 0.6}, {"loss": 1}])
 def test_a_radio_that_reaches_nobody_has_no_range(given):
     assert "fewer than half" in load_radio(STANDARD | given).summary()
+
+
+def test_a_sweep_over_the_mac_keeps_what_is_only_one_macs_default():
+    radio = {"kind": "log-distance", "sensitivity_dbm": -95}
+    base = canonical_tree(scenario(STANDARD)) | {"radio": radio}
+    axes = [{"path": "radio.mac", "values": ["simple", "ieee802.15.4"]}]
+    assert load_sweep({"version": 1, "base": base, "axes": axes}).plain["base"]["radio"] == radio
