@@ -1,0 +1,26 @@
+"""The runs of ns-3 that ns3.csv records, by case."""
+
+import csv
+from collections import defaultdict
+from pathlib import Path
+
+from backend.research.bench.ns3 import traffic
+from backend.research.bench.ns3.agreement import Comparison
+from backend.research.bench.ns3.cases import SEEDS, Case, Outcome
+
+
+def _read():
+    lines = (Path(__file__).parent / "ns3.csv").read_text("utf-8").splitlines()
+    found = defaultdict(list)
+    for pattern, layout, *texts in csv.reader(lines[3:]):
+        numbers = [float(x) if "." in x else int(x) for x in texts]
+        found[Case(pattern, layout, *numbers[:6])].append(Outcome(*numbers[7:]))
+    return dict(found)
+
+
+RECORDS = _read()
+(TOO_LONG,) = (case for case in RECORDS if case.payload_bytes > 116)
+
+
+def beside_the_records(case, engine):
+    return Comparison(case, RECORDS[case], [traffic.play(case, seed, engine) for seed in SEEDS])

@@ -1,0 +1,84 @@
+"""The radio IEEE 802.15.4 beside recorded runs of ns-3. tests/long has the large floods, and runs of ns-3 itself."""
+
+import re
+
+import pytest
+
+from backend.research.bench import main
+from backend.research.bench.ns3 import traffic
+from backend.research.bench.ns3.agreement import Comparison
+from backend.research.bench.ns3.cases import CASES, Case, Outcome
+from engine.radios.registry import load_radio
+from tests.backend.research.ns3_records import RECORDS, TOO_LONG, beside_the_records
+
+
+def test_the_benchmark_plays_the_recorded_cases():
+    assert len(RECORDS) == 36
+    assert {*CASES, TOO_LONG} == set(RECORDS)
+
+
+@pytest.mark.parametrize("case", [case for case in CASES if case.nodes <= 50], ids=lambda case: case.title)
+def test_delivery_and_delay_agree_with_ns3(case):
+    assert beside_the_records(case, "interpreted").disagreements() == []
+
+
+def test_what_is_too_long_for_ns3_goes_in_two_fragments():
+    found = beside_the_records(TOO_LONG, "interpreted")
+    assert (found.delivery(found.ns3), found.delivery(found.ringcast)) == (0, 100)
+    longest = TOO_LONG._replace(payload_bytes=116)
+    second_fragment_ms = 0.64 + 0.32 + 19 * 0.032  # at least a pause, listening, and two bytes with a header
+    assert found.delay_ms(found.ringcast) > found.delay_ms(RECORDS[longest]) + second_fragment_ms
+
+
+def test_the_simple_csma_does_not_agree():
+    case = Case("broadcast", "circle", 11, 5, 40, 5)
+    simple = load_radio({"kind": "log-distance", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26})
+    found = Comparison(case, RECORDS[case], [traffic.play(case, 1, "interpreted", simple)])
+    assert [text.split()[0] for text in found.disagreements()] == ["delivers", "takes"]
+
+
+@pytest.mark.parametrize(
+    ("delivered", "delay_ms", "wrong"),
+    [(781, 3.61, 0), (839, 5.49, 0), (779, 4, 1), (841, 4, 1), (800, 3.59, 1), (800, 5.51, 1), (0, 0, 2)],
+)
+def test_agreement_ends_two_points_and_a_tenth_outside_the_seeds(delivered, delay_ms, wrong):
+    theirs = [Outcome(1000, 800, 800 * 0.004), Outcome(1000, 820, 820 * 0.005)]
+    own = [Outcome(1000, delivered, delivered * delay_ms / 1000)]
+    assert len(Comparison(CASES[0], theirs, own).disagreements()) == wrong
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {},
+        {"tx_dbm": -24},
+        {"sensitivity_dbm": -90, "fading_db": 3, "coherence_s": 0.01},
+        {"mac": "ieee802.15.4"},
+        {"mac": "ieee802.15.4", "loss": 0.3, "exponent": 3},
+    ],
+    ids=str,
+)
+def test_half_of_the_frames_arrive_at_the_range_of_the_summary(settings):
+    radio = load_radio(
+        {"kind": "log-distance", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26} | settings
+    )
+    metres = float(re.search(r"43 bytes arrive ([\d.]+) m away", radio.summary())[1])
+    run = traffic.play(Case("broadcast", "circle", 2, metres, 20, 100), 1, "interpreted", radio)
+    assert run.delivered / run.offered == pytest.approx(0.5, abs=0.06)  # the metres are rounded
+
+
+def test_without_a_compiler_the_benchmark_says_what_to_install(monkeypatch, tmp_path, capsys):
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert main(["ns3"]) == 2
+    assert "g++ is missing" in (said := capsys.readouterr().err)
+    assert "apt-get install g++ libns3-dev" in said
+
+
+def test_without_ns3_the_benchmark_says_what_to_install(monkeypatch, tmp_path, capsys):
+    error = "fatal error: ns3/core-module.h: No such file or directory"
+    (tmp_path / "g++").write_text(f"#!/bin/sh\necho '{error}' >&2\nexit 1\n", "utf-8")
+    (tmp_path / "g++").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert main(["ns3"]) == 2
+    assert error in (said := capsys.readouterr().err)
+    assert "apt-get install g++ libns3-dev" in said
