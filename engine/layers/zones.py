@@ -312,7 +312,7 @@ def judge(st: ZonesState, truth: Any, v: int) -> int:
     for d in range(4):
         wrong += gap(st, v, d) != NONE if st.par.zones == JOINED else mine[d] != right[d]
     wrong += distance_to(right, truth.zones.x[v], truth.zones.y[v]) > 0
-    wrong += truth.zones.needed[v] + truth.zones.clashes[v]
+    wrong += int(truth.zones.needed[v] + truth.zones.clashes[v])
     for k in range(len(st.zones.contact[v])):
         w = st.zones.contact[v][k]
         if 0 <= w < st.env.n and find_contact(st, v, w) == k:

@@ -1,0 +1,75 @@
+"""Judges and routes do work in proportion to the network. The tests count lines of Python, not time."""
+
+import sys
+from random import Random
+
+import pytest
+
+from engine.core.underlay import Underlay
+from engine.layers.chains import end_of
+from engine.layers.sorting import sort_nodes
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of, subscribe
+
+
+def lines_run(work):
+    count, before = 0, sys.gettrace()
+
+    def trace(frame, event, arg):
+        nonlocal count
+        count += event == "line"
+        return trace
+
+    sys.settrace(trace)
+    try:
+        work()
+    finally:
+        sys.settrace(before)
+    return count
+
+
+def lines_to_judge(protocol, topology, seconds):
+    """For a look at everything, as after a change of the network."""
+    document = document_of(protocol, topology, [subscribe("0", t=seconds - 1)], seconds)
+    run = Run(load_scenario(document), judged=False)
+    run.advance(seconds)
+    run.simulation.legitimacy.network_changed()
+    return lines_run(run.simulation.judged)
+
+
+@pytest.mark.parametrize("protocol", ["spine", "rb"])
+def test_a_peer_is_not_compared_with_all_others(protocol):
+    small, large = (
+        lines_to_judge(protocol, {"kind": "geometric", "n": n, "mean_degree": 8}, 1) for n in (40, 240)
+    )
+    assert large < 9 * small
+
+
+@pytest.mark.parametrize("protocol", ["simple-routing", "mft", "sb"])
+def test_a_long_way_is_not_followed_from_each_of_its_nodes(protocol):
+    small, large = (lines_to_judge(protocol, {"kind": "line", "n": n}, 7) for n in (10, 60))
+    assert large < 9 * small
+
+
+def test_a_route_to_a_near_node_costs_the_same_in_any_network():
+    def lines_for_route(n):
+        peers = [[(v - 1) % n, (v + 1) % n] for v in range(n)]
+        routes = Underlay(peers, [[1, 0]] * n, [[True, True]] * n, [True] * n, range(n))
+        assert routes.distance(0, n // 2) == n // 2
+        return lines_run(lambda: routes.next_slot(0, 3))
+
+    assert lines_for_route(20) == lines_for_route(200)
+
+
+def test_a_chain_ends_at_its_last_node_or_in_its_circle():
+    step = [0, 0, 1, 4, 5, 3, 3]
+    assert end_of(step, 2) == 0
+    assert end_of(step, 6) in {3, 4, 5}
+
+
+@pytest.mark.parametrize("n", [0, 1, 2, 3, 100])
+def test_nodes_are_sorted_by_their_keys(n):
+    key, order = Random(n).sample(range(1000), n), [0] * n
+    sort_nodes(order, key, n)
+    assert order == sorted(range(n), key=key.__getitem__)
