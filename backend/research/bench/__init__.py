@@ -6,6 +6,7 @@ from importlib import import_module
 PARTS = (
     "engine",
     "classroom",
+    "growth",
     "interpreted",
     "kernels",
     "live",

@@ -1,0 +1,93 @@
+"""`ringcast bench growth`: how CPU time grows with the network, beside the growth of messages and events.
+
+Each protocol plays a small network and one with ten times the nodes at equal density, interpreted and with its judges.
+The small one plays several seeds, whose mean counts, because a single run is too short to measure.
+"""
+
+import argparse
+import time
+from statistics import fmean
+from typing import Any, NamedTuple
+
+from backend.research.bench.report import machine, publish, table, three_digits
+from backend.terminal import clear_progress, count, show_progress
+from engine.registry import BUILT_IN
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+FACTOR, SEEDS, FEWEST_NODES = 10, 3, 10
+PROTOCOLS = [name for name, spec in BUILT_IN.items() if spec.services]
+
+
+class Cost(NamedTuple):
+    """What a run took."""
+
+    messages: float
+    events: float
+    cpu_s: float
+
+
+def document(protocol: str, nodes: int, seed: int) -> dict[str, Any]:
+    """A fifth of the nodes subscribe, four publish, and one fails for a while."""
+    return {
+        "version": 1,
+        "seed": seed,
+        "topology": {"kind": "geometric", "n": nodes, "mean_degree": 8, "side_m": 100},
+        "protocol": {"name": protocol},
+        "workload": {
+            "publishers": 4,
+            "subscribers": nodes // 5,
+            "subscribe_s": 10,
+            "rate_per_s": 0.5,
+            "start_s": 15,
+        },
+        "events": [{"t": 20, "do": "fail-node", "node": "3"}, {"t": 24, "do": "restore-node", "node": "3"}],
+        "duration_s": 30,
+    }
+
+
+def cost(protocol: str, nodes: int, seed: int = 1) -> Cost:
+    """Set up and play one run."""
+    begin = time.process_time()
+    run = Run(load_scenario(document(protocol, nodes, seed)), trace="none")
+    run.advance(run.scenario.duration_s)
+    return Cost(sum(run.counts.values()), run.events, time.process_time() - begin)
+
+
+def row(protocol: str, nodes: int) -> list[str]:
+    """The growth of messages, events and CPU time, and the time of an event in both networks."""
+    cost(protocol, FEWEST_NODES)  # the first run loads code
+    runs = [cost(protocol, nodes, seed) for seed in range(1, SEEDS + 1)]
+    small, large = Cost(*map(fmean, zip(*runs, strict=True))), cost(protocol, FACTOR * nodes)
+    growth = [after / before for before, after in zip(small, large, strict=True)]
+    return [protocol, *map(three_digits, [*growth, *(1e6 * c.cpu_s / c.events for c in (small, large))])]
+
+
+def small_size(text: str) -> int:
+    """A number of nodes that the scenario fits into."""
+    if (nodes := count(text)) < FEWEST_NODES:
+        raise argparse.ArgumentTypeError(f"{text} nodes are too few: take at least {FEWEST_NODES}")
+    return nodes
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """The command's options."""
+    parser.add_argument("--nodes", type=small_size, default=20, help="size of the small network (default 20)")
+    parser.add_argument(
+        "--protocols", nargs="+", choices=PROTOCOLS, default=PROTOCOLS, metavar="NAME", help="default: all"
+    )
+    parser.add_argument("--write", metavar="FOLDER", help="also write the table into FOLDER/performance.md")
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Run the benchmark and print its table."""
+    rows = []
+    for protocol in args.protocols:
+        show_progress(f"{protocol} ")
+        rows.append(row(protocol, args.nodes))
+    clear_progress()
+    sizes = (f"µs/event, {nodes} nodes" for nodes in (args.nodes, FACTOR * args.nodes))
+    head = ("protocol", "× messages", "× events", "× CPU", *sizes)
+    text = f"Machine: {machine()}.\n\n{table(head, rows)}\n"
+    publish(text, "ringcast bench growth --write docs", args.write)
+    return 0

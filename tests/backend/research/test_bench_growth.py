@@ -1,0 +1,20 @@
+"""`ringcast bench growth`."""
+
+import pytest
+
+from backend.research.bench import main
+
+
+def test_the_table_has_the_growth_of_each_chosen_protocol(tmp_path):
+    assert main(["growth", "--nodes", "10", "--protocols", "flooding", "--write", str(tmp_path)]) == 0
+    (row,) = [
+        line for line in (tmp_path / "performance.md").read_text("utf-8").splitlines() if "flood" in line
+    ]
+    messages = float(row.split("|")[2])
+    assert 9 < messages < 11, "in a flood every node sends once"
+
+
+def test_a_network_too_small_for_the_scenario_is_refused(capsys):
+    with pytest.raises(SystemExit):
+        main(["growth", "--nodes", "5"])
+    assert "take at least 10" in capsys.readouterr().err
