@@ -33,12 +33,14 @@ def visit(server: Serving, engine: str) -> list[Any]:
     ]
     with server.viewer(session) as viewer:
         viewer.send(type="select", node=ids[0], channel="c")
+        viewer.send(type="show", messages=[], tint="energy_j")
         for k, command in enumerate(commands, 1):
             play_to(viewer, 20.0 * k)
             live.post(lambda: live.snapshots.played(1e6))  # the next snapshot is due
             viewer.command(k, **command)
             run = play_to(viewer, 20.0 * k + 1.0)
             seen += [moment(run), run["recovery"], deepcopy(viewer.mirror.state()), viewer.until("inspect")]
+            seen.append(viewer.all("radio-use")[-1])
         publication = viewer.all("publication")[-1]
         seen += [
             publication,
@@ -51,6 +53,7 @@ def visit(server: Serving, engine: str) -> list[Any]:
         for t in (85.0, 45.0):
             viewer.send(type="seek", t=t)
             seen += [moment(shown(viewer, t)), deepcopy(viewer.mirror.state())]
+            seen.append(viewer.until(lambda m, t=t: kind(m) == "radio-use" and m["t"] == t))
             assert live.run.engine == engine
         viewer.command(10, do="fail-node", node=ids[1])
         seen += [moment(play_to(viewer, 50.0)), moment(ask(viewer, "undo", 11))]
