@@ -1,29 +1,27 @@
 """What IEEE 802.15.4 sets for a radio at 2.4 GHz without beacons: its settings, its times and its bit errors.
 
-The rules by which nodes share the channel are part of the medium, in `engine.core`.
+The rules by which nodes share the channel are in `engine.core.ieee802154`.
 """
 
 import math
 from typing import Any
 
+from engine.core import ieee802154 as rules
 from engine.documents.field_types import WholeNumber
 from engine.radios.scalar import exp
 
 NAME = "ieee802.15.4"
-SLOT_S = 320e-6  # aUnitBackoffPeriod
-LISTENING_S, TURNAROUND_S, LONG_PAUSE_S = 128e-6, 192e-6, 640e-6
-MIN_EXPONENT, MAX_EXPONENT = 3, 5  # macMinBE, macMaxBE
-PREAMBLE_BYTES, LONGEST_BYTES = 6, 127  # before a frame; of the frame itself
+BITRATE_BPS, TURNAROUND_S = 250_000.0, 192e-6
 FOLLOWED_BELOW_NOISE_DB = 5.0  # as in ns-3, a receiver follows frames from this far below the noise
 BELOW_CARRIER_SENSE_DB = 11.0  # weaker signals are left out: it takes a dozen to make the channel busy
 LEAST_QUALITY = 0.005  # of a link; over a worse one, four tries deliver less than 2 %
 
 FIXED: dict[str, Any] = {
-    "bitrate_bps": 250_000.0,
+    "bitrate_bps": BITRATE_BPS,
     "bandwidth_hz": 2_000_000.0,
     "carrier_sense": True,
     "jitter_s": 0.00224,  # seven slots, the longest first backoff
-    "backoff_s": SLOT_S,
+    "backoff_s": 0.00032,
     "turnaround_s": TURNAROUND_S,
     "ack_bytes": 5,
 }
@@ -53,13 +51,17 @@ def bit_error_rate(ratio: float) -> float:
     return total / 30.0
 
 
-def slow_hop_s(backoffs: int, overhead_bytes: int, payload_bytes: int) -> float:
+def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:
     """The time of a message whose every fragment waits the longest, and gets the channel at its last try."""
-    slots = sum((1 << min(MIN_EXPONENT + k, MAX_EXPONENT)) - 1 for k in range(1 + backoffs))
-    waiting_s = slots * SLOT_S + (1 + backoffs) * LISTENING_S + TURNAROUND_S + LONG_PAUSE_S
-    fragments = max(1, math.ceil(payload_bytes / (PREAMBLE_BYTES + LONGEST_BYTES - overhead_bytes)))
-    bitrate_bps: float = FIXED["bitrate_bps"]
-    return fragments * waiting_s + 8 * (fragments * overhead_bytes + payload_bytes) / bitrate_bps
+    slots = sum((1 << min(rules.MIN_EXPONENT + k, rules.MAX_EXPONENT)) - 1 for k in range(1 + backoffs))
+    waiting_bits = slots * rules.BACKOFF_PERIOD + (1 + backoffs) * rules.CCA + rules.LONG_PAUSE
+    fragments = 1
+    if overhead_bits + payload_bits > rules.LONGEST_BITS:
+        overhead_bits += rules.FRAGMENT_HEADER_BITS
+        fragments = math.ceil(payload_bits / (rules.LONGEST_BITS - overhead_bits))
+    return (
+        fragments * TURNAROUND_S + (fragments * (waiting_bits + overhead_bits) + payload_bits) / BITRATE_BPS
+    )
 
 
 def schema_of_settings() -> dict[str, dict[str, Any]]:

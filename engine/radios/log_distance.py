@@ -20,6 +20,7 @@ from pydantic import (
 )
 from pydantic_core import InitErrorDetails
 
+from engine.core.ieee802154 import PREAMBLE_BITS
 from engine.core.medium import Medium
 from engine.core.meter import BYTE
 from engine.core.portable_math import LN10
@@ -108,14 +109,14 @@ class LogDistance(Propagation):
         """See Radio."""
         if not self.follows_standard:
             return super().slow_hop_s
-        return standard.slow_hop_s(self.backoffs, self.overhead_bytes, self.payload_bytes)
+        return standard.slow_hop_s(self.backoffs, BYTE * self.overhead_bytes, BYTE * self.payload_bytes)
 
     @property
     def ack_bits(self) -> int:
         """See SharedMedium. The standard's preamble does not depend on the overhead."""
         if not self.follows_standard:
             return super().ack_bits
-        return BYTE * (standard.PREAMBLE_BYTES + self.ack_bytes)
+        return PREAMBLE_BITS + BYTE * self.ack_bytes
 
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
         """See Propagation."""

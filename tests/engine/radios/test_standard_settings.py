@@ -45,7 +45,9 @@ def test_an_ack_takes_352_microseconds_whatever_the_header(overhead):
 def test_a_slow_hop_has_all_five_backoffs_for_each_fragment():
     waiting_s = (7 + 15 + 31 + 31 + 31) * 320e-6 + 5 * 128e-6 + 192e-6 + 640e-6
     assert load_radio(STANDARD).slow_hop_s == pytest.approx(waiting_s + 37 * 32e-6)
-    assert load_radio(STANDARD | {"payload_bytes": 300}).slow_hop_s > 3 * waiting_s + 351 * 32e-6 - 1e-9
+    assert load_radio(STANDARD | {"payload_bytes": 300}).slow_hop_s == pytest.approx(
+        3 * waiting_s + 366 * 32e-6
+    )
 
 
 @pytest.mark.parametrize(
