@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from matplotlib.figure import Figure
 
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, overlap
 from backend.research.figures.walking_lines import Lines, draw_systems, finish, is_falling
 from backend.research.figures.walking_runs import PLANS, SPEED, SYSTEMS, cells
 
@@ -26,8 +26,10 @@ def verdicts(lines: Lines) -> list[Verdict]:
             "MFT §6.2, Fig. 4",
             f"seconds, {lines.places}: MFT-PubSub {lines.compared('mft', 'delay_s')}; "
             f"AODV {lines.compared('aodv', 'delay_s')}",
-            agreement(mft[-1].mean < aodv[-1].mean),
-            "agrees if its mean is lower in the largest network. Both means are of the events that arrive",
+            agreement(mft[-1].mean < aodv[-1].mean and not overlap(mft[-1], aodv[-1])),
+            "agrees if its mean is lower in the largest network, beyond the intervals: there "
+            f"{mft[-1].mean:.1f} ± {mft[-1].half:.1f} s and {aodv[-1].mean:.1f} ± {aodv[-1].half:.1f} s. Both means are of "
+            "the events that arrive",
         ),
         Verdict(
             "the larger the network, the more deliveries are of events that brokers had kept",
