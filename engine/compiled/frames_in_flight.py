@@ -59,7 +59,7 @@ from engine.compiled.kernel import (
     trace_message,
     uniform,
 )
-from engine.compiled.memory import view
+from engine.compiled.memory import prefetch, prefetch_row, view
 from engine.core import ieee802154, medium
 from engine.core.declare import NONE
 from engine.core.medium import (
@@ -280,6 +280,7 @@ def queue_frame(net: Any, f: int, numbers: int, carries: int) -> None:
     row, t = net.frame[f], net.clock[NOW]
     v, j = row[F_NODE], row[F_SLOT]
     if net.mac[ORDER] == FIFO:
+        prefetch_signals(net, v)
         enqueue(net, new_flight(net, row, j, numbers, carries), t)
         return
     for e in range(net.offset[v], net.offset[v + 1]):
@@ -289,6 +290,19 @@ def queue_frame(net: Any, f: int, numbers: int, carries: int) -> None:
             arrival = t + scheduler_delay_s(net, v, e, t)
             trace_airborne(net, x, arrival)
             call_at(net, x, arrival)
+
+
+@inlined
+def prefetch_signals(net: Any, v: int) -> None:
+    """Prefetch the signals and links of a node that is about to send: those of a large network exceed the cache."""
+    for signal in range(net.signals_at[v], net.signals_at[v + 1], 8):
+        prefetch(net.signal_to, signal)
+        prefetch(net.signal_mw, signal)
+    for e in range(net.offset[v], net.offset[v + 1], 4):
+        prefetch_row(net.link, e)
+        prefetch(net.link_mw, e)
+        prefetch(net.link_hazard, e)
+        prefetch(net.link_period, e)
 
 
 @not_inlined

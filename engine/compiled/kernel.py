@@ -75,7 +75,7 @@ NONE = -1
 KEPT_SENDS = 10_000
 
 HEAP_WORK = 64  # search steps per event, beyond which a heap is faster
-HEAP_AFTER = 4096  # events between two checks of that
+HEAP_AFTER = 4096  # events over which that is measured
 
 _GOLD, _A, _B = np.uint64(GOLD), np.uint64(0xBF58476D1CE4E5B9), np.uint64(0x94D049BB133111EB)
 _30, _27, _31, _11 = np.uint64(30), np.uint64(27), np.uint64(31), np.uint64(11)
@@ -483,9 +483,9 @@ def remove_first(net: Any, x: int) -> None:
         net.next_entry[y] = net.next_entry[x]
     k[FIRST_ENTRY] = NONE
     k[REMOVED] += 1
-    if k[REMOVED] == HEAP_AFTER:
-        if k[SEARCH_STEPS] > HEAP_WORK * HEAP_AFTER:
-            to_heap(net)
+    if k[SEARCH_STEPS] > HEAP_WORK * HEAP_AFTER:
+        to_heap(net)
+    elif k[REMOVED] == HEAP_AFTER:
         k[REMOVED] = 0
         k[SEARCH_STEPS] = 0
 
