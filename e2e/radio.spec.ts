@@ -57,8 +57,8 @@ test('a real radio brings its parameters along, loses messages for a reason, and
 
   await page.getByRole('button', { name: /^PSVR/ }).click()
   const protocol = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
-  await expect(protocol.getByLabel(/^Hello period/)).toHaveValue('4')
-  await expect(protocol.getByLabel(/^Quality to begin/)).toHaveValue('0.7')
+  await expect(protocol.getByLabel(/^Hello period/)).toHaveValue('2')
+  await expect(protocol.getByLabel(/^Quality to begin/)).toHaveValue('0.95')
   await expect(protocol.getByLabel(/^Lease(?! per)/)).toHaveValue('10')
   await page.keyboard.press('Escape')
 
