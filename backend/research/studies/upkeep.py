@@ -1,7 +1,7 @@
 """What upkeep costs in messages and bytes, and what it delivers: standing, walking, and with many channels.
 
-The runs are those of the figure `systems`, on other networks. They are interpreted, because only that trace has the lists
-in messages. PSVR 2 also plays with single mechanisms changed: docs/psvr2.md.
+The runs are those of the figure `systems`, on other networks. Shen's approach also plays on the tree of PSVR 2, and
+PSVR 2 with single mechanisms changed: docs/psvr2.md.
 """
 
 from collections.abc import Iterator, Sequence
@@ -10,14 +10,12 @@ from typing import Any
 
 from backend.research.common_scenario import BASE, SETTINGS, WALKING
 from backend.research.studies.common import Document, OnProgress, Outcome, select_protocols
+from backend.research.tuning import quiet_tree
 from engine.core.rng import Stream
-from engine.core.trace import SEND
-from engine.radios.shared_medium import SharedMedium
 from engine.run.batch import results, varied
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
-FRAME_BYTES, NUMBER_BYTES = (SharedMedium.model_fields[x].default for x in ("overhead_bytes", "field_bytes"))
 SITUATIONS: dict[str, dict[str, Any]] = {
     "standing": {},
     "32 channels": {
@@ -35,7 +33,8 @@ VARIANTS: dict[tuple[str, str], dict[str, dict[str, Any]]] = {
         ", never restless": {"restless_s": 0},
         ", and no floods": RING_ONLY,
         ", and quick hellos": RING_ONLY | {"hello_s": 0.25, "hello_timeout_s": 0.8},
-    }
+    },
+    **{("shen", situation): {", same tree": quiet_tree("shen")} for situation in SITUATIONS},
 }
 """By protocol and situation: further lines, with their parameters."""
 COLUMNS = ("delivered, %", "twice, %", "messages a delivery", "upkeep a second", "in bytes")
@@ -64,16 +63,13 @@ def study(
 
 def measure(document: Document) -> tuple[float, ...]:
     """The COLUMNS of one run. Bytes are those of a real radio's frames, without acknowledgements."""
-    run = Run(load_scenario(document), trace="all", engine="interpreted", drawn=False, judged=False)
+    run = Run(load_scenario(document), trace="none", engine="interpreted", drawn=False, judged=False)
     run.advance(document["duration_s"])
-    row, kinds = results(run), run.protocol.messages
-    upkeep = [x[7] for x in run.drain() if x[0] == SEND and kinds[x[6]].shape != "publication"]
-    numbers = sum(len(field) if isinstance(field, tuple) else 1 for m in upkeep for field in m)
-    node_seconds = len(run.network.ids) * run.now
+    row = results(run)
     return (
         100 * row["delivered"] / row["expected"],
         100 * row["duplicates"] / row["expected"],
         row["transmissions"] / max(1, row["delivered"]),
-        len(upkeep) / node_seconds,
-        (FRAME_BYTES * len(upkeep) + NUMBER_BYTES * numbers) / node_seconds,
+        row["upkeep.structure"] + row["upkeep.subscriptions"],
+        row["bytes_for.upkeep"] / (len(run.network.ids) * run.now),
     )
