@@ -3,6 +3,8 @@
 Radio, subscribers and publications are those of PSVR Fig. 8. Protocols are compared network by network. Under that radio
 no protocol is without wrong variables for long. So healing is measured on an ideal radio with the same links and the
 protocols' own periods: after a neighbour of the root fails, and after all variables were corrupted.
+
+PSVR and Shen's approach play as published, and on the tree of PSVR 2. Verdicts compare PSVR 2 with the latter.
 """
 
 from collections.abc import Callable
@@ -22,6 +24,7 @@ from backend.research.figures.radio_runs import (
 )
 from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
 from backend.research.plots import GREY, style_axes
+from backend.research.tuning import QUIET_TREE, candidates
 from engine.networks.network import Network, central_node
 from engine.registry import protocol
 from engine.run.batch import varied
@@ -30,23 +33,36 @@ PLANS = {
     "quick": Plan((200.0, 120.0), 2, 180.0, 260.0),
     "full": Plan((200.0, 140.0, 100.0), 8, 300.0, 500.0),
 }
+QUICK_PSVR = "PSVR, same tree, lease of 5 s"
+SHENS = QUIET_SHEN, SLOW_SHEN = "Shen, same tree", "Shen, same tree, tables every 4 s"
 PROTOCOLS: dict[str, tuple[str, dict[str, Any]]] = {
     "PSVR 2": ("psvr2", {"beacon_s": 0.25}),
     "PSVR": ("psvr", {}),
+    QUICK_PSVR: ("psvr", candidates("psvr")["below ×1, top ×0.5"]),
     "Shen": ("shen", {}),
+    QUIET_SHEN: ("shen", candidates("shen")["below ×1, top ×1"]),
+    SLOW_SHEN: ("shen", candidates("shen")["below ×1, top ×2"]),
     "flooding": ("flooding", {}),
 }
 """By title: the name, and parameters besides those of Fig. 8. PSVR 2 keeps its beacon period, since it repeats rarely."""
 NO_FLOODS = {"beacon_s": 0.25, "memory": 0, "restless_s": 0}
 STICKY = {"parent": "sticky"}
-AT_ONCE = {"parent": "sticky", "beacon_s": 0.25, "number_s": 0.25, "repeat": 16}
+AT_ONCE = QUIET_TREE
 STEPS: dict[str, dict[str, Any]] = {
     "PSVR, sticky parents": STICKY,
     "PSVR, and changes at once": AT_ONCE,
     "PSVR, and a lease of 3 s": AT_ONCE | {"lease_s": 3.0},
 }
 """From PSVR towards PSVR 2: what its layers and a short lease bring by themselves."""
-COLOURS = {"PSVR 2": "#009E73", "PSVR": "#0072B2", "Shen": "#D55E00", "flooding": "#999999"}
+COLOURS = {
+    "PSVR 2": "#009E73",
+    "PSVR": "#0072B2",
+    QUICK_PSVR: "#56B4E9",
+    "Shen": "#D55E00",
+    QUIET_SHEN: "#E69F00",
+    SLOW_SHEN: "#CC79A7",
+    "flooding": "#999999",
+}
 RADIOS: dict[str, dict[str, Any]] = {"": {}, ", slow fading": FADING}
 FAULT_S = 100.0
 HEALING_S = 150.0  # how long to watch; who takes longer counts with that
@@ -78,7 +94,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
                 cells += [cell(title + suffix, axes, metric, x) for metric, x in samples.items()]
                 done += 1
                 on_progress(done / steps)
-            for metric, seconds in _healing(name, list(networks.values())).items():
+            for metric, seconds in _healing(name, own, list(networks.values())).items():
                 cells.append(cell(title, axes, metric, seconds))
             done += 1
             on_progress(done / steps)
@@ -90,8 +106,9 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         for suffix, radio in RADIOS.items():
             for metric, x in _deliveries(square, "psvr2", NO_FLOODS, radio, list(networks)).items():
                 cells.append(cell(f"PSVR 2, no floods{suffix}", axes, metric, x))
-            both = zip(ratios[f"PSVR 2{suffix}"], ratios[f"Shen{suffix}"], strict=True)
-            cells.append(cell(f"PSVR 2 - Shen{suffix}", axes, "difference", [a - b for a, b in both]))
+            for rival in ("Shen", QUIET_SHEN):
+                both = zip(ratios[f"PSVR 2{suffix}"], ratios[rival + suffix], strict=True)
+                cells.append(cell(f"PSVR 2 - {rival}{suffix}", axes, "difference", [a - b for a, b in both]))
     return FigureResult(cells, _verdicts(cells), _draw, (9.0, 7.0))
 
 
@@ -112,12 +129,12 @@ def _deliveries(
     }
 
 
-def _healing(name: str, networks: list[Network]) -> dict[str, list[float]]:
+def _healing(name: str, own: dict[str, Any], networks: list[Network]) -> dict[str, list[float]]:
     """On an ideal radio, by metric: the seconds until all layers are correct again, for each network."""
     faults = {"healed_failure": [_failure(network) for network in networks]}
     if protocol(name).stabilises:
         faults["healed_corruption"] = [{"do": "corrupt", "node": "*", "layer": "*"}] * len(networks)
-    base = {"version": 1, "protocol": {"name": name}, "duration_s": FAULT_S + HEALING_S}
+    base = {"version": 1, "protocol": {"name": name, "params": own}, "duration_s": FAULT_S + HEALING_S}
     healed = {}
     for metric, commands in faults.items():
         runs = [
@@ -154,37 +171,45 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     degrees = ", ".join(f"{c.axes['degree']:.0f}" for c in line(cells, "PSVR", "ratio"))
     verdicts = []
     for suffix in RADIOS:
-        apart = line(cells, f"PSVR 2 - Shen{suffix}", "difference")
+        apart = line(cells, f"PSVR 2 - {QUIET_SHEN}{suffix}", "difference")
         verdicts.append(
             Verdict(
-                f"PSVR 2 delivers as much as Shen's approach{suffix}",
+                f"PSVR 2 delivers as much as Shen's approach on the same tree{suffix}",
                 "docs/psvr2.md",
                 f"PSVR 2 less Shen, network by network, at degree {degrees}: {means(apart)}; PSVR 2 "
                 f"{means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR {means(line(cells, f'PSVR{suffix}', 'ratio'))}",
                 agreement(all(c.mean >= -CLOSE for c in apart)),
                 f"agrees if the mean difference is at least -{CLOSE:g} at every density",
+                whose="own",
             )
         )
     for metric, fault in (("healed_failure", "one router fails"), ("healed_corruption", "all is corrupted")):
-        new, old = line(cells, "PSVR 2", metric), line(cells, "PSVR", metric)
+        new, old = line(cells, "PSVR 2", metric), line(cells, QUICK_PSVR, metric)
         verdicts.append(
             Verdict(
-                f"PSVR 2 heals at least twice as fast as PSVR after {fault}",
+                f"PSVR 2 heals at least twice as fast as PSVR on the same tree after {fault}",
                 "docs/psvr2.md",
-                f"seconds at degree {degrees}: PSVR 2 {means(new)}; PSVR {means(old)}",
+                f"seconds at degree {degrees}: PSVR 2 {means(new)}; {QUICK_PSVR}: {means(old)}; "
+                f"PSVR as published {means(line(cells, 'PSVR', metric))}",
                 agreement(all(2 * a.mean <= b.mean for a, b in zip(new, old, strict=True))),
                 f"ideal radio, the protocols' own periods; more than {HEALING_S:g} s count as that",
+                whose="own",
             )
         )
     for suffix in RADIOS:
-        new, tree = line(cells, f"PSVR 2{suffix}", "upkeep"), line(cells, f"Shen{suffix}", "upkeep")
+        new = line(cells, f"PSVR 2{suffix}", "upkeep")
+        rivals = {title: line(cells, title + suffix, "upkeep") for title in SHENS}
+        theirs = "; ".join(f"{title}: {means(tree)}" for title, tree in rivals.items())
         verdicts.append(
             Verdict(
-                f"PSVR 2 sends no more for upkeep than Shen's approach{suffix}",
+                f"PSVR 2 sends no more for upkeep than Shen's approach on the same tree{suffix}",
                 "docs/psvr2.md",
-                f"messages of a node a second at degree {degrees}: PSVR 2 {means(new)}; Shen {means(tree)}",
-                agreement(all(a.mean <= b.mean for a, b in zip(new, tree, strict=True))),
-                "the means at every density, with the periods of Fig. 8",
+                f"messages of a node a second at degree {degrees}: PSVR 2 {means(new)}; {theirs}",
+                agreement(
+                    all(a.mean <= b.mean for tree in rivals.values() for a, b in zip(new, tree, strict=True))
+                ),
+                "the means at every density, for both periods of the tables, with the hellos of Fig. 8",
+                whose="own",
             )
         )
     return verdicts
@@ -196,7 +221,9 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
         _panel(axes, cells, metric, 100.0 if metric == "ratio" else 1.0)
         axes.set_title(label, loc="left", fontsize=11)
         axes.set_ylim(0)
-    panels[0].legend(frameon=False, fontsize=9)
+    figure.legend(
+        *panels[0].get_legend_handles_labels(), loc="outside upper center", ncols=4, frameon=False, fontsize=9
+    )
     figure.supxlabel(
         f"mean number of neighbours ({NODES} nodes); dashed: slow fading", color=GREY, fontsize=10
     )

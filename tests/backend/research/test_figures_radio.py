@@ -190,8 +190,16 @@ def cells_of_psvr2(apart: float, healed_s: float, upkeep: float) -> list[Cell]:
     cells = []
     for suffix in psvr2.RADIOS:
         cells += [cell(f"{x}{suffix}", {"degree": 9.0}, "ratio", [0.9, 0.91]) for x in psvr2.PROTOCOLS]
-        cells.append(cell(f"PSVR 2 - Shen{suffix}", {"degree": 9.0}, "difference", [-apart, -apart]))
-    for title, seconds, sent in (("PSVR 2", healed_s, upkeep), ("PSVR", 20.0, 4.0), ("Shen", 5.0, 2.0)):
+        cells.append(
+            cell(f"PSVR 2 - {psvr2.QUIET_SHEN}{suffix}", {"degree": 9.0}, "difference", [-apart, -apart])
+        )
+    rivals = [
+        ("PSVR", 40.0, 4.0),
+        (psvr2.QUICK_PSVR, 20.0, 3.0),
+        (psvr2.QUIET_SHEN, 5.0, 2.5),
+        (psvr2.SLOW_SHEN, 7.0, 2.0),
+    ]
+    for title, seconds, sent in (("PSVR 2", healed_s, upkeep), *rivals):
         for metric, x in (("healed_failure", seconds), ("healed_corruption", seconds), ("upkeep", sent)):
             cells += [cell(title + suffix, {"degree": 9.0}, metric, [x, x]) for suffix in psvr2.RADIOS]
     return cells
