@@ -13,6 +13,7 @@ PAPERS = {
     "spine": "SPINE",
     "mft": "MFT-PubSub",
     "systems": "all systems",
+    "tuning": "the tuning",
 }
 """By how the names of their figures begin."""
 

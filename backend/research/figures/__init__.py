@@ -14,6 +14,7 @@ FIGURES = {  # name: module, whose `measure` gives the result
     "psvr-11": "psvr_11",
     "psvr2": "psvr2",
     "systems": "systems",
+    "tuning": "tuning",
     "ringps-flooding": "ringps_flooding",
     **{f"hash-{k}": f"hash_{k}" for k in range(2, 9)},
     **{f"mft-{k}": f"mft_{k}" for k in range(2, 6)},

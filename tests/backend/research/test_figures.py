@@ -13,7 +13,7 @@ from backend.research.figures import FIGURES, psvr_7, psvr_9, psvr_10, ringps_fl
 from backend.research.figures.result import Cell, Verdict, cell, quantile
 from engine import ENGINE_VERSION
 
-BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "hash-", "spine-", "mft-")  # other files test these
+BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "tuning", "hash-", "spine-", "mft-")  # other files test these
 PUBLISHED = Path(__file__).parents[3] / "docs" / "figures"
 TOO_FEW_NETWORKS = {"psvr-7": 0, "psvr-9": 1, "psvr-10": 0, "ringps-flooding": 0}
 """By figure: the one claim that the small samples here cannot decide. All others have their published verdicts."""

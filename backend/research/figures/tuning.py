@@ -1,0 +1,122 @@
+"""Upkeep against healing time: every system as published, and a curve of its best candidates.
+
+`backend.research.tuning` has the procedure. All candidates play the tuning seeds. A few of a system's Pareto front then
+play the reported seeds, which had no part in the choice. Only these runs are drawn and judged.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
+
+from backend.research import tuning
+from backend.research.figures.parallel import map_calls
+from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
+from backend.research.figures.tuning_plot import REPORTED, TUNING, Curve, Point, curves, draw
+from backend.research.tuning import PUBLISHED, SCENARIO, WATCH_S, Score
+from engine.registry import PROTOCOLS
+from engine.run.batch import Row, play_one
+
+
+class Plan(NamedTuple):
+    """The amount of work."""
+
+    systems: Sequence[str]
+    tuning_seeds: range
+    reported_seeds: range
+
+
+PLANS = {
+    "quick": Plan(("psvr2", "shen"), tuning.TUNING_SEEDS[:2], tuning.REPORTED_SEEDS[:2]),
+    "full": Plan(tuning.SYSTEMS, tuning.TUNING_SEEDS, tuning.REPORTED_SEEDS),
+}
+METRICS: dict[str, Callable[[Row], float]] = {
+    "upkeep": lambda row: row["upkeep.structure"] + row["upkeep.subscriptions"],
+    "healing_s": lambda row: WATCH_S if row.get("healed_s") is None else row["healed_s"],
+    "healed": lambda row: 100.0 * (row.get("healed_s") is not None),
+    "delivered": lambda row: 100 * row["delivered"] / row["expected"],
+    "upkeep_bytes": lambda row: row["bytes_for.upkeep"] / SCENARIO["topology"]["n"] / row["end_s"],
+}
+"""The fields of a Score, and bytes. Upkeep is per node and second."""
+POINTS = 4  # of a front that play the reported seeds
+UNITS = {"upkeep": "messages", "upkeep_bytes": "bytes"}
+
+
+def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
+    """Compute all cells."""
+    plan, cells = PLANS[scale], list[Cell]()
+    for done, system in enumerate(plan.systems):
+        on_progress(done / len(plan.systems))
+        scores = {}
+        for label in tuning.candidates(system):
+            samples = _samples(system, label, plan.tuning_seeds, Score._fields)
+            found = [
+                cell(system, {"seeds": TUNING, "candidate": label}, *sample) for sample in samples.items()
+            ]
+            scores[label] = Score(*(c.mean for c in found))
+            cells += found
+        tuned = tuning.choose(scores)
+        front = _few(tuning.front(scores), tuned)
+        for label in dict.fromkeys([PUBLISHED, tuned, *front]):
+            axes = {
+                "seeds": REPORTED,
+                "candidate": label,
+                "front": int(label in front),
+                "tuned": int(label == tuned),
+            }
+            samples = _samples(system, label, plan.reported_seeds, list(METRICS))
+            cells += [cell(system, axes, *sample) for sample in samples.items()]
+    return FigureResult(cells, verdicts(curves(cells)), draw, (12.0, 8.6))
+
+
+def _few(front: list[str], tuned: str) -> list[str]:
+    """POINTS candidates of a front, evenly spaced from end to end, and the tuned one."""
+    places = {round(k * (len(front) - 1) / (POINTS - 1)) for k in range(POINTS)}
+    return [label for k, label in enumerate(front) if k in places or label == tuned]
+
+
+def _samples(system: str, label: str, seeds: range, metrics: Sequence[str]) -> dict[str, list[float]]:
+    """By metric: a value for each seed."""
+    protocol = {"name": system, "params": tuning.candidates(system)[label]}
+    runs = [
+        {"base": SCENARIO, "parameters": {"protocol": protocol, "seed": seed}, "engine": "compiled"}
+        for seed in seeds
+    ]
+    rows = map_calls(play_one, runs)
+    if errors := [row["error"] for row in rows if row["error"]]:
+        raise RuntimeError(f"{system}, {label}: {errors[0]}")
+    return {metric: [METRICS[metric](row) for row in rows] for metric in metrics}
+
+
+def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
+    """Whether a rival is both as quick as PSVR 2 and cheaper: Shen's approach, and any other system."""
+    ours = by_system["psvr2"].points
+    found = []
+    for rivals, who in (
+        (["shen"], "Shen's approach"),
+        ([x for x in by_system if x != "psvr2"], "every other system"),
+    ):
+        for metric, unit in UNITS.items():
+            beaten = {
+                PROTOCOLS[system].title: sum(_is_beaten(point, by_system[system], metric) for point in ours)
+                for system in rivals
+            }
+            counts = ", ".join(f"{title} at {count}" for title, count in beaten.items() if count)
+            found.append(
+                Verdict(
+                    f"For the same healing time PSVR 2 needs less upkeep than {who}, in {unit}",
+                    "docs/psvr2.md",
+                    f"of {len(ours)} points of PSVR 2, as quick and cheaper: {counts or 'none'}",
+                    agreement(not counts),
+                    "means on the reported seeds; a rival's point counts if all its runs healed",
+                    whose="own",
+                )
+            )
+    return found
+
+
+def _is_beaten(point: Point, rival: Curve, metric: str) -> bool:
+    return any(
+        other["healed"].mean == 100
+        and other["healing_s"].mean <= point["healing_s"].mean
+        and other[metric].mean < point[metric].mean
+        for other in rival.points
+    )

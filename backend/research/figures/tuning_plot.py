@@ -1,0 +1,107 @@
+"""The picture of the figure `tuning`: a column for each family, upkeep in messages above and in bytes below."""
+
+from typing import NamedTuple
+
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+from matplotlib.ticker import FuncFormatter, LogLocator
+
+from backend.research.figures.result import Cell
+from backend.research.plots import GREY, style_axes
+from backend.research.tuning import PUBLISHED, WATCH_S
+from engine.core.profile import Family
+from engine.registry import PROTOCOLS
+
+TUNING, REPORTED = "tuning", "reported"
+"""The values of the axis `seeds`."""
+ROWS = {"upkeep": "upkeep: messages of a node a second", "upkeep_bytes": "upkeep: bytes of a node a second"}
+COLOURS = ("#0072B2", "#009E73", "#D55E00", "#CC79A7", "#E69F00", "#56B4E9")
+REFERENCE = "psvr2"  # is drawn in every panel
+
+Point = dict[str, Cell]
+"""The results of one candidate, by metric."""
+
+
+class Curve(NamedTuple):
+    """A system on the reported seeds. `points`: all that were played."""
+
+    published: Point
+    tuned: Point
+    front: list[Point]
+    points: list[Point]
+
+
+def curves(cells: list[Cell]) -> dict[str, Curve]:
+    """By system."""
+    played: dict[str, dict[str, Point]] = {}
+    for c in cells:
+        if c.axes["seeds"] == REPORTED:
+            played.setdefault(c.series, {}).setdefault(c.axes["candidate"], {})[c.metric] = c
+    found = {}
+    for system, by_label in played.items():
+        points = sorted(by_label.values(), key=lambda point: -point["upkeep"].mean)
+        (tuned,) = (point for point in points if point["upkeep"].axes["tuned"])
+        front = [point for point in points if point["upkeep"].axes["front"]]
+        found[system] = Curve(by_label[PUBLISHED], tuned, front, points)
+    return found
+
+
+def draw(figure: Figure, cells: list[Cell]) -> None:
+    """Both axes are logarithmic."""
+    by_system = curves(cells)
+    families: dict[Family, list[str]] = {}
+    for system in by_system:
+        profile = PROTOCOLS[system].profile
+        families.setdefault(profile.family if profile else Family.OTHERS, []).append(system)
+    panels = figure.subplots(len(ROWS), len(families), sharex=True, sharey="row", squeeze=False)
+    for row, (metric, label) in zip(panels, ROWS.items(), strict=True):
+        row[0].set_ylabel(label, color=GREY)
+        for axes, systems in zip(row, families.values(), strict=True):
+            if REFERENCE not in systems:
+                axes.plot(*_places(by_system[REFERENCE].front, metric), color="#bbbbbb", linewidth=3)
+            for system, colour in zip(systems, COLOURS, strict=False):
+                _draw_curve(axes, system, by_system[system], metric, colour)
+            _style(axes)
+    for axes, family in zip(panels[0], families, strict=True):
+        axes.legend(
+            title=family,
+            frameon=False,
+            fontsize=8.5,
+            loc="lower left",
+            bbox_to_anchor=(0, 1),
+            alignment="left",
+            handlelength=1,
+        )
+    runs = by_system[REFERENCE].published["upkeep"].n
+    figure.supxlabel(
+        f"Seconds to heal. Lower left is better. Means of {runs} runs. Square: as published. Ring: tuned. Grey: PSVR 2.\n"
+        f"A number says how many runs did not heal; each counts with {WATCH_S} s. ?: healing is not judged.",
+        color=GREY,
+        fontsize=10,
+    )
+
+
+def _places(points: list[Point], metric: str) -> tuple[list[float], list[float]]:
+    return [point["healing_s"].mean for point in points], [point[metric].mean for point in points]
+
+
+def _draw_curve(axes: Axes, system: str, curve: Curve, metric: str, colour: str) -> None:
+    spec = PROTOCOLS[system]
+    axes.plot(*_places(curve.front, metric), color=colour, marker=".", linewidth=1.2, label=spec.title)
+    axes.plot(*_places([curve.published], metric), color=colour, marker="s", markersize=6)
+    axes.plot(*_places([curve.tuned], metric), color=colour, marker="o", markersize=11, fillstyle="none")
+    for point in curve.points:
+        healed = point["healed"]
+        if unhealed := round(healed.n * (1 - healed.mean / 100)):
+            text, place = str(unhealed) if spec.judged else "?", (point["healing_s"].mean, point[metric].mean)
+            axes.annotate(
+                text, place, (7, 0), textcoords="offset points", va="center", color=colour, fontsize=8
+            )
+
+
+def _style(axes: Axes) -> None:
+    axes.set(xscale="log", yscale="log", xlim=(0.2, 2.5 * WATCH_S))
+    for axis in (axes.xaxis, axes.yaxis):
+        axis.set_major_locator(LogLocator(subs=(1, 3)))
+        axis.set_major_formatter(FuncFormatter(lambda value, _: f"{value:g}"))
+    style_axes(axes)

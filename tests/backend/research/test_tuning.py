@@ -1,0 +1,117 @@
+"""The tuning: equal candidates, the rule of choice, and results that match the constant and the shipped sweeps."""
+
+import csv
+import json
+from pathlib import Path
+
+import pytest
+
+from backend.research import tuning
+from backend.research.figures import make
+from backend.research.figures import tuning as figure
+from backend.research.figures.result import cell
+from backend.research.figures.tuning_plot import Curve
+from backend.research.tuning import PUBLISHED, Score
+from engine.sweeps.document import load_sweep
+from tools import gen_tuning
+
+SCORES = {
+    PUBLISHED: Score(upkeep=3.0, healing_s=5.0, healed=100, delivered=98.0),
+    "quick": Score(4.0, 2.0, 100, 99.0),
+    "better": Score(2.0, 5.0, 100, 97.5),
+    "slow": Score(1.5, 9.0, 100, 98.0),
+    "slow and costly": Score(1.8, 10.0, 100, 98.0),
+    "loses": Score(1.0, 4.0, 100, 96.0),
+    "does not always heal": Score(0.5, 4.0, 90, 98.0),
+}
+
+
+def rows(path: Path) -> list[dict[str, str]]:
+    with path.open(encoding="utf-8") as file:
+        return list(csv.DictReader(file))
+
+
+@pytest.mark.parametrize("system", tuning.SYSTEMS)
+def test_every_system_has_16_different_candidates(system):
+    published, *others = tuning.candidates(system).values()
+    assert published == {}
+    assert len({json.dumps(params) for params in others}) == len(others) == 16
+
+
+def test_a_candidate_scales_timeouts_with_their_periods_and_has_the_quiet_tree():
+    assert tuning.candidates("shen")["below ×2, top ×4"] == {
+        "hello_s": 2.0,
+        "hello_timeout_s": 6.4,
+        "parent": "sticky",
+        "beacon_s": 0.5,
+        "repeat": 16,
+        "exchange_s": 8.0,
+    }
+    assert tuning.candidates("psvr2")["below ×1, top ×1"] == {}, "it is the tree of PSVR 2"
+
+
+def test_the_cheapest_candidate_wins_that_heals_and_delivers_as_well():
+    assert tuning.choose(SCORES) == "better"
+    assert tuning.choose({label: score for label, score in SCORES.items() if label != "better"}) == PUBLISHED
+    assert tuning.front(SCORES) == ["quick", "better", "slow"]
+
+
+def test_the_constant_is_the_choice_on_the_published_results():
+    means = {}
+    for row in rows(gen_tuning.RESULTS):
+        if row["seeds"] == "tuning":
+            means.setdefault(row["series"], {}).setdefault(row["candidate"], {})[row["metric"]] = float(
+                row["mean"]
+            )
+    scores = {system: {label: Score(**x) for label, x in found.items()} for system, found in means.items()}
+    assert {system: tuning.choose(scores[system]) for system in tuning.SYSTEMS} == tuning.CHOSEN
+    assert not {*tuning.TUNING_SEEDS} & {*tuning.REPORTED_SEEDS}
+
+
+def test_the_shipped_sweeps_are_valid_and_up_to_date():
+    for name, document in gen_tuning.documents().items():
+        shipped = (gen_tuning.FOLDER / name).read_bytes()
+        assert json.loads(shipped) == document, "python -m tools.gen_tuning"
+        assert [spec.name for spec in load_sweep(shipped).protocols] == tuning.SYSTEMS
+
+
+def test_the_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
+    play_one, candidates = figure.play_one, tuning.candidates
+    monkeypatch.setattr(
+        figure, "play_one", lambda base, parameters, engine: play_one(base, parameters, "interpreted")
+    )
+    monkeypatch.setattr(tuning, "candidates", lambda system: dict([*candidates(system).items()][::16]))
+    monkeypatch.setitem(figure.SCENARIO, "topology", {"kind": "ring", "n": 12})
+    monkeypatch.setitem(
+        figure.PLANS, "quick", figure.Plan(("psvr2", "shen", "aodv"), range(1000, 1001), range(1, 3))
+    )
+    table, picture, _ = make("tuning", "quick", tmp_path)
+    means = {
+        (row["series"], row["metric"]): float(row["mean"])
+        for row in rows(table)
+        if (row["seeds"], row["candidate"], row["n"]) == ("reported", PUBLISHED, "2")
+    }
+    assert (means["aodv", "healed"], means["aodv", "healing_s"]) == (0, 120), "nobody judges it"
+    assert ">?<" in picture.read_text(encoding="utf-8")
+    assert means["shen", "healed"] == 100
+    # A hello and a beacon a second, and a table every 2 s in both directions of 11 links.
+    assert means["shen", "upkeep"] == pytest.approx(2 + 11 / 12, abs=0.1)
+
+
+def curve(healing_s, upkeep, upkeep_bytes, healed=100):
+    values = {"healing_s": healing_s, "upkeep": upkeep, "upkeep_bytes": upkeep_bytes, "healed": healed}
+    point = {metric: cell("", {}, metric, [x, x]) for metric, x in values.items()}
+    return Curve(point, point, [point], [point])
+
+
+@pytest.mark.parametrize(
+    ("shen", "flooding", "agree"),
+    [
+        (curve(4, 3, 50), curve(5, 1, 30), [True, False, True, False]),
+        (curve(4, 3, 70), curve(2, 1, 70), [True, True, False, True]),
+        (curve(3, 1, 30, healed=90), curve(5, 1, 30), [True] * 4),
+    ],
+)
+def test_a_rival_counts_if_it_is_as_quick_and_cheaper_and_always_heals(shen, flooding, agree):
+    verdicts = figure.verdicts({"psvr2": curve(4, 2, 60), "shen": shen, "flooding": flooding})
+    assert [v.verdict == "agrees" for v in verdicts] == agree
