@@ -153,13 +153,16 @@ class Column:
         return column
 
 
-def column(steps: Steps, at: str) -> Column:
-    """The column of a field on an axis. Raises: ScenarioError for equal values or labels."""
+def column(steps: Steps, at: str, *, first: bool = True) -> Column:
+    """The column of a field on an axis.
+
+    Raises: ScenarioError for equal values or labels of the `first` field, which tells the points of a zip apart.
+    """
     if steps.values is not None:
         kind = "string" if steps.labels is not None else _type_of(steps.values) or "string"
         result = Column(steps.path, steps, len(steps.values), kind)
         for what, entries in (("value", [_json(v) for v in steps.values]), ("label", result.labels or ())):
-            if len(set(entries)) < len(entries):
+            if first and len(set(entries)) < len(entries):
                 duplicate = next(x for k, x in enumerate(entries) if x in entries[:k])
                 raise ScenarioError(f"{at}.{what}s", duplicate, f"each {what} once", f"{what} given twice")
         return result
@@ -249,7 +252,7 @@ def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
             at = f"axes[{k}].zip[{i}]" if isinstance(axis, Zip) else f"axes[{k}]"
             _check_path(steps.path, at, paths)
             paths[steps.path] = at
-            columns.append(column(steps, at))
+            columns.append(column(steps, at, first=i == 0))
         sizes = [c.size for c in columns]
         if len(set(sizes)) > 1:
             counted = " and ".join(f"{size:,}" for size in sizes)

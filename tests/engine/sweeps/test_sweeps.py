@@ -62,6 +62,17 @@ def test_zipped_fields_go_in_step() -> None:
     assert [list(found.point(k).values()) for k in range(found.points)] == [[12, 4], [20, 6]]
 
 
+def test_only_the_first_zipped_field_needs_different_values() -> None:
+    sizes, degrees = (
+        {"path": "topology.n", "values": [12, 20]},
+        {"path": "topology.mean_degree", "values": [4, 4]},
+    )
+    found = sweep({"zip": [sizes, degrees]})
+    assert [list(found.point(k).values()) for k in range(found.points)] == [[12, 4], [20, 4]]
+    with pytest.raises(ScenarioError, match="value given twice"):
+        sweep({"zip": [degrees, sizes]})
+
+
 @pytest.mark.parametrize(
     ("steps", "values"),
     [
