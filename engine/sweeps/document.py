@@ -130,7 +130,7 @@ def _canonical(document: SweepDocument) -> dict[str, Any]:
     tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True)
     with suppress(ScenarioError):  # the base may be valid only with values of the axes
         tree["base"] = canonical_tree(load_scenario(document.base))
-        varied = (steps.path for axis in document.axes for steps in getattr(axis, "zip", (axis,)))
+        varied = (x.path for axis in document.axes for x in (axis.zip if isinstance(axis, Zip) else (axis,)))
         if "radio.mac" in varied and "radio" in document.base:  # its defaults depend on the MAC
             tree["base"]["radio"] = document.base["radio"]
     plain: dict[str, Any] = json.loads(dump(tree))

@@ -3,7 +3,7 @@ import { capitalise } from '../format'
 import { fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
 import type { Scenario } from '../run/scenario'
-import type { World } from '../run/network'
+import type { World } from '../run/model'
 import type { Param, Protocol } from '../wire/messages.gen'
 
 export type Radio = { kind: string } & Record<string, unknown>
