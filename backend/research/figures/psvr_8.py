@@ -20,7 +20,8 @@ from matplotlib.figure import Figure
 from backend.research.figures.radio_runs import SETTLED, connected_networks, delivery_columns, network_of
 from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
 from backend.research.plots import GREY, style_axes
-from engine.networks.network import central_node, hops_from
+from engine.networks.network import Network, central_node, hops_from
+from engine.radios.propagation import LEAST_QUALITY
 from engine.run.batch import varied
 
 NODES = 60
@@ -99,6 +100,12 @@ def document(plan: Plan) -> dict[str, Any]:
     }
 
 
+def mean_degree(network: Network) -> float:
+    """The mean number of neighbours, over links as good as those of the simple CSMA. The standard keeps poorer ones."""
+    assert network.quality is not None
+    return 2 * sum(min(both) >= LEAST_QUALITY for both in network.quality) / network.n
+
+
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     """Compute all cells. `quick` takes under a minute on two cores once the code is compiled."""
     plan = PLANS[scale]
@@ -115,7 +122,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         cells += [
             cell("network", axes, "degree", degrees),
             cell("network", axes, "tree_depth", depths),
-            cell("network" + IEEE, axes, "degree", [2 * len(net.links) / NODES for net in on_standard]),
+            cell("network" + IEEE, axes, "degree", [mean_degree(net) for net in on_standard]),
         ]
         ratios: dict[str, list[float]] = {}
         for name, changes in (SERIES | ON_STANDARD).items():

@@ -102,7 +102,7 @@ def test_denser_squares_have_more_neighbours_and_both_protocols_the_same_network
 def test_both_radios_have_the_same_density(side):
     square = varied(psvr_8.document(psvr_8.PLANS["full"]), {"topology.side_m": side})
     simple, standard = (
-        sum(len(network_of(varied(square, radio | {"seed": seed})).links) for seed in range(3))
+        sum(psvr_8.mean_degree(network_of(varied(square, radio | {"seed": seed}))) for seed in range(3))
         for radio in ({}, psvr_8.STANDARD)
     )
     assert standard == pytest.approx(simple, rel=0.03)
