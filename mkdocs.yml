@@ -25,6 +25,7 @@ nav:
       - Compared: comparison.md
       - Promises and the checker: checker.md
   - Measure:
+      - trust.md
       - Side by side: side-by-side.md
       - Stabilisation: stabilisation.md
       - sweeps.md

@@ -1,5 +1,6 @@
 """The documentation site: it builds strictly, says what the code declares, and has no broken link."""
 
+import csv
 import json
 import re
 from pathlib import Path
@@ -62,12 +63,52 @@ def test_every_lesson_and_figure_is_listed(site: Path) -> None:
     assert set(re.findall(r"\n## (.+)", "".join(figures.pages().values()))) == set(FIGURES)
 
 
-@pytest.mark.parametrize("name", ["README.md", "docs/figures/README.md"])
-def test_a_page_counts_the_verdicts_of_the_figures(name):
-    files = (ROOT / "docs" / "figures").glob("*.verdict.json")
-    verdicts = [entry["verdict"] for file in files for entry in json.loads(file.read_text("utf-8"))]
-    stated = re.search(r"Of (\d+) claims.* (\d+) agree, (\d+) differ", (ROOT / name).read_text("utf-8"))
-    assert [*map(int, stated.groups())] == [len(verdicts), *map(verdicts.count, ("agrees", "differs"))]
+def verdicts_of(pattern="*"):
+    files = sorted((ROOT / "docs" / "figures").glob(f"{pattern}.verdict.json"))
+    return {file.name.split(".")[0]: json.loads(file.read_text("utf-8")) for file in files}
+
+
+def counts(whose, pattern="*"):
+    """All, those that agree, those that differ, and those not tested."""
+    words = [v["verdict"] for each in verdicts_of(pattern).values() for v in each if v["whose"] == whose]
+    return [len(words), *map(words.count, ("agrees", "differs", "not-tested"))]
+
+
+@pytest.mark.parametrize("name", ["README.md", "docs/figures/README.md", "docs/trust.md"])
+def test_a_page_counts_the_papers_claims_apart_from_our_own(name):
+    text = " ".join((ROOT / name).read_text("utf-8").split())
+    papers = re.search(
+        r"Of (\d+) verdicts on the papers' claims, (\d+) agree, (\d+) differ, and (\d+) ", text
+    )
+    own = re.search(r"Of (\d+) on our own claims, (\d+) agree and (\d+) differ", text)
+    assert [*map(int, papers.groups())] == counts("paper")
+    assert [*map(int, own.groups()), 0] == counts("own")
+
+
+def test_the_page_on_trust_counts_each_paper_and_names_each_figure_that_differs():
+    text = (ROOT / "docs" / "trust.md").read_text("utf-8")
+    rows = re.findall(r"^\| \[.+\]\(figures/(\w+)\.md\) \| (\d+) \| (\d+) \| (\d+) \|$", text, re.MULTILINE)
+    stated = {paper: [*map(int, numbers)] for paper, *numbers in rows}
+    assert stated == {p: counts("paper", f"{p}*")[1:] for p in figures.PAPERS if counts("paper", f"{p}*")[0]}
+    named = re.findall(r"`([\w-]+)`", " ".join(re.findall(r"^\| (`.+?) \|", text, re.MULTILINE)))
+    assert set(named) == {name for name in FIGURES if counts("paper", name)[2]}
+
+
+@pytest.mark.parametrize("name", FIGURES)
+def test_the_files_of_a_figure_name_one_engine(name):
+    folder = ROOT / "docs" / "figures"
+    (engine,) = {verdict["engine"] for verdict in verdicts_of(name)[name]}
+    assert {
+        row["engine"] for row in csv.DictReader((folder / f"{name}.csv").read_text("utf-8").splitlines())
+    } == {engine}
+    assert f">engine {engine}<" in (folder / f"{name}.svg").read_text("utf-8")
+
+
+def test_a_claim_of_a_paper_cites_it():
+    for name, verdicts in verdicts_of().items():
+        for verdict in verdicts:
+            if verdict["whose"] == "paper":
+                assert re.match(r"(PSVR|Hash|SPINE|MFT) §|slides, ", verdict["source"]), name
 
 
 def test_the_search_knows_every_command(site: Path) -> None:
