@@ -38,6 +38,12 @@ SWEEPS_FOLDER = built("sweeps", ROOT / "examples" / "sweeps")
 SWEEPS = {
     "protocols": "What publications, upkeep and memory cost with each protocol, and how long it needs to heal when a node "
     "restarts. The networks, subscribers and publications are the same for all.",
+    "protocols-root": "The same, but the node that restarts is each protocol's root, leader or rendezvous.",
+    "protocols-rates": "All bytes that each protocol sends at two rates of publications. Where does flooding lose?",
+    "protocols-lattice": "The home of Hash and SPINE: routers in rows and columns, clients, and filters on content.",
+    "protocols-clients-walk": "The home of Phoenix: brokers and publishers stand, subscribers walk.",
+    "protocols-all-walk": "The home of MFT-PubSub and AODV: all nodes walk at 1 m/s.",
+    "protocols-radio": "The first sweep on the standard's radio, where frames collide.",
     "everybody-walks": "The table of the MFT paper: brokers, subscribers and publishers all walk, in five sizes "
     "and at five speeds. The figures mft-2 to mft-5 show these runs.",
     "density": "PSVR and a single tree in random networks with more and more links, and with loss.",

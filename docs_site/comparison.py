@@ -1,46 +1,85 @@
-"""The tables of all systems, from the numbers that `ringcast figure systems` has written, with a link to every run."""
+"""The tables of all systems, from the numbers of the figure `systems`, with links to their first runs."""
 
 import csv
 
-from backend.research.common_scenario import TRAFFIC_S
-from backend.research.figures.systems import COLUMNS, PLANS, SYSTEMS, document
+from backend.research.figures.systems_runs import COLUMNS, Point, points, sweep
+from backend.research.system_sweeps import DEFAULT, FIRST, RATES, RATES_PER_S, SEEDS, SETTINGS, label
 from backend.settings import ROOT
 from docs_site import demo
 from docs_site.markup import blocks, plain, section, table
 
-SETTINGS, SEEDS = PLANS["full"]
+LINKED = 3
+"""Runs of a row that have a link. The page of a sweep opens all."""
+BREAK_EVEN = {"break_even": "even with flooding at", "break_even_bare": "without its hellos at"}
+
+Cells = dict[tuple[Point, str], dict[str, str]]
 
 
 def tables() -> str:
-    """A table for each setting, as Markdown."""
+    """A table for each sweep, as Markdown."""
+    cells: Cells = {}
     with (ROOT / "docs" / "figures" / "systems.csv").open(encoding="utf-8") as file:
-        cells = {(row["setting"], row["series"], row["metric"]): _text(row) for row in csv.DictReader(file)}
-    return blocks(*(section(f"### {setting}", _table(setting, cells)) for setting in SETTINGS))
+        for row in csv.DictReader(file):
+            rate = float(row["rate_per_s"]) if row["rate_per_s"] else None
+            cells[Point(row["sweep"], row["series"], row["parameters"], rate), row["metric"]] = row
+    return blocks(
+        *(
+            section(
+                f"### {setting.heading}",
+                f"`examples/sweeps/{name}.json`",
+                _rates(cells) if name == RATES else _table(name, cells),
+            )
+            for name, setting in SETTINGS.items()
+        )
+    )
 
 
-def _table(setting: str, cells: dict[tuple[str, str, str], str]) -> str:
-    metrics = [metric for metric in COLUMNS if any((setting, system, metric) in cells for system in SYSTEMS)]
+def _table(file: str, cells: Cells) -> str:
+    metrics = SETTINGS[file].columns
     rows = [
         [
-            f"[{plain(title)}](systems/{system}.md)",
-            *(cells.get((setting, system, metric), "–") for metric in metrics),
-            _runs(system, setting),
+            _name(point),
+            *(_text(cells.get((point, metric)), COLUMNS[metric].decimals) for metric in metrics),
+            _runs(file, number),
         ]
-        for system, title in SYSTEMS.items()
+        for point, number in points(file).items()
     ]
     return table(["system", *(COLUMNS[metric].title for metric in metrics), "open run"], rows)
 
 
-def _text(row: dict[str, str]) -> str:
-    decimals, mean = COLUMNS[row["metric"]].decimals, float(row["mean"])
+def _rates(cells: Cells) -> str:
+    """The break-even in publications a second, and the totals of the runs that check it."""
+    numbers, columns, rows = points(RATES), ["system", *BREAK_EVEN.values()], []
+    for rate in RATES_PER_S:
+        per_s = float(cells[Point(RATES, "flooding", DEFAULT, rate), "publications_per_s"]["mean"])
+        columns += [f"{COLUMNS['total'].title}, at {per_s:.1f} a second", "open run"]
+    for point in points(FIRST):
+        never = "–" if point.system == "flooding" else "never"
+        row = [_name(point), *(_text(cells.get((point, metric)), 1, never) for metric in BREAK_EVEN)]
+        for checked in (point._replace(file=RATES, rate_per_s=rate) for rate in RATES_PER_S):
+            row += [_text(cells.get((checked, "total")), 0), _runs(RATES, numbers.get(checked))]
+        rows.append(row)
+    return table(columns, rows)
+
+
+def _name(point: Point) -> str:
+    return f"[{plain(label(point.system, point.variant))}](systems/{point.system}.md)"
+
+
+def _text(row: dict[str, str] | None, decimals: int, missing: str = "–") -> str:
+    if row is None:
+        return missing
+    mean = float(row["mean"])
     half = float(row["ci95_high"]) - mean
-    rest = (
-        f"±{half:,.{decimals}f}" if int(row["n"]) == len(SEEDS) else f"({row['n']}&nbsp;of&nbsp;{len(SEEDS)})"
-    )
+    rest = f"±{half:,.{decimals}f}" if int(row["n"]) == SEEDS else f"({row['n']}&nbsp;of&nbsp;{SEEDS})"
     return f"{mean:,.{decimals}f}&nbsp;<small>{rest}</small>"
 
 
-def _runs(system: str, setting: str) -> str:
+def _runs(file: str, point: int | None) -> str:
+    if point is None:
+        return "–"
+    grid = sweep(file)
     return "&nbsp;".join(
-        f'<a href="{demo.href(document(system, setting, seed), TRAFFIC_S)}">{seed}</a>' for seed in SEEDS
+        f'<a href="{demo.href(grid.document(run), grid.base["workload"]["start_s"])}">{grid.seed(run)}</a>'
+        for run in range(point * SEEDS, point * SEEDS + LINKED)
     )

@@ -9,6 +9,7 @@ import pytest
 from backend import examples
 from engine.registry import protocols
 from engine.run import views
+from engine.run.batch import varied
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -180,12 +181,8 @@ def test_every_protocol_with_publications_plays_the_common_scenario() -> None:
     }
     fault_s = sweep.base["events"][0]["t"]
     for point in range(sweep.points):
-        if {**sweep.point(point), "protocol": None} == {
-            "protocol": None,
-            "topology.n": 16,
-            "workload.subscribers": 8,
-        }:
-            run = Run(load_scenario(sweep.document(point * sweep.repetitions)), trace="none", drawn=False)
-            run.advance(fault_s)
-            assert run.publications
-            assert all((p.missing(), p.duplicates) == (set(), 0) for p in run.publications), run.protocol.name
+        smaller = varied(sweep.document(point * sweep.repetitions), {"topology.n": 16})
+        run = Run(load_scenario(smaller), trace="none", drawn=False, judged=False)
+        run.advance(fault_s)
+        assert run.publications
+        assert all((p.missing(), p.duplicates) == (set(), 0) for p in run.publications), run.protocol.name

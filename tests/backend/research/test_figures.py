@@ -69,7 +69,7 @@ def test_a_figure_is_three_files_and_the_same_again(
     assert all(ENGINE_VERSION in (first / name).read_text(encoding="utf-8") for name in names)
     assert printed == [(v["verdict"], v["claim"]) for v in verdicts]
     published = json.loads((PUBLISHED / names[2]).read_text(encoding="utf-8"))
-    assert len(verdicts) == (1 if figure == "systems" else len(published))  # it has one for each setting
+    assert len(verdicts) == (1 if figure == "systems" else len(published))  # the others need all its sweeps
     wanted = {v["claim"]: v["verdict"] for v in published}
     for k, (verdict, claim) in enumerate(printed):
         if k != TOO_FEW_NETWORKS.get(figure):

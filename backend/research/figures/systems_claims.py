@@ -1,0 +1,146 @@
+"""Our own claims about all systems, judged by paired differences. docs/comparison.md makes them."""
+
+from statistics import fmean
+from typing import NamedTuple
+
+from backend.research.figures.result import Cell, Verdict, agreement, cell
+from backend.research.figures.systems_runs import COLUMNS, Point, Runs
+from backend.research.system_sweeps import (
+    ALL_WALK,
+    CLIENTS_WALK,
+    DEFAULT,
+    FIRST,
+    LATTICE,
+    RADIO,
+    RATES,
+    ROOT,
+    SETTINGS,
+    TUNED_VARIANT,
+    label,
+)
+
+SOURCE = "docs/comparison.md"
+PAIRED = "the 95 % interval of the differences, seed by seed, excludes 0"
+LINE_WITHIN = 0.05
+
+
+class Better(NamedTuple):
+    """In this sweep and metric, `a` is better than each of `others`. A name that ends in + means the tuned system."""
+
+    claim: str
+    file: str
+    metric: str
+    a: str
+    others: tuple[str, ...]
+
+
+CLAIMS = (
+    Better("Flooding has less upkeep than PSVR 2 and Shen", FIRST, "upkeep", "flooding", ("psvr2", "shen+")),
+    Better("Shen's publications need fewer bytes than PSVR 2's", FIRST, "publication", "shen+", ("psvr2",)),
+    Better("PSVR 2 has less upkeep than Shen with the same tree", FIRST, "upkeep", "psvr2", ("shen+",)),
+    Better("SB has less upkeep than PSVR 2", FIRST, "upkeep", "sb", ("psvr2",)),
+    Better(
+        "MFT-PubSub has less upkeep than flooding and PSVR 2", FIRST, "upkeep", "mft", ("flooding", "psvr2")
+    ),
+    Better(
+        "MFT-PubSub's publications need fewer bytes than PSVR 2's", FIRST, "publication", "mft", ("psvr2",)
+    ),
+    Better(
+        "When the root fails, PSVR 2 delivers more than PSVR, RingPS, Shen, the single tree and brokers",
+        ROOT,
+        "delivered",
+        "psvr2",
+        ("psvr+", "ringps+", "shen+", "single-tree+", "brokers+"),
+    ),
+    Better(
+        "When the root fails, flooding delivers more than PSVR 2", ROOT, "delivered", "flooding", ("psvr2",)
+    ),
+    Better(
+        "On a lattice, Hash has less upkeep than SB and SPINE", LATTICE, "upkeep", "hash", ("sb", "spine+")
+    ),
+    Better(
+        "Where clients walk, Phoenix has less upkeep than flooding and PSVR 2",
+        CLIENTS_WALK,
+        "upkeep",
+        "phoenix",
+        ("flooding", "psvr2"),
+    ),
+    Better(
+        "Where all walk, flooding has less upkeep than PSVR 2", ALL_WALK, "upkeep", "flooding", ("psvr2",)
+    ),
+    Better(
+        "On IEEE 802.15.4, PSVR 2 delivers more than Shen and flooding",
+        RADIO,
+        "delivered",
+        "psvr2",
+        ("shen+", "flooding"),
+    ),
+)
+
+
+def verdicts(runs: Runs) -> list[Verdict]:
+    """With only some of the sweeps, only the first verdict."""
+    found = [_no_best(runs)]
+    if {point.file for point in runs.rows} == SETTINGS.keys():
+        found += [_line(runs), *(_better(runs, claim) for claim in CLAIMS)]
+    return found
+
+
+def _point(file: str, name: str) -> Point:
+    return Point(file, name.removesuffix("+"), TUNED_VARIANT if name.endswith("+") else DEFAULT)
+
+
+def _better(runs: Runs, claim: Better) -> Verdict:
+    column, a = COLUMNS[claim.metric], _point(claim.file, claim.a)
+    differences: list[Cell] = [
+        cell(label(b.system, b.variant), {}, claim.metric, runs.differences(a, b, claim.metric))
+        for b in (_point(claim.file, name) for name in claim.others)
+    ]
+    sign, decimals = 1 if column.more_is_better else -1, max(1, column.decimals)
+    measured = "; ".join(f"{d.series}: {d.mean:+.{decimals}f} ±{d.half:.{decimals}f}" for d in differences)
+    return Verdict(
+        claim.claim,
+        SOURCE,
+        f"{column.title}, of {label(a.system, a.variant)} minus that of {measured}",
+        agreement(all(sign * d.mean > d.half for d in differences)),
+        PAIRED,
+        whose="own",
+    )
+
+
+def _no_best(runs: Runs) -> Verdict:
+    best = {}
+    for metric in SETTINGS[FIRST].columns:
+        samples = {p: runs.values(p, metric) for p in runs.rows if p.file == FIRST}
+        means = {p: fmean(sample) for p, sample in samples.items() if len(sample) == len(runs.of(p))}
+        top = (max if COLUMNS[metric].more_is_better else min)(means.values())
+        best[COLUMNS[metric].title] = {label(p.system, p.variant) for p, mean in means.items() if mean == top}
+    return Verdict(
+        "No system is best at everything",
+        SOURCE,
+        "; ".join(f"{title}: {' and '.join(sorted(systems))}" for title, systems in best.items()),
+        agreement(not set.intersection(*best.values())),
+        "the best mean of each column when a random node fails, also where intervals overlap",
+        whose="own",
+    )
+
+
+def _line(runs: Runs) -> Verdict:
+    """Whether runs at higher rates send what the first sweep predicts."""
+    errors: dict[str, float] = {}
+    for point in (p for p in runs.rows if p.file == RATES):
+        first, name = Point(FIRST, point.system, point.variant), label(point.system, point.variant)
+        upkeep, each = (fmean(runs.values(first, metric)) for metric in ("upkeep", "publication"))
+        line = upkeep + fmean(runs.publications_per_s(point)) * each / runs.of(point)[0]["nodes"]
+        errors[name] = max(errors.get(name, 0.0), abs(fmean(runs.values(point, "total")) / line - 1))
+    off = {name: error for name, error in errors.items() if error > LINE_WITHIN}
+    worst = max(error for name, error in errors.items() if name not in off)
+    return Verdict(
+        "Every system's bytes are its upkeep plus a fixed number for each publication",
+        SOURCE,
+        f"within {100 * worst:.1f} % for {len(errors) - len(off)} of {len(errors)} systems"
+        + "".join(f"; {name} is off by {100 * error:.0f} %" for name, error in off.items()),
+        agreement(not off),
+        f"runs at two higher rates, within {100 * LINE_WITHIN:.0f} % of the line from the first sweep",
+        whose="own",
+    )

@@ -1,0 +1,183 @@
+"""The picture of all systems: two tables of bars, then the bytes of each system by rate of publications."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from matplotlib.axes import Axes
+from matplotlib.figure import Figure
+
+from backend.research.figures.result import Cell
+from backend.research.figures.systems_runs import COLUMNS, VARIANTS
+from backend.research.plots import GREY, style_axes
+from backend.research.system_sweeps import (
+    ALL_WALK,
+    CLIENTS_WALK,
+    DEFAULT,
+    FIRST,
+    LATTICE,
+    RADIO,
+    RATES,
+    RATES_PER_S,
+    ROOT,
+    SETTINGS,
+)
+from backend.research.tuning import SCENARIO
+from engine.registry import PROTOCOLS
+
+GIVEN = {
+    "Routing is given for free": "ROUTES",
+    "Publishers know all subscribers": "SUBSCRIBERS",
+    "knows how the area is divided": "zones",
+    "knows where its router stands": "positions",
+    "know how many nodes there are": "network size",
+    "is told that it is the root": "root",
+    "told when the tree first stands": "start signal",
+    "told whether it is a broker": "roles",
+    "to let it join": "a contact",
+    "was not acknowledged": "ACKs",
+    "copies for several subscribers do not share a link": "(multicast only on a lattice)",
+}
+"""Words of `Profile.assumes`, and their mark. Capitals: it saves messages that other systems have to send."""
+ELSEWHERE = (
+    (ROOT, "delivered"),
+    (ROOT, "healed_s"),
+    (LATTICE, "delivered"),
+    (LATTICE, "upkeep"),
+    (LATTICE, "publication"),
+    (CLIENTS_WALK, "delivered"),
+    (ALL_WALK, "delivered"),
+    (RADIO, "delivered"),
+)
+COLOURS = dict(zip(VARIANTS, ("#E69F00", "#0072B2"), strict=True))
+ACROSS = 8  # panels of rates
+TOP = 400  # B/s, of their scale
+
+
+def given(system: str) -> str:
+    """What a system gets for free, in a few words."""
+    profile = PROTOCOLS[system].profile
+    assumes = " ".join(profile.assumes if profile else ())
+    return ", ".join(mark for words, mark in GIVEN.items() if words in assumes).replace(", (", "\n(")
+
+
+class _Cells:
+    def __init__(self, cells: Sequence[Cell]) -> None:
+        self._by_key = {(c.series, c.metric, *c.axes.values()): c for c in cells}
+        self.systems = list(dict.fromkeys(c.series for c in cells))
+        self.files = {c.axes["sweep"] for c in cells}
+        self.played = {
+            (c.series, c.axes["sweep"], c.axes["parameters"]) for c in cells if c.metric in COLUMNS
+        }
+        self.seeds = max(c.n for c in cells)
+
+    def get(self, system: str, metric: str, file: str, variant: str, rate: float | str = "") -> Cell | None:
+        return self._by_key.get((system, metric, file, variant, rate))
+
+    def mean(
+        self, system: str, metric: str, file: str, variant: str = DEFAULT, rate: float | str = ""
+    ) -> float:
+        return self._by_key[system, metric, file, variant, rate].mean
+
+
+def size(cells: Sequence[Cell]) -> tuple[float, float]:
+    """In inches."""
+    return 12.5, 17.0 if RATES in _Cells(cells).files else 6.5
+
+
+def draw(figure: Figure, all_cells: list[Cell]) -> None:
+    """Without the sweep of rates, only the first table."""
+    cells = _Cells(all_cells)
+    complete = RATES in cells.files
+    parts: Any = figure.subfigures(3, height_ratios=(6.4, 6.4, 4.2)) if complete else [figure]
+    first = [(FIRST, metric) for metric in SETTINGS[FIRST].columns]
+    legend = "Orange: default parameters. Blue: tuned, where tuning changes them."
+    _heading(
+        parts[0],
+        f"36 nodes, a random one fails for 10 s. Means of {cells.seeds} seeds with 95 % intervals. {legend}",
+    )
+    *panels, free = parts[0].subplots(1, len(first) + 1, sharey=True, width_ratios=[1] * len(first) + [1.5])
+    _table(panels, cells, first)
+    _bare(free, "given for free")
+    for y, system in enumerate(cells.systems):
+        free.text(0, y, given(system), va="center", fontsize=8)
+    if complete:
+        _heading(
+            parts[1],
+            "Other settings. The lattice has filters on content, which systems with channels cannot play.",
+        )
+        _table(parts[1].subplots(1, len(ELSEWHERE), sharey=True), cells, ELSEWHERE)
+        _rates(parts[2], cells)
+
+
+def _heading(part: Any, text: str) -> None:
+    part.suptitle(text, x=0.005, ha="left", fontsize=10, fontweight="bold")
+
+
+def _bare(axes: Axes, title: str) -> None:
+    axes.set_title(title, loc="left", fontsize=8.5)
+    axes.set_xticks([])
+    axes.tick_params(length=0)
+    axes.spines[:].set_visible(False)
+
+
+def _table(panels: Sequence[Axes], cells: _Cells, shown: Sequence[tuple[str, str]]) -> None:
+    for axes, (file, metric) in zip(panels, shown, strict=True):
+        _bare(axes, ("" if file == FIRST else f"{SETTINGS[file].heading}\n") + COLUMNS[metric].title)
+        for y, system in enumerate(cells.systems):
+            if y % 2 == 0:
+                axes.axhspan(y - 0.5, y + 0.5, color="#f4f4f4", linewidth=0, zorder=0)
+            variants = [variant for variant in VARIANTS if (system, file, variant) in cells.played]
+            for k, variant in enumerate(variants):
+                at = y + 0.42 * (k - (len(variants) - 1) / 2)
+                _bar(axes, at, cells.get(system, metric, file, variant), cells.seeds, COLOURS[variant])
+        axes.set_xlim(0, None)
+    panels[0].set_yticks(range(len(cells.systems)), [PROTOCOLS[name].title for name in cells.systems], size=9)
+    panels[0].set_ylim(len(cells.systems) - 0.5, -0.5)
+
+
+def _bar(axes: Axes, y: float, c: Cell | None, seeds: int, colour: str) -> None:
+    """A mean of some runs would flatter a system, so there the number of those runs stands instead."""
+    text = "–" if c is None else f"only {c.n} of {seeds} runs"
+    if c is not None and c.n == seeds:
+        text = f"{c.mean:,.{COLUMNS[c.metric].decimals}f} ±{c.half:,.{COLUMNS[c.metric].decimals}f}"
+        axes.barh(y, c.mean, 0.4, color=colour, alpha=0.35, linewidth=0)
+    axes.annotate(text, (0, y), (2, -0.5), textcoords="offset points", va="center", fontsize=7.5)
+
+
+def _rates(part: Any, cells: _Cells) -> None:
+    _heading(
+        part,
+        "All bytes by rate. Lines follow from the first table, dots are runs. "
+        "Grey: flooding, dashed without hellos. Titles: the break-even.",
+    )
+    systems = [system for system in cells.systems if system != "flooding"]
+    panels = part.subplots(-(-len(systems) // ACROSS), ACROSS, sharex=True, sharey=True, squeeze=False)
+    rates = [cells.mean("flooding", "publications_per_s", RATES, rate=rate) for rate in RATES_PER_S]
+    ends, nodes = (0, 1.6 * rates[-1]), SCENARIO["topology"]["n"]
+
+    def line(axes: Axes, system: str, variant: str, *, upkeep: bool = True, **style: Any) -> None:
+        idle, each = (cells.mean(system, metric, FIRST, variant) for metric in ("upkeep", "publication"))
+        axes.plot(ends, [upkeep * idle + x * each / nodes for x in ends], linewidth=1.2, **style)
+
+    for axes, system in zip(panels.flat, systems, strict=False):
+        line(axes, "flooding", DEFAULT, color="#999999")
+        line(axes, "flooding", DEFAULT, upkeep=False, color="#999999", linestyle="--")
+        for variant in (v for v in VARIANTS if (system, FIRST, v) in cells.played):
+            line(axes, system, variant, color=COLOURS[variant])
+        totals = [cells.mean(system, "total", RATES, rate=rate) for rate in RATES_PER_S]
+        axes.plot(rates, totals, "o", color=COLOURS[DEFAULT], markersize=3.5)
+        style_axes(axes)
+        axes.tick_params(labelsize=8)
+        name = PROTOCOLS[system].title.partition(" (")[0]
+        axes.set_title(f"{name}\n{_break_even(cells, system)}", loc="left", fontsize=7.5)
+        if cells.mean(system, "upkeep", FIRST) > TOP:
+            axes.text(0.04, 0.9, "above the scale", transform=axes.transAxes, color=COLOURS[DEFAULT], size=8)
+    panels[0, 0].set(xlim=ends, ylim=(0, TOP))
+    part.supxlabel("publications a second in the whole network", color=GREY, fontsize=9)
+    part.supylabel("B/s a node", color=GREY, fontsize=9)
+
+
+def _break_even(cells: _Cells, system: str) -> str:
+    found = (cells.get(system, "break_even", FIRST, variant) for variant in VARIANTS)
+    default, tuned = ("never" if c is None else f"{c.mean:.1f}" for c in found)
+    return f"even at {default}" + (f", tuned {tuned}" if (system, FIRST, VARIANTS[1]) in cells.played else "")

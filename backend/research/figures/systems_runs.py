@@ -1,0 +1,139 @@
+"""The runs of the shipped sweeps that compare all systems, and what the figure `systems` measures in them."""
+
+from collections.abc import Callable, Iterable, Mapping
+from functools import cache
+from operator import itemgetter
+from statistics import fmean
+from typing import NamedTuple
+
+from backend import examples
+from backend.research.system_sweeps import DEFAULT, TUNED_VARIANT, label
+from engine.core.errors import ScenarioError
+from engine.run.batch import Row
+from engine.scenario.scenario import load_scenario
+from engine.sweeps import Folder, Sweep, load_sweep, sweep_id
+
+VARIANTS = (DEFAULT, TUNED_VARIANT)
+STORM = "floods without end"
+"""A run with this error is a result: it has no values, so its cells count fewer runs."""
+
+
+class Point(NamedTuple):
+    """Runs that differ only in their seed. `rate_per_s` is that of a publisher, where the sweep varies it."""
+
+    file: str
+    system: str
+    variant: str
+    rate_per_s: float | None = None
+
+
+class Column(NamedTuple):
+    """A measure. `value` is None for a run that has none."""
+
+    title: str
+    decimals: int
+    value: Callable[[Row], float | None]
+    more_is_better: bool = False
+
+
+def _scaled(name: str, factor: float) -> Callable[[Row], float | None]:
+    return lambda row: None if row[name] is None else factor * row[name]
+
+
+def _a_node_a_second(name: str) -> Callable[[Row], float]:
+    return lambda row: row[name] / row["nodes"] / row["end_s"]
+
+
+COLUMNS = {
+    "delivered": Column("delivered, %", 1, _scaled("delivery_ratio", 100), more_is_better=True),
+    "upkeep": Column("upkeep, B/s a node", 0, _a_node_a_second("bytes_for.upkeep")),
+    "publication": Column(
+        "bytes a publication", 0, lambda row: row["bytes_for.publications"] / row["publications"]
+    ),
+    "total": Column("in all, B/s a node", 0, _a_node_a_second("bytes")),
+    "delay_ms": Column("delay, ms", 0, _scaled("delay_s", 1_000)),
+    "memory": Column("numbers a node", 0, lambda row: row["memory.structure"] + row["memory.subscriptions"]),
+    "healed_s": Column("healed after, s", 1, lambda row: row["healed_s"]),
+}
+
+
+@cache
+def sweep(file: str) -> Sweep:
+    """A shipped sweep."""
+    return load_sweep(examples.document(file), checked=True)
+
+
+def points(file: str) -> dict[Point, int]:
+    """The points of a sweep with their numbers."""
+    grid, found = sweep(file), {}
+    for number in range(grid.points):
+        values, shown = grid.point(number), grid.shown(number)["protocol"]
+        system = values["protocol"]["name"]
+        variant = next(variant for variant in VARIANTS if label(system, variant) == shown)
+        found[Point(file, system, variant, values.get("workload.rate_per_s"))] = number
+    return found
+
+
+class Runs:
+    """The rows of sweeps by point, in the order of their seeds."""
+
+    def __init__(self) -> None:
+        self.rows: dict[Point, list[Row]] = {}
+
+    def add(self, file: str, rows: Iterable[Mapping[str, object]]) -> None:
+        """Take the rows of a sweep, in the order of their runs. Raises RuntimeError for a run that failed."""
+        by_number: dict[object, Point] = {number: point for point, number in points(file).items()}
+        nodes = load_scenario(sweep(file).base).network(drawn=False).n
+        for row in rows:
+            point = by_number[row["point"]]
+            if row["error"] and STORM not in str(row["error"]):
+                raise RuntimeError(f"{point}: {row['error']}")
+            self.rows.setdefault(point, []).append({**row, "nodes": nodes})
+
+    def read(self, file: str, folder: Folder) -> None:
+        """Take the results of `ringcast sweep`. Raises ScenarioError unless they are all those of this sweep."""
+        import pyarrow.parquet as pq  # of the extra `spark`, which playing the figure does not need
+
+        if folder.sweep_id() != sweep_id(sweep(file)) or not folder.done:
+            allowed = f"all results of examples/sweeps/{file}.json"
+            raise ScenarioError("folder", str(folder.path), allowed, "not the results of this sweep")
+        folder.check_engine()
+        tables = (pq.read_table(folder.chunk(number), partitioning=None) for number in folder.chunks())
+        self.add(file, sorted((row for table in tables for row in table.to_pylist()), key=itemgetter("run")))
+
+    def of(self, point: Point) -> list[Row]:
+        """A system that tuning leaves as it is has the same runs in both variants."""
+        return self.rows.get(point) or self.rows[point._replace(variant=DEFAULT)]
+
+    def values(self, point: Point, metric: str) -> list[float]:
+        """Of the runs that have one."""
+        return [x for x in self._by_seed(point, metric) if x is not None]
+
+    def _by_seed(self, point: Point, metric: str) -> list[float | None]:
+        return [None if row.get("error") else COLUMNS[metric].value(row) for row in self.of(point)]
+
+    def publications_per_s(self, point: Point) -> list[float]:
+        """Of all publishers together, on average over the whole run."""
+        return [row["publications"] / row["end_s"] for row in self.of(point)]
+
+    def differences(self, a: Point, b: Point, metric: str) -> list[float]:
+        """a − b, seed by seed, where both have a value."""
+        pairs = zip(self._by_seed(a, metric), self._by_seed(b, metric), strict=True)
+        return [x - y for x, y in pairs if x is not None and y is not None]
+
+    def break_even(self, point: Point, *, hellos: bool) -> list[float]:
+        """The publications a second from which a system sends fewer bytes than flooding; empty: at no rate.
+
+        It is the extra upkeep divided by the saving for a publication, or 0 if there is no extra upkeep. For such a ratio
+        of means the sample holds the delta method's value of each seed, so that its mean and interval are those of the
+        ratio. `hellos`: whether flooding's own upkeep counts.
+        """
+        flooding = point._replace(system="flooding")
+        pairs = zip(self.of(point), self.of(flooding), strict=True)
+        extra = [(x["bytes_for.upkeep"] - hellos * y["bytes_for.upkeep"]) / x["end_s"] for x, y in pairs]
+        saved = self.differences(flooding, point, "publication")
+        if (saving := fmean(saved)) <= 0:
+            return []
+        if (rate := fmean(extra) / saving) <= 0:
+            return [0.0] * len(saved)
+        return [rate + (e - rate * s) / saving for e, s in zip(extra, saved, strict=True)]

@@ -1,0 +1,148 @@
+"""The sweeps that compare all systems. `python -m backend.research.system_sweeps` writes them into examples/sweeps.
+
+All vary the scenario of the tuning, on other seeds. Each system plays with its defaults, and again with its tuned
+parameters if those differ.
+"""
+
+import json
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from backend.examples import SWEEPS_FOLDER
+from backend.research.tuning import SCENARIO, SYSTEMS, TUNED
+from engine.registry import PROTOCOLS
+from engine.run.batch import varied
+
+Document = dict[str, Any]
+
+SEEDS = 30
+DEFAULT, TUNED_VARIANT = "default", "tuned"
+CENTRE = {"role": "centre"}
+LEADERS = {"simple-routing": "0", "phoenix": "0", "mft": "0", "hash": "18", "rb": "22"}
+"""Of 36 nodes: the elected leader, or the rendezvous of the channel. The root of all other trees is the centre."""
+RATES_PER_S = (0.4, 1.2)
+"""Of each publisher. These runs check a line that follows from the first sweep, and do so for the defaults only."""
+
+TRAFFIC = ("delivery_ratio", "delay_s", "publications", "bytes", "bytes_for.publications", "bytes_for.upkeep")
+RESTLESS_S = 170
+"""The duration where faults never end, so that there is no healing to wait for."""
+WALK = {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 100, "height_m": 100, "step_s": 0.5}
+STANDARD = {"kind": "log-distance", "mac": "ieee802.15.4", "shadowing_db": 0, "sensitivity_dbm": -95}
+"""It reaches 46.4 m and has no weak links, so in a square of 176.3 m the networks are those of the first sweep."""
+BROKERS = [{"id": f"b{k + 1}", "x": 12.5 + k % 4 * 25, "y": 12.5 + k // 4 * 25} for k in range(16)]
+PUBLISHERS = [{"id": f"p{k + 1}", "x": 20 + k % 2 * 60, "y": 20 + k // 2 * 60} for k in range(4)]
+SUBSCRIBERS = [{"id": f"s{k + 1}", "x": 20 + k % 4 * 20, "y": 35 + k // 4 * 30} for k in range(8)]
+
+
+class Setting(NamedTuple):
+    """A sweep, and its table in the figure `systems`."""
+
+    name: str
+    heading: str
+    changes: Mapping[str, Any]
+    metrics: tuple[str, ...] = TRAFFIC
+    columns: tuple[str, ...] = ("delivered", "upkeep", "publication", "delay_ms")
+    params: Mapping[str, Any] = {}
+    """For the systems that have them."""
+
+
+def _standing(name: str, heading: str, changes: Mapping[str, Any]) -> Setting:
+    """Here the fault is the only one, so there is a time to heal."""
+    metrics = (*TRAFFIC, "healed_s", "memory.subscriptions", "memory.structure")
+    columns = ("delivered", "upkeep", "publication", "delay_ms", "memory", "healed_s")
+    return Setting(name, heading, changes, metrics, columns)
+
+
+FIRST, ROOT, RATES = "protocols", "protocols-root", "protocols-rates"
+LATTICE, RADIO = "protocols-lattice", "protocols-radio"
+CLIENTS_WALK, ALL_WALK = "protocols-clients-walk", "protocols-all-walk"
+SETTINGS = {
+    FIRST: _standing("All protocols on the same networks", "A random node fails", {}),
+    ROOT: Setting(
+        "All protocols when the root or leader fails",
+        "Root or leader fails",
+        {},
+        (*TRAFFIC, "healed_s"),
+        ("delivered", "healed_s"),
+    ),
+    RATES: Setting(
+        "All protocols by rate of publications",
+        "Bytes by rate",
+        {"workload.end_s": SCENARIO["duration_s"] - 1},
+        ("bytes", *(name for name in TRAFFIC if name != "bytes")),
+        ("total",),
+    ),
+    LATTICE: _standing(
+        "Protocols with filters on a lattice with clients",
+        "Lattice with clients",
+        {
+            "topology": {"kind": "zones", "Z": 6, "clients": 36},
+            "workload.subscribers": 24,
+            "workload.content": {"room": 12, "kind": 6},
+        },
+    ),
+    CLIENTS_WALK: Setting(
+        "All protocols where clients walk among standing brokers",
+        "Clients walk",
+        {
+            "topology": {"kind": "explicit", "range_m": 28, "nodes": BROKERS + PUBLISHERS + SUBSCRIBERS},
+            "mobility": WALK | {"nodes": "s*"},
+            "workload.publishers": "p*",
+            "workload.subscribers": "s*",
+            "events": [],
+            "duration_s": RESTLESS_S,
+        },
+        params={"brokers": "b*"},
+    ),
+    ALL_WALK: Setting(
+        "All protocols where everybody walks", "Everybody walks", {"mobility": WALK, "duration_s": RESTLESS_S}
+    ),
+    RADIO: Setting(
+        "All protocols on IEEE 802.15.4",
+        "IEEE 802.15.4",
+        {"topology.side_m": 176.3, "radio": STANDARD, "duration_s": RESTLESS_S},
+    ),
+}
+"""By the name of the file."""
+
+
+def label(system: str, variant: str) -> str:
+    """What the axis `protocol` calls a system."""
+    return PROTOCOLS[system].title + ("" if variant == DEFAULT else f", {variant}")
+
+
+def document(file: str) -> Document:
+    """The sweep of a setting."""
+    setting = SETTINGS[file]
+    base = varied(SCENARIO, setting.changes)
+    systems = [name for name in SYSTEMS if PROTOCOLS[name].by_content or "content" not in base["workload"]]
+    protocols = {}
+    for name in systems:
+        given = {
+            p.name: setting.params[p.name] for p in PROTOCOLS[name].all_params() if p.name in setting.params
+        }
+        protocols[label(name, DEFAULT)] = {"name": name} | ({"params": given} if given else {})
+        if TUNED[name] and file != RATES:
+            protocols[label(name, TUNED_VARIANT)] = {"name": name, "params": TUNED[name] | given}
+    values = list(protocols.values())
+    axes: list[Document] = [{"path": "protocol", "values": values, "labels": list(protocols)}]
+    if file == ROOT:
+        fails = [[LEADERS[p["name"]]] if p["name"] in LEADERS else CENTRE for p in values]
+        axes = [{"zip": [*axes, {"path": "events.0.nodes", "values": fails}]}]
+    if file == RATES:
+        axes.append({"path": "workload.rate_per_s", "values": list(RATES_PER_S)})
+    return {
+        "version": 1,
+        "name": setting.name,
+        "base": base | {"protocol": values[0]},
+        "axes": axes,
+        "repetitions": SEEDS,
+        "compare": "protocol",
+        "metrics": list(setting.metrics),
+        "timeout_s": 600,
+    }
+
+
+if __name__ == "__main__":
+    for file in SETTINGS:
+        (SWEEPS_FOLDER / f"{file}.json").write_text(json.dumps(document(file)) + "\n", encoding="utf-8")

@@ -1,0 +1,165 @@
+"""The comparison of all systems: its sweeps, its arithmetic, and what docs/comparison.md says of its numbers."""
+
+import csv
+from itertools import product
+from statistics import fmean
+
+import pytest
+
+from backend import examples
+from backend.research import system_sweeps
+from backend.research.figures import systems_plot
+from backend.research.figures.systems_runs import Point, Runs, points, sweep
+from backend.research.system_sweeps import (
+    CLIENTS_WALK,
+    FIRST,
+    LATTICE,
+    RADIO,
+    RATES,
+    RATES_PER_S,
+    ROOT,
+    SETTINGS,
+)
+from backend.research.tuning import SYSTEMS, TUNED, TUNING_SEEDS
+from backend.settings import ROOT as REPOSITORY
+from engine.core.declare import NONE
+from engine.core.errors import ScenarioError
+from engine.registry import PROTOCOLS
+from engine.run.batch import play_one, varied
+from engine.run.run import Run
+from engine.run.views import believes_root
+from engine.scenario.scenario import load_scenario
+from engine.sweeps import Folder
+
+with (REPOSITORY / "docs" / "figures" / "systems.csv").open(encoding="utf-8") as table:
+    PUBLISHED = {tuple(row.values())[:5]: row for row in csv.DictReader(table)}
+PAGE = " ".join((REPOSITORY / "docs" / "comparison.md").read_text("utf-8").split())
+
+
+def mean(system, metric, file=FIRST, variant="default", rate=""):
+    variant = variant if TUNED[system] else "default"
+    return float(PUBLISHED[system, file, variant, str(rate), metric]["mean"])
+
+
+@pytest.mark.parametrize("file", SETTINGS)
+def test_the_shipped_sweeps_have_the_tuned_parameters_and_other_seeds(file):
+    assert examples.document(file) == system_sweeps.document(file), "python -m backend.research.system_sweeps"
+    seeds = {sweep(file).seed(run) for run in range(sweep(file).repetitions)}
+    assert len(seeds) >= 30
+    assert seeds.isdisjoint(TUNING_SEEDS)
+
+
+@pytest.mark.parametrize("system", [s for s in SYSTEMS if "tree" in PROTOCOLS[s].overlays] + ["hash", "rb"])
+def test_the_root_that_fails_is_the_one_that_the_system_has(system):
+    document = sweep(ROOT).document(points(ROOT)[Point(ROOT, system, "default")] * sweep(ROOT).repetitions)
+    early = {"workload.subscribe_s": 12, "events.0.t": 15}
+    run = Run(
+        load_scenario(varied(document, early | ({"protocol.params.copies": 0} if system == "hash" else {})))
+    )
+    run.advance(14.9)
+    if system in ("hash", "rb"):
+        records = getattr(run.simulation.sim.st, run.protocol.layers[-1].key).who
+        roots = [v for v, row in enumerate(records) if set(row) != {NONE}]
+    else:
+        roots = [v for v in range(36) if believes_root(run.simulation, v)]
+    run.advance(15)
+    assert [v for v, alive in enumerate(run.simulation.sim.alive) if not alive] == roots
+
+
+def test_the_break_even_is_where_the_totals_meet():
+    def rows(upkeep_per_s, each):
+        return [
+            {"bytes_for.upkeep": 10 * u, "end_s": 10, "bytes_for.publications": 2 * b, "publications": 2}
+            for u, b in zip(upkeep_per_s, each, strict=True)
+        ]
+
+    runs = Runs()
+    flooding, thrifty, idle, wasteful = (
+        Point(FIRST, name, "default") for name in ("flooding", "a", "b", "c")
+    )
+    runs.rows = {
+        flooding: rows([100, 100], [50, 50]),
+        thrifty: rows([150, 250], [20, 40]),
+        idle: rows([10, 10], [40, 40]),
+        wasteful: rows([150, 150], [60, 50]),
+    }
+    assert fmean(runs.break_even(thrifty, hellos=True)) == 5  # 200 + 5 · 30 = 100 + 5 · 50
+    assert fmean(runs.break_even(thrifty, hellos=False)) == 10  # 200 + 10 · 30 = 10 · 50
+    assert runs.break_even(idle, hellos=True) == [0, 0]
+    assert runs.break_even(wasteful, hellos=True) == []
+
+
+def test_a_folder_without_all_results_of_the_sweep_is_refused(tmp_path):
+    folder = Folder(tmp_path / "results")
+    folder.claim(sweep(ROOT))
+    with pytest.raises(ScenarioError, match="not the results of this sweep"):
+        Runs().read(ROOT, folder)
+    (folder.path / "_done").touch()
+    with pytest.raises(ScenarioError, match="not the results of this sweep"):
+        Runs().read(FIRST, folder)
+
+
+def test_the_picture_marks_what_the_profiles_declare():
+    assumed = " ".join(text for name in SYSTEMS for text in PROTOCOLS[name].profile.assumes)
+    assert [words for words in systems_plot.GIVEN if words not in assumed] == []
+    assert [name for name in SYSTEMS if "ROUTES" in systems_plot.given(name)] == [
+        name for name in SYSTEMS if PROTOCOLS[name].has_far_messages
+    ]
+    assert "only on a lattice" in systems_plot.given("hash")
+
+
+def test_a_published_number_is_that_of_the_shipped_sweep():
+    grid = sweep(FIRST)
+    first = points(FIRST)[Point(FIRST, "flooding", "default")] * grid.repetitions
+    rows = [play_one(grid.base, grid.run(first + k), "interpreted", judged=False) for k in range(30)]
+    each = fmean(row["bytes_for.publications"] / row["publications"] for row in rows)
+    assert each == pytest.approx(mean("flooding", "publication"), rel=1e-5)
+
+
+def files_of(system):
+    return [file for file in SETTINGS if (system, file, "default", "", "delivered") in PUBLISHED]
+
+
+@pytest.mark.parametrize(
+    ("words", "cell"),
+    [
+        ("Up to {:.1f} publications a second", ("psvr2", "break_even")),
+        ("A publication takes {:.0f} bytes", ("shen", "publication", FIRST, "tuned")),
+        ("and {:.0f} with PSVR 2", ("psvr2", "publication")),
+        ("it delivers {:.1f} % |", ("shen", "delivered", RADIO, "tuned")),
+        ("It delivers {:.0f} % when the root fails", ("shen", "delivered", ROOT, "tuned")),
+        ("It beats flooding from {:.1f} publications", ("sb", "break_even")),
+        ("It heals in {:.1f} s", ("psvr2", "healed_s")),
+        ("It delivers {:.1f} % when the root fails", ("psvr2", "delivered", ROOT)),
+        ("It keeps {:.0f} numbers a node", ("hash", "memory", LATTICE)),
+        ("It delivers {:.0f} %, with half", ("phoenix", "delivered", CLIENTS_WALK)),
+        ("{:.0f} % when a random broker fails", ("phoenix", "delivered")),
+        ("{:.0f} % when the leader does", ("phoenix", "delivered", ROOT)),
+        ("PSVR 2 breaks even at {:.1f}", ("psvr2", "break_even_bare")),
+        ("tuned Shen at {:.1f}", ("shen", "break_even_bare", FIRST, "tuned")),
+    ],
+)
+def test_the_page_quotes_the_published_numbers(words, cell):
+    assert words.format(mean(*cell)) in PAGE
+
+
+@pytest.mark.parametrize(
+    ("system", "least", "but"), [("flooding", 99.7, RADIO), ("mft", 99.5, None), ("psvr2", 99, ROOT)]
+)
+def test_what_a_system_delivers_in_every_setting(system, least, but):
+    assert min(round(mean(system, "delivered", file), 1) for file in files_of(system) if file != but) >= least
+
+
+def test_mft_sends_less_than_flooding_and_psvr2_at_every_rate():
+    for other, metric in product(("flooding", "psvr2"), ("upkeep", "publication")):
+        assert mean("mft", metric) < mean(other, metric)
+
+
+def test_runs_at_higher_rates_are_on_the_line_but_those_of_aodv():
+    off = set()
+    for system, rate in product(SYSTEMS, RATES_PER_S):
+        per_s = mean("flooding", "publications_per_s", RATES, rate=rate)
+        line = mean(system, "upkeep") + per_s * mean(system, "publication") / 36
+        if mean(system, "total", RATES, rate=rate) != pytest.approx(line, rel=0.04):
+            off.add(system)
+    assert off == {"aodv"}
