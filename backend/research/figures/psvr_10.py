@@ -18,7 +18,7 @@ from engine.networks.random_networks import Geometric, is_connected, range_for_d
 from engine.radios.log_distance import LogDistance
 
 DEGREES = (8, 10, 12, 16, 20, 25, 30)
-NETWORKS = {"quick": 100, "full": 1000}
+NETWORKS = {"quick": 150, "full": 1000}
 GOOD = 0.95  # links of this quality are used
 KINDS = ("PSVR, all links", "PSVR, non-tree")
 

@@ -15,17 +15,15 @@ from engine import ENGINE_VERSION
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "tuning", "hash-", "spine-", "mft-")  # other files test these
 PUBLISHED = Path(__file__).parents[3] / "docs" / "figures"
-TOO_FEW_NETWORKS = {"psvr-7": 0, "psvr-9": 1, "psvr-10": 0, "ringps-flooding": 0}
+TOO_FEW_NETWORKS = {"psvr-7": 0, "psvr-9": 1, "ringps-flooding": 0}
 """By figure: the one claim that the small samples here cannot decide. All others have their published verdicts."""
 
 
 @pytest.fixture
 def small(monkeypatch: pytest.MonkeyPatch) -> None:
     """Fewer networks than even a quick figure takes."""
-    monkeypatch.setitem(psvr_7.GRAPHS, "quick", 60)
     monkeypatch.setitem(psvr_7.SIZES, "quick", (50,))
     monkeypatch.setitem(psvr_9.NETWORKS, "quick", 40)
-    monkeypatch.setitem(psvr_10.NETWORKS, "quick", 25)
     monkeypatch.setitem(ringps_flooding.WORKLOADS, "quick", 8)
     monkeypatch.setitem(ringps_flooding.UNTIL_S, "quick", 50.0)
     monkeypatch.setattr(systems, "SYSTEMS", {"psvr2": "PSVR 2", "flooding": "Flooding"})
@@ -104,7 +102,7 @@ def test_the_numbers_are_those_a_right_implementation_gives(made: Callable[[str]
         assert len(found) == 1
         return found[0]
 
-    # n = 50, degree 16, 60 networks a cell: an independent model gave 7.3, 4.8, 4.3, 0.5 and -30
+    # n = 50, degree 16, 300 networks a cell: an independent model gave 7.3, 4.8, 4.3, 0.5 and -30
     assert mean("over T_D, non-tree", 10) == pytest.approx(7.3, abs=3)
     assert mean("over T_D, all-links", 10) == pytest.approx(4.8, abs=2.5)
     assert mean("over T_S, non-tree", 5) == pytest.approx(4.3, abs=3)
