@@ -36,6 +36,7 @@ class RestoreNode(NodeCommand):
     symbol, effect = "restore", "repair"
     covered_by = (Promise.REBOOT,)
     menu = Menu("node", "f", when="failed")
+    changes_failed_nodes = True
 
     do: Literal["restore-node"]
 

@@ -1,6 +1,6 @@
 """Commands for one node, or for several."""
 
-from typing import Annotated, Literal, Self, get_args
+from typing import Annotated, ClassVar, Literal, Self, get_args
 
 from pydantic import Field, model_validator
 
@@ -19,17 +19,18 @@ class NodesByRole(Part):
     """The nodes that have a role when the command plays. It does not depend on the protocol."""
 
     role: Role = Field(
-        description="router: every node but the clients; centre: the default root of a tree; failed: switched off"
+        description="router: a working node that is no client, or for restore-node a failed one; "
+        "centre: the default root of a tree; failed: switched off"
     )
     count: Annotated[int, COUNT] | None = Field(
         default=None, description="at most so many of them, at random; default: all"
     )
 
-    def chosen(self, registry: NodeRegistry, stream: Stream) -> list[str]:
-        """Those that are meant. There may be none."""
+    def chosen(self, registry: NodeRegistry, stream: Stream, *, failed: bool) -> list[str]:
+        """Those that are meant. There may be none. Routers are those that have `failed`, or those that have not."""
         nodes = registry.ids()
         if self.role == "router":
-            nodes = [node for node in nodes if registry.home(node) == node]
+            nodes = [v for v in nodes if registry.home(v) == v and (v in registry.failed) == failed]
         elif self.role == "failed":
             nodes = [node for node in nodes if node in registry.failed]
         else:
@@ -66,6 +67,9 @@ ChoiceOrRole = Annotated[
 class NodeCommand(Command):
     """It has either `node` or `nodes`."""
 
+    changes_failed_nodes: ClassVar[bool] = False
+    """It has an effect on nodes that are switched off, and on no others."""
+
     node: NodeId | None = Field(default=None, description="the node; give either this or `nodes`")
     nodes: ChoiceOrRole | None = Field(default=None, description="instead of `node`: several")
 
@@ -80,7 +84,8 @@ class NodeCommand(Command):
         if not isinstance(self.nodes, NodesByRole):
             return super().named(registry, seed, index, path)
         stream = Stream(seed, "nodes of a command", index)
-        return self.model_copy(update={"nodes": tuple(self.nodes.chosen(registry, stream))})
+        nodes = self.nodes.chosen(registry, stream, failed=self.changes_failed_nodes)
+        return self.model_copy(update={"nodes": tuple(nodes)})
 
     @property
     def ids(self) -> tuple[str, ...]:

@@ -42,6 +42,17 @@ def test_the_same_router_fails_under_every_protocol_and_returns(seed):
         assert off(run) == []
 
 
+@pytest.mark.parametrize("seed", range(10))
+def test_each_command_draws_a_router_that_it_changes(seed):
+    steps = ["fail-node"] * 3 + ["restore-node"] * 2
+    events = [{"t": (k + 1) / 10, "do": do, "nodes": ANY_ROUTER} for k, do in enumerate(steps)]
+    document = {"version": 1, "topology": LATTICE, "protocol": {"name": "flooding"}, "seed": seed}
+    run = Run(load_scenario(document | {"events": events, "duration_s": 1}))
+    for event, failed in zip(events, (1, 2, 3, 2, 1), strict=True):
+        run.advance(event["t"])
+        assert len(off(run)) == failed
+
+
 def test_the_centre_is_the_middle_of_a_grid_and_the_root():
     run = started({"role": "centre"}, {"kind": "grid", "rows": 3, "cols": 3}, "shen")
     assert off(run) == ["4"] == [run.network.ids[run.root]]
