@@ -208,7 +208,7 @@ describe('in words', () => {
     const worth = worthFrom([psvr, flooding])
     expect(worth?.rate).toBeCloseTo((1801 - 209) / (209 - 38))
     expect(worth && inWords(worth).join('')).toBe(
-      'PSVR is worth its upkeep from about 10 publications a second',
+      'Counted in messages, PSVR is worth its upkeep from about 10 publications a second',
     )
     const cheap = { title: 'Cheap', figures: { ...FIGURES, upkeep_per_s: 100 } }
     expect(worthFrom([cheap, flooding])).toBeNull()

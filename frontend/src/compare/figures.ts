@@ -340,7 +340,7 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
 }
 
 export const inWords = ({ title, rate }: { title: string; rate: number }): [string, string] => [
-  `${capitalise(title)} is worth its upkeep from about `,
+  `Counted in messages, ${title} is worth its upkeep from about `,
   rate < 1
     ? `${count(Math.ceil(rate * 60))} publications a minute`
     : `${plural(Math.ceil(rate), 'publication')} a second`,
