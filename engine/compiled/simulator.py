@@ -22,6 +22,7 @@ from engine.compiled.meter import settle, settle_all
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, Role, fields
 from engine.core.errors import ProtocolBug
 from engine.core.frames_in_flight import plain_air
+from engine.core.ieee802154 import switch_off
 from engine.core.medium import FIFO, M_NODE, M_SLOT, Medium, clear_queue
 from engine.core.meter import Meter, switch
 from engine.core.port import LOCAL
@@ -577,6 +578,8 @@ class CompiledSimulator:
     def clear_queue(self, v: int) -> None:
         if self.medium is not None:
             clear_queue(_MediumNet(self), v)
+            if self.medium.mac.standard:
+                switch_off(self.net, v)
 
     def reset_node(self, v: int) -> None:
         storage.reset_node(self.columns, self.env, v)

@@ -324,8 +324,10 @@ class FramesInFlight:
         return ALWAYS if hazard < NEGLIGIBLE_HAZARD else medium.survival(self.decay, hazard)
 
     def clear_queue(self, v: int) -> None:
-        """Drop what node v had to send, because it failed."""
+        """Drop what node v had to send and was receiving, because it failed."""
         medium.clear_queue(self, v)
+        if self.mac[STANDARD]:
+            ieee802154.switch_off(self, v)
 
     def move_slot(self, v: int, j: int) -> None:
         """Raise slots of v from j on by one, because it has a new neighbour."""

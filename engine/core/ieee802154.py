@@ -3,7 +3,7 @@
 Both engines run this source. `net` is described there; it also brings `link_loss` (why a link loses a frame now, apart
 from the medium) and `in_reach` (whether a broadcast is for the node behind a link).
 
-Theory of operation. The first frame of a queue goes through these states. Each ends with one event.
+Theory of operation. The first frame of a queue goes through these states. Each ends with an event.
 
     WAITING       a random number of backoff periods, then clear channel assessment (CCA); if busy, again and longer
     TURNING       the radio turns from receiving to sending, and hears nothing
@@ -68,7 +68,7 @@ from engine.core.medium import (
     transmit,
     update_link,
 )
-from engine.core.trace import BUSY, FADING
+from engine.core.trace import BUSY, COLLISION, DEAD_NODE, FADING
 from engine.core.transmissions import BEGIN, find_nearby, others_send
 
 # Durations, in bits: a symbol has four.
@@ -83,9 +83,11 @@ SAME_MOMENT_S = 1e-6  # of frames that begin so close together, the nearest arri
 
 # Columns of `transceiver`, a row of floats a node. FOLLOWED: the sender of the latest frame that it followed, or NONE if it
 # has sent since; SINCE, POWER: of that frame; IDLE_AT: when it can follow another; READY_AT: when its next backoff may
-# begin; FRAGMENT: which one of its first message it sends; ANSWERER: who sends the ACK that it waits for.
-(FOLLOWED, SINCE, POWER, IDLE_AT, READY_AT, FRAGMENT, ANSWERER) = range(7)
-AT_POWER_ON = (float(NONE), 0.0, 0.0, 0.0, 0.0, 0.0, float(NONE))
+# begin; FRAGMENT: which one of its first message it sends; ANSWERER: who sends the ACK that it waits for;
+# CCA_END: when its backoff and CCA are over, or NONE if it has sent since they began.
+# POWER is NONE from a failure until the node follows a frame or sends.
+(FOLLOWED, SINCE, POWER, IDLE_AT, READY_AT, FRAGMENT, ANSWERER, CCA_END) = range(8)
+AT_POWER_ON = (float(NONE), 0.0, 0.0, 0.0, 0.0, 0.0, float(NONE), float(NONE))
 
 
 # --- fragments
@@ -145,7 +147,25 @@ def back_off(net: Any, x: int, t: float) -> None:
     v = frame[M_NODE]
     periods = int((1 << min(MIN_EXPONENT + frame[M_BACKOFFS], MAX_EXPONENT)) * net.chance(v))
     frame[M_STATE] = WAITING
-    net.call_at(x, max(t, net.transceiver[v][READY_AT]) + (periods * BACKOFF_PERIOD + CCA) * bit_s)
+    radio = net.transceiver[v]
+    radio[CCA_END] = max(t, radio[READY_AT]) + (periods * BACKOFF_PERIOD + CCA) * bit_s
+    sleep(net, x, t)
+
+
+def sleep(net: Any, x: int, t: float) -> None:
+    """Let frame x wait for the end of its CCA, but no longer than it could take to receive a frame and ACK it.
+
+    An ACK cancels the backoff, but the event queue cannot take an entry back. So the frame looks in time for itself.
+    """
+    radio = net.transceiver[net.frames[x][M_NODE]]
+    if net.mac[ACKS] == 0:
+        net.call_at(x, radio[CCA_END])
+        return
+    received = radio[IDLE_AT] if radio[IDLE_AT] >= t else t + net.mac[OVERHEAD_BITS] * net.radio[BIT_S]
+    if radio[SINCE] > t - SAME_MOMENT_S:  # a stronger and shorter frame may still take its place
+        received = t
+    answered = received + 2.0 * net.radio[TURNAROUND_S] + net.radio[ACK_S]
+    net.call_at(x, min(radio[CCA_END], answered))
 
 
 def continue_frame(net: Any, x: int, t: float) -> int:
@@ -173,12 +193,14 @@ def continue_frame(net: Any, x: int, t: float) -> int:
 
 
 def assess_channel(net: Any, x: int, t: float) -> None:
-    """CCA ends: turn around to send frame x, back off, or give up."""
+    """When CCA ends, turn around to send frame x, back off, or give up. After an ACK, CSMA starts anew."""
     frame = net.frames[x]
     v = frame[M_NODE]
-    if t < net.transceiver[v][READY_AT] + CCA * net.radio[BIT_S]:  # the radio was needed for an ACK
+    if net.transceiver[v][CCA_END] == NONE:
         frame[M_BACKOFFS] = 0
         back_off(net, x, t)
+    elif t < net.transceiver[v][CCA_END]:
+        sleep(net, x, t)
     elif net.mac[CSMA] == 0 or not channel_busy(net, v, t):
         frame[M_STATE] = TURNING
         turn_around(net, x, v, t, bits_on_air(net, x) * net.radio[BIT_S])
@@ -191,24 +213,28 @@ def assess_channel(net: Any, x: int, t: float) -> None:
 
 
 def channel_busy(net: Any, v: int, t: float) -> bool:
-    """Whether v follows a frame at t, or the signals were too strong then or when one began during CCA."""
-    if net.transceiver[v][IDLE_AT] > t:
+    """Whether v follows a frame at t, or the signals were too strong then or when one began during CCA.
+
+    Signals take a moment to arrive, so CCA misses a frame that begins just as it ends.
+    """
+    radio, start = net.transceiver[v], t - CCA * net.radio[BIT_S]
+    end = t - SAME_MOMENT_S
+    if radio[SINCE] <= end < radio[IDLE_AT]:
         return True
-    start = t - CCA * net.radio[BIT_S]
     count = find_nearby(net, v, v, start)
     for k in range(count):
         begin = net.tx_time[net.nearby[k]][BEGIN]
-        if begin <= start:
+        if begin <= start - SAME_MOMENT_S:
             break
-        if nearby_power(net, v, count, begin, begin) >= net.radio[CARRIER_SENSE]:
+        if begin <= end and nearby_power(net, v, count, begin, begin) >= net.radio[CARRIER_SENSE]:
             return True
-    return nearby_power(net, v, count, t, t) >= net.radio[CARRIER_SENSE]
+    return nearby_power(net, v, count, end, end) >= net.radio[CARRIER_SENSE]
 
 
 def turn_around(net: Any, x: int, v: int, t: float, sending_s: float) -> None:
     """Node v stops receiving in order to send for frame x, and needs as long to turn back."""
     radio, begin = net.transceiver[v], t + net.radio[TURNAROUND_S]
-    radio[FOLLOWED] = float(NONE)
+    radio[FOLLOWED], radio[POWER], radio[CCA_END] = float(NONE), 0.0, float(NONE)
     radio[IDLE_AT] = begin + sending_s + net.radio[TURNAROUND_S]
     radio[READY_AT] = max(radio[READY_AT], radio[IDLE_AT])
     net.call_at(x, begin)
@@ -233,7 +259,7 @@ def send(net: Any, x: int, v: int, bits: int, t: float, end: float) -> None:
         else:
             others = nearby_power(net, w, find_nearby(net, w, v, t), t - SAME_MOMENT_S, t)
             follows = mw > weakest + FOLLOW_RATIO * others
-        if follows:
+        if follows and net.alive[w]:
             radio[FOLLOWED], radio[SINCE], radio[POWER], radio[IDLE_AT] = float(v), t, mw, end
 
 
@@ -276,7 +302,7 @@ def send_ack(net: Any, x: int, t: float) -> None:
     """The receiver of frame x has turned around. It answers without CCA, unless it has failed."""
     w = int(net.transceiver[net.frames[x][M_NODE]][ANSWERER])
     net.frames[x][M_STATE] = ACK_ON_AIR
-    if net.alive[w]:
+    if net.transceiver[w][POWER] != NONE:
         send(net, x, w, net.mac[ACK_BITS], t, t + net.radio[ACK_S])
     else:
         net.call_at(x, t + net.radio[ACK_S])
@@ -287,8 +313,10 @@ def check_ack(net: Any, x: int, t: float) -> None:
     frame = net.frames[x]
     v = frame[M_NODE]
     e, w = net.offset[v] + frame[M_SLOT], int(net.transceiver[v][ANSWERER])
-    if net.link[e][L_NODE] != w or not net.alive[w]:  # it has moved away or failed
+    if net.link[e][L_NODE] != w:  # it has moved away
         reason = net.link_loss(e, v)
+    elif net.transceiver[w][POWER] == NONE:
+        reason = DEAD_NODE
     else:
         reason = net.link_loss(net.link[e][L_BACK], w)
         if reason == NONE:
@@ -329,7 +357,8 @@ def reception_loss(net: Any, v: int, w: int, e: int, end: float, bits: int) -> i
     if signal <= FOLLOW_RATIO * net.radio[NOISE]:
         return FADING
     if radio[FOLLOWED] != v or radio[IDLE_AT] != end:
-        return draw_loss(net, v, e, bits, MAX_HAZARD)
+        reason = draw_loss(net, v, e, bits, MAX_HAZARD)
+        return DEAD_NODE if reason == COLLISION and radio[POWER] == NONE else reason
     count = find_nearby(net, w, v, radio[SINCE])
     if count > 0:
         hazard = hazard_among_others(net, w, count, signal, radio[SINCE], end)
@@ -356,11 +385,13 @@ def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
     frame = net.frames[x]
     v = frame[M_NODE]
     fragment = int(net.transceiver[v][FRAGMENT])
-    if fragment > 0 and (frame[M_SLOT] == NONE or net.mac[ACKS] == 0):
+    if fragment > 0:
         signal = net.signal_index(v, w)
         received = 0 if signal == NONE else net.reassembly[signal]
-        if received != fragment:
-            return ~received if received < 0 else FADING  # it was out of reach
+        if received < 0:
+            return ~received
+        if received != fragment and (frame[M_SLOT] == NONE or net.mac[ACKS] == 0):
+            return FADING  # it was out of reach
     return reception_loss(net, v, w, e, t, bits_on_air(net, x))
 
 
@@ -368,7 +399,7 @@ def end_fragment(net: Any, x: int, t: float) -> None:
     """A fragment of frame x ends, and more are to come.
 
     `reassembly` has an entry for each signal: how many fragments its receiver has, or ~reason once it has missed one.
-    With ACKs it is not needed: the sender only goes on when a fragment has arrived.
+    With ACKs nothing is counted: the sender only goes on when a fragment has arrived.
     """
     frame = net.frames[x]
     v, j = frame[M_NODE], frame[M_SLOT]
@@ -393,6 +424,20 @@ def end_fragment(net: Any, x: int, t: float) -> None:
 
 
 # --- between stretches of play
+
+
+def switch_off(net: Any, w: int) -> None:
+    """Node w fails. It loses the frame that it follows and its fragments, and ACKs no more of their messages."""
+    radio = net.transceiver[w]
+    if radio[FOLLOWED] != NONE:
+        radio[IDLE_AT] = 0.0
+    radio[FOLLOWED], radio[POWER] = float(NONE), float(NONE)
+    for e in range(net.offset[w], net.offset[w + 1]):
+        v = net.link[e][L_NODE]
+        if net.transceiver[v][FRAGMENT] > 0.0:
+            for signal in range(net.signals_at[v], net.signals_at[v + 1]):
+                if net.signal_to[signal] == w and net.reassembly[signal] >= 0:
+                    net.reassembly[signal] = ~DEAD_NODE
 
 
 def plain(net: Any) -> dict[str, Any]:

@@ -34,15 +34,13 @@ OTHERS = (
     Case("unicast", "line", 4, 27, 40, 30, 50),
     Case("broadcast", "square", 30, 150, 10, 12),
     Case("chain", "line", 6, 60, 10, 200),
+    Case("chain", "line", 6, 60, 50, 40, 60),
+    Case("chain", "line", 5, 20, 120, 20),
     Case("chain", "line", 9, 33, 30, 60, 40, -92),
     Case("flood", "square", 100, 400, 1, 30, 90),
     floods(120, 30, -96)._replace(payload_bytes=60),
 )
-DIFFERENT = {
-    Case("chain", "line", 6, 60, 50, 40, 60): "delivers",
-    Case("chain", "line", 5, 20, 120, 20): "takes",
-    Case("flood", "line", 20, 45, 2, 100, 10): "delivers",
-}
+DIFFERENT = {Case("flood", "line", 20, 45, 2, 100, 10): "delivers"}
 """The differences that docs/performance.md names."""
 
 

@@ -46,7 +46,32 @@ def set_link(sim: Simulator, at_us: float, v: int, w: int, works: bool) -> None:
     sim.set_links({(v, w): works})
 
 
+def fail(sim: Simulator, v: int) -> None:
+    sim.set_alive(v, False)
+    sim.clear_queue(v)
+
+
 # --- channel access
+
+
+def test_an_ack_cancels_the_backoff_of_its_sender() -> None:
+    sim, end = line(NEAR[:2]), ACCESS + FRAME
+    sim.net.unicast(0, 0, Ping(1))
+    sim.run((end - 100) / 1e6)
+    sim.radio.chance = lambda v: 0.999  # seven slots, which last beyond the ACK
+    sim.net.broadcast(1, Ping(2))
+    sim.radio.chance = lambda v: 0.0
+    sim.run(1)
+    assert on_air(sim)[1] == (end + TURNAROUND + ACK + TURNAROUND + ACCESS, FRAME)
+
+
+def test_cca_misses_a_frame_that_begins_just_as_it_ends() -> None:
+    sim = line(NEAR[:2])
+    sim.net.broadcast(0, Ping(1))
+    sim.run((TURNAROUND + 0.1) / 1e6)
+    sim.net.broadcast(1, Ping(2))
+    sim.run(1)
+    assert [begin for begin, _ in on_air(sim)] == [ACCESS, TURNAROUND + ACCESS]
 
 
 def test_a_frame_waits_up_to_seven_slots_then_listens_and_turns_around() -> None:
@@ -174,7 +199,7 @@ def test_a_node_that_fails_sends_no_ack() -> None:
     sim = line(NEAR)
     sim.net.unicast(0, 0, Ping(1))
     sim.run((ACCESS + FRAME + 1) / 1e6)
-    sim.set_alive(1, False)
+    fail(sim, 1)
     sim.run(1)
     assert (len(on_air(sim)), heard(sim), lost(sim)) == (4, [(1, 0)], [])
 
@@ -214,9 +239,37 @@ def test_a_message_is_lost_with_a_fragment_that_is_never_acknowledged() -> None:
     sim = line(NEAR, 300)
     sim.net.unicast(0, 0, Ping(1))
     sim.run(6e-3)
-    sim.set_alive(1, False)
+    fail(sim, 1)
     sim.run(1)
     assert (len(on_air(sim)), heard(sim), lost(sim)) == (1 + 4, [], [(1, 0, DEAD_NODE)])
+
+
+@pytest.mark.parametrize(
+    ("how", "payload", "off_us", "on_us", "arrives"),
+    [
+        ("broadcast", 26, 100, 200, True),  # back before the frame begins
+        ("broadcast", 26, 100, 500, False),
+        ("broadcast", 26, 500, 600, False),
+        ("broadcast", 300, 1000, 1100, False),
+        ("broadcast", 300, ACCESS + FULL + 100, ACCESS + FULL + 200, False),  # between two fragments
+        ("unicast", 300, 1000, 1100, True),  # the first fragment is sent again
+        ("unicast", 300, ACCESS + FULL + 50, ACCESS + FULL + 100, True),  # also if its ACK was due
+        ("unicast", 300, ACCESS + FULL + 700, ACCESS + FULL + 800, False),  # but not after its ACK
+        ("unicast", 300, 7000, 7100, False),
+    ],
+)
+def test_a_receiver_that_restarts_has_lost_its_frame_and_fragments(
+    how: str, payload: int, off_us: int, on_us: int, arrives: bool
+) -> None:
+    sim = line(NEAR[:2], payload)
+    for number in (1, 2):  # the second message always arrives
+        sim.net.broadcast(0, Ping(number)) if how == "broadcast" else sim.net.unicast(0, 0, Ping(number))
+    sim.run(off_us / 1e6)
+    fail(sim, 1)
+    sim.run(on_us / 1e6)
+    sim.set_alive(1, True)
+    sim.run(1)
+    assert (len(heard(sim)), lost(sim)) == ((2, []) if arrives else (1, [(1, 0, DEAD_NODE)]))
 
 
 def test_a_fragment_arrives_with_the_same_chance_as_any_frame() -> None:
