@@ -40,7 +40,7 @@ class NodeRegistry:
         self.cables: set[tuple[str, str]] = set()  # links that were added, see `pair`
         self.removed: set[tuple[str, str]] = set()
         self.removed_nodes: set[str] = set()
-        self.subscribers: dict[Subject, list[str]] = {}  # by what they want
+        self.subscribers: dict[Subject, dict[str, None]] = {}  # by what they want, in order
         self.reserved: set[str] = set()  # ids of nodes that a storm will add
         self.later: dict[str, tuple[int, float]] = {}  # index and time of the event that adds a node
 
@@ -134,11 +134,10 @@ class NodeRegistry:
         """A node subscribes to something, or no longer does; a failed node has no application."""
         if node in self.failed:
             return
-        nodes = self.subscribers.setdefault(subject, [])
-        if node in nodes:
-            nodes.remove(node)
+        nodes = self.subscribers.setdefault(subject, {})
+        nodes.pop(node, None)
         if on:
-            nodes.append(node)
+            nodes[node] = None
 
     # --- checks; all raise ScenarioError
 

@@ -138,15 +138,14 @@ class Propagation(SharedMedium):
                 f"unit-disk or ideal here; {self.kind} with positions in metres (geometric, IoT-LAB, range_m)"
             )
             raise ScenarioError("radio.kind", self.kind, allowed, "this network has no positions in metres")
-        gain = self.gain(seed, network.positions)
-        pairs = [(v, w, mw) for v, row in enumerate(gain) for w, mw in row if v < w]
-        qualities = self.qualities([mw for _, _, mw in pairs])
-        heard = [
-            ((v, w), q) for (v, w, _), q in zip(pairs, qualities, strict=True) if q >= self.least_quality
-        ]
-        return replace(
-            network, links=tuple(link for link, _ in heard), quality=tuple((q, q) for _, q in heard)
-        )
+        import numpy as np
+
+        a, b, mw = self._heard(seed, np.array(network.positions))
+        low, high, quality = np.minimum(a, b), np.maximum(a, b), np.array(self.qualities(mw))
+        good = np.flatnonzero(quality >= self.least_quality)
+        good = good[np.argsort(low[good] * network.n + high[good])]
+        links = tuple(zip(low[good].tolist(), high[good].tolist(), strict=True))
+        return replace(network, links=links, quality=tuple((q, q) for q in quality[good].tolist()))
 
     def link_quality(self, seed: int) -> LinkQuality:
         """By the mean power between two positions."""

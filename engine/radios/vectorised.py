@@ -105,10 +105,15 @@ def pairs_within(
     Raises: ScenarioError when there are more than `most`.
     """
     others, near, count = np.ones(len(x), bool), [nodes[:0]], 0
-    for v in nodes.tolist():
+    by_x = np.argsort(x)  # only a strip is searched, a metre wider for rounding
+    x_sorted, y_sorted, z_sorted = x[by_x], y[by_x], z[by_x]
+    firsts = np.searchsorted(x_sorted, x[nodes] - (reach + 1.0), side="left").tolist()
+    ends = np.searchsorted(x_sorted, x[nodes] + (reach + 1.0), side="right").tolist()
+    for v, strip in zip(nodes.tolist(), map(slice, firsts, ends), strict=True):
         others[v] = False
-        dx, dy, dz = x - x[v], y - y[v], z - z[v]
-        near.append(np.flatnonzero(others & (dx * dx + dy * dy + dz * dz <= reach * reach)))
+        dx, dy, dz = x_sorted[strip] - x[v], y_sorted[strip] - y[v], z_sorted[strip] - z[v]
+        within = by_x[strip][dx * dx + dy * dy + dz * dz <= reach * reach]
+        near.append(within[others[within]])
         if (count := count + len(near[-1])) > most:
             allowed = f"at most {most:,.0f} pairs: fewer nodes, a larger area, or less power"
             problem = "not enough memory for all pairs of nodes that may hear each other"
