@@ -18,6 +18,7 @@ from engine.networks.clients import Clients
 from engine.networks.network import Network
 from engine.networks.topology import load_topology
 from engine.radios.ideal import ORDERS
+from engine.radios.ieee802154 import FIXED
 from engine.radios.registry import AnyRadio
 from engine.registry import protocol, protocols
 from engine.scenario.scenario import load_event
@@ -135,6 +136,15 @@ def any_radio(r: Random, kind: str, network: Network, calm: bool) -> Document:
     tx_dbm = 24.0 * log10(reach) - 40.0 + r.uniform(-6, 3)
     fading = {"fading_db": r.choice([0.0, 3.0]), "coherence_s": r.choice([0.05, 2.0])}
     return shared | {"kind": "log-distance", "tx_dbm": tx_dbm, "shadowing_db": r.choice([0.0, 4.0]), **fading}
+
+
+def under_the_standard(r: Random, radio: Document) -> Document:
+    """This log-distance radio with IEEE 802.15.4, about as far-reaching. Long messages go in fragments."""
+    free = {name: value for name, value in radio.items() if name not in FIXED}
+    sizes = {"payload_bytes": r.choice([20, 300]), "field_bytes": r.choice([2, 2, 16])}
+    return (
+        free | sizes | {"mac": "ieee802.15.4", "tx_dbm": radio["tx_dbm"] - 8, "backoffs": r.choice([0, 2, 5])}
+    )
 
 
 def any_mobility(r: Random, network: Network, spec: ProtocolSpec) -> Document:
@@ -333,6 +343,8 @@ def case(number: int) -> tuple[Document, float, Document]:
     calm = r.random() < 0.4  # few faults and much time, so that publications find their way
     duration = r.choice([25.0, 40.0] if calm else [2.0, 5.0, 12.0, 30.0]) * (0.5 if network.n > 25 else 1.0)
     radio = any_radio(r, radio_of(number), network, calm)
+    if radio["kind"] == "log-distance" and (own := Random(f"mac {number}")).random() < 0.5:
+        radio = under_the_standard(own, radio)
     network = TypeAdapter(AnyRadio).validate_python(radio).linked(network, seed)
     clients = {"count": r.randint(1, 6)} if network.home is None and r.random() < 0.15 else None
     if "c0" in network.ids:  # `with_qualities` has made routers of clients

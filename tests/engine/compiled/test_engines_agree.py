@@ -35,6 +35,7 @@ def test_the_usual_cases_have_every_kind_of_event_and_all_outcomes() -> None:
     assert played == {spec.name for spec in protocols().values() if spec.compiled}
     assert {kind_of(document["radio"]) for document in documents} == RADIOS.keys()
     assert {document["mobility"]["kind"] for document in documents} == {"static", "waypoint", "trace"}
+    assert any(document["radio"].get("mac") == "ieee802.15.4" for document in documents)
     assert any(document["clients"] for document in documents)
 
 
