@@ -33,10 +33,10 @@ def documents() -> dict[str, dict[str, Any]]:
 
 def _sweep(name: str, candidates: Iterable[tuple[str, str]], seeds: range) -> dict[str, Any]:
     protocols = {
-        f"{PROTOCOLS[system].title}: {label}": {"name": system, "params": tuning.candidates(system)[label]}
+        f"{PROTOCOLS[system].title}: {label}": {"name": system, "params": tuning.params_of(system, label)}
         for system, label in candidates
     }
-    # An axis takes each value once, and one candidate can equal the published parameters.
+    # An axis takes each value once, and two labels can stand for the same parameters.
     labels = {json.dumps(protocol): label for label, protocol in reversed(protocols.items())}
     protocols = {label: protocol for label, protocol in protocols.items() if label in labels.values()}
     return {

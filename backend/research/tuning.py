@@ -3,10 +3,10 @@
 A system's times (periods, timeouts, leases) form two groups: those of its top layer, and those of the layers below. A
 candidate multiplies each group by a factor. Every system has 16 candidates. If it has a spanning tree, all of them use
 the tree of PSVR 2. The tuned candidate has the least upkeep among those that heal and deliver as well as the published
-parameters. `ringcast figure tuning` plays them.
+parameters. `ringcast figure tuning` plays them, and a few quicker points that only extend the curves.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from itertools import product
 from typing import Any, NamedTuple
 
@@ -25,6 +25,8 @@ BELOW = (0.5, 1.0, 1.5, 2.0)
 TOP = (0.5, 1.0, 2.0, 4.0)
 ALONE = tuple(round(0.5 + 0.1 * k, 1) for k in range(len(BELOW) * len(TOP)))
 """Factors for a system whose top layer has no times, or that has no other."""
+QUICKER, QUICKER_BELOW = (0.25, 0.125), (0.5, 1.0, 2.0)
+"""Factors of the quicker points: for the top layer or the only group, and for the layers below."""
 QUIET_TREE: Params = {"parent": "sticky", "beacon_s": 0.25, "number_s": 0.25, "repeat": 16}
 """Tree and ring as PSVR 2 has them: changes are sent at once, and repeated rarely."""
 
@@ -58,24 +60,43 @@ class Score(NamedTuple):
     """%"""
 
 
+def score(means: Mapping[str, float]) -> Score:
+    """From means by metric. Where no judge measures healing, all candidates are alike in it."""
+    known = {"healing_s": WATCH_S, "healed": 0.0, **means}
+    return Score(*(known[field] for field in Score._fields))
+
+
 def candidates(system: str) -> dict[str, Params]:
     """By label, the parameters that differ from the defaults: first the published ones, then the 16 candidates."""
+    return {PUBLISHED: {}} | _scaled(system, product(BELOW, TOP), ALONE)
+
+
+def quicker(system: str) -> dict[str, Params]:
+    """Points beyond the quick edge of the candidates. They extend the curves, and have no part in the choice."""
+    return _scaled(system, product(QUICKER_BELOW, QUICKER), QUICKER)
+
+
+def params_of(system: str, label: str) -> Params:
+    """Of a candidate or a quicker point."""
+    return (candidates(system) | quicker(system))[label]
+
+
+def _scaled(system: str, pairs: Iterable[tuple[float, float]], alone: Iterable[float]) -> dict[str, Params]:
+    """`pairs`: factors for the layers below and the top layer. No time falls below the least that its parameter allows."""
     spec = PROTOCOLS[system]
     defaults = {p.name: p.default for p in spec.all_params()}
+    least = {p.name: p.lo for p in spec.all_params()}
     start = defaults | quiet_tree(system)
     top = [p.name for p in spec.layers[-1].params if _is_time(p)]
     below = [p.name for p in spec.all_params() if _is_time(p) and p.name not in top]
     factors = (
-        {
-            f"below ×{a:g}, top ×{b:g}": dict.fromkeys(below, a) | dict.fromkeys(top, b)
-            for a, b in product(BELOW, TOP)
-        }
+        {f"below ×{a:g}, top ×{b:g}": dict.fromkeys(below, a) | dict.fromkeys(top, b) for a, b in pairs}
         if top and below
-        else {f"all ×{a:g}": dict.fromkeys(below + top, a) for a in ALONE}
+        else {f"all ×{a:g}": dict.fromkeys(below + top, a) for a in alone}
     )
-    found: dict[str, Params] = {PUBLISHED: {}}
+    found: dict[str, Params] = {}
     for label, by_name in factors.items():
-        params = start | {name: round(start[name] * factor, 6) for name, factor in by_name.items()}
+        params = start | {name: max(least[name], round(start[name] * x, 6)) for name, x in by_name.items()}
         found[label] = {name: value for name, value in params.items() if value != defaults[name]}
     return found
 
@@ -107,9 +128,14 @@ def _reliable(scores: Mapping[str, Score]) -> list[str]:
 
 
 def front(scores: Mapping[str, Score]) -> list[str]:
-    """The Pareto front of the reliable candidates: each heals later than the one before, and has less upkeep."""
+    """The Pareto front of the reliable candidates."""
+    return pareto(scores, _reliable(scores))
+
+
+def pareto(scores: Mapping[str, Score], labels: Iterable[str]) -> list[str]:
+    """The best of `labels`: each heals later than the one before, and has less upkeep."""
     found: list[str] = []
-    for label in sorted(_reliable(scores), key=lambda label: (scores[label].healing_s, scores[label].upkeep)):
+    for label in sorted(labels, key=lambda label: (scores[label].healing_s, scores[label].upkeep)):
         if not found or scores[label].upkeep < scores[found[-1]].upkeep:
             found.append(label)
     return found

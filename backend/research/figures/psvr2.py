@@ -72,7 +72,7 @@ METRICS = {
     "ratio": "delivered (%)",
     "messages": "messages for each delivery",
     "upkeep": "upkeep: messages of a node a second",
-    "healed_failure": "healing after a failure (s)",
+    "healed_failure": "healing after a failure (s): ideal radio, hello 1 s",
 }
 
 
@@ -187,7 +187,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         new, old = line(cells, "PSVR 2", metric), line(cells, QUICK_PSVR, metric)
         verdicts.append(
             Verdict(
-                f"PSVR 2 heals at least twice as fast as PSVR on the same tree after {fault}",
+                f"PSVR 2 heals at least twice as fast as PSVR with the same tree and a lease of 5 s after {fault}",
                 "docs/psvr2.md",
                 f"seconds at degree {degrees}: PSVR 2 {means(new)}; {QUICK_PSVR}: {means(old)}; "
                 f"PSVR as published {means(line(cells, 'PSVR', metric))}",
@@ -225,7 +225,9 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
         *panels[0].get_legend_handles_labels(), loc="outside upper center", ncols=4, frameon=False, fontsize=9
     )
     figure.supxlabel(
-        f"mean number of neighbours ({NODES} nodes); dashed: slow fading", color=GREY, fontsize=10
+        f"mean number of neighbours ({NODES} nodes); dashed: slow fading; hello 2 s, except for healing",
+        color=GREY,
+        fontsize=10,
     )
 
 

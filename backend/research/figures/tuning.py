@@ -1,10 +1,12 @@
 """Upkeep against healing time: every system as published, and a curve of its best candidates.
 
 `backend.research.tuning` has the procedure. All candidates play the tuning seeds. A few of a system's Pareto front then
-play the reported seeds, which had no part in the choice. Only these runs are drawn and judged.
+play the reported seeds, which had no part in the choice, and so do its quicker points. Only these runs are drawn and
+judged. A curve is their Pareto front in messages.
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from statistics import fmean
 from typing import NamedTuple
 
 from backend.research import tuning
@@ -22,10 +24,11 @@ class Plan(NamedTuple):
     systems: Sequence[str]
     tuning_seeds: range
     reported_seeds: range
+    quicker: bool = True
 
 
 PLANS = {
-    "quick": Plan(("psvr2", "shen"), tuning.TUNING_SEEDS[:2], tuning.REPORTED_SEEDS[:2]),
+    "quick": Plan(("psvr2", "shen"), tuning.TUNING_SEEDS[:2], tuning.REPORTED_SEEDS[:2], quicker=False),
     "full": Plan(tuning.SYSTEMS, tuning.TUNING_SEEDS, tuning.REPORTED_SEEDS),
 }
 METRICS: dict[str, Callable[[Row], float]] = {
@@ -36,6 +39,7 @@ METRICS: dict[str, Callable[[Row], float]] = {
     "upkeep_bytes": lambda row: row["bytes_for.upkeep"] / SCENARIO["topology"]["n"] / row["end_s"],
 }
 """The fields of a Score, and bytes. Upkeep is per node and second."""
+HEALING = ("healing_s", "healed")  # left out for a system that has no judge
 POINTS = 4  # of a front that play the reported seeds
 UNITS = {"upkeep": "messages", "upkeep_bytes": "bytes"}
 
@@ -45,26 +49,32 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     plan, cells = PLANS[scale], list[Cell]()
     for done, system in enumerate(plan.systems):
         on_progress(done / len(plan.systems))
+        judged = [metric for metric in METRICS if PROTOCOLS[system].judged or metric not in HEALING]
         scores = {}
         for label in tuning.candidates(system):
-            samples = _samples(system, label, plan.tuning_seeds, Score._fields)
-            found = [
-                cell(system, {"seeds": TUNING, "candidate": label}, *sample) for sample in samples.items()
-            ]
-            scores[label] = Score(*(c.mean for c in found))
-            cells += found
+            samples = _samples(system, label, plan.tuning_seeds, [x for x in judged if x in Score._fields])
+            scores[label] = _score(samples)
+            cells += [cell(system, {"seeds": TUNING, "candidate": label}, *x) for x in samples.items()]
         tuned = tuning.choose(scores)
-        front = _few(tuning.front(scores), tuned)
-        for label in dict.fromkeys([PUBLISHED, tuned, *front]):
+        tried = [*_few(tuning.front(scores), tuned), *(tuning.quicker(system) if plan.quicker else ())]
+        reported = {
+            label: _samples(system, label, plan.reported_seeds, judged)
+            for label in dict.fromkeys([PUBLISHED, tuned, *tried])
+        }
+        front = tuning.pareto({label: _score(samples) for label, samples in reported.items()}, tried)
+        for label, samples in reported.items():
             axes = {
                 "seeds": REPORTED,
                 "candidate": label,
                 "front": int(label in front),
                 "tuned": int(label == tuned),
             }
-            samples = _samples(system, label, plan.reported_seeds, list(METRICS))
             cells += [cell(system, axes, *sample) for sample in samples.items()]
     return FigureResult(cells, verdicts(curves(cells)), draw, (12.0, 8.6))
+
+
+def _score(samples: Mapping[str, list[float]]) -> Score:
+    return tuning.score({metric: fmean(sample) for metric, sample in samples.items()})
 
 
 def _few(front: list[str], tuned: str) -> list[str]:
@@ -75,7 +85,7 @@ def _few(front: list[str], tuned: str) -> list[str]:
 
 def _samples(system: str, label: str, seeds: range, metrics: Sequence[str]) -> dict[str, list[float]]:
     """By metric: a value for each seed."""
-    protocol = {"name": system, "params": tuning.candidates(system)[label]}
+    protocol = {"name": system, "params": tuning.params_of(system, label)}
     runs = [
         {"base": SCENARIO, "parameters": {"protocol": protocol, "seed": seed}, "engine": "compiled"}
         for seed in seeds
@@ -88,7 +98,7 @@ def _samples(system: str, label: str, seeds: range, metrics: Sequence[str]) -> d
 
 def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
     """Whether a rival is both as quick as PSVR 2 and cheaper: Shen's approach, and any other system."""
-    ours = by_system["psvr2"].points
+    ours = by_system["psvr2"].front
     found = []
     for rivals, who in (
         (["shen"], "Shen's approach"),
@@ -104,7 +114,7 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
                 Verdict(
                     f"For the same healing time PSVR 2 needs less upkeep than {who}, in {unit}",
                     "docs/psvr2.md",
-                    f"of {len(ours)} points of PSVR 2, as quick and cheaper: {counts or 'none'}",
+                    f"of {len(ours)} points of PSVR 2's curve, as quick and cheaper: {counts or 'none'}",
                     agreement(not counts),
                     "means on the reported seeds; a rival's point counts if all its runs healed",
                     whose="own",
@@ -115,7 +125,8 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
 
 def _is_beaten(point: Point, rival: Curve, metric: str) -> bool:
     return any(
-        other["healed"].mean == 100
+        "healed" in other
+        and other["healed"].mean == 100
         and other["healing_s"].mean <= point["healing_s"].mean
         and other[metric].mean < point[metric].mean
         for other in rival.points

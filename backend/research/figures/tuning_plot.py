@@ -8,7 +8,7 @@ from matplotlib.ticker import FuncFormatter, LogLocator
 
 from backend.research.figures.result import Cell
 from backend.research.plots import GREY, style_axes
-from backend.research.tuning import PUBLISHED, WATCH_S
+from backend.research.tuning import PUBLISHED, WATCH_S, quicker
 from engine.core.profile import Family
 from engine.registry import PROTOCOLS
 
@@ -74,8 +74,9 @@ def draw(figure: Figure, cells: list[Cell]) -> None:
         )
     runs = by_system[REFERENCE].published["upkeep"].n
     figure.supxlabel(
-        f"Seconds to heal. Lower left is better. Means of {runs} runs. Square: as published. Ring: tuned. Grey: PSVR 2.\n"
-        f"A number says how many runs did not heal; each counts with {WATCH_S} s. ?: healing is not judged.",
+        f"Seconds to heal. Lower left is better. Means of {runs} runs. Square: as published. Ring: tuned. "
+        "Triangle: quicker than the candidates of the tuning.\nGrey: PSVR 2. "
+        f"A number says how many runs did not heal; each counts with {WATCH_S} s. Dotted: healing is not judged.",
         color=GREY,
         fontsize=10,
     )
@@ -87,13 +88,18 @@ def _places(points: list[Point], metric: str) -> tuple[list[float], list[float]]
 
 def _draw_curve(axes: Axes, system: str, curve: Curve, metric: str, colour: str) -> None:
     spec = PROTOCOLS[system]
+    if not spec.judged:
+        axes.axhline(curve.published[metric].mean, color=colour, linestyle=":", label=spec.title)
+        return
+    beyond = [point for point in curve.front if point[metric].axes["candidate"] in quicker(system)]
     axes.plot(*_places(curve.front, metric), color=colour, marker=".", linewidth=1.2, label=spec.title)
+    axes.plot(*_places(beyond, metric), color=colour, marker="<", markersize=5, linestyle="none")
     axes.plot(*_places([curve.published], metric), color=colour, marker="s", markersize=6)
     axes.plot(*_places([curve.tuned], metric), color=colour, marker="o", markersize=11, fillstyle="none")
-    for point in curve.points:
+    for point in (x for x in curve.points if x in (curve.published, curve.tuned, *curve.front)):
         healed = point["healed"]
         if unhealed := round(healed.n * (1 - healed.mean / 100)):
-            text, place = str(unhealed) if spec.judged else "?", (point["healing_s"].mean, point[metric].mean)
+            text, place = str(unhealed), (point["healing_s"].mean, point[metric].mean)
             axes.annotate(
                 text, place, (7, 0), textcoords="offset points", va="center", color=colour, fontsize=8
             )

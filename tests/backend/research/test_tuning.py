@@ -50,6 +50,19 @@ def test_a_candidate_scales_timeouts_with_their_periods_and_has_the_quiet_tree()
     assert tuning.candidates("psvr2")["below ×1, top ×1"] == {}, "it is the tree of PSVR 2"
 
 
+def test_quicker_points_go_beyond_the_candidates_as_far_as_a_parameter_allows():
+    assert tuning.params_of("psvr", "below ×1, top ×0.125") == tuning.QUIET_TREE | {
+        "lease_s": 1.25,
+        "forget_s": 3.125,
+        "clean_s": 0.125,
+    }
+    assert tuning.params_of("psvr2", "below ×1, top ×0.125") == {"tell_s": 0.1, "remember_s": 1.25}
+    played = {(row["series"], row["candidate"]) for row in rows(gen_tuning.RESULTS) if row["n"] == "30"}
+    for system in tuning.SYSTEMS:
+        assert tuning.quicker(system).keys().isdisjoint(tuning.candidates(system))
+        assert {(system, label) for label in tuning.quicker(system)} <= played
+
+
 def test_the_cheapest_candidate_wins_that_heals_and_delivers_as_well():
     assert tuning.choose(SCORES) == "better"
     assert tuning.choose({label: score for label, score in SCORES.items() if label != "better"}) == PUBLISHED
@@ -63,9 +76,20 @@ def test_the_constant_is_the_choice_on_the_published_results():
             means.setdefault(row["series"], {}).setdefault(row["candidate"], {})[row["metric"]] = float(
                 row["mean"]
             )
-    scores = {system: {label: Score(**x) for label, x in found.items()} for system, found in means.items()}
+    scores = {
+        system: {label: tuning.score(x) for label, x in found.items()} for system, found in means.items()
+    }
     assert {system: tuning.choose(scores[system]) for system in tuning.SYSTEMS} == tuning.CHOSEN
     assert not {*tuning.TUNING_SEEDS} & {*tuning.REPORTED_SEEDS}
+
+
+def test_the_comparison_names_the_systems_whose_choice_is_on_an_edge_of_the_grid():
+    def having(*factors):
+        return {system for system, label in tuning.CHOSEN.items() if {*factors} & {*label.split(", ")}}
+
+    assert having("top ×0.5") == {"psvr", "hash", "spine", "rb", "phoenix", "mft"}
+    assert having("below ×2", "all ×2") == {"psvr", "spine", "phoenix", "simple-routing", "aodv"}
+    assert not having("top ×4", "below ×0.5", "all ×0.5")
 
 
 def test_the_shipped_sweeps_are_valid_and_up_to_date():
@@ -83,7 +107,9 @@ def test_the_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
     monkeypatch.setattr(tuning, "candidates", lambda system: dict([*candidates(system).items()][::16]))
     monkeypatch.setitem(figure.SCENARIO, "topology", {"kind": "ring", "n": 12})
     monkeypatch.setitem(
-        figure.PLANS, "quick", figure.Plan(("psvr2", "shen", "aodv"), range(1000, 1001), range(1, 3))
+        figure.PLANS,
+        "quick",
+        figure.Plan(("psvr2", "shen", "sf", "aodv"), range(1000, 1001), range(1, 3), quicker=False),
     )
     table, picture, _ = make("tuning", "quick", tmp_path)
     means = {
@@ -91,8 +117,10 @@ def test_the_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
         for row in rows(table)
         if (row["seeds"], row["candidate"], row["n"]) == ("reported", PUBLISHED, "2")
     }
-    assert (means["aodv", "healed"], means["aodv", "healing_s"]) == (0, 120), "nobody judges it"
-    assert ">?<" in picture.read_text(encoding="utf-8")
+    assert {metric for system, metric in means if system == "aodv"} == {"upkeep", "upkeep_bytes", "delivered"}
+    assert "healing is not judged" in picture.read_text(encoding="utf-8")
+    assert (means["sf", "healed"], means["sf", "healing_s"]) == (0, 120)
+    assert ">2<" in picture.read_text(encoding="utf-8")
     assert means["shen", "healed"] == 100
     # A hello and a beacon a second, and a table every 2 s in both directions of 11 links.
     assert means["shen", "upkeep"] == pytest.approx(2 + 11 / 12, abs=0.1)

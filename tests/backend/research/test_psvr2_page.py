@@ -1,0 +1,101 @@
+"""The tables and ratios of docs/psvr2.md are those of the published numbers."""
+
+import csv
+
+import numpy as np
+import pytest
+
+from backend.research.figures.psvr2 import PROTOCOLS
+from backend.settings import ROOT
+
+PAGE = " ".join((ROOT / "docs" / "psvr2.md").read_text("utf-8").split())
+
+
+def published(figure, *keys):
+    with (ROOT / "docs" / "figures" / f"{figure}.csv").open(encoding="utf-8") as file:
+        return {tuple(row[key] for key in keys): row for row in csv.DictReader(file)}
+
+
+RESULTS = published("psvr2", "series", "side_m", "metric")
+TUNING = published("tuning", "series", "seeds", "candidate", "metric")
+
+
+def text(row, decimals, scale=1, interval=True):
+    mean, high = (scale * float(row[key]) for key in ("mean", "ci95_high"))
+    return f"{mean:.{decimals}f}" + (f" ± {high - mean:.{decimals}f}" if interval else "")
+
+
+def deliveries(title):
+    both = [title, f"{title}, slow fading"]
+    return [
+        *(text(RESULTS[series, "200", "ratio"], 0, 100) for series in both),
+        *(text(RESULTS[series, "200", "messages"], 1) for series in both),
+        *(text(RESULTS[series, "200", "upkeep"], 2, interval=False) for series in both),
+    ]
+
+
+def healing(title):
+    corrupted = RESULTS.get((title, "200", "healed_corruption"))
+    return [
+        *(text(RESULTS[title, side, "healed_failure"], 1) for side in ("200", "140", "100")),
+        text(corrupted, 1) if corrupted else "–",
+    ]
+
+
+def tuned(system, label):
+    row = {metric: x for (*point, metric), x in TUNING.items() if point == [system, "reported", label]}
+    return [
+        text(row["healing_s"], 1),
+        text(row["upkeep"], 2, interval=False),
+        text(row["upkeep_bytes"], 0, interval=False),
+        text(row["delivered"], 1),
+    ]
+
+
+@pytest.mark.parametrize("title", PROTOCOLS)
+def test_the_results_of_the_two_settings_are_in_rows_of_their_own(title):
+    for cells in (deliveries(title), healing(title)):
+        assert f"| {' | '.join(cells)} |" in PAGE
+
+
+TUNED_ROWS = {
+    "PSVR 2, which the tuning leaves as it is": ("psvr2", "published"),
+    "with longer periods": ("psvr2", "below ×1.5, top ×2"),
+    "PSVR": ("psvr", "published"),
+    "tuned": ("psvr", "below ×2, top ×0.5"),
+    "same tree, lease of 2.5 s": ("psvr", "below ×1, top ×0.25"),
+    "same tree, lease of 1.25 s": ("psvr", "below ×1, top ×0.125"),
+    "Shen": ("shen", "published"),
+    "tuned: the same tree": ("shen", "below ×1, top ×1"),
+    "and tables every 4 s": ("shen", "below ×1, top ×2"),
+    "single tree, tuned": ("single-tree", "below ×1, top ×2"),
+    "Hash, tuned": ("hash", "below ×1.5, top ×0.5"),
+    "flooding": ("flooding", "published"),
+    "MFT-PubSub": ("mft", "published"),
+}
+
+
+@pytest.mark.parametrize("name", TUNED_ROWS)
+def test_the_table_of_tuned_rivals(name):
+    assert f"| {name} | {' | '.join(tuned(*TUNED_ROWS[name]))} |" in PAGE
+
+
+def curve(system, metric):
+    """Pairs of healing time and upkeep."""
+    labels = {key[2] for key, row in TUNING.items() if key[0] == system and row["front"] == "1"}
+    return sorted(
+        tuple(float(TUNING[system, "reported", label, x]["mean"]) for x in ("healing_s", metric))
+        for label in labels
+    )
+
+
+def ratios(system, metric):
+    """To PSVR 2's curve at the same healing time, interpolated linearly."""
+    times, upkeep = zip(*curve("psvr2", metric), strict=True)
+    found = [y / np.interp(x, times, upkeep) for x, y in curve(system, metric) if times[0] <= x <= times[-1]]
+    return f"{min(found):.2f} to {max(found):.2f}"
+
+
+@pytest.mark.parametrize("system", ["shen", "single-tree", "psvr"])
+def test_the_upkeep_for_the_same_healing_time(system):
+    assert f"| {ratios(system, 'upkeep')} | {ratios(system, 'upkeep_bytes')} |" in PAGE
