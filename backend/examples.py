@@ -40,6 +40,8 @@ SWEEPS = {
     "restarts. The networks, subscribers and publications are the same for all.",
     "protocols-root": "The same, but the node that restarts is each protocol's root, leader or rendezvous.",
     "protocols-rates": "All bytes that each protocol sends at two rates of publications: flooding loses as the rate grows.",
+    "protocols-large": "The first sweep on 64 nodes instead of 36, with as many neighbours and subscribers.",
+    "protocols-dense": "The first sweep with twelve neighbours instead of six.",
     "protocols-lattice": "The home of Hash and SPINE: routers in rows and columns, clients, and filters on content.",
     "protocols-clients-walk": "The home of Phoenix: brokers and publishers stand, subscribers walk.",
     "protocols-all-walk": "The home of MFT-PubSub and AODV: all nodes walk at 1 m/s.",

@@ -2,7 +2,7 @@
 
 import csv
 
-from backend.research.figures.systems_runs import COLUMNS, Point, points, sweep
+from backend.research.figures.systems_runs import COLUMNS, Point, has_access_links, points, sweep
 from backend.research.system_sweeps import DEFAULT, FIRST, RATES, RATES_PER_S, SEEDS, SETTINGS, label
 from backend.settings import ROOT
 from docs_site import demo
@@ -11,6 +11,7 @@ from docs_site.markup import blocks, plain, section, table
 LINKED = 3
 """Runs of a row that have a link. The page of a sweep opens all."""
 BREAK_EVEN = {"break_even": "even with flooding at", "break_even_bare": "without its hellos at"}
+FREE_LINKS = "† Its links to clients are [given for free](trust.md#protocols)."
 
 Cells = dict[tuple[Point, str], dict[str, str]]
 
@@ -28,6 +29,7 @@ def tables() -> str:
                 f"### {setting.heading}",
                 f"`examples/sweeps/{name}.json`",
                 _rates(cells) if name == RATES else _table(name, cells),
+                *([FREE_LINKS] if any(has_access_links(name, p.system) for p in points(name)) else []),
             )
             for name, setting in SETTINGS.items()
         )
@@ -63,7 +65,8 @@ def _rates(cells: Cells) -> str:
 
 
 def _name(point: Point) -> str:
-    return f"[{plain(label(point.system, point.variant))}](systems/{point.system}.md)"
+    mark = " †" if has_access_links(point.file, point.system) else ""
+    return f"[{plain(label(point.system, point.variant))}](systems/{point.system}.md){mark}"
 
 
 def _text(row: dict[str, str] | None, decimals: int, missing: str = "–") -> str:

@@ -55,6 +55,7 @@ def _standing(name: str, heading: str, changes: Mapping[str, Any]) -> Setting:
 
 FIRST, ROOT, RATES = "protocols", "protocols-root", "protocols-rates"
 LATTICE, RADIO = "protocols-lattice", "protocols-radio"
+LARGE, DENSE = "protocols-large", "protocols-dense"
 CLIENTS_WALK, ALL_WALK = "protocols-clients-walk", "protocols-all-walk"
 SETTINGS = {
     FIRST: _standing("All protocols on the same networks", "A random node fails", {}),
@@ -71,6 +72,10 @@ SETTINGS = {
         {"workload.end_s": SCENARIO["duration_s"] - 1},
         ("bytes", *(name for name in TRAFFIC if name != "bytes")),
         ("total",),
+    ),
+    LARGE: _standing("All protocols on 64 nodes", "64 nodes", {"topology.n": 64}),
+    DENSE: _standing(
+        "All protocols with twice the neighbours", "Twice the neighbours", {"topology.mean_degree": 12}
     ),
     LATTICE: _standing(
         "Protocols with filters on a lattice with clients",

@@ -13,7 +13,7 @@ from backend.research.figures import systems_claims, systems_plot
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import Cell, FigureResult, cell
 from backend.research.figures.systems_runs import Point, Runs, points, sweep
-from backend.research.system_sweeps import DEFAULT, FIRST, RATES, SETTINGS
+from backend.research.system_sweeps import DEFAULT, DENSE, FIRST, LARGE, RATES, SETTINGS
 from backend.research.tuning import SYSTEMS
 from engine.core.errors import ScenarioError
 from engine.run.batch import play_one
@@ -69,7 +69,7 @@ def _cells(runs: Runs) -> Iterator[Cell]:
 
 def _break_even(runs: Runs) -> Iterator[Cell]:
     """Tuned systems meet tuned flooding."""
-    for point in (p for p in runs.rows if p.file == FIRST and p.system != "flooding"):
+    for point in (p for p in runs.rows if p.file in (FIRST, LARGE, DENSE) and p.system != "flooding"):
         for metric, hellos in (("break_even", True), ("break_even_bare", False)):
             if sample := runs.break_even(point, hellos=hellos):
                 yield _cell(point, metric, sample)

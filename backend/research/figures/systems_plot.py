@@ -1,19 +1,22 @@
-"""The picture of all systems: two tables of bars, then the bytes of each system by rate of publications."""
+"""The picture of all systems: three tables of bars, then the bytes of each system by rate of publications."""
 
 from collections.abc import Sequence
+from itertools import product
 from typing import Any
 
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from backend.research.figures.result import Cell
-from backend.research.figures.systems_runs import COLUMNS, VARIANTS
+from backend.research.figures.systems_runs import COLUMNS, VARIANTS, has_access_links
 from backend.research.plots import GREY, style_axes
 from backend.research.system_sweeps import (
     ALL_WALK,
     CLIENTS_WALK,
     DEFAULT,
+    DENSE,
     FIRST,
+    LARGE,
     LATTICE,
     RADIO,
     RATES,
@@ -48,6 +51,7 @@ ELSEWHERE = (
     (ALL_WALK, "delivered"),
     (RADIO, "delivered"),
 )
+SIZES = tuple(product((LARGE, DENSE), ("delivered", "upkeep", "publication", "healed_s")))
 COLOURS = dict(zip(VARIANTS, ("#E69F00", "#0072B2"), strict=True))
 ACROSS = 8  # panels of rates
 TOP = 400  # B/s, of their scale
@@ -81,14 +85,14 @@ class _Cells:
 
 def size(cells: Sequence[Cell]) -> tuple[float, float]:
     """In inches."""
-    return 12.5, 17.0 if RATES in _Cells(cells).files else 6.5
+    return 12.5, 23.4 if RATES in _Cells(cells).files else 6.5
 
 
 def draw(figure: Figure, all_cells: list[Cell]) -> None:
     """Without the sweep of rates, only the first table."""
     cells = _Cells(all_cells)
     complete = RATES in cells.files
-    parts: Any = figure.subfigures(3, height_ratios=(6.4, 6.4, 4.2)) if complete else [figure]
+    parts: Any = figure.subfigures(4, height_ratios=(6.4, 6.4, 6.4, 4.2)) if complete else [figure]
     first = [(FIRST, metric) for metric in SETTINGS[FIRST].columns]
     legend = "Orange: default parameters. Blue: tuned, where tuning changes them."
     _heading(
@@ -101,12 +105,15 @@ def draw(figure: Figure, all_cells: list[Cell]) -> None:
     for y, system in enumerate(cells.systems):
         free.text(0, y, given(system), va="center", fontsize=8)
     if complete:
+        _heading(parts[1], "The same on a larger and on a denser network.")
+        _table(parts[1].subplots(1, len(SIZES), sharey=True), cells, SIZES)
         _heading(
-            parts[1],
-            "Other settings. The lattice has filters on content, which systems with channels cannot play.",
+            parts[2],
+            "Other settings. Systems with channels cannot play the lattice's filters. "
+            "†: its links to clients are given for free.",
         )
-        _table(parts[1].subplots(1, len(ELSEWHERE), sharey=True), cells, ELSEWHERE)
-        _rates(parts[2], cells)
+        _table(parts[2].subplots(1, len(ELSEWHERE), sharey=True), cells, ELSEWHERE)
+        _rates(parts[3], cells)
 
 
 def _heading(part: Any, text: str) -> None:
@@ -129,19 +136,20 @@ def _table(panels: Sequence[Axes], cells: _Cells, shown: Sequence[tuple[str, str
             variants = [variant for variant in VARIANTS if (system, file, variant) in cells.played]
             for k, variant in enumerate(variants):
                 at = y + 0.42 * (k - (len(variants) - 1) / 2)
-                _bar(axes, at, cells.get(system, metric, file, variant), cells.seeds, COLOURS[variant])
+                mark = " †" if has_access_links(file, system) else ""
+                _bar(axes, at, cells.get(system, metric, file, variant), cells.seeds, COLOURS[variant], mark)
         axes.set_xlim(0, None)
     panels[0].set_yticks(range(len(cells.systems)), [PROTOCOLS[name].title for name in cells.systems], size=9)
     panels[0].set_ylim(len(cells.systems) - 0.5, -0.5)
 
 
-def _bar(axes: Axes, y: float, c: Cell | None, seeds: int, colour: str) -> None:
+def _bar(axes: Axes, y: float, c: Cell | None, seeds: int, colour: str, mark: str) -> None:
     """A mean of some runs would flatter a system, so there the number of those runs stands instead."""
     text = "–" if c is None else f"only {c.n} of {seeds} runs"
     if c is not None and c.n == seeds:
         text = f"{c.mean:,.{COLUMNS[c.metric].decimals}f} ±{c.half:,.{COLUMNS[c.metric].decimals}f}"
         axes.barh(y, c.mean, 0.4, color=colour, alpha=0.35, linewidth=0)
-    axes.annotate(text, (0, y), (2, -0.5), textcoords="offset points", va="center", fontsize=7.5)
+    axes.annotate(text + mark, (0, y), (2, -0.5), textcoords="offset points", va="center", fontsize=7.5)
 
 
 def _rates(part: Any, cells: _Cells) -> None:

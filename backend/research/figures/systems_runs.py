@@ -9,6 +9,7 @@ from typing import NamedTuple
 from backend import examples
 from backend.research.system_sweeps import DEFAULT, TUNED_VARIANT, label
 from engine.core.errors import ScenarioError
+from engine.registry import PROTOCOLS
 from engine.run.batch import Row
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder, Sweep, load_sweep, sweep_id
@@ -61,6 +62,13 @@ COLUMNS = {
 def sweep(file: str) -> Sweep:
     """A shipped sweep."""
     return load_sweep(examples.document(file), checked=True)
+
+
+@cache
+def has_access_links(file: str, system: str) -> bool:
+    """Whether a sweep has clients, and this system reaches them without a radio: see `engine.core.underlay`."""
+    network = load_scenario(sweep(file).base).network(drawn=False)
+    return PROTOCOLS[system].has_far_messages and bool(network.clients())
 
 
 def points(file: str) -> dict[Point, int]:

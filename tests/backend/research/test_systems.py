@@ -9,10 +9,12 @@ import pytest
 from backend import examples
 from backend.research import system_sweeps
 from backend.research.figures import systems_plot
-from backend.research.figures.systems_runs import Point, Runs, points, sweep
+from backend.research.figures.systems_runs import Point, Runs, has_access_links, points, sweep
 from backend.research.system_sweeps import (
     CLIENTS_WALK,
+    DENSE,
     FIRST,
+    LARGE,
     LATTICE,
     RADIO,
     RATES,
@@ -108,6 +110,25 @@ def test_the_picture_marks_what_the_profiles_declare():
     assert "only on a lattice" in systems_plot.given("hash")
 
 
+def test_the_systems_that_lose_nothing_on_a_clients_link_are_marked():
+    marked = {(file, system) for file in SETTINGS for system in SYSTEMS if has_access_links(file, system)}
+    assert marked == {(LATTICE, "hash"), (LATTICE, "spine"), (LATTICE, "rb")}
+    publications = [{"t": 45 + k / 4, "do": "publish", "node": "c0", "channel": "a"} for k in range(20)]
+    document = {
+        "version": 1,
+        "topology": {"kind": "explicit", "nodes": [{"id": "0"}], "links": []},
+        "clients": {"count": 2},
+        "radio": {"kind": "ideal", "loss": 0.4},
+        "events": [{"t": 0, "do": "subscribe", "node": "c1", "channel": "a"}, *publications],
+        "duration_s": 52,
+    }
+    rows = {
+        name: play_one(document, {"protocol": {"name": name}}, "interpreted", judged=False)
+        for name in ("hash", "spine", "sb", "mft")
+    }
+    assert [name for name, row in rows.items() if row["received"] == 20] == ["hash", "spine"]
+
+
 def test_a_published_number_is_that_of_the_shipped_sweep():
     grid = sweep(FIRST)
     first = points(FIRST)[Point(FIRST, "flooding", "default")] * grid.repetitions
@@ -126,11 +147,20 @@ def files_of(system):
         ("Up to {:.1f} publications a second", ("psvr2", "break_even")),
         ("A publication takes {:.0f} bytes", ("shen", "publication", FIRST, "tuned")),
         ("and {:.0f} with PSVR 2", ("psvr2", "publication")),
-        ("it delivers {:.1f} % |", ("shen", "delivered", RADIO, "tuned")),
-        ("It delivers {:.0f} % when the root fails", ("shen", "delivered", ROOT, "tuned")),
+        ("and {:.1f} % on IEEE 802.15.4", ("flooding", "delivered", RADIO)),
+        *(
+            (words, (system, metric, file, "tuned"))
+            for system in ("shen", "single-tree")
+            for words, metric, file in (
+                ("Both heal in {:.1f} s", "healed_s", FIRST),
+                ("Both deliver {:.0f} % when the root fails", "delivered", ROOT),
+            )
+        ),
+        ("PSVR 2 breaks even at {:.1f} publications a second. With", ("psvr2", "break_even", LARGE)),
+        ("the neighbours it is {:.1f} as well", ("psvr2", "break_even", DENSE)),
         ("It beats flooding from {:.1f} publications", ("sb", "break_even")),
         ("It heals in {:.1f} s", ("psvr2", "healed_s")),
-        ("It delivers {:.1f} % when the root fails", ("psvr2", "delivered", ROOT)),
+        ("It delivers {:.0f} % when the root fails", ("psvr2", "delivered", ROOT)),
         ("It keeps {:.0f} numbers a node", ("hash", "memory", LATTICE)),
         ("It delivers {:.0f} %, with half", ("phoenix", "delivered", CLIENTS_WALK)),
         ("{:.0f} % when a random broker fails", ("phoenix", "delivered")),
@@ -144,10 +174,21 @@ def test_the_page_quotes_the_published_numbers(words, cell):
 
 
 @pytest.mark.parametrize(
-    ("system", "least", "but"), [("flooding", 99.7, RADIO), ("mft", 99.5, None), ("psvr2", 99, ROOT)]
+    ("system", "least", "but"), [("flooding", 99.7, RADIO), ("mft", 99.4, None), ("psvr2", 98.9, ROOT)]
 )
 def test_what_a_system_delivers_in_every_setting(system, least, but):
-    assert min(round(mean(system, "delivered", file), 1) for file in files_of(system) if file != but) >= least
+    cells = product((file for file in files_of(system) if file != but), ("default", "tuned"))
+    assert min(mean(system, "delivered", *cell) for cell in cells) >= least
+    assert f"{least} % or more" in PAGE
+
+
+def test_the_rate_from_which_the_single_tree_sends_less_than_psvr2():
+    extra, saved = (
+        mean("single-tree", metric, variant="tuned") - mean("psvr2", metric)
+        for metric in ("upkeep", "publication")
+    )
+    assert f"fewer bytes than PSVR 2 from {36 * extra / -saved:.1f} publications" in PAGE
+    assert mean("single-tree", "break_even", variant="tuned") < 1 < mean("psvr2", "break_even")
 
 
 def test_mft_sends_less_than_flooding_and_psvr2_at_every_rate():
