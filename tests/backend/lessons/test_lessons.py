@@ -147,7 +147,9 @@ def test_the_engine_judges_a_challenge(server: Serving) -> None:
     assert server.http.get(path).json()["state"] == "open"
     viewer.send(type="until", what="time", t=start + 100)
     viewer.send(type="speed", value=100)
-    paused = viewer.until(lambda m: isinstance(m, dict) and m["type"] == "run" and m["t"] > start + 99)
+    paused = viewer.until(
+        lambda m: isinstance(m, dict) and m["type"] == "run" and m["t"] > start + 99 and not m["playing"]
+    )
     assert (paused["playing"], paused["t"]) == (False, start + 100)
     assert server.http.get(path).json() == challenge.best.model_dump()
 
