@@ -118,8 +118,11 @@ def test_what_is_asked_for_during_a_replay_waits_for_its_end(server: Serving) ->
         viewer.send(type="command", ref=1, event={"do": "fail-node", "node": "2"})
         viewer.send(type="command", ref=2, event={"do": "restore-node", "node": "2"})
         viewer.send(type="seek", t=10.0)
+        viewer.send(type="ping", ref=3)
+        viewer.until("pong")  # the server has them all; else the request could overtake them
         report = server.http.get(f"/api/sessions/{session['id']}/report").json()
         assert report["end_s"] == 10.0
+        viewer.seen = 0
         assert [viewer.until("done")["ref"] for _ in range(2)] == [1, 2]
     document = server.http.get(f"/api/sessions/{session['id']}/scenario").json()
     assert [(event["do"], event["t"]) for event in document["events"]] == [
