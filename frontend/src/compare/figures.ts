@@ -1,5 +1,5 @@
 /** The table that compares runs: its rows, which value is the best, and what follows from them in words. */
-import { andList, capitalise, count, durationText, momentText, percentOf, plural } from '../format'
+import { andList, count, durationText, momentText, percentOf, plural } from '../format'
 import { eventTitle } from '../commands/commands'
 import type { ScenarioEvent } from '../run/scenario'
 import { quantityText } from '../units'
