@@ -27,7 +27,7 @@ class NodesByRole(Part):
     )
 
     def chosen(self, registry: NodeRegistry, stream: Stream, *, failed: bool) -> list[str]:
-        """Those that are meant. There may be none. Routers are those that have `failed`, or those that have not."""
+        """The nodes with this role, perhaps none. `failed`: choose among failed routers instead of working ones."""
         nodes = registry.ids()
         if self.role == "router":
             nodes = [v for v in nodes if registry.home(v) == v and (v in registry.failed) == failed]

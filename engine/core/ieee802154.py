@@ -155,7 +155,7 @@ def back_off(net: Any, x: int, t: float) -> None:
 def sleep(net: Any, x: int, t: float) -> None:
     """Let frame x wait for the end of its CCA, but no longer than it could take to receive a frame and ACK it.
 
-    An ACK cancels the backoff, but the event queue cannot take an entry back. So the frame looks in time for itself.
+    Sending an ACK cancels the backoff. The event queue cannot cancel an entry, so the frame wakes early to check.
     """
     radio = net.transceiver[net.frames[x][M_NODE]]
     if net.mac[ACKS] == 0:
