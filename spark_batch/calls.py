@@ -12,7 +12,7 @@ from typing import Any
 
 from engine.core.errors import ScenarioError
 from spark_batch import shipping, tasks
-from spark_batch.job import reason
+from spark_batch.errors import reason
 from spark_batch.session import Session, connect
 
 TASKS_PER_SLOT = 8

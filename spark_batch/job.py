@@ -6,7 +6,6 @@ undisturbed one.
 """
 
 import json
-import re
 import shutil
 import threading
 import time
@@ -20,9 +19,12 @@ from engine.sweeps import Folder, Sweep
 from engine.sweeps.rows import disk_bytes
 from spark_batch import shipping, tasks
 from spark_batch.calibration import calibrate, plan_for
+from spark_batch.errors import Cancelled as Cancelled
+from spark_batch.errors import reason as reason
 from spark_batch.progress import ChunkCounter, Progress
 from spark_batch.session import Session
 from spark_batch.summary import Summaries
+from spark_batch.worker_check import check_workers
 
 CHUNKS_PER_WAVE = 4_000
 POLL_S = 0.25
@@ -31,12 +33,7 @@ SHORT_S = 1.0
 FILES_TIMEOUT_S = 60.0
 """A shared file system may show new files this late."""
 SPARE_BYTES = 50_000_000
-TROUBLE = "ringcast-trouble: "
 T = TypeVar("T")
-
-
-class Cancelled(Exception):
-    """The job was cancelled."""
 
 
 class Job:
@@ -92,6 +89,7 @@ class Job:
         complete = self.folder.done
         if not complete:
             check_disk(sweep, self.folder)
+            check_workers(self.session, self.tag, self._report_step, self._cancelled.is_set)
         counter = self._count_chunks(sweep)
         if complete and counter.done == sweep.runs:
             self._report(counter.progress())
@@ -246,20 +244,3 @@ def check_disk(sweep: Sweep, folder: Folder) -> None:
         raise ScenarioError(
             "out", f"{free / 1e6:,.0f} MB free", allowed, f"not enough disk for {sweep.runs:,} runs"
         )
-
-
-def reason(error: BaseException) -> str:
-    """Why a job failed, in one line."""
-    text = str(error)
-    # With the class before the marker, since a traceback also shows the line of source that raised the error.
-    if match := re.search(rf"RuntimeError: {TROUBLE}([^\n\"]*)", text):
-        return match[1].strip()
-    if isinstance(error, ScenarioError):
-        return text
-    if isinstance(error, OSError) and error.strerror:
-        return f"{error.filename or 'out'}: {error.strerror}"
-    text = text.partition("\n\tat ")[0]  # without Java's stack
-    lines = [line.strip() for line in text.splitlines() if line.strip() and "SQLSTATE" not in line]
-    if "Traceback (most recent call last)" in text:
-        return f"Python worker: {lines[-1][:300]}"
-    return f"Spark: {lines[0][:300]}" if lines else type(error).__name__

@@ -1,0 +1,58 @@
+"""Turns what Spark raises into one line for the user."""
+
+import re
+
+from engine.core.errors import ScenarioError
+
+TROUBLE = "ringcast-trouble: "
+"""Begins the message of a task's RuntimeError that is meant for the user."""
+MAX_LENGTH = 600
+_WRAPPERS = re.compile(
+    r"An error occurred while calling \S+"
+    r"|^: |^\(?(?:\w+\.)+Spark\w*Exception[:)] "
+    r"|Job aborted due to stage failure: .*?most recent failure: "
+    r"|SQLSTATE: \w+;?",
+    re.MULTILINE,
+)
+"""What Py4J and Spark put around a message."""
+
+
+class Cancelled(Exception):
+    """The job was cancelled."""
+
+
+def reason(error: BaseException) -> str:
+    """Why a job failed, in one line."""
+    text = str(error)
+    # With the class before the marker, since a traceback also shows the line of source that raised the error.
+    if match := re.search(rf"RuntimeError: {TROUBLE}([^\n\"]*)", text):
+        return match[1].strip()
+    if isinstance(error, ScenarioError):
+        return text
+    if isinstance(error, OSError) and error.strerror:
+        return f"{error.filename or 'out'}: {error.strerror}"
+    source = "Python worker" if "Traceback (most recent call last)" in text else "Spark"
+    return f"{source}: {spark_message(error)}"
+
+
+def spark_message(error: BaseException) -> str:
+    """Spark's own words and their root cause, without stack traces and tokens."""
+    text = without_tokens(str(error))
+    head = re.split(r"\n\s*(?:\tat |JVM stacktrace:|Driver stacktrace:)", text)[0]
+    if "Traceback (most recent call last)" in head:
+        last_traceback = head.rpartition("Traceback (most recent call last)")[2].splitlines()[1:]
+        lines = [line for line in last_traceback if not line.startswith(" ")]
+    else:
+        lines = _WRAPPERS.sub("", _WRAPPERS.sub("", head)).splitlines()
+    message = " ".join(" ".join(lines).split())[:MAX_LENGTH] or type(error).__name__
+    causes = re.findall(r"^Caused by: [\w.$]+: (.+)", text, re.MULTILINE)
+    if causes and not causes[-1].startswith("Traceback") and causes[-1].strip()[:80] not in message:
+        return f"{message} Caused by: {causes[-1].strip()[:MAX_LENGTH]}"
+    return message
+
+
+def without_tokens(text: str) -> str:
+    """The text without the parameters of Connect addresses, and without passwords in addresses."""
+    text = re.sub(r"(?i)(sc://[^\s;]*);\S*", r"\1", text)
+    text = re.sub(r"(?i)(token=|bearer )[^\s;'\"]+", r"\1…", text)
+    return re.sub(r"://[^\s/]*@", "://", text)
