@@ -1,0 +1,119 @@
+"""The files of a result folder, by names relative to it, such as `rows/chunk=000042/part.parquet`."""
+
+import os
+import shutil
+import uuid
+from abc import ABC, abstractmethod
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from pathlib import Path
+
+
+class Files(ABC):
+    """Where a folder keeps its files. `str` gives the path or address, without secrets.
+
+    All methods may be called from several threads. Raises: OSError
+    """
+
+    @abstractmethod
+    def create(self) -> None:
+        """Make the folder, if it is missing."""
+
+    @abstractmethod
+    def read(self, name: str) -> bytes:
+        """The content of a file. Raises: FileNotFoundError"""
+
+    @abstractmethod
+    def write(self, name: str, data: bytes) -> None:
+        """Write a file and the folders above it. Readers see all of it or nothing."""
+
+    @abstractmethod
+    def exists(self, name: str) -> bool:
+        """Whether there is a file or a folder of this name."""
+
+    @abstractmethod
+    def remove(self, name: str) -> None:
+        """Delete a file, or a folder with its content, if it exists."""
+
+    @abstractmethod
+    def entries(self) -> list[str]:
+        """The files and folders at the top."""
+
+    @abstractmethod
+    def names(self, under: str) -> Iterator[str]:
+        """All files below a folder, at any depth and in no order. Names that begin with a dot are left out."""
+
+    def write_once(self, name: str, data: bytes) -> None:
+        """Write a file, unless it exists."""
+        if not self.exists(name):
+            self.write(name, data)
+
+    def read_each(self, names: Iterable[str]) -> Iterator[bytes]:
+        """The contents of files, in this order. Holds only a few of them at a time."""
+        return map(self.read, names)
+
+
+class LocalFiles(Files):
+    """A folder of this machine. Files are written under a temporary name with a dot, and then renamed."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+
+    def __str__(self) -> str:
+        return str(self.path)
+
+    def create(self) -> None:
+        self.path.mkdir(parents=True, exist_ok=True)
+
+    def read(self, name: str) -> bytes:
+        return (self.path / name).read_bytes()
+
+    def write(self, name: str, data: bytes) -> None:
+        for parent in reversed(Path(name).parents[:-1]):  # not the folder itself: a deleted one stays deleted
+            (self.path / parent).mkdir(exist_ok=True)
+        path = self.path / name
+        part = path.with_name(f".{path.name}.{uuid.uuid4().hex}")
+        try:
+            with part.open("wb") as file:
+                file.write(data)
+                file.flush()
+                os.fsync(file.fileno())
+            part.replace(path)
+        except BaseException:
+            part.unlink(missing_ok=True)
+            raise
+
+    def write_once(self, name: str, data: bytes) -> None:
+        """Also deletes the temporary files that killed writers have left."""
+        path = self.path / name
+        try:
+            super().write_once(name, data)
+        except FileNotFoundError:
+            if not path.exists():  # otherwise a second writer was faster, and deleted our temporary file
+                raise
+        for leftover in path.parent.glob(f".{path.name}.*"):
+            leftover.unlink(missing_ok=True)
+
+    def exists(self, name: str) -> bool:
+        return (self.path / name).exists()
+
+    def remove(self, name: str) -> None:
+        path = self.path / name
+        with suppress(FileNotFoundError):
+            if path.is_dir() and not path.is_symlink():
+                shutil.rmtree(path)
+            else:
+                path.unlink()
+
+    def entries(self) -> list[str]:
+        return os.listdir(self.path)
+
+    def names(self, under: str) -> Iterator[str]:
+        with suppress(FileNotFoundError), os.scandir(self.path / under) as entries:
+            for entry in entries:
+                if entry.name.startswith("."):
+                    continue
+                if entry.is_dir():
+                    yield from self.names(f"{under}/{entry.name}")
+                elif entry.is_file():
+                    yield f"{under}/{entry.name}"
