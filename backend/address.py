@@ -2,9 +2,11 @@
 
 import argparse
 
+from backend.root_path import checked_root_path
+
 
 def add_address(parser: argparse.ArgumentParser) -> None:
-    """Add --host, --class, --port and --https."""
+    """Add --host, --class, --port, --https and --root-path."""
     where = parser.add_mutually_exclusive_group()
     where.add_argument(
         "--host", default="127.0.0.1", help="address to listen on (default: %(default)s, this machine only)"
@@ -22,6 +24,19 @@ def add_address(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--https", action="store_true", help="encrypt, with a certificate that the server makes for itself"
     )
+    parser.add_argument(
+        "--root-path",
+        type=_root_path,
+        metavar="PATH",
+        help="serve everything below this path, such as /ringcast (default: RINGCAST_ROOT_PATH, or /)",
+    )
+
+
+def _root_path(text: str) -> str:
+    try:
+        return checked_root_path(text)
+    except ValueError as error:
+        raise argparse.ArgumentTypeError(f"{text!r} cannot be used: {error}") from None
 
 
 def _port(text: str) -> int:

@@ -9,8 +9,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Self
 
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
+from pydantic import BaseModel, ConfigDict, Field, ValidationError, field_validator
 
+from backend.root_path import checked_root_path
 from engine.core.errors import ScenarioError
 
 PREFIX = "RINGCAST_"
@@ -58,6 +59,7 @@ class Settings(BaseModel):
         "",
         description="further names the server answers to, comma-separated, beside its addresses and this machine's name",
     )
+    root_path: str = Field("", description="the path that the server is reached at, such as /ringcast")
     origins: str = Field("", description="further origins whose pages may use the server, comma-separated")
 
     compile_ahead: bool = Field(
@@ -133,6 +135,19 @@ class Settings(BaseModel):
         "", description="where Spark runs sweeps: local[*], spark://host:port, sc://host; empty: local[*]"
     )
 
+    @field_validator("root_path")
+    @classmethod
+    def _check_root_path(cls, text: str) -> str:
+        return checked_root_path(text)
+
+    def public_path(self, path: str) -> str:
+        """A path of the server, such as `/docs/`, as a browser must ask for it: for links, redirects and cookies."""
+        return self.root_path + path
+
+    def cookie_name(self, name: str) -> str:
+        """The name of a cookie whose path is `public_path("/")`: servers at longer root paths get it, too."""
+        return name + self.root_path.replace("/", "+")
+
     @property
     def allowed_hosts(self) -> frozenset[str]:
         return frozenset(h.strip().casefold() for h in self.hosts.split(",") if h.strip())
@@ -154,7 +169,7 @@ class Settings(BaseModel):
         except ValidationError as error:
             first = error.errors()[0]
             name = str(first["loc"][0])
-            allowed = f"{cls.model_fields[name].description}; {first['msg']}"
+            allowed = f"{cls.model_fields[name].description}; {first['msg'].removeprefix('Value error, ')}"
             raise ScenarioError(
                 PREFIX + name.upper(), first["input"], allowed, "this setting cannot be used"
             ) from None

@@ -24,6 +24,8 @@ const builds: Record<string, BuildOptions> = {
 
 export default defineConfig(({ mode }) => ({
   plugins: [svelte()],
+  // One build serves any root path: parts find each other by relative addresses, and the server completes those in the page.
+  base: mode === 'production' ? './' : '/',
   cacheDir: '../.cache/vite',
   build: { target: 'es2022', ...builds[mode] },
   // `npm run dev` serves the sources and leaves the rest to a server that ./run started.

@@ -77,6 +77,8 @@ def parser() -> argparse.ArgumentParser:
 def _serve(args: argparse.Namespace) -> int:
     if args.plugin:
         found.hand_down(protocols().values())
+    if args.root_path is not None:
+        os.environ["RINGCAST_ROOT_PATH"] = args.root_path
     if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
         fork_server.start()
     from backend.cli.serve import serve  # imports the web server, which no other command needs

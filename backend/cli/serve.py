@@ -44,7 +44,7 @@ def serve(host: str, port: int, https: bool) -> int:
 def make_server(settings: Settings, host: str, sock: socket.socket, https: bool = False) -> Server:
     """A server for this socket, not yet running."""
     app = create_app(settings, host=host)
-    greeting = where(host, sock.getsockname()[1], https)
+    greeting = where(host, sock.getsockname()[1], https, settings.public_path("/"))
     pem = settings.data / CERTIFICATE if https else None
     if pem is not None:
         greeting += "\n" + _certify(pem, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host})
@@ -84,14 +84,14 @@ def _own_url(host: str, port: int, https: bool) -> str:
     return http_url("127.0.0.1" if host in ALL_ADDRESSES else host, port, https)
 
 
-def where(host: str, port: int, https: bool = False) -> str:
+def where(host: str, port: int, https: bool = False, path: str = "/") -> str:
     """Tells where to open the page, here and on other machines."""
-    here = f"Ringcast is at {_own_url(host, port, https)}/"
+    here = f"Ringcast is at {_own_url(host, port, https)}{path}"
     if host not in ALL_ADDRESSES:
         return here
     lan = lan_host(host)
     others = (
-        f"\nOthers on your network open\n\n    {http_url(lan, port, https)}/\n\n"
+        f"\nOthers on your network open\n\n    {http_url(lan, port, https)}{path}\n\n"
         "or scan the code that the key Q shows on the page: it leads them to your run."
         if lan
         else "This machine's address on the network was not found; name it for others to connect: --host ADDRESS"

@@ -62,6 +62,7 @@ def create_app(
         version=ENGINE_VERSION,
         description=ABOUT,
         openapi_url="/api/openapi.json",
+        servers=[{"url": settings.root_path}] if settings.root_path else None,
         docs_url=None,  # both would load scripts from elsewhere
         redoc_url=None,
         lifespan=life,

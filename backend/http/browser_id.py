@@ -33,7 +33,8 @@ def ensure_id(visitor: str | None, request: Request, response: Response) -> str:
     id = visitor or secrets.token_urlsafe(24)
     if not request.cookies.get(COOKIE):
         secure = request.url.scheme == "https"
+        path = request.app.state.ringcast.settings.public_path("/api/sweeps")
         response.set_cookie(
-            COOKIE, id, max_age=MAX_AGE_S, path="/api/sweeps", secure=secure, httponly=True, samesite="strict"
+            COOKIE, id, max_age=MAX_AGE_S, path=path, secure=secure, httponly=True, samesite="strict"
         )
     return id

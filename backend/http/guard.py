@@ -18,6 +18,7 @@ from starlette.websockets import WebSocketClose
 from backend.errors import Problem
 from backend.http.addresses import is_address, is_loopback, own_names
 from backend.http.errors import answer
+from backend.http.root_path import without_root_path
 from backend.http.services import State
 from backend.settings import Settings
 from engine.core.errors import shown
@@ -73,6 +74,7 @@ class Guard:
         if scope["type"] not in ("http", "websocket"):
             await self.app(scope, receive, send)
             return
+        scope = without_root_path(scope, self.settings.root_path)
         headers = Headers(scope=scope)
         problem = self._problem(scope, headers)
         if scope["type"] == "websocket":

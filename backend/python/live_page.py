@@ -65,7 +65,7 @@ def _server() -> str:
     """Start the server, once, and return its address. Its data lasts as long as this process."""
     data = tempfile.TemporaryDirectory(prefix="ringcast-page-", ignore_cleanup_errors=True)
     atexit.register(data.cleanup)
-    settings = Settings.from_env(data=Path(data.name), processes=False, compile_ahead=False)
+    settings = Settings.from_env(data=Path(data.name), processes=False, compile_ahead=False, root_path="")
     sock = listening(HOST, 0)
     address = f"http://{HOST}:{sock.getsockname()[1]}/"
     server, ready = make_server(settings, HOST, sock), threading.Event()

@@ -52,7 +52,9 @@ async def health(server: Server, request: Request) -> Health:
         sessions=len(viewers),
         viewers=sum(viewers.values()),
         uptime_s=round(time.monotonic() - server.started, 1),
-        lan_url=http_url(lan, request.scope["server"][1], request.url.is_secure) if lan else None,
+        lan_url=http_url(lan, request.scope["server"][1], request.url.is_secure) + server.settings.root_path
+        if lan
+        else None,
         page_file=server.settings.page_file.is_file(),
         docs=docs() is not None,
     )

@@ -14,7 +14,9 @@ from backend.errors import Refusal
 from backend.http import preview
 from backend.http.guard import policy
 from backend.http.policy import Cost, Router, Where
+from backend.http.root_path import with_root_path
 from backend.http.services import Server, State
+from backend.settings import Settings
 from backend.static_page import docs, publish, with_values
 from backend.store import Store
 from engine.core.errors import ScenarioError
@@ -34,16 +36,16 @@ NOTICE = """<!doctype html>
 MISSING = NOTICE.format(
     head="",
     body="""<h1>The page has not been built yet</h1>
-<p>The server is up: its API answers at <a href="/api/health">/api/health</a>. The files of the page are missing.</p>
+<p>The server is up: its API answers at <a href="./api/health">api/health</a>. The files of the page are missing.</p>
 <p>Stop the server and start it with <code>./run</code>, which builds the page first, or build it yourself:</p>
 <pre>npm ci &amp;&amp; npm run build</pre>
-<p>Help: <a href="/docs/">the documentation</a>.</p>""",
+<p>Help: <a href="./docs/">the documentation</a>.</p>""",
 )
 DOCS_MISSING = NOTICE.format(
     head='<meta http-equiv="refresh" content="5">',
     body="""<h1>The documentation is not ready yet</h1>
 <p><code>./run</code> builds it in the background, in about a minute. This page then shows it.
-<a href="/">Ringcast itself</a> works already.</p>
+<a href="./">Ringcast itself</a> works already.</p>
 <p>If you started the server in another way, or nothing changes, run <code>make docs</code>.</p>""",
 )
 MEDIA_TYPES = {
@@ -56,14 +58,26 @@ MEDIA_TYPES = {
 
 
 @router.route(READ, "/", Where.SERVER, Cost.FREE)
+@router.route(READ, "/index.html", Where.SERVER, Cost.FREE)
 @router.route(READ, "/sweep", Where.SERVER, Cost.FREE)
 @router.route(READ, "/sweep/{id}", Where.SERVER, Cost.FREE)
 async def index(server: Server) -> Response:
     """The page; it reads the names of sweeps itself."""
-    page = server.settings.dist / "index.html"
+    return _index(server.settings)
+
+
+def _index(settings: Settings, tags: str = "") -> Response:
+    """The page, with these tags in its head."""
+    page = settings.dist / "index.html"
     if not page.is_file():
-        return HTMLResponse(MISSING, 503, {"Cache-Control": "no-store"})
-    return FileResponse(page, headers={"Cache-Control": "no-cache"})
+        return HTMLResponse(_linked(MISSING, settings), 503, {"Cache-Control": "no-store"})
+    text = with_root_path(_linked(page.read_text("utf-8"), settings), settings.root_path)
+    return HTMLResponse(text.replace("</head>", f"{tags}</head>", 1), headers={"Cache-Control": "no-cache"})
+
+
+def _linked(page: str, settings: Settings) -> str:
+    """The page with its links to `./` as paths from the host's root, since it is served at several depths."""
+    return page.replace('="./', f'="{settings.public_path("/")}')
 
 
 @router.route(READ, "/s/{hash}", Where.SERVER, Cost.UNLESS_CACHED)
@@ -71,13 +85,11 @@ async def short_link(
     server: Server, request: Request, hash: Annotated[str, Path(max_length=100)]
 ) -> Response:
     """The page, with what chats show for this link. The page opens the link itself."""
-    page = server.settings.dist / "index.html"
     card = server.cards.get(hash) or await _card(server, request, hash)
-    if card is None or not page.is_file():
-        return await index(server)
-    tags = preview.head(card, str(request.url.replace(query="", fragment="")))
-    text = page.read_text("utf-8").replace("</head>", f"{tags}</head>", 1)
-    return HTMLResponse(text, headers={"Cache-Control": "no-cache"})
+    if card is None:
+        return _index(server.settings)
+    url = request.url.replace(path=server.settings.public_path(request.url.path), query="", fragment="")
+    return _index(server.settings, preview.head(card, str(url)))
 
 
 async def _card(server: Server, request: Request, hash: str) -> preview.Card | None:
@@ -149,7 +161,12 @@ async def own_page(server: Server, path: str) -> Response:
     async with server.writes_page:
         if not server.page_policies or _is_newer(server.settings.page_file, folder / "index.html"):
             server.page_policies = await asyncio.to_thread(_publish, _page_file(server), folder)
-    response = _file(folder, path or "index.html", "python")
+    path = path or "index.html"
+    response = _file(server.settings, folder, path, "python")
+    if server.settings.root_path and path in server.page_policies:
+        page = await asyncio.to_thread((folder / path).read_text, "utf-8")
+        page = with_root_path(page, server.settings.root_path)
+        response = HTMLResponse(page, headers={"Cache-Control": "no-cache"})
     response.headers["Content-Security-Policy"] = server.page_policies.get(
         path, server.page_policies["index.html"]
     )
@@ -171,32 +188,37 @@ def _publish(file: FilePath, folder: FilePath) -> dict[str, str]:
 
 
 @router.route(READ, "/docs", Where.SERVER, Cost.FREE)
-async def to_documentation() -> Response:
+async def to_documentation(server: Server) -> Response:
     """The links of the documentation are relative to its folder."""
-    return RedirectResponse("/docs/")
+    return RedirectResponse(server.settings.public_path("/docs/"))
 
 
 @router.route(READ, "/docs/{path:path}", Where.SERVER, Cost.FREE)
-def documentation(path: str) -> Response:
+def documentation(server: Server, path: str) -> Response:
     """A file of the documentation. Its pages show the program in frames."""
     folder = docs()
     if folder is None:
-        return HTMLResponse(DOCS_MISSING, 503, {"Cache-Control": "no-store", "Retry-After": "5"})
+        return HTMLResponse(
+            _linked(DOCS_MISSING, server.settings), 503, {"Cache-Control": "no-store", "Retry-After": "5"}
+        )
     if not path or path.endswith("/"):
         path += "index.html"
-    response = _file(folder, path, "assets/javascripts")
+    response = _file(server.settings, folder, path, "assets/javascripts")
     if path.endswith(".html"):
         response.headers["Content-Security-Policy"] = f"{policy(folder / path)}; frame-src 'self'"
     return response
 
 
 @router.route(READ, "/{path:path}", Where.SERVER, Cost.FREE)
-async def file(server: Server, path: str) -> Response:
-    """A file of the page."""
-    return _file(server.settings.dist, path, "assets")
+async def file(server: Server, request: Request, path: str) -> Response:
+    """A file of the page. The root path without its last slash leads to the page."""
+    if f"/{path}" == server.settings.root_path:
+        query = request.url.query
+        return RedirectResponse(server.settings.public_path(f"/?{query}" if query else "/"))
+    return _file(server.settings, server.settings.dist, path, "assets")
 
 
-def _file(folder: FilePath, path: str, immutable: str) -> Response:
+def _file(settings: Settings, folder: FilePath, path: str, immutable: str) -> Response:
     """A file in a folder. Addresses of those below `immutable` carry a hash of their content, so they never change."""
     folder = folder.resolve()
     try:
@@ -208,7 +230,8 @@ def _file(folder: FilePath, path: str, immutable: str) -> Response:
     except (OSError, ValueError):
         exists = False
     if not exists:
-        raise Refusal(404, f"/{path}"[:200], "", "the page at /, the API at /api", "there is nothing here")
+        allowed = f"the page at {settings.public_path('/')}, the API at {settings.public_path('/api')}"
+        raise Refusal(404, f"/{path}"[:200], "", allowed, "there is nothing here")
     never_changes = target.is_relative_to(folder / immutable)
     return FileResponse(
         target,

@@ -7,6 +7,7 @@
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { publicPath } from '../rootPath'
   import { api, asProblem, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Challenge, Result } from '../wire/messages.gen'
@@ -84,7 +85,7 @@
 
   async function share(): Promise<void> {
     try {
-      const address = inPage ? pageAddress() : `${await publicOrigin()}/`
+      const address = inPage ? pageAddress() : (await publicOrigin()) + publicPath('/')
       link = `${address}#lesson.${name}.${(await api.link(run.session)).fragment}`
     } catch (error) {
       notices.showError('The result cannot be shared', asProblem(error))

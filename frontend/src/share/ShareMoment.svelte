@@ -7,6 +7,7 @@
   import CopyField from '../ui/CopyField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { run } from '../run/run.svelte'
+  import { publicPath } from '../rootPath'
   import { LONG_LINK, watchPath } from '../shell/url'
   import { api, asProblem, pageFile, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
@@ -35,8 +36,8 @@
   /** The page as a file, which opens without a server; null: it cannot be had here. */
   let file = $state<string | null>(null)
 
-  const address = $derived(inPage ? pageAddress() : `${origin}/`)
-  const url = $derived(moment && (short ? origin + short.path : `${address}#${moment.fragment}`))
+  const address = $derived(inPage ? pageAddress() : origin + publicPath('/'))
+  const url = $derived(moment && (short ? origin + publicPath(short.path) : `${address}#${moment.fragment}`))
   const isReachable = $derived(whyUnreachable(address, inPage) === null)
   const watchUrl = $derived(origin + watchPath(run.session))
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { engine } from '../pageServer/engine.svelte'
   import { opening } from './open.svelte'
+  import { publicPath } from '../rootPath'
   import { OWN_PAGE } from '../wire/api'
   import DocsLink from './DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
@@ -25,7 +26,7 @@
     <div class="buttons">
       <button class="solid" onclick={() => location.reload()}>Load the page again</button>
       {#if location.pathname === OWN_PAGE}
-        <button class="outline" onclick={() => location.assign(`/${location.hash}`)}>
+        <button class="outline" onclick={() => location.assign(publicPath(`/${location.hash}`))}>
           Play it on the server
         </button>
       {/if}

@@ -1,6 +1,7 @@
 /** Reads addresses, and saves this tab's session. Links hold the run after the #, out of server logs. */
 
 import { embedding } from '../embed/embedding'
+import { publicPath, serverPath } from '../rootPath'
 import { inTab, readJson, readText, saveText, type Store } from '../storage'
 import { inPage } from '../wire/connection'
 
@@ -26,17 +27,17 @@ export function readAddress(pathname: string, hash: string): Address {
     const isStep = /^\d+$/.test(more)
     return { kind: 'lesson', name: lesson[1], step: isStep ? Number(more) : 1, result: isStep ? null : more }
   }
-  const short = /^\/s\/([^/]+)\/?$/.exec(pathname)
+  const short = /^\/s\/([^/]+)\/?$/.exec(serverPath(pathname))
   if (short?.[1]) return { kind: 'short', id: decodePart(short[1]) }
   return { kind: 'none' }
 }
 
 /** Where others watch a session live. */
-export const watchPath = (session: string): string => `/#watch.${session}`
+export const watchPath = (session: string): string => publicPath(`/#watch.${session}`)
 
 /** `/sweep` (a new sweep) or `/sweep/<id>` (a result); null: the page shows a run. */
 export function readSweepPath(pathname: string): { id: string | null } | null {
-  const found = /^\/sweep(?:\/([\w-]{1,100}))?\/?$/.exec(pathname)
+  const found = /^\/sweep(?:\/([\w-]{1,100}))?\/?$/.exec(serverPath(pathname))
   return found && { id: found[1] ?? null }
 }
 

@@ -1,5 +1,7 @@
 /** The HTTP API of sweeps. */
+import { publicPath } from '../rootPath'
 import { json, part, post } from '../wire/api'
+import { socketUrl } from '../wire/connection'
 import type {
   Job,
   SweepDots,
@@ -45,7 +47,6 @@ export const sweepsApi = {
   network: (id: string, run: number, signal: AbortSignal) =>
     json<SweepNetwork>(at(id, `/runs/${run}/network`), { signal }),
   failures: (id: string) => json<SweepFailure[]>(at(id, '/failures?limit=20')),
-  file: at,
-  live: (id: string): string =>
-    `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${at(id, '/live')}`,
+  file: (id: string, rest: string): string => publicPath(at(id, rest)),
+  live: (id: string): string => socketUrl(at(id, '/live')),
 }

@@ -1,4 +1,5 @@
 /** Whether the page shows a run or a sweep, by the path of the address. */
+import { publicPath } from '../rootPath'
 import { readSweepPath } from '../shell/url'
 
 class SweepPage {
@@ -7,7 +8,7 @@ class SweepPage {
   /** Title of the browser tab. */
   title = $state('Sweep')
   /** Address of the run, to return to. */
-  private run = this.sweep ? '/' : here()
+  private run = this.sweep ? publicPath('/') : here()
 
   constructor() {
     addEventListener('popstate', () => (this.sweep = readSweepPath(location.pathname)))
@@ -16,7 +17,7 @@ class SweepPage {
   /** `chart`: its settings, as the hash of the address. */
   open(id: string | null, chart = ''): void {
     if (!this.sweep) this.run = here()
-    this.go(id === null ? '/sweep' : `/sweep/${id}${chart && `#${chart}`}`)
+    this.go(publicPath(id === null ? '/sweep' : `/sweep/${id}${chart && `#${chart}`}`))
   }
 
   leave(): void {
@@ -25,7 +26,7 @@ class SweepPage {
 
   /** Shows a new run, which has no address yet. */
   toFreshRun(): void {
-    this.go('/')
+    this.go(publicPath('/'))
   }
 
   /** Returns to an earlier address. */

@@ -1,5 +1,6 @@
 /** The HTTP API. All errors are ApiErrors with a Problem to show. */
 import { inPage, publishedDocs, request as ask } from './connection'
+import { publicPath } from '../rootPath'
 import type { Schema } from './schema'
 import type { StaticNetwork } from '../canvas/staticNetwork'
 import type {
@@ -122,7 +123,8 @@ export async function patiently<T>(question: () => Promise<T>, isWanted = (): bo
 /** The origin for links: other computers cannot open `localhost`, but the machine's network address. */
 export async function publicOrigin(page: Pick<Location, 'hostname' | 'origin'> = location): Promise<string> {
   const { hostname, origin } = page
-  return isLoopback(hostname) ? ((await api.health()).lan_url ?? origin) : origin
+  const lan = isLoopback(hostname) && (await api.health()).lan_url
+  return lan ? new URL(lan).origin : origin
 }
 
 /** Longer addresses may be refused; the file then opens the first example. */
@@ -132,20 +134,20 @@ const LONGEST_RUN = 30_000
 export async function pageFile(fragment: string): Promise<string | null> {
   if (inPage) return location.protocol === 'file:' ? null : 'ringcast.html'
   if (!(await api.health()).page_file) return null
-  return fragment.length > LONGEST_RUN ? '/ringcast.html' : `/ringcast.html?run=${part(fragment)}`
+  return publicPath(fragment.length > LONGEST_RUN ? '/ringcast.html' : `/ringcast.html?run=${part(fragment)}`)
 }
 
 /** The address of the documentation; empty: this copy of the page has none. A server says itself if it is not built yet. */
 export function docsAddress(): string {
-  if (!inPage) return '/docs/'
+  if (!inPage) return publicPath('/docs/')
   return (
     publishedDocs() ||
-    (location.protocol !== 'file:' && location.pathname.startsWith(OWN_PAGE) ? '/docs/' : '')
+    (location.protocol !== 'file:' && location.pathname.startsWith(OWN_PAGE) ? publicPath('/docs/') : '')
   )
 }
 
 /** The page of this server whose runs play in the browser. */
-export const OWN_PAGE = '/page/'
+export const OWN_PAGE = publicPath('/page/')
 
 const MOST_NODES_HERE = 5_000
 

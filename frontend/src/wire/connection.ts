@@ -2,12 +2,13 @@
 import { PageServer, type SocketLike } from '../pageServer/pageServer'
 import { readBundle } from '../pageServer/bundle'
 import { engine } from '../pageServer/engine.svelte'
+import { publicPath } from '../rootPath'
 
 /** The page runs without a server elsewhere: `vite build frontend --mode page`. */
 export const inPage = import.meta.env.MODE === 'page'
 
 /** The address of the page without a run. */
-export const home = inPage ? location.pathname : '/'
+export const home = inPage ? location.pathname : publicPath('/')
 
 let server: PageServer | null = null
 const pageServer = (): PageServer =>
@@ -27,10 +28,12 @@ export const licences = (): string => pageServer().bundle.licences
 
 /** `fetch` for a path of the server. */
 export const request = (path: string, options: RequestInit): Promise<Response> =>
-  inPage ? pageServer().request(path, options) : fetch(path, options)
+  inPage ? pageServer().request(path, options) : fetch(publicPath(path), options)
+
+/** The address of a WebSocket at a path of the server. */
+export const socketUrl = (path: string): string =>
+  `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${publicPath(path)}`
 
 /** `new WebSocket` for a path of the server. */
 export const openSocket = (path: string): SocketLike =>
-  inPage
-    ? pageServer().open(path)
-    : new WebSocket(`${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${path}`)
+  inPage ? pageServer().open(path) : new WebSocket(socketUrl(path))

@@ -1,0 +1,25 @@
+"""Removes the root path from requests, and adds it to pages.
+
+Guards, limits, routes and the sessions' processes see one spelling of a path: that without the root path.
+`Settings.public_path` makes the other.
+"""
+
+from urllib.parse import quote
+
+from starlette.types import Scope
+
+
+def without_root_path(scope: Scope, root_path: str) -> Scope:
+    """The request as a proxy would send it that removes the root path."""
+    if not root_path or not scope["path"].startswith(f"{root_path}/"):
+        return scope
+    path, raw = scope["path"].removeprefix(root_path), scope.get("raw_path") or b""
+    is_plain = raw.startswith(f"{root_path}/".encode())  # else a character of the root path is escaped
+    return {**scope, "path": path, "raw_path": raw[len(root_path) :] if is_plain else quote(path).encode()}
+
+
+def with_root_path(page: str, root_path: str) -> str:
+    """The page with the root path, where frontend/src/rootPath.ts reads it."""
+    if not root_path:
+        return page
+    return page.replace("<title>", f'<meta name="ringcast-root-path" content="{root_path}" />\n<title>', 1)
