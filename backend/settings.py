@@ -6,6 +6,7 @@ Beyond a limit, clients get an error: HTTP 413, 422, 429 or 503, or an `error` m
 import os
 import sys
 from collections.abc import Mapping
+from ipaddress import IPv4Network, IPv6Network, ip_network
 from pathlib import Path
 from typing import Any, Self
 
@@ -41,6 +42,11 @@ def built(name: str, in_clone: Path) -> Path:
     return BUILT / name if BUILT.is_dir() else in_clone
 
 
+def networks(text: str) -> list[IPv4Network | IPv6Network]:
+    """Those of a comma-separated list of addresses and networks, or of `none`. Raises ValueError."""
+    return [] if text == "none" else [ip_network(part.strip()) for part in text.split(",") if part.strip()]
+
+
 class Settings(BaseModel):
     """Limits and folders of one server."""
 
@@ -61,6 +67,10 @@ class Settings(BaseModel):
     )
     root_path: str = Field("", description="the path that the server is reached at, such as /ringcast")
     origins: str = Field("", description="further origins whose pages may use the server, comma-separated")
+    proxies: str = Field(
+        "127.0.0.1,::1",
+        description="addresses and networks of the proxies whose X-Forwarded headers count, comma-separated, or `none`",
+    )
 
     compile_ahead: bool = Field(
         False,
@@ -147,6 +157,16 @@ class Settings(BaseModel):
     def cookie_name(self, name: str) -> str:
         """The name of a cookie whose path is `public_path("/")`: servers at longer root paths get it, too."""
         return name + self.root_path.replace("/", "+")
+
+    @field_validator("proxies")
+    @classmethod
+    def _check_proxies(cls, text: str) -> str:
+        networks(text)
+        return text
+
+    @property
+    def proxy_networks(self) -> list[IPv4Network | IPv6Network]:
+        return networks(self.proxies)
 
     @property
     def allowed_hosts(self) -> frozenset[str]:

@@ -2,6 +2,8 @@
 
 import asyncio
 import sys
+from collections.abc import Callable
+from typing import ClassVar
 
 from uvicorn.protocols.http.h11_impl import H11Protocol
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
@@ -17,6 +19,8 @@ LINGER_S = 3.0
 MOST_FILES = 65_536
 SPARE = 600
 """Connections of one address beyond the sockets of a full session, as for requests and other sessions."""
+RESERVED_FILES = 600
+"""Not for visitors: for the processes of sessions, the database and the operator."""
 
 
 def allow_many_files() -> int:
@@ -35,30 +39,48 @@ def allow_many_files() -> int:
     return limit
 
 
+def most_connections(viewers: int, files: int) -> tuple[int, int]:
+    """How many one address may have, and all together. One address always leaves room for others."""
+    in_all = files - min(RESERVED_FILES, files // 4)
+    return min(viewers * (1 + MAX_COMPARED) + SPARE, in_all * 3 // 4), in_all
+
+
 class PatientProtocol(H11Protocol):
     """uvicorn's HTTP protocol, which also closes connections that send no complete request, or are too many.
 
-    uvicorn itself only closes those that are idle between two requests.
+    uvicorn itself only closes those that are idle between two requests. A proxy's connections belong to many visitors,
+    so `Admission` counts them once their requests say whose they are. Until then the oldest gives way to a new one.
     """
 
     sockets = 0  # of a full session
     spare = SPARE
     header_s = HEADER_S
     _deadline: asyncio.TimerHandle | None = None
+    _silent: ClassVar[dict["PatientProtocol", None]] = {}  # of proxies, the oldest first
+
+    @staticmethod
+    def is_proxy(address: str | None) -> bool:
+        return False
 
     @classmethod
-    def admitting(cls, viewers: int) -> type["PatientProtocol"]:
+    def admitting(cls, viewers: int, is_proxy: Callable[[str | None], bool]) -> type["PatientProtocol"]:
         """The protocol for sessions of so many viewers, who may all be behind one router and watch every track."""
-        return type(cls.__name__, (cls,), {"sockets": viewers * (1 + MAX_COMPARED)})
+        own = {"sockets": viewers * (1 + MAX_COMPARED), "is_proxy": staticmethod(is_proxy), "_silent": {}}
+        return type(cls.__name__, (cls,), own)
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
-        address = _address(self)
-        same = sum(_address(other) == address for other in self.connections)
-        if same > self.sockets + self.spare:
+        address, most = _address(self), self.sockets + self.spare
+        if self.is_proxy(address):
+            self._silent[self] = None
+            if len(self._silent) > most:
+                oldest = next(iter(self._silent))
+                oldest._stop_waiting()
+                oldest.transport.abort()
+        elif sum(_address(other) == address for other in self.connections) > most:
             transport.abort()
-        else:
-            self._wait_for_request()
+            return
+        self._wait_for_request()
 
     def data_received(self, data: bytes) -> None:
         super().data_received(data)
@@ -77,6 +99,7 @@ class PatientProtocol(H11Protocol):
         self._deadline = self.loop.call_later(self.header_s, self.transport.abort)
 
     def _stop_waiting(self) -> None:
+        self._silent.pop(self, None)
         if self._deadline is not None:
             self._deadline.cancel()
             self._deadline = None

@@ -14,10 +14,12 @@ from pathlib import Path
 import uvicorn
 from starlette.types import ASGIApp
 
-from backend.cli.connections import AbortingProtocol, PatientProtocol, allow_many_files
+from backend.cli.connections import AbortingProtocol, PatientProtocol, allow_many_files, most_connections
 from backend.cli.data_folder import CERTIFICATE, claimed
 from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host, own_names
+from backend.http.admission import Admission
 from backend.http.app import create_app, state_of
+from backend.http.forwarded import Forwarded
 from backend.settings import PREFIX, Settings
 from engine.core.errors import ScenarioError
 
@@ -32,7 +34,6 @@ def serve(host: str, port: int, https: bool) -> int:
     """Serve until told to stop. Raises ScenarioError for a port or a data folder that cannot be used."""
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
     settings = Settings.from_env({f"{PREFIX}PROCESSES": "1", **os.environ})
-    allow_many_files()
     with claimed(settings.data) as note_server, listening(host, port) as sock:
         server = make_server(settings, host, sock, https)
         note_server(_own_url(host, sock.getsockname()[1], https), server.state.operator_key)
@@ -48,12 +49,15 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
     pem = settings.data / CERTIFICATE if https else None
     if pem is not None:
         greeting += "\n" + _certify(pem, {*own_names(host), *settings.allowed_hosts, lan_host(host) or host})
+    most = most_connections(settings.max_viewers, allow_many_files())
+    forwarded = Forwarded(Admission(app, state_of(app).operator_key, *most), settings)
     config = uvicorn.Config(
-        app,
+        forwarded,
+        proxy_headers=False,  # `forwarded` applies them
         log_level="warning",
         log_config=None,
         access_log=False,
-        http=PatientProtocol.admitting(settings.max_viewers),
+        http=PatientProtocol.admitting(settings.max_viewers, forwarded.is_proxy),
         ws=AbortingProtocol,
         ws_max_size=4
         * settings.max_message,  # beyond `max_message` the server answers itself; this is for far larger ones

@@ -24,6 +24,8 @@ from backend.settings import Settings
 from engine.core.errors import shown
 
 SAFE = frozenset({"GET", "HEAD", "OPTIONS"})
+SENT_HOST = "ringcast.sent_host"
+"""In the scope: the Host as it came, before a forwarded one replaced it. A page on loopback can forge the latter."""
 DISCARD_S = 2.0
 """How long the rest of a body that is too big is read and ignored, so that its sender can read the answer."""
 
@@ -122,11 +124,12 @@ class Guard:
 
     def _problem(self, scope: Scope, headers: Headers) -> Problem | None:
         host = headers.get("host", "")
-        if not self._is_ours(host_name(host), scope):
-            allowed = ", ".join(sorted(self.hosts)) + "; others by RINGCAST_HOSTS"
-            return Problem(
-                path="Host", value=shown(host), allowed=allowed, message="this server has another name"
-            )
+        for name in (scope.get(SENT_HOST, host), host):
+            if not self._is_ours(host_name(name), scope):
+                allowed = ", ".join(sorted(self.hosts)) + "; others by RINGCAST_HOSTS"
+                return Problem(
+                    path="Host", value=shown(name), allowed=allowed, message="this server has another name"
+                )
         if (scope["type"] == "websocket" or scope["method"] not in SAFE) and not same_origin(
             headers, self.settings
         ):

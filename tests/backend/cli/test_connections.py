@@ -5,7 +5,10 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing
 
 import pytest
+from websockets.exceptions import InvalidStatus
 
+from backend.cli import connections as limits
+from backend.cli import serve
 from backend.cli.connections import PatientProtocol
 from tests.backend.support import Serving, wait_for
 
@@ -53,15 +56,23 @@ def test_a_websocket_is_no_request_that_never_ends(server: Serving, monkeypatch:
 
 
 @pytest.fixture
-def crowd(server: Serving, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[socket.socket]]:
+def direct(own_server):
+    """A server for which loopback is a visitor's address."""
+    return own_server(proxies="none")
+
+
+@pytest.fixture
+def crowd(direct: Serving, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[socket.socket]]:
     """As many connections as one address may have."""
+    server = direct
     monkeypatch.setattr(PatientProtocol, "spare", 50 - 4 * server.settings.max_viewers)
     with ExitStack() as opened:
         count = 50 - len(server.server.server_state.connections)
         yield [opened.enter_context(closing(_connect(server))) for _ in range(count)]
 
 
-def test_one_address_has_so_many_connections_at_most(server: Serving, crowd: list[socket.socket]) -> None:
+def test_one_address_has_so_many_connections_at_most(direct: Serving, crowd: list[socket.socket]) -> None:
+    server = direct
     wait_for(lambda: len(server.server.server_state.connections) == 50, "all connections")
     with closing(_connect(server)) as one_more:
         assert _is_closed(one_more)
@@ -73,7 +84,7 @@ def test_one_address_has_so_many_connections_at_most(server: Serving, crowd: lis
 
 def test_a_full_hall_behind_one_router_watches_four_tracks(own_server, monkeypatch):
     monkeypatch.setattr(PatientProtocol, "spare", 1)
-    server = own_server(max_viewers=3)
+    server = own_server(max_viewers=3, proxies="none")
     id = server.create(compare=[{"protocol": {"name": name}} for name in ("flooding", "shen", "sb")])["id"]
     connections = server.server.server_state.connections
     with ExitStack() as opened:
@@ -85,3 +96,45 @@ def test_a_full_hall_behind_one_router_watches_four_tracks(own_server, monkeypat
         opened.enter_context(closing(_connect(server)))
         with closing(_connect(server)) as one_more:
             assert _is_closed(one_more)
+
+
+def _from(address):
+    return {"X-Forwarded-For": address}
+
+
+def _watch(server, session, address):
+    return server.viewer(session, owner=False, additional_headers=_from(address))
+
+
+def test_behind_a_proxy_each_visitor_has_a_limit_and_the_operator_has_room(own_server, monkeypatch):
+    monkeypatch.setattr(PatientProtocol, "spare", 2 - 4 * 400)
+    monkeypatch.setattr(serve, "most_connections", lambda viewers, files: (2, 5))
+    server = own_server()
+    session = server.create()
+    with ExitStack() as opened:
+        for _ in range(2):
+            opened.enter_context(_watch(server, session, "192.0.2.1"))
+        with pytest.raises(InvalidStatus):
+            _watch(server, session, "192.0.2.1")
+        refused = server.http.get("/api/health", headers=_from("198.51.100.7, 192.0.2.1"))
+        assert (refused.status_code, refused.headers["retry-after"]) == (429, "5")
+        for address in ("192.0.2.2", "192.0.2.2", "192.0.2.3"):
+            opened.enter_context(_watch(server, session, address))
+        assert server.http.get("/api/health", headers=_from("192.0.2.4")).status_code == 503
+        assert server.http.get("/api/work", headers=server.as_operator).status_code == 200
+    wait_for(lambda: server.http.get("/api/health", headers=_from("192.0.2.1")).is_success, "a free place")
+
+
+def test_silent_connections_of_a_proxy_give_way(own_server, monkeypatch):
+    monkeypatch.setattr(PatientProtocol, "spare", 3 - 4 * 400)
+    monkeypatch.setattr(PatientProtocol, "header_s", 600.0)
+    server = own_server()
+    with ExitStack() as opened:
+        silent = [opened.enter_context(closing(_connect(server))) for _ in range(3)]
+        assert server.http.get("/api/work", headers=server.as_operator).status_code == 200
+        assert _is_closed(silent[0])
+
+
+@pytest.mark.parametrize(("files", "most"), [(65_536, (2_200, 64_936)), (1_024, (576, 768))])
+def test_one_address_never_gets_all_files(files, most):
+    assert limits.most_connections(400, files) == most
