@@ -30,6 +30,12 @@ def add_address(parser: argparse.ArgumentParser) -> None:
         metavar="PATH",
         help="serve everything below this path, such as /ringcast (default: RINGCAST_ROOT_PATH, or /)",
     )
+    parser.add_argument(
+        "--proxies",
+        metavar="ADDRESSES",
+        help="believe the X-Forwarded headers of these, such as 10.0.0.5,10.1.0.0/16, or of `none` "
+        "(default: RINGCAST_PROXIES, or this machine)",
+    )
 
 
 def _root_path(text: str) -> str:

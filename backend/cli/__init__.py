@@ -79,6 +79,8 @@ def _serve(args: argparse.Namespace) -> int:
         found.hand_down(protocols().values())
     if args.root_path is not None:
         os.environ["RINGCAST_ROOT_PATH"] = args.root_path
+    if args.proxies is not None:
+        os.environ["RINGCAST_PROXIES"] = args.proxies or "none"
     if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
         fork_server.start()
     from backend.cli.serve import serve  # imports the web server, which no other command needs
