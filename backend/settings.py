@@ -100,9 +100,12 @@ class Settings(BaseModel):
     command_rate: float = Field(20.0, gt=0, description="messages a second from one viewer, on average")
     command_burst: int = Field(60, ge=1, description="messages at once from one viewer")
     create_rate: float = Field(
-        2.0, gt=0, description="sessions and links a second from one address, on average"
+        2.0, gt=0, description="sessions and links a second from one browser, on average"
     )
-    create_burst: int = Field(40, ge=1, description="sessions and links at once from one address")
+    create_burst: int = Field(40, ge=1, description="sessions and links at once from one browser")
+    address_browsers: int = Field(
+        600, ge=1, description="browsers behind one address that each get a rate limit of their own"
+    )
 
     hello_s: float = Field(5.0, gt=0, description="seconds a viewer has to say hello")
     stuck_s: float = Field(
@@ -135,6 +138,12 @@ class Settings(BaseModel):
     max_sweeps: int = Field(200, ge=0, description="sweeps kept, whatever their state; 0: none may be made")
     max_sweep_runs: int = Field(10_000_000, ge=1, description="runs in a sweep")
     max_sweeps_queued: int = Field(20, ge=1, description="sweeps that wait for their turn")
+    sweep_key: str = Field(
+        "",
+        pattern=r"^([!-~]{16,200})?$",
+        repr=False,
+        description="the key that sweeps need, 16 to 200 ASCII characters without spaces; empty: they need none",
+    )
     sweeps_at_once: int = Field(3, ge=1, description="sweeps that share the batch process fairly")
     sweeps_mb: float = Field(20_000.0, gt=0, description="megabytes of all sweeps' results")
     min_free_mb: float = Field(500.0, ge=0, description="megabytes that sweeps leave free on the disk")
@@ -190,6 +199,7 @@ class Settings(BaseModel):
             first = error.errors()[0]
             name = str(first["loc"][0])
             allowed = f"{cls.model_fields[name].description}; {first['msg'].removeprefix('Value error, ')}"
+            value = first["input"] if cls.model_fields[name].repr else "(not shown)"
             raise ScenarioError(
-                PREFIX + name.upper(), first["input"], allowed, "this setting cannot be used"
+                PREFIX + name.upper(), value, allowed, "this setting cannot be used"
             ) from None

@@ -52,6 +52,13 @@ def parser() -> argparse.ArgumentParser:
 
     serve = commands.add_parser("serve", help=SERVE_HELP, description=SERVE_HELP)
     add_address(serve)
+    serve.add_argument(
+        "--sweep-key-file",
+        dest="sweep_key",
+        type=_key_in,
+        metavar="FILE",
+        help="run sweeps only for those who have the key in this file (default: RINGCAST_SWEEP_KEY, or for all)",
+    )
     serve.set_defaults(run=_serve)
 
     operator.add_to(commands)
@@ -74,9 +81,23 @@ def parser() -> argparse.ArgumentParser:
     return top
 
 
+def _key_in(path: str) -> str:
+    """A key comes in a file, since every user of a machine can read a command line."""
+    try:
+        with open(path, encoding="utf-8-sig", errors="replace") as file:
+            key = file.read(1_000).strip()
+    except OSError as error:
+        raise argparse.ArgumentTypeError(f"the file cannot be read: {error.strerror}") from None
+    if not key or "\0" in key:
+        raise argparse.ArgumentTypeError("the file holds no key")
+    return key
+
+
 def _serve(args: argparse.Namespace) -> int:
     if args.plugin:
         found.hand_down(protocols().values())
+    if args.sweep_key is not None:
+        os.environ["RINGCAST_SWEEP_KEY"] = args.sweep_key
     if args.root_path is not None:
         os.environ["RINGCAST_ROOT_PATH"] = args.root_path
     if args.proxies is not None:

@@ -8,12 +8,14 @@ from fastapi import FastAPI
 from starlette.types import ASGIApp
 
 from backend.http import errors
+from backend.http.browser_cookies import BrowserCookies
 from backend.http.guard import Guard, policy
 from backend.http.policy import Dispatcher
 from backend.http.precompile import Precompiler
 from backend.http.rate_limits import Rates
 from backend.http.routes import catalogue, lessons, links, operator, page, sessions, socket, sweeps
 from backend.http.services import State
+from backend.http.sweep_key import GUESS_BURST, GUESS_RATE
 from backend.jobs.jobs import Jobs
 from backend.live.sessions import Sessions
 from backend.settings import Settings
@@ -41,7 +43,9 @@ def create_app(
     settings = settings or Settings.from_env()
     store = Store(settings.data, server=plays_for)
     here = Sessions(settings, store)
-    state = State(settings, store, here, here, Rates(settings), Jobs(settings, store), host)
+    rates = Rates(settings.create_rate, settings.create_burst, settings.address_browsers)
+    guesses = Rates(GUESS_RATE, GUESS_BURST, settings.address_browsers, "wrong keys")
+    state = State(settings, store, here, here, rates, guesses, Jobs(settings, store), host)
     if plays_for is None:
         here.prepared.clear()
 
@@ -77,5 +81,5 @@ def create_app(
 
         state.session_host = players = Players(settings, store, app, host)
         forward = players.forward
-    dispatched = app if plays_for else Dispatcher(app, ROUTERS, state.rates, forward)
+    dispatched = app if plays_for else BrowserCookies(Dispatcher(app, ROUTERS, rates, forward), settings)
     return Guard(dispatched, state, policy(settings.dist / "index.html"))

@@ -31,7 +31,7 @@ REASONS = {
     404: "There is no such thing.",
     409: "Another engine version began it.",
     413: "The body is too big.",
-    429: "Too many requests from this address.",
+    429: "Too many requests from this browser or address: try again after `Retry-After` seconds.",
     503: "No room, or not yet: try again after `Retry-After` seconds.",
 }
 

@@ -1,17 +1,20 @@
 """Each route declares where it runs and what it costs. `Dispatcher` applies both, whoever hosts the sessions."""
 
+from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import AsyncExitStack
 from enum import Enum
 from functools import partial
 from typing import Any, TypeAlias, TypeVar
 
 from fastapi import APIRouter
 from starlette.routing import BaseRoute, Match
-from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from backend.errors import ErrorBody, Refusal
 from backend.http.errors import answer, refusals
-from backend.http.rate_limits import Rates
+from backend.http.rate_limits import BROWSER, Rates
+from backend.http.turns import Turns
 
 
 class Where(Enum):
@@ -25,7 +28,7 @@ class Where(Enum):
 
 
 class Cost(Enum):
-    """What a request takes from the rate limit of its address."""
+    """What a request takes from the rate limit of its browser or address."""
 
     FREE = "nothing"
     COUNTED = "one, even if the request is wrong"
@@ -72,6 +75,7 @@ class Dispatcher:
         self, app: ASGIApp, routers: Sequence[Router], rates: Rates, forward: Forward | None
     ) -> None:
         self.app, self.rates, self.forward = app, rates, forward
+        self.turns = Turns(rates.burst)
         self.declared = [declared for router in routers for declared in router.declared]
 
     def _find(self, scope: Scope) -> tuple[Where, Cost, str]:
@@ -84,11 +88,27 @@ class Dispatcher:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         where, cost, id = self._find(scope)
         try:
-            if cost is Cost.COUNTED:
-                self.rates.take(scope)
-            if self.forward is None or where is Where.SERVER:
-                await self.app(scope, receive, send)
-            else:
-                await self.forward(where, id, scope, receive, send)
+            async with AsyncExitStack() as held:
+                if cost is Cost.COUNTED:
+                    self.rates.take(scope)
+                    if scope.get(BROWSER) is not None:
+                        receive = await _read_ahead(receive)  # a slow sender must not hold a turn
+                        await held.enter_async_context(self.turns.turn(scope))
+                if self.forward is None or where is Where.SERVER:
+                    await self.app(scope, receive, send)
+                else:
+                    await self.forward(where, id, scope, receive, send)
         except Refusal as refusal:
             await answer(refusal.status, refusal.error, refusal.retry_s)(scope, receive, send)
+
+
+async def _read_ahead(receive: Receive) -> Receive:
+    """Wait for the whole body of a request, and return a `receive` that has it again."""
+    messages = deque([await receive()])
+    while messages[-1].get("more_body"):
+        messages.append(await receive())
+
+    async def again() -> Message:
+        return messages.popleft() if messages else await receive()
+
+    return again

@@ -29,6 +29,8 @@ class State:
     session_host: SessionHost[Any]
     """Those of the server: `sessions`, or the processes that play them."""
     rates: Rates
+    guesses: Rates
+    """Of the key for sweeps."""
     jobs: Jobs
     host: str
     """Where the server listens."""

@@ -14,6 +14,7 @@ from backend.http.browser_id import Visitor, ensure_id
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
+from backend.http.sweep_key import NEEDS_KEY, REFUSED, MaySweep
 from backend.jobs import estimate as estimates
 from backend.jobs import folders, networks, results
 from backend.jobs.job import SweepJob
@@ -42,12 +43,12 @@ MESSAGE_INTERVAL_S = 0.2
 """Least time between two messages on the socket."""
 
 
-@router.post("/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503))
-async def estimate(server: Server, document: SweepDocument) -> SweepEstimate:
-    """Check a sweep and estimate what it takes. Also starts Spark, if it does not run."""
+@router.post("/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503) | REFUSED)
+async def estimate(server: Server, document: SweepDocument, may_sweep: MaySweep) -> SweepEstimate:
+    """Check a sweep and estimate what it takes. Also starts Spark, unless the server's key is missing."""
     sweep = await load_within_limits(document, server.settings)
     scheduler, advice = server.jobs.scheduler, spark_advice()
-    if advice is None:
+    if advice is None and may_sweep:
         scheduler.prepare(sweep)
     answer = await estimates.estimate_in_thread(sweep, server.settings.master, scheduler.worker.ready)
     if advice is not None:
@@ -67,7 +68,14 @@ async def values(
     return await try_values(document, path, server.settings)
 
 
-@router.post("", Where.SERVER, Cost.COUNTED, status_code=201, responses={**refusals(413, 503), 200: KNOWN})
+@router.post(
+    "",
+    Where.SERVER,
+    Cost.COUNTED,
+    status_code=201,
+    dependencies=NEEDS_KEY,
+    responses={**refusals(413, 503), **REFUSED, 200: KNOWN},
+)
 async def create(
     server: Server, request: Request, response: Response, document: SweepDocument, visitor: Visitor = None
 ) -> Job:
@@ -98,7 +106,13 @@ async def cancel(server: Server, id: Id, visitor: Visitor = None) -> Job:
     return server.jobs.describe(await server.jobs.cancel(id), visitor)
 
 
-@router.post("/{id}/resume", Where.SERVER, Cost.FREE, responses=refusals(403, 404, 409, 503))
+@router.post(
+    "/{id}/resume",
+    Where.SERVER,
+    Cost.FREE,
+    dependencies=NEEDS_KEY,
+    responses=refusals(404, 409, 503) | REFUSED,
+)
 async def resume(server: Server, id: Id, visitor: Visitor = None) -> Job:
     """Continue a sweep that was cancelled or failed. Finished runs are not repeated."""
     server.jobs.check_owner(id, visitor)

@@ -59,6 +59,7 @@ def test_opening_short_links_again_and_again_costs_little(
     first, second = short(server, "one"), short(server, "two")
     for _ in range(3):
         assert "og:title" in server.http.get(first).text  # read once
+    server.http.cookies.clear()  # as a chat has none
     answer = server.http.get(second)
     assert answer.status_code == 200
     assert "og:title" not in answer.text

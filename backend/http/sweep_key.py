@@ -1,0 +1,56 @@
+"""The key for sweeps: if the operator has set one, only requests with it put work on the cluster."""
+
+import secrets
+from hashlib import sha256
+from typing import Annotated, Any
+
+from fastapi import Depends, Header, Request
+
+from backend.errors import ErrorBody, Refusal
+from backend.http.services import Server
+
+HEADER = "ringcast-sweep-key"
+GUESS_RATE, GUESS_BURST = 0.1, 10
+"""Wrong keys from one browser: a second on average, and at once."""
+ABOUT = "the key for sweeps, if the server has one"
+REFUSED: dict[int | str, dict[str, Any]] = {
+    403: {
+        "model": ErrorBody,
+        "description": f"The header `{HEADER}` is missing or wrong, or the sweep is somebody else's. "
+        "After many wrong keys the answer is 429.",
+    }
+}
+"""For the description of a route that reads the key."""
+
+
+def _refusal(message: str) -> Refusal:
+    allowed = f"the key from whoever runs this server, in the header {HEADER}"
+    return Refusal(403, HEADER, "", allowed, message)
+
+
+async def _may_sweep(
+    server: Server, request: Request, given: Annotated[str, Header(alias=HEADER, description=ABOUT)] = ""
+) -> bool:
+    """Whether the request may use the cluster. Raises Refusal for a wrong key, and for any after many wrong ones."""
+    key = server.settings.sweep_key
+    if not key:
+        return True
+    if not given:
+        return False
+    server.guesses.check(request.scope)  # before comparing, or the answer would still tell a right guess
+    if secrets.compare_digest(sha256(given.encode()).digest(), sha256(key.encode()).digest()):
+        return True
+    server.guesses.take(request.scope)
+    raise _refusal("this is not the key for sweeps on this server")
+
+
+MaySweep = Annotated[bool, Depends(_may_sweep)]
+
+
+async def _require(may_sweep: MaySweep) -> None:
+    if not may_sweep:
+        raise _refusal("this server runs sweeps only for those who have its key")
+
+
+NEEDS_KEY = [Depends(_require)]
+"""The dependencies of a route that starts work on the cluster."""

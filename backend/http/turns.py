@@ -1,0 +1,57 @@
+"""Queues expensive requests, so that a whole class puts no more work ahead of other addresses than one script can."""
+
+import asyncio
+import heapq
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from itertools import count
+from weakref import WeakValueDictionary
+
+from starlette.types import Scope
+
+from backend.http.rate_limits import BROWSER, networks_of
+
+
+class PrioritySemaphore:
+    """A semaphore that admits the waiter with the lowest rank first."""
+
+    def __init__(self, places: int) -> None:
+        self._free, self._arrivals = places, count()
+        self._waiting: list[tuple[str, int, asyncio.Future[None]]] = []
+
+    @asynccontextmanager
+    async def place(self, rank: str) -> AsyncIterator[None]:
+        """Hold a place for the time of a with block."""
+        admitted: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+        heapq.heappush(self._waiting, (rank, next(self._arrivals), admitted))
+        self._admit()
+        try:
+            await admitted
+            yield
+        finally:
+            if not admitted.cancelled():
+                self._free += 1
+                self._admit()
+
+    def _admit(self) -> None:
+        while self._free and self._waiting:
+            if not (admitted := heapq.heappop(self._waiting)[2]).cancelled():
+                self._free -= 1
+                admitted.set_result(None)
+
+
+class Turns:
+    """Limits the requests in progress. The oldest id goes first, so taking new ids delays nobody who has one."""
+
+    def __init__(self, per_address: int) -> None:
+        self.per_address, self.per_browser = per_address, max(1, per_address // 5)
+        self._queues: WeakValueDictionary[str, PrioritySemaphore] = WeakValueDictionary()
+
+    @asynccontextmanager
+    async def turn(self, scope: Scope) -> AsyncIterator[None]:
+        """Wait until the browser, and then its address, has few enough requests in progress."""
+        id = scope[BROWSER]
+        own = self._queues.setdefault(id, PrioritySemaphore(self.per_browser))
+        shared = self._queues.setdefault(networks_of(scope)[-1], PrioritySemaphore(self.per_address))
+        async with own.place(id), shared.place(id):
+            yield

@@ -1,0 +1,79 @@
+"""A server with a key runs sweeps only for those who have it, and shows results to everybody."""
+
+import httpx2
+import pytest
+
+from backend.cli import parser
+from backend.settings import Settings
+from engine.core.errors import ScenarioError
+from tests.backend.jobs.test_sweeps import go, scripted, sweep, until  # noqa: F401
+
+KEY = "correct-horse-battery"
+HEADER = "ringcast-sweep-key"
+RIGHT, WRONG = {HEADER: KEY}, {HEADER: KEY[:-1]}
+
+
+def test_work_on_the_cluster_needs_the_key(own_server, monkeypatch, caplog):
+    server, prepared = own_server(sweep_key=KEY), []
+    http, document = server.http, sweep("wait")
+    monkeypatch.setattr(server.server.state.jobs.scheduler, "prepare", prepared.append)
+    assert http.post("/api/sweeps/estimate", json=document).json()["runs"] == 6
+    assert http.post("/api/sweeps/estimate", json=document, headers=WRONG).status_code == 403
+    assert not prepared
+    assert http.post("/api/sweeps/estimate", json=document, headers=RIGHT).status_code == 200
+    assert len(prepared) == 1
+
+    def check_refused(path):
+        for headers in ({}, WRONG, {HEADER: "ä".encode()}, server.as_operator):
+            answer = http.post(path, json=document, headers=headers, params=RIGHT)
+            assert (answer.status_code, answer.json()["error"]["path"]) == (403, HEADER)
+            assert KEY[:-1] not in answer.text
+
+    check_refused("/api/sweeps")
+    assert http.get("/api/sweeps").json() == []
+    id = http.post("/api/sweeps", json=document, headers=RIGHT).json()["id"]
+    assert http.post(f"/api/sweeps/{id}/cancel").status_code == 200
+    check_refused(f"/api/sweeps/{id}/resume")
+    until(server, id, "cancelled")
+    assert http.post(f"/api/sweeps/{id}/resume", headers=RIGHT).status_code == 200
+    go(server, id)
+    until(server, id, "done")
+    with httpx2.Client(base_url=http.base_url) as other:
+        for part in ("", "/summary", "/document", "/runs/0"):
+            assert other.get(f"/api/sweeps/{id}{part}").status_code == 200
+        assert other.get("/api/work", headers={"Authorization": f"Bearer {KEY}", **RIGHT}).status_code == 403
+    assert KEY not in caplog.text + repr(server.settings)
+
+
+def test_guessing_is_limited_and_locks_out_no_other_browser(own_server):
+    server = own_server(sweep_key=KEY)
+
+    def resume(client, headers):
+        return client.post("/api/sweeps/unknown/resume", headers=headers).status_code
+
+    assert [resume(server.http, WRONG) for _ in range(11)] == [403] * 10 + [429]
+    assert resume(server.http, RIGHT) == 429
+    with httpx2.Client(base_url=server.http.base_url) as browser:
+        browser.get("/")
+        assert {resume(browser, RIGHT) for _ in range(12)} == {404}
+
+
+def test_without_a_key_the_header_is_ignored(server):
+    assert server.http.post("/api/sweeps/unknown/resume", headers=WRONG).status_code == 404
+
+
+@pytest.mark.parametrize("key", ["hunter2", "hunter2 with some spaces", "hunter2-äöü-äöü-äöü"])
+def test_an_unusable_key_is_refused_and_not_shown(key):
+    with pytest.raises(ScenarioError, match="RINGCAST_SWEEP_KEY") as refusal:
+        Settings.from_env({"RINGCAST_SWEEP_KEY": key})
+    assert "hunter2" not in str(refusal.value) + str(refusal.value.as_dict())
+
+
+@pytest.mark.parametrize("text", [None, "\n"])
+def test_a_missing_or_empty_key_file_starts_no_open_server(tmp_path, capsys, text):
+    file = tmp_path / "key"
+    if text is not None:
+        file.write_text(text)
+    with pytest.raises(SystemExit, match="2"):
+        parser().parse_args(["serve", "--sweep-key-file", str(file)])
+    assert "--sweep-key-file: the file" in capsys.readouterr().err
