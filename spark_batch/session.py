@@ -6,34 +6,35 @@ and pools share the slots fairly.
 
 from __future__ import annotations
 
+import math
 import os
-import socket
+import re
 import subprocess
-import sys
 import threading
+import time
 from argparse import ArgumentParser, Namespace
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
-from urllib.parse import urlsplit
 
 from engine.core.errors import ScenarioError
-from spark_batch.java import JAVA_OPTIONS, java_home, java_options
+from spark_batch import launch
+from spark_batch.errors import spark_message, without_tokens
+from spark_batch.masters import check_master
 
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession
 
 MASTER_VARIABLE = "RINGCAST_MASTER"
 DEFAULT_MASTER = "local[*]"
-CONNECT_TIMEOUT_S = 10.0
-"""For a master to accept a connection."""
 START_TIMEOUT_S = 90.0
-"""For a session and its first task to start."""
+"""For a session to start. It needs no executor for that, except on YARN."""
+YARN_START_S = 15.0
+"""A longer start on YARN waits in the queue."""
+SLOTS_INTERVAL_S = 1.0
+WAITING = "waiting in the cluster's queue"
 DEATH_S = 2.0
 """For a dying Java to end."""
-MAX_TRIES = 3
-"""Of a task whose worker dies."""
 T = TypeVar("T")
 
 
@@ -57,23 +58,52 @@ def conf(args: Namespace) -> dict[str, str]:
     for text in args.conf:
         name, equals, value = text.partition("=")
         if not equals or not name.startswith("spark."):
-            raise ScenarioError("--conf", text, "spark.NAME=VALUE", "no setting for Spark")
+            raise ScenarioError("--conf", name, "spark.NAME=VALUE", "no setting for Spark")
         settings[name] = value
     return settings
 
 
 class Session:
-    """`local`: everything runs in this installation. `slots`: the number of tasks at a time.
+    """`local`: everything runs in this installation. `master` has no token.
 
     `borrowed`: somebody else started it. Its workers may lack our code, and its settings and pools are not `configurable`.
     """
 
-    def __init__(self, spark: SparkSession, master: str, *, borrowed: bool = False) -> None:
-        self.spark, self.master = spark, master
+    def __init__(
+        self, spark: SparkSession, master: str, *, borrowed: bool = False, submitted: bool = False
+    ) -> None:
+        self.spark, self.master = spark, without_tokens(master)
         self.connect = master.startswith("sc://")
-        self.local = master.startswith("local") and not borrowed
+        self.local = master.startswith("local") and not borrowed and not submitted
         self.configurable = not borrowed
-        self.slots = 2 if self.connect else max(1, int(spark.sparkContext.defaultParallelism))
+        self._slots, self._counted_at = 0, -math.inf
+
+    @property
+    def slots(self) -> int:
+        """The number of tasks at a time, at least 1. It changes as executors come and go."""
+        return max(1, self._recent_slots())
+
+    @property
+    def is_waiting(self) -> bool:
+        """Whether the cluster gives us no executor at present. A Connect server does not tell."""
+        return not self.connect and self._recent_slots() == 0
+
+    def _recent_slots(self) -> int:
+        return self.count_slots() if time.monotonic() - self._counted_at > SLOTS_INTERVAL_S else self._slots
+
+    def count_slots(self) -> int:
+        """Ask Spark for the slots of the executors that have registered. This runs no task."""
+        if self.connect:  # the server splits a range by its cores
+            plan = self.spark.sql("explain select * from range(1)").collect()[0][0]
+            splits = re.search(r"splits=(\d+)", plan)
+            slots = int(splits[1]) if splits else 1
+        elif self.master.startswith("local"):
+            slots = self._slots or int(self.spark.sparkContext.defaultParallelism)
+        else:  # defaultParallelism is 2 without any executor
+            context = self.spark.sparkContext._jsc.sc()
+            slots = context.maxNumConcurrentTasks(context.resourceProfileManager().defaultResourceProfile())
+        self._slots, self._counted_at = slots, time.monotonic()
+        return slots
 
     def run_tagged(self, tag: str, action: Callable[[], T], pool: str = "") -> T:
         """Run a Spark action in this thread, so that `cancel` can stop it. The tag and `pool` name its scheduler pool.
@@ -104,7 +134,8 @@ class Session:
         from spark_batch.statistics import by_point
         from spark_batch.tasks import warm_up_task
 
-        slots = self.spark.range(0, self.slots, 1, self.slots)
+        count = self.slots
+        slots = self.spark.range(0, count, 1, count)
         slots.mapInArrow(warm_up_task(document), "id long").collect()
         if not document:
             row = "id as run", "id as point", "cast(null as string) as error", "1.0D as metric_of_none"
@@ -159,109 +190,51 @@ def _is_stopped(spark: Any) -> bool:
     return bool(spark.is_stopped) if _is_connect(spark) else spark.sparkContext._jsc is None
 
 
-def connect(master: str | None = None, conf: Mapping[str, str] | None = None) -> Session:
-    """A session on this master (default: RINGCAST_MASTER, then local[*]) that has run a first task.
+def connect(
+    master: str | None = None,
+    conf: Mapping[str, str] | None = None,
+    on_wait: Callable[[str], None] = lambda state: None,
+) -> Session:
+    """A session on this master (default: that of spark-submit, RINGCAST_MASTER, local[*]). It may have no executor yet.
 
-    Raises: ScenarioError without Java, and if no master or worker answers in time.
+    `on_wait` is called every second while YARN keeps the application in its queue.
+    Raises: ScenarioError without Java, and if the master does not answer or refuses.
     """
-    master = master or os.environ.get(MASTER_VARIABLE) or DEFAULT_MASTER
-    _check_master(master)
-    if not master.startswith("sc://"):
-        _set_environment(master)
+    submitted = launch.submitted_master()
+    if submitted and master and master != submitted:
+        allowed = "--master as an option of spark-submit, before the script"
+        problem = f"spark-submit has chosen {without_tokens(submitted)}"
+        raise ScenarioError("--master", without_tokens(master), allowed, problem)
+    master = submitted or master or os.environ.get(MASTER_VARIABLE) or DEFAULT_MASTER
+    check_master(master)
+    if master.startswith("sc://"):
+        start_spark = launch.start_connect
+    elif submitted:
+        start_spark = launch.start_submitted
+    else:
+        launch.set_environment(master)
+        start_spark = launch.start_own
     sessions: list[Session] = []
     errors: list[BaseException] = []
 
     def start() -> None:
         try:
-            session = Session(_start_spark(master, dict(conf or {})), master)
-            if not session.local:
-                session.spark.range(1).count()
+            session = Session(start_spark(master, conf or {}), master, submitted=bool(submitted))
+            session.count_slots()  # a Connect server's first answer
             sessions.append(session)
         except BaseException as error:
             errors.append(error)
 
     thread = threading.Thread(target=start, name="spark starts", daemon=True)
     thread.start()
-    thread.join(START_TIMEOUT_S)
+    thread.join(YARN_START_S if master == "yarn" else START_TIMEOUT_S)
+    while master == "yarn" and thread.is_alive():
+        on_wait(WAITING)
+        thread.join(1.0)
     if sessions:
         return sessions[0]
     if errors and isinstance(errors[0], ScenarioError):
         raise errors[0]
-    allowed = f"a master with free workers that answers within {START_TIMEOUT_S:g} s, such as local[*]"
-    problem = f"Spark did not start: {_first_line(errors[0])}" if errors else "no worker took a task"
-    raise ScenarioError("master", master, allowed, problem)
-
-
-def _first_line(error: BaseException) -> str:
-    lines = [line.strip() for line in str(error).splitlines() if line.strip()]
-    return lines[0][:200] if lines else type(error).__name__
-
-
-def _check_master(master: str) -> None:
-    """Raises: ScenarioError for an unknown kind of master, and if nothing listens at its address."""
-    kinds = ("local", "spark://", "sc://", "yarn", "k8s://")
-    if not master.startswith(kinds):
-        raise ScenarioError("master", master, "local[*], spark://…, sc://…, yarn, k8s://…", "no Spark master")
-    if master.startswith(("spark://", "sc://")):
-        addresses = urlsplit(master).netloc.split("@")[-1].split(",")
-    elif master.startswith("k8s://"):
-        addresses = [urlsplit(master.removeprefix("k8s://")).netloc]
-    else:
-        return
-    for address in addresses:
-        host, _, port = address.rpartition(":")
-        if not port.isdigit():
-            host, port = address, {"sc": "15002", "spark": "7077"}.get(urlsplit(master).scheme, "443")
-        with suppress(OSError), socket.create_connection((host, int(port)), CONNECT_TIMEOUT_S):
-            return
-    allowed = f"a master that answers within {CONNECT_TIMEOUT_S:g} s; is it started, and its address right?"
-    raise ScenarioError("master", master, allowed, "nobody answers there")
-
-
-def _set_environment(master: str) -> None:
-    """Set the variables that Spark's launcher and its Python workers read."""
-    os.environ["JAVA_HOME"] = str(java_home())
-    os.environ.pop("SPARK_HOME", None)  # it may name another Spark than the installed package
-    os.environ["PYSPARK_PYTHON"] = os.environ.get("PYSPARK_PYTHON") or sys.executable
-    os.environ["PYSPARK_DRIVER_PYTHON"] = sys.executable
-    if _on_this_machine(master):
-        os.environ.setdefault("SPARK_LOCAL_IP", "127.0.0.1")
-
-
-def _on_this_machine(master: str) -> bool:
-    return master.startswith("local") or urlsplit(master).hostname in ("127.0.0.1", "localhost")
-
-
-def _start_spark(master: str, conf: dict[str, str]) -> SparkSession:
-    from pyspark.sql import SparkSession
-
-    builder: Any = SparkSession.builder.appName("ringcast")
-    if master.startswith("sc://"):
-        return builder.remote(master).getOrCreate()  # type: ignore[no-any-return]
-    if master in ("local", "local[*]") or (master.startswith("local[") and "," not in master):
-        slots = master.removeprefix("local").strip("[]") or "1"
-        master = f"local[{slots},{MAX_TRIES}]"
-    logging = Path(__file__).parent / "log4j2.properties"
-    settings = {
-        "spark.master": master,
-        "spark.driver.memory": "900m",
-        "spark.driver.extraJavaOptions": f"-Dlog4j2.configurationFile=file:{logging} {java_options()}",
-        "spark.executor.extraJavaOptions": java_options() if _on_this_machine(master) else JAVA_OPTIONS,
-        "spark.ui.enabled": "false",
-        "spark.ui.showConsoleProgress": "false",
-        "spark.scheduler.mode": "FAIR",
-        "spark.executorEnv.PYTHONSAFEPATH": "1",  # an engine.py in the working folder must not hide our package
-        "spark.python.worker.reuse": "true",
-        "spark.task.maxFailures": str(MAX_TRIES),
-        "spark.sql.adaptive.enabled": "false",
-        "spark.sql.shuffle.partitions": "4",
-        "spark.sql.objectHashAggregate.sortBased.fallbackThreshold": "16",
-        "spark.sql.execution.pyspark.udf.simplifiedTraceback.enabled": "true",
-        "spark.sql.files.openCostInBytes": "65536",
-    }
-    if master.startswith("local"):
-        settings |= {"spark.driver.host": "127.0.0.1", "spark.driver.bindAddress": "127.0.0.1"}
-        settings |= {"spark.python.daemon.module": "spark_batch.daemon"}
-    for name, value in {**settings, **conf}.items():
-        builder = builder.config(name, value)
-    return builder.getOrCreate()  # type: ignore[no-any-return]
+    why = spark_message(errors[0]) if errors else f"no answer within {START_TIMEOUT_S:g} s"
+    allowed = "a master that answers and takes these settings, such as local[*]"
+    raise ScenarioError("master", without_tokens(master), allowed, f"Spark did not start: {why}")

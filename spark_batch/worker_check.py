@@ -1,14 +1,188 @@
-"""Waits until a cluster gives us workers, and checks that they can play a sweep."""
+"""Waits until a cluster gives us workers, and checks that they can play a sweep.
 
-from collections.abc import Callable
+The check is a plain Python function on every slot: `mapInArrow` would itself need the packages that it looks for. Where
+Python does not start or has another version, Spark fails before the function runs, and its error tells why.
+"""
 
-from spark_batch.session import Session
+from __future__ import annotations
+
+import json
+import re
+import sys
+import threading
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from engine.core.errors import ScenarioError
+from spark_batch.errors import Cancelled
+from spark_batch.masters import check_master
+from spark_batch.session import WAITING, Session
+
+PACKAGES = {
+    "defusedxml": ("defusedxml", "0.7.1"),
+    "filelock": ("filelock", "3.30"),
+    "numba": ("numba", "0.61"),
+    "numpy": ("numpy", "1.26"),
+    "pandas": ("pandas", "2.2"),
+    "platformdirs": ("platformdirs", "4"),
+    "pyarrow": ("pyarrow", "18"),
+    "pydantic": ("pydantic", "2.12"),
+    "pyyaml": ("yaml", "6.0.1"),
+}
+"""What workers need: the module of each package, and its lowest version as in pyproject.toml."""
+CHECKING = "checking the workers"
+CHECK_S = 10.0
+"""A check that takes longer waits for a slot."""
+MASTER_INTERVAL_S = 10.0
+POLL_S = 0.1
+MAX_HOSTS = 3
+OTHER_PYTHON = "name it with PYSPARK_PYTHON or spark.pyspark.python; with Spark Connect, on the server"
+
+
+class WorkerError(ScenarioError):
+    """Workers cannot play a sweep: `problem` says which and why, `allowed` what to do."""
+
+    def __init__(self, problem: str, remedy: str) -> None:
+        super().__init__("workers", "", remedy, problem)
+
+    def __str__(self) -> str:
+        return f"{self.problem}. {self.allowed}."
 
 
 def check_workers(
     session: Session, tag: str, report: Callable[[str], None], is_cancelled: Callable[[], bool]
 ) -> None:
-    """Return when a worker has taken a task."""
-    if not session.local:
-        report("checking the workers")
-        session.run_tagged(tag, session.spark.range(1).count)
+    """Wait without a limit until workers take tasks, and check them. `report` is told of the state.
+
+    Raises: Cancelled, WorkerError, ScenarioError if the master goes away, and Spark's errors.
+    """
+    if session.local:
+        return
+    errors, ended = list[Exception](), threading.Event()
+
+    def work() -> None:
+        try:
+            checked = 0
+            while checked < (slots := session.count_slots() or 1):  # more executors have registered meanwhile
+                session.run_tagged(tag, lambda: _check_slots(session, slots))
+                checked = slots
+        except Exception as error:
+            errors.append(error)
+        finally:
+            ended.set()
+
+    session.thread(work, f"{tag} check").start()
+    state = ""
+    queued_at = master_seen_at = time.monotonic()
+    while not ended.wait(POLL_S):
+        now = time.monotonic()
+        if is_cancelled():
+            session.cancel(tag)
+            continue
+        if session.is_waiting:
+            queued_at = now
+        latest = WAITING if now == queued_at or now - queued_at > CHECK_S else CHECKING
+        if latest != state:
+            report(state := latest)
+        if session.master.startswith("spark://") and now - master_seen_at > MASTER_INTERVAL_S:
+            master_seen_at = now
+            try:
+                check_master(session.master)  # Spark would wait for it for ever
+            except ScenarioError:
+                session.cancel(tag)
+                raise
+    if is_cancelled():
+        raise Cancelled
+    if errors:
+        raise errors[0]
+
+
+def _check_slots(session: Session, slots: int) -> None:
+    from pyspark.sql.functions import udf
+
+    inspect = udf(
+        _inspector({name: module for name, (module, _) in PACKAGES.items()}), "string", useArrow=False
+    )
+    try:
+        rows = session.spark.range(0, slots, 1, slots).select(inspect("id")).collect()
+    except Exception as error:
+        if problem := python_problem(error):
+            raise problem from error
+        raise
+    check_packages(json.loads(row[0]) for row in rows)
+
+
+def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
+    """A function that describes the worker on which it runs. It travels by value, and uses nothing of ours."""
+
+    def inspect(_: int) -> str:
+        import importlib
+        import json
+        import socket
+        import sys
+
+        versions, faults = {}, {}
+        for name, module in modules.items():
+            try:
+                versions[name] = str(getattr(importlib.import_module(module), "__version__", ""))
+            except Exception as error:
+                missing = isinstance(error, ModuleNotFoundError) and error.name == module
+                faults[name] = "" if missing else " ".join(str(error).split())[:150] or repr(error)
+        place = {"host": socket.gethostname(), "python": sys.executable}
+        return json.dumps({**place, "versions": versions, "faults": faults})
+
+    return inspect
+
+
+def check_packages(workers: Iterable[Mapping[str, Any]]) -> None:
+    """Raises: WorkerError if the description of a worker shows a package that is missing, broken or too old."""
+    hosts: dict[str, set[str]] = defaultdict(set)
+    needed: set[str] = set()
+    for worker in workers:
+        faults = worker["faults"]
+        old = {
+            name: version
+            for name, version in worker["versions"].items()
+            if version and _numbers(version) < _numbers(PACKAGES[name][1])
+        }
+        missing = [name for name, fault in faults.items() if not fault]
+        problems = [f"lacks {', '.join(missing)}"] if missing else []
+        problems += [f"cannot import {name} ({fault})" for name, fault in faults.items() if fault]
+        problems += [f"has {name} {version}, which is too old" for name, version in old.items()]
+        if problems:
+            hosts[f"{worker['python']} {' and '.join(problems)}"].add(worker["host"])
+            needed |= {*faults, *old}
+    if hosts:
+        problem = "; ".join(
+            f"on {_workers(names)}, {text}" for text, names in list(hosts.items())[:MAX_HOSTS]
+        )
+        wanted = " ".join(f"'{name}>={PACKAGES[name][1]}'" for name in sorted(needed))
+        raise WorkerError(problem, f"Run pip install {wanted} there, or take another Python: {OTHER_PYTHON}")
+
+
+def _numbers(version: str) -> list[int]:
+    return [int(number) for number in re.findall(r"\d+", version)[:3]]
+
+
+def _workers(hosts: set[str]) -> str:
+    more = f" and {len(hosts) - MAX_HOSTS} more" if len(hosts) > MAX_HOSTS else ""
+    return f"worker{'s' * (len(hosts) > 1)} {', '.join(sorted(hosts)[:MAX_HOSTS])}{more}"
+
+
+def python_problem(error: Exception) -> WorkerError | None:
+    """What Spark's error says about a worker's Python, if anything."""
+    text = f"{error}\n{getattr(error, '_origin', None) or ''}"
+    host = re.search(r"\((\S+) executor \w+\)", text)
+    place = f"on worker {host[1]}" if host else "on a worker"
+    wanted = f"Python {sys.version_info.major}.{sys.version_info.minor}"
+    remedy = f"Install {wanted} there, and {OTHER_PYTHON}"
+    if match := re.search(r'Cannot run program "([^"]*)"', text):
+        return WorkerError(f"{place}, there is no Python {match[1]} that can be run", remedy)
+    if match := re.search(r"Python in worker has different version:? \(?(\d+)\D+(\d+)", text):
+        return WorkerError(f"{place}, Python is {match[1]}.{match[2]}, but the driver has {wanted}", remedy)
+    if match := re.search(r"Error from python worker:\n(.*?)\nPYTHONPATH was", text, re.DOTALL):
+        words = match[1].strip().rpartition("\n")[2].strip()[:300]
+        return WorkerError(f"{place}, Python cannot start Spark's worker: {words}", remedy)
+    return None

@@ -1,0 +1,140 @@
+"""Starts Spark in one of three ways: by ourselves, in the Java of `spark-submit`, or as a client of Spark Connect.
+
+Settings in order of precedence: our --conf, the options of `spark-submit`, spark-defaults.conf, our defaults.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from engine.core.errors import ScenarioError
+from spark_batch.errors import without_tokens
+from spark_batch.java import java_home, java_options
+from spark_batch.masters import is_on_this_machine
+
+if TYPE_CHECKING:
+    from pyspark.sql import SparkSession
+
+MAX_TRIES = 3
+"""Of a task whose worker dies."""
+DEFAULTS = {
+    "spark.ui.enabled": "false",
+    "spark.scheduler.mode": "FAIR",
+    "spark.executorEnv.PYTHONSAFEPATH": "1",  # an engine.py in the working folder must not hide our package
+    "spark.python.worker.reuse": "true",
+    "spark.task.maxFailures": str(MAX_TRIES),
+    "spark.sql.adaptive.enabled": "false",
+    "spark.sql.shuffle.partitions": "4",
+    "spark.sql.objectHashAggregate.sortBased.fallbackThreshold": "16",
+    "spark.sql.execution.pyspark.udf.simplifiedTraceback.enabled": "true",
+    "spark.sql.files.openCostInBytes": "65536",
+}
+YARN_DEFAULTS = {
+    # Hadoop would try a resource manager that does not answer for 15 minutes, which looks like a queue.
+    "spark.hadoop.yarn.resourcemanager.connect.max-wait.ms": "30000",
+    "spark.hadoop.yarn.resourcemanager.connect.retry-interval.ms": "10000",
+    "spark.hadoop.ipc.client.connect.max.retries": "1",
+    "spark.hadoop.ipc.client.connect.max.retries.on.timeouts": "1",
+}
+JAVA_START_SETTINGS = (
+    "spark.driver.memory",
+    "spark.driver.extra",
+    "spark.driver.defaultJavaOptions",
+    "spark.jars",
+)
+"""The beginnings of settings that count only when Java starts."""
+
+
+def submitted_master() -> str | None:
+    """The master of the `spark-submit` that started this process, if one did."""
+    if "PYSPARK_GATEWAY_PORT" not in os.environ:
+        return None
+    return os.environ.get("SPARK_REMOTE") or str(_java_conf().get("spark.master"))
+
+
+def set_environment(master: str) -> None:
+    """Set the variables that Spark's launcher reads."""
+    os.environ["JAVA_HOME"] = str(java_home())
+    os.environ.pop("SPARK_HOME", None)  # it may name another Spark than the installed package
+    os.environ["PYSPARK_DRIVER_PYTHON"] = sys.executable
+    if is_on_this_machine(master):
+        os.environ.setdefault("SPARK_LOCAL_IP", "127.0.0.1")
+
+
+def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
+    """Start Java and Spark."""
+    if master in ("local", "local[*]") or (master.startswith("local[") and "," not in master):
+        slots = master.removeprefix("local").strip("[]") or "1"
+        master = f"local[{slots},{MAX_TRIES}]"
+    logging = Path(__file__).parent / "log4j2.properties"
+    settings = {
+        "spark.master": master,
+        "spark.app.name": "ringcast",
+        "spark.driver.memory": "900m",
+        "spark.driver.extraJavaOptions": f"-Dlog4j2.configurationFile=file:{logging} {java_options()}",
+        "spark.ui.showConsoleProgress": "false",
+    }
+    if master.startswith("local"):
+        settings |= {"spark.driver.host": "127.0.0.1", "spark.driver.bindAddress": "127.0.0.1"}
+        settings |= {"spark.python.daemon.module": "spark_batch.daemon"}
+    # Elsewhere our choice of a garbage collector could clash with the site's, and the class archive is missing.
+    defaults = {"spark.executor.extraJavaOptions": java_options()} if is_on_this_machine(master) else {}
+    python = "python3" if master.startswith("k8s://") else sys.executable
+    return _start(master, settings | dict(conf), defaults, python)
+
+
+def start_submitted(master: str, conf: Mapping[str, str]) -> SparkSession:
+    """Start Spark in the Java that `spark-submit` has started. Raises: ScenarioError"""
+    if late := [name for name in conf if name.startswith(JAVA_START_SETTINGS)]:
+        allowed = "the same as an option of spark-submit, before the script"
+        raise ScenarioError("--conf", ", ".join(late), allowed, "Java has started already")
+    python = sys.executable if master.startswith("local") else "python3"
+    return _start(master, conf, {"spark.log.level": "WARN"}, python)
+
+
+def _start(
+    master: str, settings: Mapping[str, str], defaults: Mapping[str, str], python: str
+) -> SparkSession:
+    """`settings` win over what Java was given. `defaults` and the workers' `python` do not."""
+    from pyspark.sql import SparkSession
+
+    conf = _java_conf(settings)
+    for name, value in {**DEFAULTS, **(YARN_DEFAULTS if master == "yarn" else {}), **defaults}.items():
+        conf.setIfMissing(name, value)
+    # PySpark reads only the variable.
+    os.environ["PYSPARK_PYTHON"] = (
+        conf.get("spark.pyspark.python") or os.environ.get("PYSPARK_PYTHON") or python
+    )
+    return SparkSession.builder.config(conf=conf).getOrCreate()
+
+
+def _java_conf(settings: Mapping[str, str] | None = None) -> Any:
+    """Java's settings, which include spark-defaults.conf, and these. Starts Java with them if it does not run."""
+    from pyspark import SparkConf, SparkContext
+
+    pairs = list((settings or {}).items())
+    SparkContext._ensure_initialized(conf=SparkConf().setAll(pairs))
+    return SparkConf().setAll(pairs)
+
+
+def start_connect(master: str, conf: Mapping[str, str]) -> SparkSession:
+    """Open a session on a Connect server. Raises: ScenarioError for settings that the server has fixed."""
+    from pyspark.sql import SparkSession
+
+    spark = SparkSession.builder.remote(master).getOrCreate()
+    fixed = []
+    for name, value in conf.items():
+        if spark.conf.isModifiable(name):
+            spark.conf.set(name, value)
+        elif spark.conf.get(name, None) != value:
+            fixed.append(name)
+    if fixed:
+        spark.stop()
+        allowed = f"settings of a session, such as spark.sql.shuffle.partitions; start {without_tokens(master)} with others"
+        problem = f"a running Connect server cannot change {', '.join(fixed)}"
+        raise ScenarioError("--conf", fixed[0], allowed, problem)
+    return spark

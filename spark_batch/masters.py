@@ -1,0 +1,60 @@
+"""The address of a Spark master: what it means, and whether anybody answers there."""
+
+import socket
+from contextlib import suppress
+from urllib.parse import urlsplit
+
+from engine.core.errors import ScenarioError
+from spark_batch.errors import without_tokens
+
+CONNECT_TIMEOUT_S = 10.0
+"""For a master to accept a connection."""
+DEFAULT_PORTS = {"spark": 7077, "sc": 15002, "https": 443, "http": 80}
+
+
+def addresses(master: str) -> list[tuple[str, int]]:
+    """The hosts and ports of a master. None for `local` and `yarn`. Raises: ScenarioError"""
+    if master.startswith(("local", "yarn")):
+        return []
+    kind, _, rest = master.partition("://")
+    if kind not in ("spark", "sc", "k8s"):
+        allowed = "local[*], spark://…, sc://…, yarn, k8s://…"
+        raise ScenarioError("master", without_tokens(master), allowed, "no Spark master")
+    if kind == "k8s":  # without a scheme of its own it means https
+        kind, _, rest = (
+            rest.partition("://") if rest.startswith(("https://", "http://")) else ("https", "", rest)
+        )
+    places = rest.partition("/")[0].partition(";")[0]
+    try:
+        return [_address(place, DEFAULT_PORTS[kind]) for place in places.split(",")]
+    except ValueError:
+        allowed = "HOST or HOST:PORT after the scheme; an IPv6 address in brackets"
+        raise ScenarioError("master", without_tokens(master), allowed, "no address") from None
+
+
+def _address(place: str, default_port: int) -> tuple[str, int]:
+    parts = urlsplit(f"//{place}")
+    if not parts.hostname:
+        raise ValueError(place)
+    parts.hostname.encode("idna")  # as the socket will
+    return parts.hostname, default_port if parts.port is None else parts.port
+
+
+def check_master(master: str) -> None:
+    """Raises: ScenarioError for an unknown kind of master, and if nothing listens at any of its addresses."""
+    places = addresses(master)
+    for place in places:
+        with suppress(OSError), socket.create_connection(place, CONNECT_TIMEOUT_S):
+            return
+    if places:
+        allowed = (
+            f"a master that answers within {CONNECT_TIMEOUT_S:g} s; is it started, and its address right?"
+        )
+        raise ScenarioError("master", without_tokens(master), allowed, "nobody answers there")
+
+
+def is_on_this_machine(master: str) -> bool:
+    """Whether it is local, or a standalone master on loopback. A port of Kubernetes there may be a tunnel."""
+    if master.startswith("spark://"):
+        return all(host in ("127.0.0.1", "localhost") for host, _ in addresses(master))
+    return master.startswith("local")
