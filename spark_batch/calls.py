@@ -8,12 +8,13 @@ import json
 import os
 import sys
 from collections.abc import Mapping, Sequence
+from functools import cache
 from typing import Any
 
-from engine.core.errors import ScenarioError
 from spark_batch import shipping, tasks
 from spark_batch.errors import reason
 from spark_batch.session import Session, connect
+from spark_batch.worker_check import check_workers
 
 TASKS_PER_SLOT = 8
 """Short tasks keep all slots busy until the end."""
@@ -41,10 +42,15 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
         out.write(json.dumps(line) + "\n")
         out.flush()
 
+    @cache  # each state is told once
+    def report(state: str) -> None:
+        sys.stderr.write(f"{state}\n")
+
     try:
-        session = connect(master, conf)
-    except ScenarioError as error:
-        answer(error=str(error))
+        session = connect(master, conf, report)
+        check_workers(session, "ringcast calls", report, lambda: False)
+    except Exception as error:
+        answer(error=reason(error))
         return 2
     program = None if session.local else tasks.ship("")
     answer(**{"is": "ready"})

@@ -30,7 +30,11 @@ MASTER, WORKER = "org.apache.spark.deploy.master.Master", "org.apache.spark.depl
 
 def add_options(parser: ArgumentParser) -> None:
     """The command's options."""
-    parser.add_argument("action", choices=("start", "stop", "status"))
+    parser.add_argument(
+        "action",
+        choices=("start", "stop", "status", "script"),
+        help="script: print the file to give to spark-submit",
+    )
     parser.add_argument(
         "--workers", type=int, default=2, metavar="N", help="worker processes (default: %(default)s)"
     )
@@ -54,6 +58,8 @@ def run(args: Namespace) -> int:
             if not least <= value <= most:
                 raise ScenarioError(name, value, f"{least} to {most:,}", "out of range")
         sys.stdout.write(f"{cluster.start(args.workers, args.cores, args.memory, args.port)}\n")
+    elif args.action == "script":
+        sys.stdout.write(f"{Path(__file__).resolve().with_name('ringcast_sweep.py')}\n")
     elif args.action == "stop":
         stopped = cluster.stop()
         sys.stdout.write(f"{stopped} processes ended\n" if stopped else "there was no cluster\n")

@@ -22,7 +22,7 @@ from spark_batch.calibration import calibrate, plan_for
 from spark_batch.errors import Cancelled as Cancelled
 from spark_batch.errors import reason as reason
 from spark_batch.progress import ChunkCounter, Progress
-from spark_batch.session import Session
+from spark_batch.session import WAITING, Session
 from spark_batch.summary import Summaries
 from spark_batch.worker_check import check_workers
 
@@ -63,6 +63,8 @@ class Job:
 
     def _report(self, progress: Progress) -> None:
         self._latest = progress
+        if not progress.doing and progress.done < progress.of and self.session.is_waiting:
+            progress = replace(progress, per_s=None, left_s=None, doing=WAITING)
         self._on_progress(progress)
 
     def _report_step(self, doing: str) -> None:

@@ -14,6 +14,7 @@ from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
 from spark_batch.job import Job, check_disk, reason
+from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar, duration
 
 
@@ -51,8 +52,10 @@ def run(args: Namespace) -> int:
         allowed = "another folder, or --resume to continue it"
         raise ScenarioError("--out", args.out, allowed, "this sweep has been started there")
     check_disk(sweep, folder)
-    session = sessions.connect(args.master, sessions.conf(args))
     bar = ProgressBar(sweep.name, logs=True)
+    session = sessions.connect(
+        args.master, sessions.conf(args), lambda state: bar.show(Progress(0, 0, sweep.runs, doing=state))
+    )
     job = Job(session, folder, "sweep", bar.show)
     try:
         job.play()

@@ -9,6 +9,7 @@ Input, on standard input; its end means stop:
 
 Output, on standard output:
 
+    {"is": "waiting", "reason": text}                           no session yet: the cluster's queue; every second
     {"is": "ready"}                                             the session has started
     {"is": "progress", "job": ID, "done": N, "failed": N, "of": M, "per_s": x, "left_s": y, "doing": text or null}
     {"is": "summary", "job": ID}                                summary.json was rewritten
@@ -30,7 +31,8 @@ from typing import IO, Any
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
-from spark_batch.job import Cancelled, Job, reason
+from spark_batch.errors import Cancelled, reason, without_tokens
+from spark_batch.job import Job
 from spark_batch.progress import Progress
 from spark_batch.session import Session, connect
 
@@ -115,7 +117,7 @@ class Worker:
                     sys.stderr.flush()
                     os._exit(1)  # the server starts another one, which goes on with all jobs
                 state, why = "failed", reason(error)
-                sys.stderr.write(f"{name}: {error}\n")
+                sys.stderr.write(f"{name}: {without_tokens(str(error))}\n")
         with self._jobs_lock:
             del self._jobs[name]
         self.send(**{"is": "ended", "job": name, "state": state, "reason": why})
@@ -168,14 +170,18 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
     """Follow standard input. Returns 1 if Spark does not start."""
     out = os.fdopen(os.dup(1), "w", encoding="utf-8")
     os.dup2(2, 1)  # what Spark prints goes to standard error, not between the messages
+
+    def say(kind: str, why: str) -> None:
+        out.write(json.dumps({"is": kind, "reason": why}) + "\n")
+        out.flush()
+
     try:
-        session = connect(master, conf)
+        session = connect(master, conf, lambda state: say("waiting", state))
     except ScenarioError as error:
         if "JAVA_GATEWAY_EXITED" in error.problem:  # it may have been killed; the server tries again
             sys.stderr.write(f"{error.problem}\n")
             return 1
-        out.write(json.dumps({"is": "trouble", "reason": str(error)}) + "\n")
-        out.flush()
+        say("trouble", str(error))
         return 1
     worker = Worker(session, out)
     worker.send(**{"is": "ready"})

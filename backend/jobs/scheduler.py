@@ -31,6 +31,7 @@ log = logging.getLogger("ringcast")
 CANCEL_TIMEOUT_S = 1.7
 """After this time without an answer to a cancel, the batch process is killed."""
 START_TIMEOUT_S = 120.0
+"""Without any message. A process that waits in a cluster's queue says so every second."""
 SILENCE_TIMEOUT_S = 90.0
 """A process with jobs sends messages every second. After so long without any it hangs."""
 MAX_TRIES = 3
@@ -74,7 +75,9 @@ class Scheduler:
     def waiting_reason(self, job: SweepJob) -> str | None:
         """Why a queued job does not run yet."""
         if not self.worker.ready:
-            return "another server works in the same folder" if self.blocked else "Spark is starting"
+            if self.blocked:
+                return "another server works in the same folder"
+            return f"Spark is {self.worker.waiting or 'starting'}"
         if job.entry.tries:
             return "it runs alone, since the batch process died under it"
         return "other sweeps run" if self.in_state("running") else None
@@ -126,6 +129,9 @@ class Scheduler:
     def _on_message(self, message: worker_process.Message) -> None:
         if isinstance(message, worker_process.Trouble):
             self.trouble = message.reason
+            return
+        if isinstance(message, worker_process.Waiting):
+            self.notify_queue()
             return
         if isinstance(message, worker_process.Ready):
             self.trouble = None
@@ -212,6 +218,9 @@ class Scheduler:
             self._load_code()
             self._start_jobs()
             self._check_process(self.in_state("running"), now)
+        elif self.worker.waiting and not self.in_state("queued") and now >= self._wanted_until:
+            self.worker.ask_to_stop()
+            self.worker.kill()  # it reads no orders yet
         elif now - max(self.worker.started_at, self.worker.message_at) > START_TIMEOUT_S:
             log.error("the batch process does not %s: killed", "stop" if self.worker.stopping else "start")
             self.worker.kill()

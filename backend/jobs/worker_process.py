@@ -41,6 +41,13 @@ class Ready(WorkerMessage):
     kind: Literal["ready"] = Field(alias="is")
 
 
+class Waiting(WorkerMessage):
+    """The cluster has not admitted its Spark session yet."""
+
+    kind: Literal["waiting"] = Field(alias="is")
+    reason: str
+
+
 class Progress(WorkerMessage):
     """The progress of a job."""
 
@@ -77,7 +84,9 @@ class Trouble(WorkerMessage):
     reason: str
 
 
-Message: TypeAlias = Annotated[Ready | Progress | Summary | Ended | Trouble, Field(discriminator="kind")]
+Message: TypeAlias = Annotated[
+    Waiting | Ready | Progress | Summary | Ended | Trouble, Field(discriminator="kind")
+]
 messages: TypeAdapter[Message] = TypeAdapter(Message)
 
 
@@ -100,6 +109,7 @@ class WorkerProcess:
         self.on_message, self.on_exit = on_message, on_exit
         self.ready = self.stopping = self.was_ready = False
         self.started_at = self.message_at = 0.0  # on the monotonic clock
+        self.waiting: str | None = None  # why it is not ready, if it has said so
         self._exit_text = ""
         self._process: asyncio.subprocess.Process | None = None
         self._task: asyncio.Task[None] | None = None
@@ -158,7 +168,7 @@ class WorkerProcess:
             if lock >= 0:
                 os.close(lock)
             self._process = self._task = None
-            self.ready = False
+            self.ready, self.waiting = False, None
         self.on_exit()
 
     async def _spawn(self, lock: int) -> asyncio.subprocess.Process:
@@ -194,6 +204,7 @@ class WorkerProcess:
                 log.warning("the batch process sent an unknown message: %.200r", line)
                 continue
             self.message_at = time.monotonic()
+            self.waiting = message.reason if isinstance(message, Waiting) else None
             if isinstance(message, Ready):
                 self.ready = self.was_ready = True
             self.on_message(message)

@@ -32,13 +32,14 @@ def _ignore_progress(done: int) -> None:
 @contextmanager
 def on_spark(master: str) -> Iterator[None]:
     """Send calls to this Spark master. Raises: ScenarioError if it does not answer."""
+    address = master.partition(";")[0]  # what follows may be a token
     if problem := spark_problem():
-        raise ScenarioError("--master", master, "the same without --master", f"this {problem}")
+        raise ScenarioError("--master", address, "the same without --master", f"this {problem}")
     command = [sys.executable, "-P", "-m", "spark_batch", "calls", "--master", master]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         answer = _read_answer(process)
         if "error" in answer:
-            raise ScenarioError("--master", master, "see there", answer["error"])
+            raise ScenarioError("--master", address, "see there", answer["error"])
         token = _spark_process.set(process)
         try:
             yield

@@ -116,6 +116,9 @@
     {:else if result.job.state === 'queued'}
       <h1 class="page-title">Waiting for its turn</h1>
       <p>{result.job.reason ?? 'The chart appears with the first runs.'}</p>
+    {:else if result.job.doing && !result.job.done}
+      <h1 class="page-title">{capitalise(result.job.doing)}</h1>
+      <p>The chart appears with the first runs.</p>
     {:else}
       <h1 class="page-title">The first runs are being played</h1>
       <p>The chart grows as they finish.</p>

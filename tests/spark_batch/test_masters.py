@@ -1,0 +1,98 @@
+"""Addresses of masters, and Spark's errors as a user reads them."""
+
+import socket
+import tomllib
+
+import pytest
+from packaging.requirements import Requirement
+
+from engine.core.errors import ScenarioError
+from spark_batch import shipping
+from spark_batch.errors import reason
+from spark_batch.masters import addresses, check_master, is_on_this_machine
+from spark_batch.worker_check import PACKAGES, WorkerError, check_packages
+
+
+@pytest.mark.parametrize(
+    ("master", "expected"),
+    [
+        ("local[*]", []),
+        ("yarn", []),
+        ("k8s://host:443", [("host", 443)]),
+        ("k8s://host", [("host", 443)]),
+        ("k8s://https://host:6443", [("host", 6443)]),
+        ("k8s://https://host/k8s/clusters/c-1", [("host", 443)]),
+        ("k8s://http://host", [("host", 80)]),
+        ("k8s://[2001:db8::1]:6443", [("2001:db8::1", 6443)]),
+        ("spark://[::1]", [("::1", 7077)]),
+        ("spark://a:7001,b,[::1]:7003", [("a", 7001), ("b", 7077), ("::1", 7003)]),
+        ("sc://host", [("host", 15002)]),
+        ("sc://host:443/;use_ssl=true;token=a:b,c@d/e=", [("host", 443)]),
+        ("sc://[::1]:15003/;token=x", [("::1", 15003)]),
+    ],
+)
+def test_addresses(master, expected):
+    assert addresses(master) == expected
+
+
+@pytest.mark.parametrize(
+    "master",
+    ["spark://", "spark://a:x", "spark://a:99999", "spark://::1", "spark://a,", "k8s://[::1", "sc://a..b"],
+)
+def test_what_is_no_address(master):
+    with pytest.raises(ScenarioError, match="no address"):
+        addresses(master)
+
+
+def test_one_master_that_answers_is_enough(closed_address):
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        place = f"127.0.0.1:{server.getsockname()[1]}"
+        check_master(f"spark://{closed_address},{place}")
+        check_master(f"k8s://{place}")
+    with pytest.raises(ScenarioError, match="nobody answers there"):
+        check_master(f"k8s://{closed_address}")
+
+
+def test_executors_behind_a_tunnel_are_not_on_this_machine():
+    masters = ["local[2]", "spark://127.0.0.1:1,localhost:2", "spark://a:1", "k8s://127.0.0.1:8001", "yarn"]
+    assert list(map(is_on_this_machine, masters)) == [True, True, False, False, False]
+
+
+@pytest.mark.parametrize(
+    "master",
+    ["sc://CLOSED/;token=s3cret", "sc://CLOSED;s3cret", "sc://:x/;token=s3cret", "cs://a/;token=s3cret"],
+)
+def test_no_message_has_the_token(master, closed_address):
+    with pytest.raises(ScenarioError) as refusal:
+        check_master(master.replace("CLOSED", closed_address))
+    assert "s3cret" not in f"{refusal.value} {refusal.value.as_dict()}"
+    assert "s3cret" not in reason(RuntimeError(f"cannot reach {master}"))
+
+
+def test_sparks_own_message_is_the_reason(session, tmp_path):
+    with pytest.raises(Exception, match="PATH_NOT_FOUND") as analysis:
+        session.spark.read.parquet(str(tmp_path / "nothing"))
+    assert reason(analysis.value) == f"Spark: [PATH_NOT_FOUND] Path does not exist: file:{tmp_path}/nothing."
+    with pytest.raises(Exception, match="An error occurred while calling") as java:
+        session.spark.read.parquet("nothing://at/all")
+    assert reason(java.value).endswith('UnsupportedFileSystemException: No FileSystem for scheme "nothing"')
+    with pytest.raises(Exception, match="ZeroDivisionError") as python:
+        session.spark.range(0, 1, 1, 1).mapInArrow(lambda batches: 1 / 0, "id long").collect()
+    assert reason(python.value) == "Python worker: ZeroDivisionError: division by zero"
+
+
+def test_workers_need_the_versions_that_the_project_declares():
+    project = tomllib.loads((shipping.ROOT / "pyproject.toml").read_text())["project"]
+    declared = map(Requirement, project["dependencies"] + project["optional-dependencies"]["spark"])
+    lowest = {
+        one.name: bound.version for one in declared for bound in one.specifier if bound.operator == ">="
+    }
+    assert {name: version for name, (_, version) in PACKAGES.items()}.items() <= lowest.items()
+
+
+def test_only_the_workers_with_a_problem_are_named():
+    fine = {"python": "/p", "versions": {"pydantic": "2.12.0", "filelock": "3.100.1"}, "faults": {}}
+    old = {**fine, "versions": {"pydantic": "2.9.2"}}
+    with pytest.raises(WorkerError) as refusal:
+        check_packages([{**fine, "host": "z"}, *({**old, "host": host} for host in "abcdea")])
+    assert refusal.value.problem == "on workers a, b, c and 2 more, /p has pydantic 2.9.2, which is too old"
