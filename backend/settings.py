@@ -14,6 +14,7 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError, field_valida
 
 from backend.root_path import checked_root_path
 from engine.core.errors import ScenarioError
+from engine.documents.locations import local_path
 
 PREFIX = "RINGCAST_"
 ROOT = Path(__file__).resolve().parent.parent
@@ -192,6 +193,8 @@ class Settings(BaseModel):
         given: dict[str, Any] = {
             name: env[PREFIX + name.upper()] for name in cls.model_fields if env.get(PREFIX + name.upper())
         }
+        if "data" in given:
+            given["data"] = local_path(given["data"], PREFIX + "DATA")
         given.update(over)
         try:
             return cls.model_validate(given)

@@ -20,6 +20,7 @@ import psutil
 
 from engine.compiled.cache import home
 from engine.core.errors import ScenarioError
+from engine.documents.locations import output_path
 from spark_batch.java import java_home, java_options, spark_home
 
 HOST = "127.0.0.1"
@@ -43,7 +44,9 @@ def add_options(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--memory", default="1g", help="memory of each worker (default: %(default)s)")
     parser.add_argument("--port", type=int, default=0, help="port of the master (default: any free one)")
-    parser.add_argument("--dir", type=Path, help="folder for its state (default: beside the compiled code)")
+    parser.add_argument(
+        "--dir", type=output_path, help="folder for its state (default: beside the compiled code)"
+    )
 
 
 def run(args: Namespace) -> int:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import argparse
 import json
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from backend.cli.files import open_output
 from backend.terminal import clear_progress, count, seed, show_progress, show_share
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
+from engine.documents.locations import output_path
 
 if TYPE_CHECKING:
     from engine.check.search import Checker
@@ -33,7 +33,7 @@ def add_to(commands: Any) -> None:
     )
     command.add_argument(
         "--out",
-        type=Path,
+        type=output_path,
         default=".",
         metavar="DIR",
         help="folder for counterexample.json (default: this one)",

@@ -3,12 +3,12 @@
 import argparse
 import json
 from contextlib import nullcontext
-from pathlib import Path
 from typing import Any
 
 from backend.extras import require
 from backend.research.figures import FIGURES, SCALES, make
 from backend.terminal import clear_progress, show_share
+from engine.documents.locations import output_path
 
 
 def add_to(commands: Any) -> None:
@@ -16,7 +16,7 @@ def add_to(commands: Any) -> None:
     text = "reproduce a figure of a paper, and compare it with the paper's claims"
     command = commands.add_parser("figure", help=text, description=text)
     command.add_argument("name", choices=FIGURES, metavar="ID", help=f"one of: {', '.join(FIGURES)}")
-    command.add_argument("--out", required=True, type=Path, metavar="DIR", help="folder for the files")
+    command.add_argument("--out", required=True, type=output_path, metavar="DIR", help="folder for the files")
     command.add_argument(
         "--scale",
         choices=SCALES,

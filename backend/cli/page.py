@@ -1,13 +1,13 @@
 """`ringcast page`: the page without a server, for a static host."""
 
 import argparse
-from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
 from backend.settings import Settings
 from backend.static_page import docs, publish
 from engine.core.errors import ScenarioError
+from engine.documents.locations import output_path
 
 HELP = "write the page that needs no server, as a folder for a static host and as one file"
 
@@ -15,7 +15,7 @@ HELP = "write the page that needs no server, as a folder for a static host and a
 def add_to(commands: Any) -> None:
     """Add the command."""
     page = commands.add_parser("page", help=HELP, description=HELP)
-    page.add_argument("--out", type=Path, required=True, metavar="DIR", help="the folder")
+    page.add_argument("--out", type=output_path, required=True, metavar="DIR", help="the folder")
     page.add_argument(
         "--address", type=_address, default="", help="where it will be published; share links begin with it"
     )

@@ -19,6 +19,7 @@ from backend.terminal import clear_progress, gigabytes, is_terminal, seconds, sh
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
+from engine.documents.locations import output_name
 from engine.documents.text import decoded
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.mobility.formats.registry import read_movements
@@ -55,9 +56,15 @@ def add_to(commands: Any) -> None:
         "--until", type=seconds, help="virtual seconds to play (default: the document's duration_s)"
     )
     run.add_argument(
-        "--report", metavar="F", default="-", help="file for the report (default: standard output)"
+        "--report",
+        type=output_name,
+        metavar="F",
+        default="-",
+        help="file for the report (default: standard output)",
     )
-    run.add_argument("--trace", metavar="F.jsonl", help="file for the trace, one record per line")
+    run.add_argument(
+        "--trace", type=output_name, metavar="F.jsonl", help="file for the trace, one record per line"
+    )
     run.add_argument(
         "--mobility",
         metavar="FILE",

@@ -4,12 +4,12 @@ import argparse
 import json
 import os
 import sys
-from pathlib import Path
 from typing import Any
 
 from backend.research.studies import CASES, STUDIES
 from backend.research.studies.common import Document
 from backend.terminal import clear_progress, count, seed, show_share
+from engine.documents.locations import output_path
 
 MAX_PRINTED = 3  # scenarios of failed cases, without --out
 
@@ -28,7 +28,9 @@ def add_to(commands: Any) -> None:
     command.add_argument(
         "--threads", type=count, default=os.cpu_count() or 1, help="number of threads (default: one per core)"
     )
-    command.add_argument("--out", type=Path, metavar="DIR", help="folder for the scenarios of failed cases")
+    command.add_argument(
+        "--out", type=output_path, metavar="DIR", help="folder for the scenarios of failed cases"
+    )
     command.set_defaults(run=_study)
 
 

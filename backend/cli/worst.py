@@ -10,6 +10,7 @@ from backend.cli.files import open_output, read_file
 from backend.terminal import clear_progress, count, seed, show_share
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.locations import output_name
 from engine.run.worst_start import worst
 
 
@@ -30,6 +31,7 @@ def add_to(commands: Any) -> None:
     )
     command.add_argument(
         "--out",
+        type=output_name,
         metavar="F",
         default="-",
         help="file for the scenario with that state (default: standard output)",

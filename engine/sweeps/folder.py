@@ -23,6 +23,7 @@ from typing import Any, NamedTuple
 
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
+from engine.documents.locations import local_path
 from engine.scenario.scenario import dump
 from engine.sweeps.document import Sweep, load_sweep, sweep_id
 from engine.sweeps.files import Files, LocalFiles
@@ -49,7 +50,7 @@ class Folder:
     """
 
     def __init__(self, path: Path | str | Files) -> None:
-        self.files = path if isinstance(path, Files) else LocalFiles(Path(path))
+        self.files = path if isinstance(path, Files) else LocalFiles(local_path(path, "out"))
 
     def __str__(self) -> str:
         return str(self.files)

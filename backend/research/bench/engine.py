@@ -20,6 +20,7 @@ from backend.research.bench.race import Child, OnProgress, Result, race
 from backend.research.bench.report import machine
 from backend.research.bench.workload import DEGREE, SEED, network
 from backend.terminal import clear_progress, show_progress
+from engine.documents.locations import output_name
 from engine.run.batch import run_batch
 
 BEACONS = ("beacons compiled", "beacons interpreted", "simpy lean", "simpy idiomatic")
@@ -31,6 +32,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
     parser.add_argument(
         "--write",
+        type=output_name,
         metavar="DIR",
         help="also write the tables into DIR/performance.md and a plot into DIR/images/performance.svg",
     )

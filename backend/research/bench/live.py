@@ -21,6 +21,7 @@ from backend.research.bench.report import machine, peak_mb, publish, table
 from backend.research.bench.steps import Sink, without_waiting
 from backend.settings import Settings
 from backend.terminal import clear_progress, count, show_progress
+from engine.documents.locations import output_name
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -31,7 +32,9 @@ WATCH_S = 5.0
 def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
     parser.add_argument("--nodes", type=count, default=10_000, help="about so many (default %(default)s)")
-    parser.add_argument("--write", metavar="FOLDER", help="also update performance.md in this folder")
+    parser.add_argument(
+        "--write", type=output_name, metavar="FOLDER", help="also update performance.md in this folder"
+    )
 
 
 def measure(args: argparse.Namespace) -> int:

@@ -14,6 +14,7 @@ from backend.research.bench.race import OnProgress
 from backend.research.bench.report import machine, publish, table, three_digits
 from backend.research.figures.psvr_11 import document
 from backend.terminal import clear_progress, seconds, show_progress
+from engine.documents.locations import output_name
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -136,7 +137,9 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--whole", action="store_true", help="the interpreted engine plays everything, which takes minutes"
     )
-    parser.add_argument("--write", metavar="DIR", help="also write the table into DIR/performance.md")
+    parser.add_argument(
+        "--write", type=output_name, metavar="DIR", help="also write the table into DIR/performance.md"
+    )
 
 
 def measure(args: argparse.Namespace) -> int:

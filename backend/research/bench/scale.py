@@ -18,6 +18,7 @@ from backend.research.bench.report import machine, peak_mb, publish, table, thre
 from backend.terminal import clear_progress, count, show_progress
 from engine.compiled.storage import LARGE
 from engine.documents import limits
+from engine.documents.locations import output_name
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -87,7 +88,9 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--nodes", type=count, nargs="+", default=SIZES, help="sizes (default 100 … 1,000,000)"
     )
-    parser.add_argument("--write", metavar="FOLDER", help="also update performance.md in this folder")
+    parser.add_argument(
+        "--write", type=output_name, metavar="FOLDER", help="also update performance.md in this folder"
+    )
 
 
 def measure(args: argparse.Namespace) -> int:

@@ -13,6 +13,7 @@ from typing import Any
 from backend.extras import require
 from backend.research.bench.report import machine, publish, table, three_digits
 from backend.terminal import clear_progress, count, show_progress
+from engine.documents.locations import output_name
 
 MARK = "ringcast bench spark --write docs"
 TITLES = {"compiled": "compiled engine", "routes": "static kernels"}
@@ -24,7 +25,9 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--runs", type=count, default=100_000, metavar="N", help="runs of each kind (default: %(default)s)"
     )
     parser.add_argument("--quick", action="store_true", help="400 runs in two slices, for tests")
-    parser.add_argument("--write", metavar="DIR", help="also write the table into DIR/performance.md")
+    parser.add_argument(
+        "--write", type=output_name, metavar="DIR", help="also write the table into DIR/performance.md"
+    )
 
 
 def markdown(slices: list[dict[str, Any]]) -> str:

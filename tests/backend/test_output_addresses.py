@@ -1,0 +1,85 @@
+"""What names a file or folder to write takes a path or file://, and refuses any address that it cannot serve."""
+
+import sys
+from pathlib import Path
+
+import pytest
+
+from backend.cli import parser
+from backend.research import bench
+from backend.settings import Settings
+from engine.core.errors import ScenarioError
+from engine.documents.locations import local_name, local_path
+from engine.sweeps import Folder
+
+REFUSED = [
+    *["s3://b/x", "s3a://b/x", "S3://b/x", "s3:/b/x", "s3:b/x", "s3:\\b\\x", " s3://b/x", "'s3://b/x'"],
+    *["hdfs:///x", "gs://b/x", "http://host/x", "abfss://c@host/x", "fsspec+memory://x", "\ufeffs3://b/x"],
+    *["file://host/x", "file://results", "file:results", Path("s3://b/x"), "a\0b"],
+]
+COMMANDS = [
+    ["run", "a.json", "--report"],
+    ["run", "a.json", "--trace"],
+    ["check", "psvr", "--out"],
+    ["worst", "a.json", "--out"],
+    ["figure", "--out"],
+    ["study", "--out"],
+    ["page", "--out"],
+]
+
+
+@pytest.mark.parametrize("given", REFUSED)
+def test_an_address_is_not_taken_for_a_path(given):
+    with pytest.raises(ScenarioError, match="allowed: a path on this machine"):
+        Folder(given)
+
+
+@pytest.mark.parametrize(
+    "name", ["results", "-", "run-12:30/x", "/a/s3://b", "./s3:/b", "out[1]", "a%20b", "s3"]
+)
+def test_a_path_stays_as_it_is(name):
+    assert local_name(name, "out") == name
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no colon in names")
+def test_a_folder_that_is_named_like_a_scheme_is_reached_through_a_dot():
+    assert Folder(local_path("./s3:/b", "out")).path == Path.cwd() / "s3:" / "b"
+
+
+def test_a_file_address_is_its_path(tmp_path):
+    path = tmp_path / "a b%é"
+    address = path.as_uri()
+    for given in (address, *(address.replace("file://", s) for s in ("file:", "FILE://localhost"))):
+        assert local_path(given, "out") == path
+
+
+@pytest.mark.parametrize(("given", "name"), [("C:\\x", "C:\\x"), ("c:/x", "c:/x"), ("file:///C:/x", "C:/x")])
+def test_a_drive_letter_is_a_path_only_on_windows(given, name, monkeypatch):
+    monkeypatch.setattr(sys, "platform", "win32")
+    assert local_name(given, "out") == name
+    monkeypatch.setattr(sys, "platform", "linux")
+    with pytest.raises(ScenarioError, match="only Windows has drive letters"):
+        local_name(given, "out")
+
+
+@pytest.mark.parametrize("command", COMMANDS, ids=" ".join)
+def test_commands_refuse_an_address_before_they_work(command, capsys):
+    with pytest.raises(SystemExit, match="2"):
+        parser().parse_args([*command, "s3://key:hidden@bucket/x"])
+    said = f'{command[-1]}: this address cannot be used (found "s3://…@bucket/x"); allowed: a path on this machine'
+    assert said in capsys.readouterr().err
+
+
+def test_benchmarks_refuse_an_address(capsys):
+    writing = [part for part in bench.PARTS if "--write" in bench.parser(part).format_usage()]
+    assert len(writing) >= 8
+    for part in writing:
+        with pytest.raises(SystemExit, match="2"):
+            bench.parser(part).parse_args(["--write", "gs://bucket/x"])
+        assert "--write: this address cannot be used" in capsys.readouterr().err
+
+
+def test_the_data_folder_is_local(tmp_path):
+    assert Settings.from_env({"RINGCAST_DATA": tmp_path.as_uri()}).data == tmp_path
+    with pytest.raises(ScenarioError, match="RINGCAST_DATA: this address cannot be used"):
+        Settings.from_env({"RINGCAST_DATA": "s3://bucket/data"})
