@@ -28,7 +28,7 @@ def sweep(
 
     document: a dict, a file, or the name of an example. `fields` replace its fields.
     spark: a session, which is left as it was. Default: the one that is running, or a new local one.
-    out: a folder for the results, which all workers can write to. A sweep that was begun there is continued.
+    out: a folder for the results, as a path or as "s3://BUCKET/PATH". A sweep that was begun there is continued.
     Default: a temporary folder that lasts as long as this process.
     Raises: ScenarioError, and RuntimeError if Spark fails.
     """
@@ -40,7 +40,10 @@ def sweep(
 
 
 def read_sweep(path: str | os.PathLike[str]) -> SweepResults:
-    """Read the folder of a sweep, or a Parquet file that the page exported. Starts no Spark. Raises: ScenarioError"""
+    """Read the folder of a sweep, also at "s3://BUCKET/PATH", or a Parquet file that the page exported.
+
+    Starts no Spark. Raises: ScenarioError
+    """
     return SweepResults(path)
 
 
@@ -53,9 +56,11 @@ class SweepResults:
 
     def __init__(self, path: str | os.PathLike[str]) -> None:
         _require_spark("ringcast.read_sweep")
+        check_packages("spark_batch")
         from backend.python.sweep_rows import read_rows
+        from spark_batch.folders import open_folder
 
-        self._sweep, table = read_rows(path)
+        self._sweep, table = read_rows(open_folder(path, "path"))
         self.rows: pd.DataFrame = table.to_pandas()
         self.document: dict[str, Any] = self._sweep.plain
         self.axes: list[str] = [axis.columns[0].path for axis in self._sweep.axes]

@@ -18,6 +18,7 @@ from uuid import uuid4
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
+from spark_batch.folders import open_folder
 from spark_batch.job import Job, reason
 from spark_batch.progress_bar import ProgressBar
 from spark_batch.session import DEFAULT_MASTER, Session, borrow, connect
@@ -32,7 +33,7 @@ _started: list[Session] = []
 
 def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[str] | None) -> DataFrame:
     """See `ringcast.sweep`."""
-    folder = None if out is None else _claimed(Path(out), sweep)
+    folder = None if out is None else _claimed(out, sweep)
     session = _session(spark)
     if folder is None:
         if not session.master.startswith("local"):
@@ -49,8 +50,10 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
     return read_rows(session.spark, sweep, [folder.rows]).orderBy("run")
 
 
-def _claimed(path: Path, sweep: Sweep) -> Folder:
-    folder = Folder(path.absolute())
+def _claimed(out: str | os.PathLike[str], sweep: Sweep) -> Folder:
+    folder = open_folder(out)
+    if folder.local:
+        folder = Folder(folder.path.absolute())
     folder.claim(sweep)
     folder.check_engine()
     return folder

@@ -13,6 +13,7 @@ from engine.sweeps.folder import other_engine
 from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
+from spark_batch.folders import open_folder
 from spark_batch.job import Job, check_disk, reason
 from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar, duration
@@ -21,7 +22,9 @@ from spark_batch.progress_bar import ProgressBar, duration
 def add_options(parser: ArgumentParser) -> None:
     """The command's options."""
     parser.add_argument("file", metavar="FILE", help="a sweep document, or - for standard input")
-    parser.add_argument("--out", metavar="DIR", help="folder for the results, new or empty")
+    parser.add_argument(
+        "--out", metavar="DIR", help="folder for the results, new or empty: a path, or s3://BUCKET/PATH"
+    )
     parser.add_argument("--resume", action="store_true", help="continue the sweep in DIR")
     parser.add_argument(
         "--dry-run", action="store_true", help="play a few runs only, and print how long the sweep would take"
@@ -40,7 +43,7 @@ def run(args: Namespace) -> int:
         return 0
     if not args.out:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
-    folder = Folder(args.out)
+    folder = open_folder(args.out)
     folder.claim(sweep)
     if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder):
         advice = "To play it with this engine, give --out a new folder."
@@ -50,7 +53,7 @@ def run(args: Namespace) -> int:
     folder.check_engine()
     if folder.plan() is not None and not args.resume:
         allowed = "another folder, or --resume to continue it"
-        raise ScenarioError("--out", args.out, allowed, "this sweep has been started there")
+        raise ScenarioError("--out", str(folder), allowed, "this sweep has been started there")
     check_disk(sweep, folder)
     bar = ProgressBar(sweep.name, logs=True)
     session = sessions.connect(
@@ -61,7 +64,7 @@ def run(args: Namespace) -> int:
         job.play()
     except KeyboardInterrupt:
         bar.close()
-        sys.stderr.write(f"stopped; finished runs are kept: --resume continues in {folder.path}\n")
+        sys.stderr.write(f"stopped; finished runs are kept: --resume continues in {folder}\n")
         return 130
     except ScenarioError:
         bar.close()
@@ -90,7 +93,7 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
         )
     failed = summary.get("runs_failed", 0)
     note = f", {failed:,} of them failed (column error says why)" if failed else ""
-    sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder.path}\n")
+    sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder}\n")
 
 
 def _read(name: str) -> bytes:

@@ -12,7 +12,7 @@ from pathlib import Path
 class Files(ABC):
     """Where a folder keeps its files. `str` gives the path or address, without secrets.
 
-    All methods may be called from several threads. Raises: OSError
+    All methods may be called from several threads. Raises: OSError, or ScenarioError for the trouble of a store.
     """
 
     @abstractmethod

@@ -78,3 +78,17 @@ def rows(of: Folder) -> list[dict[str, Any]]:
         assert table.schema.equals(arrow_schema(of.sweep()))
         found += table.to_pylist()
     return sorted(found, key=lambda row: int(row["run"]))
+
+
+def aws_variables(endpoint: str, key: str, secret: str) -> dict[str, str]:
+    """All that an S3 client needs, so that it asks no other host and reads no file of the user."""
+    return {
+        "AWS_ENDPOINT_URL_S3": endpoint,
+        "AWS_REGION": "us-east-1",
+        "AWS_ACCESS_KEY_ID": key,
+        "AWS_SECRET_ACCESS_KEY": secret,
+        "AWS_SESSION_TOKEN": "",
+        "AWS_EC2_METADATA_DISABLED": "true",
+        "AWS_CONFIG_FILE": os.devnull,
+        "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
+    }

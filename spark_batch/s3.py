@@ -1,0 +1,168 @@
+"""The files of a result folder in an S3 store, through `pyarrow.fs`.
+
+An object appears whole or not at all, so there are no temporary names. Folders exist only as the beginnings of names.
+"""
+
+import errno
+import os
+import re
+from collections import deque
+from collections.abc import Iterable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import contextmanager, suppress
+
+import pyarrow as pa
+from pyarrow import fs
+
+from engine.core.errors import ScenarioError
+from engine.sweeps.files import Files
+from spark_batch.s3_address import S3Address
+
+TIMEOUT_S = 10.0
+"""For a connection, and for a transfer that stalls. pyarrow tries a request three times."""
+READ_AHEAD = 8
+KEYS = "keys that may list, read, write and delete there, in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
+
+
+class S3Files(Files):
+    """A folder in a store. Raises: FileNotFoundError for a missing file, ScenarioError for all other trouble."""
+
+    def __init__(self, store: fs.FileSystem, address: S3Address, option: str) -> None:
+        self._store, self._address, self._option = store, address, option
+
+    def __str__(self) -> str:
+        return str(self._address)
+
+    def _key(self, name: str) -> str:
+        return f"{self._address.root}/{name}"
+
+    @contextmanager
+    def _explained(self) -> Iterator[None]:
+        try:
+            yield
+        except FileNotFoundError:
+            raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), str(self)) from None
+        except (OSError, pa.ArrowException) as error:
+            raise self._error(str(error)) from None
+
+    def _error(self, text: str) -> ScenarioError:
+        """pyarrow's error as a sentence. Only its code is repeated: a store's own words may quote the key."""
+        address = self._address
+        store = f"the store at {address.scheme}://{address.endpoint}" if address.endpoint else "AWS S3"
+        match = re.search(r"AWS Error ([A-Z_]+(?: \(HTTP status \d+\))?)", text)
+        code = match[1] if match else "no code"
+        if code == "NO_SUCH_BUCKET":
+            problem, allowed = f"{store} has no bucket {address.bucket}", "a bucket that exists"
+        elif re.search("configured region|PermanentRedirect|AuthorizationHeaderMalformed|status 301", text):
+            problem, allowed = "the bucket is in another region", "its region in AWS_REGION"
+        elif re.search("ACCESS|SIGNATURE|TOKEN|status 40[13]", code):
+            problem, allowed = f"{store} refuses the keys", KEYS
+        elif code == "NETWORK_CONNECTION" and re.search("curlCode: (35|51|58|60|77)\\b", text):
+            problem = f"no secure connection to {store}"
+            allowed = "a certificate that this machine trusts, or http:// in AWS_ENDPOINT_URL"
+        elif code in ("NETWORK_CONNECTION", "REQUEST_TIMEOUT"):
+            problem, allowed = f"{store} does not answer", "a running store; AWS_ENDPOINT_URL names another"
+        else:
+            problem, allowed = f"{store} reports an error: {code}", "an S3 store that works and has room"
+        return ScenarioError(self._option, str(self), allowed, problem)
+
+    def _list(self, key: str, *, recursive: bool = False) -> list[fs.FileInfo]:
+        with self._explained():
+            return list(self._store.get_file_info(fs.FileSelector(key, True, recursive)))
+
+    def _type(self, key: str) -> fs.FileType:
+        with self._explained():
+            return self._store.get_file_info(key).type
+
+    def check(self) -> None:
+        """Raises: ScenarioError unless the store answers, takes the keys and has the bucket."""
+        if self.entries():
+            return
+        bucket = None
+        with suppress(ScenarioError):  # keys for one folder may not ask about the bucket
+            bucket = self._type(self._address.bucket)
+        if bucket == fs.FileType.NotFound:
+            raise self._error("AWS Error NO_SUCH_BUCKET")
+
+    def create(self) -> None:
+        if self._address.path and self._has_object(self._address.root):
+            raise ScenarioError(self._option, str(self), "an empty or a new folder", "this is a file")
+
+    def _has_object(self, key: str) -> bool:
+        """One request. Asking for the type of a missing name takes three."""
+        try:
+            with self._explained(), self._store.open_input_file(key):
+                return True
+        except FileNotFoundError:
+            return False
+
+    def read(self, name: str) -> bytes:
+        with self._explained(), self._store.open_input_file(self._key(name)) as file:
+            return bytes(file.read())
+
+    def read_each(self, names: Iterable[str]) -> Iterator[bytes]:
+        with ThreadPoolExecutor(READ_AHEAD) as pool:
+            pending = deque[Future[bytes]]()
+            for name in names:
+                pending.append(pool.submit(self.read, name))
+                if len(pending) == READ_AHEAD:
+                    yield pending.popleft().result()
+            while pending:
+                yield pending.popleft().result()
+
+    def write(self, name: str, data: bytes) -> None:
+        def upload() -> None:
+            with self._explained(), self._store.open_output_stream(self._key(name), compression=None) as file:
+                file.write(data)
+
+        # Ctrl-C does not reach another thread. Here it could close the stream early, which stores an empty file.
+        with ThreadPoolExecutor(1) as pool:
+            pool.submit(upload).result()
+
+    def write_once(self, name: str, data: bytes) -> None:
+        if not self._has_object(self._key(name)):
+            self.write(name, data)
+
+    def exists(self, name: str) -> bool:
+        return bool(self._type(self._key(name)) != fs.FileType.NotFound)
+
+    def remove(self, name: str) -> None:
+        kind = self._type(key := self._key(name))
+        with suppress(FileNotFoundError), self._explained():
+            if kind == fs.FileType.Directory:
+                self._store.delete_dir(key)
+            elif kind == fs.FileType.File:
+                self._store.delete_file(key)
+
+    def entries(self) -> list[str]:
+        return [entry.base_name for entry in self._list(self._address.root)]
+
+    def names(self, under: str) -> Iterator[str]:
+        """One request for a thousand files."""
+        for entry in self._list(self._key(under), recursive=True):
+            name = entry.path.removeprefix(self._key(""))
+            if entry.is_file and "/." not in name[len(under) :]:
+                yield name
+
+
+def connect(address: S3Address, option: str) -> S3Files:
+    """The files at this address. Raises: ScenarioError, which names `option`."""
+    try:
+        from pyarrow.fs import S3FileSystem
+    except ImportError:
+        raise ScenarioError(option, str(address), "pyarrow from PyPI", "this pyarrow has no S3") from None
+    # One request for a small file instead of three.
+    newer = {"allow_delayed_open": True} if int(pa.__version__.partition(".")[0]) >= 21 else {}
+    store = S3FileSystem(
+        access_key=address.access_key,
+        secret_key=address.secret_key,
+        region=address.region,
+        scheme=address.scheme,
+        endpoint_override=address.endpoint,
+        connect_timeout=TIMEOUT_S,
+        request_timeout=TIMEOUT_S,
+        **newer,
+    )
+    files = S3Files(store, address, option)
+    files.check()
+    return files

@@ -1,0 +1,185 @@
+"""Result folders at an address, without a store. tests/long/test_s3.py has a real one."""
+
+import json
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pyarrow as pa
+import pyarrow.parquet as pq
+import pytest
+from pyarrow import fs
+
+import ringcast
+from backend.python.sweep_rows import read_rows
+from engine.core.errors import ScenarioError
+from engine.sweeps import Folder
+from spark_batch.folders import open_folder
+from spark_batch.s3 import S3Files
+from spark_batch.s3_address import S3Address, parse
+from tests.spark_batch import support
+
+SECRET = "hidden"
+
+
+@pytest.fixture(autouse=True)
+def _only_loopback(monkeypatch, closed_address):
+    for name, value in support.aws_variables(f"http://{closed_address}", "key", SECRET).items():
+        monkeypatch.setenv(name, value)
+
+
+class Store(fs.SubTreeFileSystem):
+    """Like S3, it needs no folder above a new file."""
+
+    def open_output_stream(self, path, **options):
+        self.create_dir(path.rpartition("/")[0])
+        return super().open_output_stream(path, **options)
+
+    def open_input_file(self, path):
+        if not self.get_file_info(path).is_file:
+            raise FileNotFoundError(path)
+        return super().open_input_file(path)
+
+
+@pytest.fixture
+def remote(tmp_path):
+    store = Store(str(tmp_path), fs.LocalFileSystem())
+    return Folder(S3Files(store, S3Address("bucket", "a/b"), "out"))
+
+
+@pytest.fixture(params=["local", "remote"])
+def folder(request, tmp_path, remote):
+    return remote if request.param == "remote" else Folder(tmp_path / "bucket/a/b")
+
+
+def test_files_and_chunks_are_the_same_in_both_places(folder, tmp_path):
+    folder.claim(support.sweep())
+    for number in range(20):
+        folder.write_chunk(number, b"%d" % number)
+    folder.write_chunk(3, b"a second writer")
+    folder.write("rows/chunk=000099/.part.parquet.1", b"cut")
+    folder.remove_chunk(7)
+    folder.remove_chunk(7)
+    kept = [number for number in range(20) if number != 7]
+    assert sorted(folder.chunks()) == kept
+    assert list(folder.read_chunks(kept)) == [b"%d" % number for number in kept]
+    assert (tmp_path / "bucket/a/b/rows/chunk=000003/part.parquet").read_bytes() == b"3"
+    with pytest.raises(FileNotFoundError):
+        folder.read_chunk(7)
+    folder.remove("rows")
+    assert not folder.exists("rows")
+    assert (folder.plan(), folder.read_summary(), folder.done) == (None, None, False)
+
+
+def test_other_content_and_other_versions_are_refused(remote):
+    remote.write("notes/mine.txt", b"")
+    with pytest.raises(ScenarioError, match=r'something else in it \(found "s3://bucket/a/b"\)'):
+        remote.claim(support.sweep())
+    remote.remove("notes")
+    remote.claim(support.sweep())
+    with pytest.raises(ScenarioError, match="it holds another sweep"):
+        remote.claim(support.sweep(repetitions=2))
+    remote.write_chunk(0, b"")
+    remote.write("versions.json", json.dumps({"format": 2, "engine": "0.1"}).encode())
+    with pytest.raises(ScenarioError, match=r"played by engine 0\.1"):
+        remote.begin()
+    remote.write("versions.json", b"{")
+    with pytest.raises(ScenarioError, match=r'damaged \(found "s3://bucket/a/b/versions\.json"\)'):
+        remote.begin()
+
+
+def test_rows_are_read_back_in_order(folder):
+    with pytest.raises(ScenarioError, match="no such file or folder"):
+        read_rows(folder)
+    folder.claim(support.sweep())
+    with pytest.raises(ScenarioError, match="no run has been played"):
+        read_rows(folder)
+    for number, runs in enumerate(([2, 3], [0, 1])):
+        pq.write_table(pa.table({"run": runs}), sink := pa.BufferOutputStream())
+        folder.write_chunk(number, sink.getvalue().to_pybytes())
+    assert read_rows(folder)[1].to_pydict() == {"run": [0, 1, 2, 3]}
+    folder.write_chunk(2, b"cut")
+    with pytest.raises(ScenarioError, match="not readable as Parquet"):
+        read_rows(folder)
+
+
+@pytest.mark.parametrize(
+    "text", ["s3://bucket/a/b", "S3://bucket/a/b/", " s3://bucket//a/b\r\n", "s3://bucket/a%2Fb?"]
+)
+def test_spellings_of_one_address(text):
+    assert parse(text, "out", {}) == S3Address("bucket", "a/b")
+
+
+def test_options_win_over_variables():
+    env = {"AWS_ENDPOINT_URL": "http://127.0.0.1:1/", "AWS_DEFAULT_REGION": "r1", "AWS_ENDPOINT_URL_S3": ""}
+    assert parse("s3://bucket", "out", env) == S3Address("bucket", "", "127.0.0.1:1", "http", "r1")
+    address = parse("s3://key:a%2Fb@bucket/x?endpoint_override=127.0.0.1:2&region=r2", "out", env)
+    assert address == S3Address("bucket", "x", "127.0.0.1:2", "https", "r2", "key", "a/b")
+    assert str(address) == "s3://bucket/x"
+    assert "a/b" not in repr(address)
+    assert parse("s3://bucket?endpoint_override=127.0.0.1:2&scheme=http", "out", {}) == S3Address(
+        "bucket", "", "127.0.0.1:2", "http", "us-east-1"
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ("s3://", "no name of a bucket"),
+        ("s3:///bucket/x", "no name of a bucket"),
+        ("s3://127.0.0.1:9000/bucket", "no name of a bucket"),
+        ("s3://key:hidden/hidden@bucket/x", "no name of a bucket"),
+        ("s3://key:hidden?hidden@bucket/x", "no name of a bucket"),
+        ("s3://hidden@bucket/x", "half of a key"),
+        ("s3://bucket/a/../b", "not a path in a bucket"),
+        ("s3://bucket/x?secret_key=hidden@hidden", "unknown, empty or repeated option"),
+        ("s3://bucket/x?region=a&region=b", "unknown, empty or repeated option"),
+        ("s3://bucket/x?scheme=ftp", "unknown scheme"),
+        ("s3://bucket/x?region=a/b", "the region is not a name"),
+        ("s3://bucket/x?endpoint_override=http://key:hidden@127.0.0.1", "the endpoint is not"),
+        ("s3a://key:hidden@bucket/x", "allowed: a path on this machine, or s3://BUCKET/PATH"),
+        ("s3:/bucket/x?secret_key=hidden", "allowed: a path on this machine, or s3://BUCKET/PATH"),
+    ],
+)
+def test_a_wrong_address_is_refused_without_its_secret(text, problem, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    for call in (lambda: ringcast.sweep(support.sweep().plain, out=text), lambda: ringcast.read_sweep(text)):
+        with pytest.raises(ScenarioError, match=problem) as raised:
+            call()
+        assert SECRET not in str(raised.value)
+    assert not list(tmp_path.iterdir())
+
+
+@pytest.mark.parametrize(
+    ("status", "code", "problem"),
+    [
+        (403, "InvalidAccessKeyId", "refuses the keys"),
+        (403, "SignatureDoesNotMatch", "refuses the keys"),
+        (404, "NoSuchBucket", "has no bucket results"),
+        (400, "AuthorizationHeaderMalformed", "another region"),
+        (400, "QuotaExceeded", "reports an error"),
+    ],
+)
+def test_a_refusal_is_one_sentence_without_the_words_of_the_store(status, code, problem, monkeypatch):
+    class Refusing(BaseHTTPRequestHandler):
+        def do_HEAD(self):
+            self.send_response(status)
+            self.end_headers()
+
+        def do_GET(self):
+            self.do_HEAD()
+            self.wfile.write(f"<Error><Code>{code}</Code><Message>{SECRET}</Message></Error>".encode())
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Refusing) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        monkeypatch.setenv("AWS_ENDPOINT_URL_S3", f"http://127.0.0.1:{server.server_port}")
+        try:
+            with pytest.raises(ScenarioError, match=problem) as raised:
+                open_folder("s3://results/x")
+        finally:
+            server.shutdown()
+    assert SECRET not in str(raised.value)
+
+
+def test_a_store_that_does_not_answer_is_named(closed_address):
+    with pytest.raises(ScenarioError, match=f"the store at http://{closed_address} does not answer"):
+        open_folder("s3://results/x")
