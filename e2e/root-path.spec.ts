@@ -1,0 +1,169 @@
+/** Servers below root paths of one host. Its proxy notes every request that belongs to none of them. */
+import { once } from 'node:events'
+import { cp } from 'node:fs/promises'
+import { type IncomingMessage, createServer, request } from 'node:http'
+import { type AddressInfo, connect } from 'node:net'
+import { join, resolve } from 'node:path'
+import type { Page } from '@playwright/test'
+import { LAN_HOST } from './browser.ts'
+import { test as base } from './fixtures.ts'
+import { expect, live, openMesh, until } from './page.ts'
+import type { Server } from './server.ts'
+
+const PATH = '/teaching/ringcast'
+const SWEEPS = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
+const SWEEP = '5220bb464c5ff1a1'
+
+interface Host {
+  /** As another computer would see it. */
+  origin: string
+  /** Serves `server` below `path`. The first path that matches counts. */
+  mount(path: string, server: Server, how: 'remove the path' | 'pass it on'): void
+}
+
+const test = base.extend<{ host: Host }>({
+  host: async ({ context, ownServer }, use) => {
+    ownServer.flags = ['--root-path', PATH]
+    await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
+    await ownServer.up()
+    const mounts: Parameters<Host['mount']>[] = []
+    const strays: string[] = []
+    const target = ({ url = '' }: IncomingMessage) => {
+      const found = mounts.find(([path]) => url.startsWith(`${path}/`))
+      if (!found) return void strays.push(url)
+      const [path, { port }, how] = found
+      return { host: '127.0.0.1', port, path: how === 'pass it on' ? url : url.slice(path.length) }
+    }
+    const proxy = createServer((asked, answer) => {
+      const to = target(asked)
+      if (!to) return void answer.writeHead(404).end()
+      const passed = request({ ...to, method: asked.method, headers: asked.headers, agent: false }, (got) =>
+        got.pipe(answer.writeHead(got.statusCode ?? 502, got.headers)),
+      )
+      asked.pipe(passed).on('error', () => answer.destroy())
+    })
+    proxy.on('upgrade', (asked, socket) => {
+      const to = target(asked)
+      if (!to) return void socket.destroy()
+      const server = connect(to.port, to.host).on('error', () => socket.destroy())
+      const headers = Object.entries(asked.headers).map(([name, value]) => `${name}: ${String(value)}\r\n`)
+      server.write(`GET ${to.path} HTTP/1.1\r\n${headers.join('')}\r\n`)
+      socket.on('error', () => server.destroy())
+      socket.pipe(server).pipe(socket)
+    })
+    await once(proxy.listen(0, '127.0.0.1'), 'listening')
+    const { port } = proxy.address() as AddressInfo
+    await use({ origin: `http://${LAN_HOST}:${port}`, mount: (...mount) => void mounts.push(mount) })
+    await Promise.all(context.pages().map((page) => page.close())) // before their servers go
+    proxy.close().closeAllConnections()
+    expect(strays, 'no request leaves the root path').toEqual([])
+  },
+})
+
+// Browsers say that they ignore this header without https.
+test.use({ expectedErrors: [/Cross-Origin-Opener-Policy header has been ignored/] })
+
+const session = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+
+test('links, lessons, documentation and sweeps stay below the root path', async ({
+  page,
+  host,
+  ownServer,
+}) => {
+  test.setTimeout(120_000)
+  host.mount(PATH, ownServer, 'remove the path')
+  const home = `${host.origin}${PATH}/`
+  // Without a proxy, and without the last slash.
+  await openMesh(page, ownServer.url + PATH)
+  await page.goto(`${ownServer.url}${PATH}#watch.${await session(page)}`)
+  await live(page)
+  expect(page.url()).toContain(`${PATH}/#watch.`)
+
+  await page.goto(`${home}#lesson.publish-subscribe`)
+  await live(page)
+  await page.getByRole('button', { name: /^Step 4/ }).click()
+  await expect(page).toHaveURL(`${home}#lesson.publish-subscribe.4`)
+
+  await button(page, 'Share').click()
+  await expect(page.getByTestId('share-url')).toHaveValue(new RegExp(`^${home}#s`))
+  await button(page, 'Watch live').click()
+  await expect(page.getByTestId('watch-url')).toHaveValue(`${home}#watch.${await session(page)}`)
+  await button(page, 'Embed').click()
+  await expect(page.getByTestId('embed-code')).toHaveValue(new RegExp(`src="${home}page/[\\d.]+html\\?embed`))
+  const file = page.waitForEvent('download')
+  await page.getByText('Take it with you').click()
+  expect(await (await file).failure()).toBeNull()
+  await button(page, 'QR code').click()
+  await expect(page.getByTestId('qr')).toHaveAccessibleName(new RegExp(`^QR code of ${home}s/`))
+  await page.goto(((await page.getByTestId('qr').getAttribute('aria-label')) ?? '').split(' ').pop() ?? '')
+  await until(page, () => window.ringcast?.verified === true)
+
+  await button(page, 'Sweep').click()
+  await expect(page).toHaveURL(`${home}sweep`)
+  await page.goto(`${home}sweep/${SWEEP}#run=0`)
+  await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
+  await expect(page.getByRole('textbox', { name: 'Link to this sweep' })).toHaveValue(
+    new RegExp(`^${home}sweep/${SWEEP}`),
+  )
+  await button(page, 'Export').click()
+  const rows = page.waitForEvent('download')
+  await page.getByRole('link', { name: /CSV/ }).first().click()
+  expect(await (await rows).failure()).toBeNull()
+  await button(page, 'Open this run').click()
+  await expect(page).toHaveURL(home)
+  await page.goBack()
+  await button(page, 'Run again').click()
+  await expect(page).toHaveURL(new RegExp(`^${home}sweep/${SWEEP}-`))
+  // This server has no Spark, so the sweep fails. Only the cookie tells its owner after a reload.
+  await page.reload()
+  const resumed = page.waitForResponse(/\/resume$/)
+  await button(page, 'Resume').click()
+  expect((await resumed).status()).toBe(200)
+  for (const cookie of await page.context().cookies()) expect(cookie.path).toMatch(new RegExp(`^${PATH}/`))
+
+  await page.goto(home)
+  await button(page, 'Help').click()
+  const docs = page.getByRole('link', { name: 'Documentation' })
+  await page.goto(await docs.evaluate((link: HTMLAnchorElement) => link.href))
+  await page.locator('a.program').click()
+  await live(page)
+  expect(page.url()).toContain(home)
+})
+
+test('a student watches, plays a copy in the browser, and returns', async ({ page, host, ownServer }) => {
+  test.setTimeout(300_000) // the copy starts Python
+  host.mount(PATH, ownServer, 'pass it on')
+  await openMesh(page, ownServer.url + PATH)
+  const watched = `${host.origin}${PATH}/#watch.${await session(page)}`
+  await page.goto(watched)
+  await button(page, 'Make my own copy').click()
+  await page.waitForURL(`${host.origin}${PATH}/page/#s*`)
+  await live(page)
+  await button(page, 'Help').click()
+  await expect(page.getByRole('link', { name: 'Documentation' })).toHaveAttribute('href', `${PATH}/docs/`)
+  await page.keyboard.press('Escape')
+  await button(page, 'Back to watching').click()
+  await expect(page.getByText('You are watching')).toBeVisible()
+  expect(page.url()).toBe(watched)
+})
+
+test('two servers of one host keep their runs apart in one tab', async ({
+  page,
+  host,
+  ownServer,
+  server,
+}) => {
+  host.mount(PATH, ownServer, 'pass it on')
+  host.mount('', server, 'pass it on')
+  const visit = async (path: string): Promise<string> => {
+    await page.goto(`${host.origin}${path}/`)
+    await live(page)
+    return session(page)
+  }
+  const first = [await visit(''), await visit(PATH)]
+  expect([await visit(''), await visit(PATH)]).toEqual(first)
+  expect(await page.evaluate(() => sessionStorage.getItem('ringcast.session'))).toContain(first[0])
+  const names = (await page.context().cookies()).map(({ name }) => name)
+  expect(new Set(names).size, 'each has a cookie of its own').toBe(2)
+})
