@@ -1,7 +1,7 @@
 """Spark beside a plain pool of two processes with the same runs, in turn. Prints a line of JSON for each slice.
 
-The pool plays the runs and drops the rows. Spark plays them as sweeps do: tasks that write Parquet. Both load all code
-before the clock starts.
+The pool plays the runs and drops the rows. Spark plays them as sweeps do: in waves, whose rows the driver writes. Both
+load all code before the clock starts.
 """
 
 import json
@@ -17,10 +17,11 @@ from pathlib import Path
 from typing import Any
 
 from engine.sweeps import Folder, Plan, Sweep, load_sweep
-from spark_batch import tasks
 from spark_batch.calibration import CHUNK_S, calibrate
 from spark_batch.play import Player
+from spark_batch.progress import ChunkCounter
 from spark_batch.session import Session, connect
+from spark_batch.waves import Waves
 from spark_batch.worker_state import load_code, parse_sweep
 
 PROCESSES = 2
@@ -82,10 +83,10 @@ def _play_on_pool(pool: Pool, document: str, chunks: list[Chunk]) -> int:
     return sum(pool.starmap(play, [(document, first, end) for _, first, end in chunks], chunksize=1))
 
 
-def _play_on_spark(session: Session, document: str, out: Path, chunks: list[Chunk]) -> int:
-    task = tasks.chunk_task(document, str(out), tuple(chunks), None)
-    rows = session.spark.range(0, len(chunks), 1, len(chunks)).mapInArrow(task, tasks.TASK_SCHEMA).collect()
-    return sum(row.failed for row in rows)
+def _play_on_spark(waves: Waves, counter: ChunkCounter, chunks: list[Chunk]) -> int:
+    failed = counter.failed
+    waves.play((number for number, _, _ in chunks), counter.store)
+    return counter.failed - failed
 
 
 def slices(plan: Plan, count: int) -> Iterator[list[Chunk]]:
@@ -105,9 +106,10 @@ def race(session: Session, pool: Pool, kind: str, sweep: Sweep, count: int) -> N
     plan, document = Plan.of(sweep.runs, size, size, 1), json.dumps(sweep.plain)
     out = Path(tempfile.mkdtemp(prefix="ringcast-bench-"))
     Folder(out).claim(sweep)
-    warm_up = [(10**6 + k, 0, 4) for k in range(PROCESSES)]
-    _play_on_pool(pool, document, warm_up)
-    _play_on_spark(session, document, out, warm_up)
+    waves, counter = Waves(session, sweep, plan, "bench", None), ChunkCounter(Folder(out), plan)
+    warm_up = Plan.of(min(sweep.runs, 4 * PROCESSES), 4, 4, PROCESSES)
+    _play_on_pool(pool, document, [(k, *warm_up.chunk(k)) for k in range(PROCESSES)])
+    Waves(session, sweep, warm_up, "bench", None).play(range(PROCESSES), lambda number, data: None)
     try:
         for k, chunks in enumerate(slices(plan, count)):
             seconds = {}
@@ -116,7 +118,7 @@ def race(session: Session, pool: Pool, kind: str, sweep: Sweep, count: int) -> N
                 failed = (
                     _play_on_pool(pool, document, chunks)
                     if name == "pool"
-                    else _play_on_spark(session, document, out, chunks)
+                    else _play_on_spark(waves, counter, chunks)
                 )
                 seconds[name] = time.perf_counter() - begin
                 if failed:

@@ -1,16 +1,16 @@
 """Chunks of rows as Parquet files. A file is complete or absent."""
 
-import os
 import sys
-import uuid
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 import pyarrow as pa
 import pyarrow.parquet as pq
 
+from engine.core.deprecation import deprecated
 from engine.sweeps import Folder, Sweep
+from engine.sweeps.files import LocalFiles
 from engine.sweeps.rows import row_columns
 from spark_batch.play import Player
 
@@ -39,48 +39,56 @@ def to_table(sweep: Sweep, rows: Iterable[Mapping[str, Any]]) -> pa.Table:
     return pa.Table.from_pydict(columns, schema=schema.with_metadata({FAILED: str(failed)}))
 
 
+def play_runs(sweep: Sweep, first: int, end: int) -> pa.Table:
+    """The rows of the runs `first` to `end` - 1."""
+    player = Player(sweep)
+    return to_table(sweep, (player.row(run) for run in range(first, end)))
+
+
+def to_parquet(table: pa.Table) -> bytes:
+    """A table as a Parquet file."""
+    file = pa.BufferOutputStream()
+    pq.write_table(table, file, compression="zstd")
+    return bytes(file.getvalue())
+
+
+def read_runs(folder: Folder, numbers: Iterable[int]) -> Iterator[pa.Table]:
+    """The rows of these chunks, one chunk at a time."""
+    for data in folder.read_chunks(numbers):
+        yield pq.ParquetFile(pa.BufferReader(data)).read(use_threads=False)
+
+
+def count_failed(data: bytes) -> int | None:
+    """The number of runs with an error in a chunk's file. None if the file is damaged."""
+    try:
+        return int(pq.read_metadata(pa.BufferReader(data)).metadata[FAILED])
+    except (OSError, KeyError, TypeError, ValueError):
+        return None
+
+
 def failed_runs(path: Path) -> int | None:
     """The number of runs with an error in a chunk. None if there is no chunk; one that was cut is deleted."""
     try:
-        return int(pq.read_metadata(path).metadata[FAILED])
+        failed = count_failed(path.read_bytes())
     except FileNotFoundError:
         return None
-    except (pa.ArrowInvalid, OSError, KeyError, TypeError) as error:
-        sys.stderr.write(f"{path} is damaged and will be played again: {error}\n")
+    if failed is None:
+        sys.stderr.write(f"{path} is damaged and will be played again\n")
         path.unlink(missing_ok=True)
-        return None
+    return failed
 
 
 def play_chunk(sweep: Sweep, folder: Folder, number: int, first: int, end: int) -> int:
-    """Play the runs `first` to `end` - 1 and write them, unless the chunk exists. Returns the number of failed runs.
-
-    Two tasks may play the same chunk, for example after a lost connection. They write the same bytes to the same file.
-    """
-    path = folder.chunk(number)
-    if (failed := failed_runs(path)) is not None:
+    """Deprecated: play the runs of a chunk and write them, unless it exists. Returns the number of failed runs."""
+    deprecated("play_chunk", "play_runs and Folder.write_chunk")
+    if (failed := failed_runs(folder.chunk(number))) is not None:
         return failed
-    player = Player(sweep)
-    table = to_table(sweep, (player.row(run) for run in range(first, end)))
-    write(table, path)
+    table = play_runs(sweep, first, end)
+    write(table, folder.chunk(number))
     return int(table.schema.metadata[FAILED])
 
 
 def write(table: pa.Table, path: Path) -> None:
-    """Write to a temporary file and rename it, which is atomic within a file system.
-
-    An existing chunk stays: a task that outlived its cancelled job may have written it.
-    """
+    """Write a table to a local file, atomically. An existing file stays."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    part = path.with_name(f".{path.name}.{uuid.uuid4().hex}")
-    try:
-        with part.open("wb") as file:
-            pq.write_table(table, file, compression="zstd")
-            file.flush()
-            os.fsync(file.fileno())
-        if not path.exists():
-            part.replace(path)
-        for leftover in path.parent.glob(f".{path.name}.*"):  # this one, and those of killed tasks
-            leftover.unlink(missing_ok=True)
-    except BaseException:
-        part.unlink(missing_ok=True)
-        raise
+    LocalFiles(path.parent).write_once(path.name, to_parquet(table))

@@ -16,13 +16,17 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
+import pyarrow as pa
+
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
+from spark_batch.chunks import arrow_schema, read_runs
 from spark_batch.folders import open_folder
 from spark_batch.job import Job, reason
 from spark_batch.progress_bar import ProgressBar
 from spark_batch.session import DEFAULT_MASTER, Session, borrow, connect
 from spark_batch.summary import read_rows
+from spark_batch.upload import upload
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame, SparkSession
@@ -36,9 +40,6 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
     folder = None if out is None else _claimed(out, sweep)
     session = _session(spark)
     if folder is None:
-        if not session.master.startswith("local"):
-            allowed = "out=FOLDER, which all workers have at the same path, as on a shared file system"
-            raise ScenarioError("out", None, allowed, "a cluster needs a folder for the results")
         path = tempfile.mkdtemp(prefix="ringcast-sweep-")
         atexit.register(shutil.rmtree, path, ignore_errors=True)
         folder = _claimed(Path(path), sweep)
@@ -47,7 +48,18 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
         _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
     finally:
         bar.close()
-    return read_rows(session.spark, sweep, [folder.rows]).orderBy("run")
+    return _rows(session, sweep, folder).orderBy("run")
+
+
+def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
+    """Spark on this machine reads a local folder when it needs the rows. Any other gets them now."""
+    if folder.local and session.master.startswith("local"):
+        return read_rows(session.spark, sweep, [folder.rows])
+    schema = pa.schema(field.with_nullable(True) for field in arrow_schema(sweep))  # as Spark reads files
+    tables = (table.cast(schema) for table in read_runs(folder, sorted(folder.chunks())))
+    rows = upload(session.spark, tables, lambda action: action())
+    assert rows is not None  # a sweep has runs
+    return rows
 
 
 def _claimed(out: str | os.PathLike[str], sweep: Sweep) -> Folder:

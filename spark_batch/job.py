@@ -1,17 +1,16 @@
 """Plays one sweep: from its folder to its statistics. However a job ends, the next one continues from the folder.
 
-The driver never holds the grid. Chunks follow from the plan by arithmetic, Spark gets one wave of them at a time, and
-each task writes its own chunk. Finished chunks are never played again, so a resumed sweep has the same rows as an
-undisturbed one.
+The driver never holds the grid. Chunks follow from the plan by arithmetic, Spark plays them in waves, and the driver
+writes each chunk as it arrives. Workers never touch the folder. Finished chunks are never played again, so a resumed sweep
+has the same rows as an undisturbed one.
 """
 
 import json
 import shutil
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
-from itertools import islice
 from typing import TypeVar
 
 from engine.core.errors import ScenarioError
@@ -24,14 +23,11 @@ from spark_batch.errors import reason as reason
 from spark_batch.progress import ChunkCounter, Progress
 from spark_batch.session import WAITING, Session
 from spark_batch.summary import Summaries
+from spark_batch.waves import Waves
 from spark_batch.worker_check import check_workers
 
-CHUNKS_PER_WAVE = 4_000
-POLL_S = 0.25
 SHORT_S = 1.0
 """Shorter sweeps need no statistics on the way."""
-FILES_TIMEOUT_S = 60.0
-"""A shared file system may show new files this late."""
 SPARE_BYTES = 50_000_000
 T = TypeVar("T")
 
@@ -98,18 +94,18 @@ class Job:
             self._on_summary()
             return
         program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
+        waves = Waves(self.session, sweep, counter.plan, self.tag, program)
         summaries = Summaries(self.session, sweep, self.folder, counter.plan, self.tag)
         self._report(counter.progress())
         first_chunks = [number for number in counter.plan.firsts() if number not in counter.chunks]
         if first_chunks:
             done, begin = counter.done, time.monotonic()
-            self._play_wave(sweep, first_chunks, counter, program)
+            self._play_chunks(waves, first_chunks, counter)
             run_s = (time.monotonic() - begin) / max(1, counter.done - done)
             if run_s * (sweep.runs - counter.done) > SHORT_S:
                 self._summarise(summaries, counter, pairs=False)
         with _PartialSummaries(self, summaries, counter):
-            while wave := list(islice(self._missing(counter), CHUNKS_PER_WAVE)):
-                self._play_wave(sweep, wave, counter, program)
+            self._play_chunks(waves, self._missing(counter), counter)
         self._report(counter.progress("summarising"))
         summaries.write_final(counter.done, counter.failed)
         self._on_summary()
@@ -153,50 +149,15 @@ class Job:
     def _missing(self, counter: ChunkCounter) -> Iterator[int]:
         return (number for number in counter.plan.order() if number not in counter.chunks)
 
-    def _play_wave(
-        self, sweep: Sweep, wave: list[int], counter: ChunkCounter, program: shipping.Program | None
-    ) -> None:
-        """Give these chunks to Spark, and report progress until they are done."""
-        if self._cancelled.is_set():
-            raise Cancelled
-        counter.expect(wave)
-        chunks = tuple((number, *counter.plan.chunk(number)) for number in wave)
-        task = tasks.chunk_task(json.dumps(sweep.plain), str(self.folder.path.resolve()), chunks, program)
-        spark = self.session.spark
-        ended, errors = threading.Event(), list[BaseException]()
+    def _play_chunks(self, waves: Waves, numbers: Iterable[int], counter: ChunkCounter) -> None:
+        """Play these chunks into the folder, and report progress until they are done."""
 
-        def work() -> None:
-            try:
-                rows = spark.range(0, len(chunks), 1, len(chunks)).mapInArrow(task, tasks.TASK_SCHEMA)
-                self.session.run_tagged(self.tag, rows.collect)
-            except BaseException as error:
-                errors.append(error)
-            finally:
-                ended.set()
+        def poll() -> None:
+            self._report(counter.update())
+            if self._cancelled.is_set():
+                raise Cancelled
 
-        self.session.thread(work, self.tag).start()
-        while not ended.wait(POLL_S):
-            self._report(counter.update(4 * self.session.slots + 20))
-        self._report(counter.update(len(wave)))
-        if self._cancelled.is_set():
-            raise Cancelled
-        if errors:
-            raise errors[0]
-        self._wait_for_files(wave, counter)
-
-    def _wait_for_files(self, wave: list[int], counter: ChunkCounter) -> None:
-        """Wait until all chunks of a wave are visible here.
-
-        Raises: ScenarioError if some never are. Otherwise the job would play them again for ever.
-        """
-        deadline = time.monotonic() + FILES_TIMEOUT_S
-        while missing := [number for number in wave if number not in counter.chunks]:
-            if time.monotonic() < deadline and not self._cancelled.wait(POLL_S):
-                self._report(counter.update(len(wave)))
-                continue
-            allowed = "a folder that all workers have at the same path, as on a shared file system"
-            value = f"{self.folder.path}: {len(missing)} chunks were played and are not there"
-            raise ScenarioError("out", value, allowed, "workers wrote their rows somewhere else")
+        waves.play(numbers, counter.store, poll)
 
     def _summarise(self, summaries: Summaries, counter: ChunkCounter, *, pairs: bool = True) -> None:
         if summaries.write_partial(counter.done, counter.failed, pairs=pairs):
@@ -236,6 +197,8 @@ class _PartialSummaries:
 
 def check_disk(sweep: Sweep, folder: Folder) -> None:
     """Raises: ScenarioError if the missing results do not fit on the disk."""
+    if not folder.local:
+        return
     done, plan = 0, folder.plan()
     if plan is not None:
         done = sum(end - first for first, end in map(plan.chunk, folder.chunks()))

@@ -1,12 +1,15 @@
 """The progress of a sweep, counted from the chunks in its folder."""
 
+import sys
+import threading
 import time
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from engine.core.deprecation import deprecated
 from engine.sweeps import Folder, Plan
-from spark_batch.chunks import failed_runs
+from spark_batch.chunks import count_failed
 
 RATE_WINDOW_S = 30.0
 
@@ -24,25 +27,40 @@ class Progress:
 
 
 class ChunkCounter:
-    """Counts the runs in finished chunks. After the first time it only looks for the chunks that may be new."""
+    """Counts the runs in finished chunks: those that the folder has at first, and those that are stored through it."""
 
     def __init__(self, folder: Folder, plan: Plan, clock: Callable[[], float] = time.monotonic) -> None:
         self.folder, self.plan, self._clock = folder, plan, clock
         self.chunks: set[int] = set()
         self.done = self.failed = 0
-        self._expected: list[int] = []
+        self._lock = threading.Lock()
         self._history: deque[tuple[float, int]] = deque()
-        for number in folder.chunks():
-            self._add(number)
+        self._count_folder()
         self._note_time()
 
-    def _add(self, number: int) -> None:
-        if number in self.chunks or (failed := failed_runs(self.folder.chunk(number))) is None:
-            return
+    def _count_folder(self) -> None:
+        numbers = [number for number in self.folder.chunks() if number not in self.chunks]
+        for number, data in zip(numbers, self.folder.read_chunks(numbers), strict=True):
+            if (failed := count_failed(data)) is None:
+                sys.stderr.write(f"chunk {number} in {self.folder} is damaged and will be played again\n")
+                self.folder.remove_chunk(number)
+            else:
+                self._add(number, failed)
+
+    def store(self, number: int, data: bytes) -> None:
+        """Write a chunk and count it. Several threads may call this."""
+        if (failed := count_failed(data)) is None:
+            raise RuntimeError(f"a worker sent chunk {number} damaged")
+        self.folder.write_chunk(number, data)
+        self._add(number, failed)
+
+    def _add(self, number: int, failed: int) -> None:
         first, end = self.plan.chunk(number)
-        self.chunks.add(number)
-        self.done += end - first
-        self.failed += failed
+        with self._lock:
+            if number not in self.chunks:
+                self.chunks.add(number)
+                self.done += end - first
+                self.failed += failed
 
     def _note_time(self) -> None:
         now = self._clock()
@@ -51,15 +69,13 @@ class ChunkCounter:
             self._history.popleft()
 
     def expect(self, chunks: Sequence[int]) -> None:
-        """Set the chunks that come next, in about this order."""
-        self._expected = [number for number in chunks if number not in self.chunks]
+        """Deprecated: it has no effect."""
+        deprecated("ChunkCounter.expect", "ChunkCounter.store")
 
-    def update(self, ahead: int) -> Progress:
-        """Count new chunks among the next `ahead` expected ones."""
-        for number in self._expected[:ahead]:
-            if self.folder.chunk(number).exists():
-                self._add(number)
-        self._expected = [number for number in self._expected if number not in self.chunks]
+    def update(self, ahead: int = 0) -> Progress:
+        """The progress now. With `ahead`, also count chunks that others have written into the folder."""
+        if ahead:
+            self._count_folder()
         self._note_time()
         return self.progress()
 

@@ -1,22 +1,27 @@
-"""Writes the statistics of a sweep: summary.json while it runs, and summary.parquet too at its end."""
+"""Writes the statistics of a sweep: summary.json while it runs, and summary.parquet too at its end.
+
+The driver uploads the rows of MAX_POINTS points at a time, Spark computes their statistics, and the driver writes them.
+"""
 
 from __future__ import annotations
 
 import json
 import math
 import re
-import shutil
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
-import pyarrow.parquet as pq
+import pyarrow as pa
+import pyarrow.compute as pc
 
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.rows import row_columns
+from spark_batch.chunks import read_runs, to_parquet
 from spark_batch.session import Session
 from spark_batch.statistics import PAIR_COLUMNS, POINT_COLUMNS, by_point, differences
+from spark_batch.upload import is_lost, upload
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame, SparkSession
@@ -28,6 +33,9 @@ SINGLE_TASK_ROWS = 5_000
 """For fewer rows one task is faster than several that exchange them."""
 MAX_POINTS = 2_000
 """Points in summary.json. summary.parquet has all."""
+TABLE = "summary.parquet"
+UPLOADS = 3
+"""Of the same rows, if executors die with them."""
 SPARK_TYPES = {"int64": "long", "double": "double", "bool": "boolean", "string": "string"}
 
 
@@ -37,14 +45,14 @@ def spark_path(path: Path) -> str:
 
 
 def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataFrame:
-    """The rows in these chunks, or in all chunks of this folder."""
+    """The rows in these chunks, or in all chunks of this folder. Only for a Spark that runs on this machine."""
     schema = ", ".join(f"`{name}` {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
     literal = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)  # Spark reads patterns
     return spark.read.schema(schema).parquet(*literal, recursiveFileLookup=True)
 
 
 class Summaries:
-    """Computes the summaries of one sweep. Spark ignores partial chunks because their names begin with a dot."""
+    """Computes the summaries of one sweep."""
 
     def __init__(self, session: Session, sweep: Sweep, folder: Folder, plan: Plan, tag: str) -> None:
         self.session, self.sweep, self.folder, self.plan, self._tag = session, sweep, folder, plan, tag
@@ -54,23 +62,49 @@ class Summaries:
         """Run in a separate pool, so that statistics do not wait for the tasks that play runs."""
         return self.session.run_tagged(self._tag, action, "statistics")
 
-    def _collect(self, table: DataFrame) -> list[dict[str, Any]]:
-        return [row.asDict() for row in self._run(table.collect)]
-
     def rows(self, done: int, points: int | None = None) -> DataFrame | None:
         """The finished rows, about `done`, of the first `points` points. None if there are none."""
-        numbers = sorted(self.folder.chunks())
-        all_points = points is None or points >= self.sweep.points
-        if points is not None and not all_points:
-            last = self.plan.chunk_of(points * self.sweep.repetitions - 1)
-            numbers = [number for number in numbers if number <= last]
-        if not numbers:
-            return None
-        read_folder = len(numbers) > 50 and all_points
-        paths = [self.folder.rows] if read_folder else [self.folder.chunk(number) for number in numbers]
-        rows = read_rows(self.session.spark, self.sweep, paths)
-        rows = rows if points is None else rows.where(rows.point < points)
-        return rows.coalesce(1) if done < SINGLE_TASK_ROWS else rows
+        return self._upload(set(self.folder.chunks()), range(points or self.sweep.points), done)
+
+    def _tables(self, finished: set[int], points: range) -> Iterator[pa.Table]:
+        """The finished rows of these points, with the columns that statistics need."""
+        each = self.sweep.repetitions
+        first, end = points.start * each, min(points.stop * each, self.sweep.runs)
+        numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
+        names = list(dict.fromkeys(("run", "point", "seed", *self.sweep.types, *self.metrics)))
+        for table in read_runs(self.folder, filter(finished.__contains__, numbers)):
+            error = pc.utf8_slice_codeunits(table["error"], 0, 0)  # its text does not matter
+            rows = table.select(names).append_column("error", error)
+            yield rows.filter((pc.field("run") >= first) & (pc.field("run") < end))
+
+    def _upload(self, finished: set[int], points: range, done: int) -> DataFrame | None:
+        rows = upload(self.session.spark, self._tables(finished, points), self._run)
+        return rows.coalesce(1) if rows is not None and done < SINGLE_TASK_ROWS else rows
+
+    def _compute(
+        self, finished: set[int], points: range, done: int, *, pairs: bool
+    ) -> tuple[pa.Table | None, list[dict[str, Any]]]:
+        """The statistics of these points, or None without rows, and their paired differences."""
+        uploads = 0
+        while True:
+            uploads += 1
+            try:
+                if not self.metrics or (rows := self._upload(finished, points, done)) is None:
+                    return None, []
+                table = self._run(self._by_point(rows, done).toArrow)
+                return table, self._differences(rows, done) if pairs else []
+            except Exception as error:
+                if uploads == UPLOADS or not is_lost(error):
+                    raise
+
+    def _differences(self, rows: DataFrame, done: int) -> list[dict[str, Any]]:
+        if self.sweep.compared is None:
+            return []
+        table = differences(
+            rows, self.metrics, *self.sweep.compared, single_partition=done < SINGLE_TASK_ROWS
+        )
+        names = ("point_a", "point_b", "metric", *PAIR_COLUMNS)
+        return [{name: _json_value(row[name]) for name in names} for row in self._run(table.collect)]
 
     def _by_point(self, rows: DataFrame, done: int) -> DataFrame:
         from pyspark.sql import functions as f
@@ -89,45 +123,41 @@ class Summaries:
 
     def write_partial(self, done: int, failed: int, *, pairs: bool = True) -> bool:
         """Write summary.json for the finished rows. Without paired differences it is faster. False if there are no rows."""
-        self._configure(done)
-        rows = self.rows(done, self._points) if self.metrics else None
-        if rows is None and done == 0:
+        if done == 0:
             return False
-        statistics = [] if rows is None else self._collect(self._by_point(rows, done))
-        self._write_json(statistics, rows if pairs else None, done, failed)
+        self._configure(done)
+        table, paired = self._compute(set(self.folder.chunks()), range(self._points), done, pairs=pairs)
+        self._write_json([] if table is None else table.to_pylist(), paired, done, failed)
         return True
 
     def write_final(self, done: int, failed: int) -> None:
         """Write both files for all runs."""
         self._configure(done)
-        rows, statistics = self.rows(done) if self.metrics else None, list[Mapping[str, Any]]()
-        if rows is not None:
-            part = self.folder.path / ".summary.parquet"
-            shutil.rmtree(part, ignore_errors=True)
-            self._run(lambda: self._by_point(rows, done).write.parquet(spark_path(part)))
-            shutil.rmtree(self.folder.summary_table, ignore_errors=True)
-            part.rename(self.folder.summary_table)
-            table = pq.read_table(self.folder.summary_table, filters=[("point", "<", self._points)])
-            order = {name: k for k, name in enumerate(self.metrics)}
-            statistics = sorted(table.to_pylist(), key=lambda row: (row["point"], order[row["metric"]]))
-        paired = self.rows(done, self._points) if self.metrics and self.sweep.compared else None
-        self._write_json(statistics, paired, done, failed)
+        finished = set(self.folder.chunks())
+        for name in ("_done", TABLE, f".{TABLE}"):  # an interrupted job may have left them
+            self.folder.remove(name)
+        head, paired = None, list[dict[str, Any]]()
+        for part, first in enumerate(range(0, self.sweep.points, MAX_POINTS)):
+            table, pairs = self._compute(finished, range(first, first + MAX_POINTS), done, pairs=first == 0)
+            if table is not None:
+                self.folder.write(f"{TABLE}/part-{part:06d}.parquet", to_parquet(table))
+            if first == 0:
+                head, paired = table, pairs
+        self._write_json([] if head is None else head.to_pylist(), paired, done, failed)
 
     def _write_json(
-        self, statistics: Sequence[Mapping[str, Any]], paired: DataFrame | None, done: int, failed: int
+        self,
+        statistics: Sequence[Mapping[str, Any]],
+        pairs: Sequence[Mapping[str, Any]],
+        done: int,
+        failed: int,
     ) -> None:
-        """`statistics`: a row for each point and metric, in order. `paired`: the rows for paired differences."""
-        points, pairs = dict[int, dict[str, Any]](), list[dict[str, Any]]()
+        """`statistics`: a row for each point and metric, in order. `pairs`: the paired differences."""
+        points = dict[int, dict[str, Any]]()
         for row in statistics:
             empty = {"point": row["point"], "values": self.sweep.shown(row["point"]), "metrics": {}}
             point = points.setdefault(row["point"], empty)
             point["metrics"][row["metric"]] = {name: _json_value(row[name]) for name in POINT_COLUMNS}
-        if paired is not None and self.sweep.compared is not None:
-            table = differences(
-                paired, self.metrics, *self.sweep.compared, single_partition=done < SINGLE_TASK_ROWS
-            )
-            names = ("point_a", "point_b", "metric", *PAIR_COLUMNS)
-            pairs = [{name: _json_value(row[name]) for name in names} for row in self._collect(table)]
         summary = {
             "engine": ENGINE_VERSION,
             "runs_done": done,

@@ -5,12 +5,14 @@ Workers on other machines get this module by value, before the program. So funct
 """
 
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
+from engine.core.deprecation import deprecated
 from spark_batch.plugins import pack
 from spark_batch.shipping import Program, install, program_for
 
+ROWS_SCHEMA = "chunk long, parquet binary"
 TASK_SCHEMA = "chunk long, runs long, failed long"
 Task = Callable[[Iterator[Any]], Iterator[Any]]
 """A function for mapInArrow."""
@@ -25,36 +27,54 @@ def ship(document: str) -> Program:
     return program_for(document)
 
 
-def chunk_task(
-    document: str, out: str, chunks: tuple[tuple[int, int, int], ...], program: Program | None
-) -> Task:
-    """Play chunks of a sweep into the folder `out`.
+def rows_task(document: str, program: Program | None) -> Callable[[Sequence[tuple[int, int, int]]], Task]:
+    """Makes the tasks that play chunks of a sweep, each given as (number, first run, end).
 
-    Input: indices into `chunks`, each (number, first run, end). Output: a row for each chunk. `program`: None where it is
-    installed. The sweep's plug-ins travel with the task.
+    Input: indices into the chunks. Output: ROWS_SCHEMA, a row for each chunk. `program`: None where it is installed. The
+    sweep's plug-ins travel with the task.
     """
     plugins = pack(document)
 
+    def task(chunks: Sequence[tuple[int, int, int]]) -> Task:
+        def run(batches: Iterator[Any]) -> Iterator[Any]:
+            if program is not None:
+                install(program)
+            import pyarrow as pa
+
+            from spark_batch.chunks import play_runs, to_parquet
+            from spark_batch.plugins import adopt
+            from spark_batch.worker_state import load_code, parse_sweep
+
+            adopt(plugins)
+            for batch in batches:
+                for index in batch.column(0).to_pylist():
+                    number, first, end = chunks[index]
+                    table = play_runs(load_code(parse_sweep(document)), first, end)
+                    yield pa.RecordBatch.from_pydict({"chunk": [number], "parquet": [to_parquet(table)]})
+
+        return run
+
+    return task
+
+
+def chunk_task(
+    document: str, out: str, chunks: tuple[tuple[int, int, int], ...], program: Program | None
+) -> Task:
+    """Deprecated: as `rows_task`, but workers write the chunks into the folder `out`. Output: TASK_SCHEMA."""
+    deprecated("chunk_task", "rows_task")
+    play = rows_task(document, program)(chunks)
+    runs = {number: end - first for number, first, end in chunks}
+
     def run(batches: Iterator[Any]) -> Iterator[Any]:
-        if program is not None:
-            install(program)
-        import pyarrow as pa
+        for batch in play(batches):
+            from engine.sweeps import Folder
+            from spark_batch.chunks import count_failed
 
-        from engine.sweeps import Folder
-        from spark_batch.chunks import play_chunk
-        from spark_batch.plugins import adopt
-        from spark_batch.worker_state import load_code, parse_sweep
-
-        adopt(plugins)
-        for batch in batches:
-            for index in batch.column(0).to_pylist():
-                number, first, end = chunks[index]
-                try:
-                    failed = play_chunk(load_code(parse_sweep(document)), Folder(out), number, first, end)
-                except OSError as error:  # a full disk or a missing folder: all other chunks would fail too
-                    raise RuntimeError(f"ringcast-trouble: {out}: {error.strerror or error}") from None
-                row = {"chunk": [number], "runs": [end - first], "failed": [failed]}
-                yield pa.RecordBatch.from_pydict(row)
+            number, data = batch["chunk"][0].as_py(), batch["parquet"][0].as_py()
+            Folder(out).write_chunk(number, data)
+            yield batch.from_pydict(
+                {"chunk": [number], "runs": [runs[number]], "failed": [count_failed(data)]}
+            )
 
     return run
 

@@ -47,12 +47,14 @@ class Rows:
         }
 
 
+def run_bytes(sweep: Sweep) -> int:
+    """About the size of a row, compressed: its digest and its numbers."""
+    return 16 + 5 * (len(sweep.metrics) + 4)
+
+
 def disk_bytes(sweep: Sweep) -> int:
-    """About the size of all results, compressed: digests, numbers, and the statistics of the points."""
-    numbers = len(sweep.metrics) + 4
-    return (
-        sweep.runs * (16 + 5 * numbers) + min(sweep.points, sweep.runs) * len(sweep.metrics) * 400 + 100_000
-    )
+    """About the size of all results, compressed: the rows, and the statistics of the points."""
+    return sweep.runs * run_bytes(sweep) + min(sweep.points, sweep.runs) * len(sweep.metrics) * 400 + 100_000
 
 
 def _convert(value: Any, kind: RowType) -> Any:

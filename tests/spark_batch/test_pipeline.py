@@ -2,18 +2,16 @@
 
 import math
 import statistics
-from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pyarrow.parquet as pq
 import pytest
 
-from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, load_sweep
 from engine.sweeps.rows import row_columns
 from engine.sweeps.student_t import t95
-from spark_batch import summary
+from spark_batch import summary, upload
 from spark_batch.chunks import failed_runs, to_table, write
 from spark_batch.job import Job, reason
 from spark_batch.play import Player
@@ -41,6 +39,7 @@ def test_spark_equals_the_plain_loop_row_by_row(
     _check_summary(out, loop)
     for few in ("UNCOMPILED_ROWS", "SINGLE_TASK_ROWS"):  # as many rows are asked about
         monkeypatch.setattr(summary, few, 0)
+    monkeypatch.setattr(upload, "BATCH_VALUES", 400)  # points and pairs lie across batches
     plan = out.plan()
     assert plan is not None
     (out.path / "summary.json").unlink()
@@ -114,9 +113,9 @@ def test_a_folder_that_cannot_be_written_ends_the_job_with_the_reason(
     out = folder(tmp_path, sweep())
     out.rows.mkdir()
     (out.rows / "chunk=000000").write_text("in the way")
-    with pytest.raises(Exception, match="ringcast-trouble") as failed:
+    with pytest.raises(OSError, match="chunk=000000") as failed:
         Job(session, out, "trouble").play()
-    assert reason(failed.value) == f"{tmp_path}: Not a directory"
+    assert reason(failed.value) == f"{out.rows / 'chunk=000000'}: File exists"
 
 
 def test_a_chunk_that_another_wrote_meanwhile_is_left_as_it_is(tmp_path: Path) -> None:
@@ -130,22 +129,6 @@ def test_a_chunk_that_another_wrote_meanwhile_is_left_as_it_is(tmp_path: Path) -
     assert (path.stat().st_ino, path.stat().st_mtime_ns) == (before.st_ino, before.st_mtime_ns)
     assert list(path.parent.iterdir()) == [path]
     assert failed_runs(path) == 1
-
-
-def test_rows_that_workers_write_elsewhere_end_the_job(
-    session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def elsewhere(*_: object) -> Callable[[Iterator[Any]], Iterator[Any]]:
-        def run(batches: Iterator[Any]) -> Iterator[Any]:
-            for _ in batches:
-                yield from ()
-
-        return run
-
-    monkeypatch.setattr("spark_batch.tasks.chunk_task", elsewhere)
-    monkeypatch.setattr("spark_batch.job.FILES_TIMEOUT_S", 0.0)
-    with pytest.raises(ScenarioError, match="workers wrote their rows somewhere else"):
-        Job(session, folder(tmp_path, sweep()), "elsewhere").play()
 
 
 def test_routes_are_counted_by_the_kernels(session: Session, tmp_path: Path) -> None:

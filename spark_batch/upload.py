@@ -1,0 +1,62 @@
+"""Brings rows from a result folder into Spark. Only the driver reads the folder, and it holds one batch at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from itertools import chain
+from typing import TYPE_CHECKING
+
+import pyarrow as pa
+
+if TYPE_CHECKING:
+    from pyspark.sql import DataFrame, SparkSession
+
+BATCH_VALUES = 500_000
+"""Rows times columns."""
+Run = Callable[[Callable[[], "DataFrame"]], "DataFrame"]
+"""Runs a Spark action."""
+
+
+def batches(tables: Iterable[pa.Table]) -> Iterator[pa.Table]:
+    """The same rows, in tables of BATCH_VALUES values. The last may have fewer."""
+    held, count = list[pa.Table](), 0
+    for table in tables:
+        size = max(1, BATCH_VALUES // table.num_columns)
+        held.append(table)
+        count += table.num_rows
+        while count >= size:
+            whole = pa.concat_tables(held)
+            yield whole.slice(0, size).combine_chunks()
+            held, count = [whole.slice(size)], count - size
+    if count:
+        yield pa.concat_tables(held).combine_chunks()
+
+
+def upload(spark: SparkSession, tables: Iterable[pa.Table], run: Run) -> DataFrame | None:
+    """The rows of these tables, which have one schema. None if there are none.
+
+    A single batch is part of the query. Of several, each goes to the disk of an executor before the next is read. Spark
+    deletes them when the DataFrame is garbage. They are lost with their executor: see `is_lost`.
+    """
+    from pyspark import StorageLevel
+
+    def stored(batch: pa.Table) -> DataFrame:
+        frame = spark.createDataFrame(batch).coalesce(1)
+        return run(lambda: frame.localCheckpoint(eager=True, storageLevel=StorageLevel.DISK_ONLY))
+
+    rest = batches(tables)
+    first, second = next(rest, None), next(rest, None)
+    if second is None:
+        return None if first is None else spark.createDataFrame(first)
+    return _union([stored(batch) for batch in chain((first, second), rest)])
+
+
+def _union(frames: list[DataFrame]) -> DataFrame:
+    """As a balanced tree, since Spark Connect limits the depth of a plan."""
+    middle = len(frames) // 2
+    return _union(frames[:middle]).union(_union(frames[middle:])) if middle else frames[0]
+
+
+def is_lost(error: BaseException) -> bool:
+    """Whether a query failed because uploaded rows were lost with their executor."""
+    return "CHECKPOINT_RDD_BLOCK_ID_NOT_FOUND" in str(error)

@@ -1,0 +1,100 @@
+"""Plays chunks on Spark and brings their rows to the driver.
+
+Spark hands over the results of a job only when all its tasks have ended. So the chunks go in many small jobs, the waves.
+Several run at a time, with two chunks for each slot among them: a slow task holds up its own wave, and no slot. Spark takes
+one result for each task, however many attempts it has started.
+"""
+
+import json
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from itertools import islice
+from queue import Empty, SimpleQueue
+
+from engine.sweeps import Plan, Sweep
+from engine.sweeps.rows import run_bytes
+from spark_batch import tasks
+from spark_batch.session import Session
+from spark_batch.shipping import Program
+
+CHUNKS_PER_SLOT = 2
+MAX_WAVES = 32
+"""At a time. Each has a thread."""
+WAVE_BYTES = 8_000_000
+"""The rows of a wave, by estimate. With MAX_WAVES, this limits the driver's memory."""
+POLL_S = 0.25
+Store = Callable[[int, bytes], None]
+"""Takes the number of a chunk and its Parquet file."""
+
+
+def wave_shape(slots: int, chunk_bytes: int, *, local: bool) -> tuple[int, int]:
+    """The number of waves at a time, and of chunks in each.
+
+    On a cluster a wave has two chunks or more, because Spark finds a slow task by comparing it with others of its job.
+    """
+    wanted = CHUNKS_PER_SLOT * slots
+    size = max(1 if local else 2, -(-wanted // MAX_WAVES))
+    size = max(1, min(size, WAVE_BYTES // chunk_bytes))
+    return max(2, min(MAX_WAVES, -(-wanted // size))), size
+
+
+class Waves:
+    """Plays chunks of one sweep. `program`: None where it is installed."""
+
+    def __init__(self, session: Session, sweep: Sweep, plan: Plan, tag: str, program: Program | None) -> None:
+        self._session, self._plan, self._tag = session, plan, tag
+        self._chunk_bytes = plan.size * run_bytes(sweep)
+        self._task = tasks.rows_task(json.dumps(sweep.plain), program)
+
+    def play(self, numbers: Iterable[int], store: Store, poll: Callable[[], None] = lambda: None) -> None:
+        """Play these chunks, in about this order. No wave outlives the call.
+
+        `store` is called from the threads of the waves. `poll` is called here, after each wave and every POLL_S.
+        Raises: the first error of Spark, `store` or `poll`.
+        """
+        waiting, running = iter(numbers), set[int]()
+        ended: SimpleQueue[tuple[int, BaseException | None]] = SimpleQueue()
+
+        def start(wave: list[int]) -> None:
+            def work() -> None:
+                try:
+                    self._play_wave(wave, store)
+                except BaseException as error:
+                    ended.put((wave[0], error))
+                else:
+                    ended.put((wave[0], None))
+
+            self._session.thread(work, self._tag).start()
+            running.add(wave[0])
+
+        def wait() -> BaseException | None:
+            try:
+                first, error = ended.get(timeout=POLL_S)
+            except Empty:
+                return None
+            running.discard(first)
+            return error
+
+        try:
+            while True:
+                poll()
+                count, size = wave_shape(self._session.slots, self._chunk_bytes, local=self._session.local)
+                while len(running) < count and (wave := list(islice(waiting, size))):
+                    start(wave)
+                if not running:
+                    return
+                if error := wait():
+                    raise error
+        except Exception:
+            while running:
+                with suppress(Exception):  # Spark may have died, which ends the waves too
+                    self._session.cancel(self._tag)
+                wait()
+            raise
+
+    def _play_wave(self, wave: list[int], store: Store) -> None:
+        chunks = [(number, *self._plan.chunk(number)) for number in wave]
+        indices = self._session.spark.range(0, len(chunks), 1, len(chunks))
+        results = indices.mapInArrow(self._task(chunks), tasks.ROWS_SCHEMA)
+        for number, data in self._session.run_tagged(self._tag, results.collect):
+            store(number, bytes(data))
