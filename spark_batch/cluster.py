@@ -128,7 +128,7 @@ class Cluster:
             name = f"worker{k + 1}"
             size = ("--cores", str(cores), "--memory", memory)
             places = ("--webui-port", str(_free_port()), "--work-dir", str(self.folder / name))
-            pids[name] = self._launch(name, WORKER, "--host", HOST, *size, *places, address)
+            pids[name] = self._launch(name, WORKER, "--host", _worker_host(k), *size, *places, address)
             self._write_state(address, pids)
         try:
             self._wait_for_workers(ui_port, workers, pids)
@@ -200,6 +200,11 @@ class Cluster:
                     os.killpg(pid, signal.SIGKILL if kill else signal.SIGTERM)
                 signalled += 1
         return signalled
+
+
+def _worker_host(index: int) -> str:
+    """A loopback address of its own, where the system has many: Spark starts a speculative task only on another host."""
+    return f"127.0.0.{index + 1}" if sys.platform == "linux" else HOST
 
 
 def _is_alive(pid: int) -> bool:
