@@ -1,14 +1,18 @@
 """Small sweeps, and what a plain loop makes of them."""
 
+import math
 import os
+import statistics
 import subprocess
 import sys
 from pathlib import Path
 from typing import Any
 
 import pyarrow.parquet as pq
+import pytest
 
 from engine.sweeps import Folder, Sweep, load_sweep
+from engine.sweeps.student_t import t95
 from spark_batch.chunks import arrow_schema
 from spark_batch.play import Player
 
@@ -92,3 +96,42 @@ def aws_variables(endpoint: str, key: str, secret: str) -> dict[str, str]:
         "AWS_CONFIG_FILE": os.devnull,
         "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
     }
+
+
+def check_summary(out: Folder, loop: list[dict[str, Any]]) -> None:
+    """The summary of `sweep()`, against Python's own statistics."""
+    summary = out.read_summary()
+    assert summary is not None
+    assert (summary["runs_done"], summary["runs_failed"], summary["truncated"]) == (48, 12, False)
+    assert [p["point"] for p in summary["points"]] == list(range(8))
+    assert summary["points"][1]["values"] == {"topology.mean_degree": 4, "topology.n": 12, "radio.loss": 0.2}
+    for p in summary["points"]:
+        of_point = [row for row in loop if row["point"] == p["point"]]
+        for name, got in p["metrics"].items():
+            values = {row["run"]: row[name] for row in of_point if row[name] is not None}
+            assert got["n"] == len(values)
+            if len(values) < 2:
+                continue
+            mean, sd = statistics.fmean(values.values()), statistics.stdev(values.values())
+            wide = t95(len(values) - 1) * sd / math.sqrt(len(values))
+            assert [got["mean"], got["sd"]] == pytest.approx([mean, sd], abs=1e-9)
+            assert [got["ci95_low"], got["ci95_high"]] == pytest.approx([mean - wide, mean + wide], abs=1e-6)
+            assert (got["min"], got["max"]) == (min(values.values()), max(values.values()))
+            median = statistics.median(values.values())
+            assert got["q"][50] == pytest.approx(median, rel=1e-5) if len(values) >= 5 else got["q"] is None
+            nearest = min(values, key=lambda run: (abs(values[run] - median), run))
+            assert got["median_run"] == nearest
+            bad = {run: -x if name == "delivery_ratio" else x for run, x in values.items()}
+            if name.startswith("stabilised"):
+                bad |= {row["run"]: math.inf for row in of_point if row[name] is None and not row["error"]}
+            assert got["worst_run"] == max(bad, key=lambda run: (bad[run], -run))
+    pairs = {(d["point_a"], d["point_b"]) for d in summary["differences"]}
+    assert pairs == {(0, 1), (2, 3), (6, 7)}
+    d = next(d for d in summary["differences"] if (d["point_a"], d["metric"]) == (2, "messages"))
+    off = [loop[run + 6]["messages"] - loop[run]["messages"] for run in range(12, 18)]
+    assert (d["n"], d["mean"]) == (6, pytest.approx(statistics.fmean(off)))
+    wide = t95(5) * statistics.stdev(off) / math.sqrt(6)
+    assert d["ci95_high"] - d["mean"] == pytest.approx(wide, rel=1e-6)
+    table = pq.read_table(out.summary_table).to_pylist()
+    assert len(table) == sum(len(p["metrics"]) for p in summary["points"])
+    assert {"point", "topology.n", "metric", "n", "mean", "sd", "q", "worst_run"} <= table[0].keys()

@@ -78,25 +78,22 @@ def test_connect_gives_the_same_rows(server: str, tmp_path: Path) -> None:
 OWN_SESSION = """
 import json, sys
 from pyspark.sql import SparkSession
-import ringcast
+import ringcast, spark_batch.upload
 
 spark = SparkSession.builder.remote(sys.argv[1]).getOrCreate()
 spark.addTag("mine")
 before = spark.conf.getAll
-try:
-    ringcast.sweep("sweep.json", spark=spark)
-except ringcast.ScenarioError as error:
-    refusal = error.problem
-rows = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark, out="out").collect()]
-json.dump([rows, refusal, spark.conf.getAll == before, list(spark.getTags())], sys.stdout)
+rows = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark).collect()]
+spark_batch.upload.BATCH_VALUES = 60
+in_batches = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark, out="out").collect()]
+json.dump([rows, in_batches, spark.conf.getAll == before, list(spark.getTags())], sys.stdout)
 """
 
 
-def test_a_users_connect_session_needs_a_folder_and_is_left_as_it_was(server: str, tmp_path: Path) -> None:
+def test_a_users_connect_session_needs_no_folder_and_is_left_as_it_was(server: str, tmp_path: Path) -> None:
     of = sweep(repetitions=1, method="interpreted")
     (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
     words = [sys.executable, "-c", OWN_SESSION, server]
     result = subprocess.run(words, cwd=tmp_path, check=False, capture_output=True, text=True, timeout=900)
     assert result.returncode == 0, result.stderr
-    refusal = "a cluster needs a folder for the results"
-    assert json.loads(result.stdout) == [plain_loop(of), refusal, True, ["mine"]]
+    assert json.loads(result.stdout) == [plain_loop(of), plain_loop(of), True, ["mine"]]
