@@ -5,7 +5,10 @@ import os
 import signal
 from importlib import import_module
 
+from backend import examples
 from backend.http import player
+from engine.core.loop_fusion import fuse
+from engine.registry import BUILT_IN
 
 __all__ = ["player"]
 
@@ -14,6 +17,11 @@ signal.signal(signal.SIGTERM, signal.SIG_IGN)
 
 os.environ["OPENBLAS_NUM_THREADS"] = "1"  # no engine needs its threads, and a copy would not have them
 import_module("numpy")  # the engine imports it late, which would be half of the start of each session
+
+# Fusing reads the handlers' source, which would be a third of opening a link. Other protocols share most of this work.
+for layer in BUILT_IN[examples.scenario(examples.ORDER[0])["protocol"]["name"]].layers:
+    for handler in layer.on.values():
+        fuse(handler)
 
 gc.set_threshold(50_000, 2, 2)  # less often than usual, but old replays must not pile up
 gc.collect()
