@@ -11,6 +11,7 @@ import {
   menuItem,
   openMesh,
   openNetworks,
+  openSession,
   serveClass,
   until,
 } from './page.ts'
@@ -283,4 +284,29 @@ test('a link from another engine says so, and runs as it is', async ({ page }) =
   await live(page)
   await until(page, () => window.ringcast.verified !== null)
   await expect(page.getByTestId('different')).toBeVisible()
+})
+
+test('a long run is taken along without a long address', async ({ page, server }) => {
+  const events = Array.from({ length: 1500 }, (_, k) => ({
+    t: 1000 + Math.sqrt(k),
+    do: 'subscribe',
+    node: String(k % 5),
+    channel: 'c',
+  }))
+  await openSession(page, {
+    topology: { kind: 'line', n: 5 },
+    protocol: { name: 'psvr' },
+    events,
+    duration_s: 2000,
+  })
+  const lengths: number[] = []
+  page.on('request', (request) => lengths.push(request.url().length))
+  await page.getByRole('button', { name: 'Share' }).click()
+  const saved = page.waitForEvent('download')
+  await page.getByRole('link', { name: 'Take it with you' }).click()
+  const fragment = /"run":"([^"]+)"/.exec(readFileSync(await (await saved).path(), 'utf8'))?.[1] ?? ''
+  expect(fragment.length).toBeGreaterThan(8192)
+  expect(Math.max(...lengths)).toBeLessThan(2100)
+  const opened = await page.request.post(`${server.url}/api/unlink`, { data: { fragment } })
+  expect(((await opened.json()) as { scenario: { events: unknown[] } }).scenario.events).toHaveLength(1500)
 })

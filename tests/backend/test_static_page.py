@@ -88,6 +88,8 @@ def test_a_server_offers_the_file_with_a_run_in_it(own_server: Callable[..., Ser
     assert plain.headers["content-disposition"] == 'attachment; filename="ringcast.html"'
     assert plain.content == page.read_bytes()
     assert document(server.http.get("/ringcast.html?run=s1.abc").text)["run"] == "s1.abc"
+    long = "s1." + "a" * 120_000
+    assert document(server.http.post("/ringcast.html", json={"fragment": long}).text)["run"] == long
     page.unlink()
     assert server.http.get("/api/health").json()["page_file"] is False
     assert server.http.get("/ringcast.html").status_code == 404

@@ -12,6 +12,7 @@ from fastapi.responses import FileResponse, HTMLResponse, RedirectResponse, Resp
 
 from backend.errors import Refusal
 from backend.http import preview
+from backend.http.bodies import FragmentBody
 from backend.http.guard import policy
 from backend.http.policy import Cost, Router, Where
 from backend.http.root_path import with_root_path
@@ -139,6 +140,12 @@ async def page_file(server: Server, run: Annotated[str, Query(max_length=MAX_RUN
         return FileResponse(path, headers=headers)
     page = await asyncio.to_thread(lambda: with_values(path.read_text("utf-8"), run=run))
     return HTMLResponse(page, headers=headers)
+
+
+@router.post("/ringcast.html", Where.SERVER, Cost.COUNTED)
+async def page_file_with_long_run(server: Server, body: FragmentBody) -> Response:
+    """The same for a fragment that is too long for an address."""
+    return await page_file(server, body.fragment)
 
 
 def _page_file(server: State) -> FilePath:

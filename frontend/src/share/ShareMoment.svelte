@@ -9,12 +9,13 @@
   import { run } from '../run/run.svelte'
   import { publicPath } from '../rootPath'
   import { LONG_LINK, watchPath } from '../shell/url'
-  import { api, asProblem, pageFile, publicOrigin } from '../wire/api'
+  import { api, asProblem, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Problem, SharedLink, ShortLink } from '../wire/messages.gen'
   import Cite from './Cite.svelte'
   import Pictures from './Pictures.svelte'
   import { whyUnreachable } from './reach'
+  import TakeAway from './TakeAway.svelte'
   import Unreachable from './Unreachable.svelte'
 
   /** While somebody types, wait so long for the next letter. */
@@ -33,8 +34,8 @@
   let way = $state<keyof typeof WAYS | null>(null)
   let typing: ReturnType<typeof setTimeout> | undefined
 
-  /** The page as a file, which opens without a server; null: it cannot be had here. */
-  let file = $state<string | null>(null)
+  /** Whether the page can be had as a file, which opens without a server. */
+  let hasFile = $state(false)
 
   const address = $derived(inPage ? pageAddress() : origin + publicPath('/'))
   const url = $derived(moment && (short ? origin + publicPath(short.path) : `${address}#${moment.fragment}`))
@@ -55,7 +56,7 @@
       origin = await publicOrigin()
       whole = await api.link(run.session)
       await ask()
-      file = await pageFile(whole.fragment)
+      hasFile = inPage ? location.protocol !== 'file:' : (await api.health()).page_file
     })
     return () => clearTimeout(typing)
   })
@@ -145,12 +146,7 @@
           </code>.
         </p>{/if}
     {:else if way === 'cite'}<Cite link={moment} />{/if}
-    {#if file}
-      <p class="help">
-        <a href={file} download="ringcast.html">Take it with you</a>: one file with the whole program, which
-        opens by a double click and needs no server.
-      </p>
-    {/if}
+    {#if hasFile && whole}<TakeAway fragment={whole.fragment} />{/if}
   {:else if !problem}
     <p class="mute">Preparing the link…</p>
   {/if}

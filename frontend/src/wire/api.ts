@@ -67,7 +67,7 @@ function isProblem(value: unknown): value is ErrorBody {
   )
 }
 
-async function request(path: string, options: RequestInit = {}): Promise<Response> {
+export async function request(path: string, options: RequestInit = {}): Promise<Response> {
   let response: Response
   try {
     response = await ask(path, options)
@@ -125,16 +125,6 @@ export async function publicOrigin(page: Pick<Location, 'hostname' | 'origin'> =
   const { hostname, origin } = page
   const lan = isLoopback(hostname) && (await api.health()).lan_url
   return lan ? new URL(lan).origin : origin
-}
-
-/** Longer addresses may be refused; the file then opens the first example. */
-const LONGEST_RUN = 30_000
-
-/** Where the page can be had as a file that needs no server, opening this run; null: nowhere. */
-export async function pageFile(fragment: string): Promise<string | null> {
-  if (inPage) return location.protocol === 'file:' ? null : 'ringcast.html'
-  if (!(await api.health()).page_file) return null
-  return publicPath(fragment.length > LONGEST_RUN ? '/ringcast.html' : `/ringcast.html?run=${part(fragment)}`)
 }
 
 /** The address of the documentation; empty: this copy of the page has none. A server says itself if it is not built yet. */

@@ -1,0 +1,40 @@
+<!-- The page as one file that needs no server. A server puts the run into it. -->
+<script lang="ts">
+  import { publicPath } from '../rootPath'
+  import { LONG_LINK } from '../shell/url'
+  import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import { asProblem, part, post, request } from '../wire/api'
+  import { inPage } from '../wire/connection'
+  import type { Problem } from '../wire/messages.gen'
+  import { download } from './files'
+
+  const NAME = 'ringcast.html'
+
+  let { fragment }: { fragment: string } = $props()
+  let loading = $state(false)
+  let problem = $state.raw<Problem | null>(null)
+
+  /** Proxies refuse long addresses, so a long run goes into the body of a request. */
+  const isLong = $derived(!inPage && part(fragment).length > LONG_LINK)
+  const href = $derived(inPage ? NAME : publicPath(`/${NAME}${isLong ? '' : `?run=${part(fragment)}`}`))
+
+  async function fetchFile(event: MouseEvent): Promise<void> {
+    event.preventDefault()
+    if (loading) return
+    loading = true
+    try {
+      download(await (await request(`/${NAME}`, post({ fragment }))).blob(), NAME)
+      problem = null
+    } catch (error) {
+      problem = asProblem(error)
+    }
+    loading = false
+  }
+</script>
+
+<p class="help">
+  <a {href} download={NAME} onclick={isLong ? fetchFile : undefined}>Take it with you</a>: one file with the
+  whole program, which opens by a double click and needs no server.
+  <span role="status">{loading ? 'Downloading…' : ''}</span>
+</p>
+{#if problem}<ErrorMessage {problem} />{/if}
