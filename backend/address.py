@@ -6,7 +6,7 @@ from backend.root_path import checked_root_path
 
 
 def add_address(parser: argparse.ArgumentParser) -> None:
-    """Add --host, --class, --port, --https and --root-path."""
+    """Add --host, --class, --port, --https, --root-path and --proxies."""
     where = parser.add_mutually_exclusive_group()
     where.add_argument(
         "--host", default="127.0.0.1", help="address to listen on (default: %(default)s, this machine only)"

@@ -1,7 +1,6 @@
 """Connections that do not do what they should: silent ones, too many of one address, and readers that have stopped."""
 
 import asyncio
-import sys
 from collections.abc import Callable
 from typing import ClassVar
 
@@ -10,33 +9,13 @@ from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIO
 
 from backend.live.messages import MAX_COMPARED
 
-if sys.platform != "win32":
-    import resource
-
 HEADER_S = 10.0
 """A request's line and headers must arrive within this time."""
 LINGER_S = 3.0
-MOST_FILES = 65_536
 SPARE = 600
 """Connections of one address beyond the sockets of a full session, as for requests and other sessions."""
 RESERVED_FILES = 600
 """Not for visitors: for the processes of sessions, the database and the operator."""
-
-
-def allow_many_files() -> int:
-    """Raise the limit of open files, and with it of connections, as far as the system allows; the new limit."""
-    limit = MOST_FILES
-    if sys.platform != "win32":
-        soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-        if hard != resource.RLIM_INFINITY:
-            limit = min(hard, limit)
-        while soft != resource.RLIM_INFINITY and soft < limit:
-            try:
-                resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard))
-                break
-            except (ValueError, OSError):  # macOS names no hard limit, but has one
-                limit = max(soft, limit // 2)
-    return limit
 
 
 def most_connections(viewers: int, files: int) -> tuple[int, int]:

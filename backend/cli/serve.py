@@ -14,12 +14,13 @@ from pathlib import Path
 import uvicorn
 from starlette.types import ASGIApp
 
-from backend.cli.connections import AbortingProtocol, PatientProtocol, allow_many_files, most_connections
+from backend.cli.connections import AbortingProtocol, PatientProtocol, most_connections
 from backend.cli.data_folder import CERTIFICATE, claimed
 from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host, own_names
 from backend.http.admission import Admission
 from backend.http.app import create_app, state_of
 from backend.http.forwarded import Forwarded
+from backend.open_files import allow_many_files
 from backend.settings import PREFIX, Settings
 from engine.core.errors import ScenarioError
 

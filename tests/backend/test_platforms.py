@@ -40,7 +40,7 @@ def test_macos_has_its_own_data_folder_unless_there_is_that_of_an_earlier_versio
 
 def test_macos_gets_as_many_files_as_it_allows(tmp_path):
     code = (
-        "import resource; from backend.cli.connections import allow_many_files\n"
+        "import resource; from backend.open_files import allow_many_files\n"
         "print(allow_many_files(), resource.getrlimit(resource.RLIMIT_NOFILE)[0])"
     )
     said, real = map(int, python(code, served.like_macos(tmp_path))[1].split())

@@ -1,0 +1,24 @@
+"""The limit of open files of this process."""
+
+import sys
+
+if sys.platform != "win32":
+    import resource
+
+MOST_FILES = 65_536
+
+
+def allow_many_files() -> int:
+    """Raise the limit of open files, and with it of connections, as far as the system allows; the new limit."""
+    limit = MOST_FILES
+    if sys.platform != "win32":
+        soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+        if hard != resource.RLIM_INFINITY:
+            limit = min(hard, limit)
+        while soft != resource.RLIM_INFINITY and soft < limit:
+            try:
+                resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard))
+                break
+            except (ValueError, OSError):  # macOS names no hard limit, but has one
+                limit = max(soft, limit // 2)
+    return limit
