@@ -1,8 +1,8 @@
 """`ringcast bench classroom`: how a class finds the server: many watchers of one run, and many visitors of one link.
 
-A server of its own plays the first example, a network of 210 routers. The presenter clicks twice a second while everybody
-watches. Then visitors open a link to this run within ten seconds, and each gets a run of their own. The watchers play on
-the same machine, so a network is left out, and their work is counted, too.
+The server plays the first example, a network of 210 routers, beside three other protocols. The presenter clicks twice a
+second while everybody watches all four. Then visitors open a link to the main run within ten seconds, and each gets a run
+of their own. All come from one address. On the server's machine a network is left out, and their work is counted, too.
 """
 
 from __future__ import annotations
@@ -12,36 +12,42 @@ import asyncio
 import json
 import os
 import re
+import ssl
 import sys
 import time
-import urllib.request
 from asyncio.subprocess import PIPE, Process
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from statistics import median, quantiles
 from tempfile import TemporaryDirectory
-from typing import Any
-from urllib.error import HTTPError
+from typing import Any, TypeAlias
 
-from websockets.asyncio.client import ClientConnection, connect
-from websockets.exceptions import ConnectionClosed
+from websockets.asyncio.client import ClientConnection
+from websockets.exceptions import WebSocketException
 
+from backend.open_files import allow_many_files
+from backend.research.bench.browser import PATIENCE_S, Browser
 from backend.research.bench.report import machine, table
+from engine.core.errors import ScenarioError
 
 CLICK_S = 0.5
 ARRIVE_S = 10.0
-"""Visitors come within this time."""
-PATIENCE_S = 120.0
+"""Watchers come within this time, and so do visitors."""
+COMPARED = ("psvr2", "shen", "flooding")
+
+Rows: TypeAlias = list[tuple[str, str, str]]
 
 
 @dataclass
 class Watching:
-    """What watchers have seen: the gaps between frames in seconds, and how many were dropped."""
+    """What watchers have seen: the gaps between frames in seconds, and who lost a socket or got none."""
 
     gaps: list[float] = field(default_factory=list)
-    dropped: int = 0
+    dropped: set[Browser] = field(default_factory=set)
+    arrived: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(0))
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
@@ -49,58 +55,64 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--watchers", type=int, default=300, help="of one run (default: %(default)s)")
     parser.add_argument("--visitors", type=int, default=100, help="of one link (default: %(default)s)")
     parser.add_argument("--seconds", type=float, default=20.0, help="to watch (default: %(default)s)")
+    parser.add_argument(
+        "--tracks", type=int, choices=(1, 2, 3, 4), default=4, help="runs side by side (default: %(default)s)"
+    )
+    parser.add_argument("--url", help="the page of your own server, as behind its proxy (default: start one)")
+    parser.add_argument("--cacert", metavar="FILE", help="a certificate to trust for --url")
 
 
 def measure(options: argparse.Namespace) -> int:
-    """Print what both groups have seen."""
-    rows = asyncio.run(_measure(options.watchers, options.visitors, options.seconds))
+    """Print what both groups have seen. Raises ScenarioError."""
+    if options.url is not None and not re.match(r"https?://[^/]", options.url):
+        raise ScenarioError("--url", options.url, "an address such as https://host/ringcast/", "no address")
+    try:
+        tls = ssl.create_default_context(cafile=options.cacert)
+    except OSError as error:
+        raise ScenarioError("--cacert", options.cacert, "a PEM file", str(error)) from None
+    allow_many_files()
+    try:
+        rows = asyncio.run(_measure(options, tls))
+    except (OSError, WebSocketException) as error:
+        allowed = "a running server whose page is built"
+        raise ScenarioError("server", options.url, allowed, str(error) or "no answer in time") from None
     sys.stdout.write(f"{table(('what', 'measured', 'goal'), rows)}\n\nMachine: {machine()}\n")
     return 0
 
 
-async def _measure(watchers: int, visitors: int, seconds: float) -> list[tuple[str, str, str]]:
-    async with _server(visitors) as url:
-        loop = asyncio.get_running_loop()
-        loop.set_default_executor(ThreadPoolExecutor(visitors + 2))
-        session = await asyncio.to_thread(_ask, f"{url}/api/sessions", {"example": "first-visit"})
-        async with _viewer(url, session, session["token"]) as presenter:
-            watching, ready = Watching(), asyncio.Semaphore(0)
-            end = loop.create_future()
-            tasks = [asyncio.create_task(_watch(url, session, watching, ready, end)) for _ in range(watchers)]
-            for _ in tasks:
-                await asyncio.wait_for(ready.acquire(), PATIENCE_S)
-            watching.gaps.clear()  # while they came
-            clicks = await _click(presenter, seconds)
-            end.set_result(None)
-            await asyncio.gather(*tasks)
-        link = await asyncio.to_thread(_ask, f"{url}/api/sessions/{session['id']}/link")
-        opened = await asyncio.gather(
-            *(_visit(url, link["fragment"], ARRIVE_S * k / visitors) for k in range(visitors))
-        )
-    late = quantiles(watching.gaps, n=100)[98] if len(watching.gaps) > 1 else 0.0
-    return [
-        (f"{watchers} watchers: dropped", f"{watching.dropped}", "0"),
-        ("99th percentile of the gap between frames", f"{1_000 * late:,.0f} ms", "250 ms"),
-        ("the presenter's click, median", f"{1_000 * median(clicks):,.0f} ms", "150 ms"),
-        (
-            f"{visitors} visitors: the last one sees the run after",
-            f"{max(opened, default=0.0):,.1f} s",
-            "15 s",
-        ),
-    ]
+async def _measure(options: argparse.Namespace, tls: ssl.SSLContext) -> Rows:
+    asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(options.visitors + 8))
+    async with _server(options.url, options.visitors) as url:
+        new_browser = partial(Browser, url, tls)
+        presenter = new_browser()
+        await presenter.load_page()
+        session = await presenter.ask("api/sessions", {"example": "first-visit"})
+        async with presenter.socket(session["id"], session["token"]) as socket:
+            nodes = (await _until(socket, "welcome"))["world"]["ids"]
+            tracks = [session["id"], *await _compare(socket, COMPARED[: options.tracks - 1])]
+            rows = await _lecture(
+                new_browser, tracks, options.watchers, partial(_click, socket, nodes, options.seconds)
+            )
+            if options.tracks > 1:
+                await socket.send(json.dumps({"type": "compare", "ref": 0, "runs": []}))
+                await _until(socket, "compared")
+        link = await presenter.ask(f"api/sessions/{session['id']}/link")
+        return rows + await _open_link([new_browser() for _ in range(options.visitors)], link["fragment"])
 
 
 @asynccontextmanager
-async def _server(visitors: int) -> AsyncIterator[str]:
-    """The address of a server that lasts as long as the with block."""
+async def _server(url: str | None, visitors: int) -> AsyncIterator[str]:
+    """The address of the page: the given one, or that of a server that lasts as long as the with block."""
+    if url is not None:
+        yield url.rstrip("/") + "/"
+        return
     with TemporaryDirectory() as folder:
-        limits = {"CREATE_RATE": "1000", "CREATE_BURST": "10000", "MAX_SESSIONS": str(visitors + 2)}
-        env = {**os.environ, "RINGCAST_DATA": folder, **{f"RINGCAST_{k}": v for k, v in limits.items()}}
+        env = {**os.environ, "RINGCAST_DATA": folder, "RINGCAST_MAX_SESSIONS": str(visitors + 2)}
         command = [sys.executable, "-P", "-m", "backend.cli", "serve", "--port", "0"]
         server: Process = await asyncio.create_subprocess_exec(*command, env=env, stdout=PIPE)
         try:
             assert server.stdout is not None
-            found = re.search(r"http://\S+:\d+", (await server.stdout.readline()).decode())
+            found = re.search(r"http://\S+/", (await server.stdout.readline()).decode())
             assert found is not None, "the server did not start"
             yield found[0]
         finally:
@@ -108,80 +120,120 @@ async def _server(visitors: int) -> AsyncIterator[str]:
             await server.wait()
 
 
-def _ask(url: str, body: dict[str, Any] | None = None) -> Any:
-    data = None if body is None else json.dumps(body).encode()
-    request = urllib.request.Request(url, data, {"Content-Type": "application/json"})
+async def _until(socket: ClientConnection, kind: str, ref: int | None = None) -> dict[str, Any]:
+    """The next message of this type, perhaps the answer to `ref`."""
+    async with asyncio.timeout(PATIENCE_S):
+        while True:
+            data = await socket.recv()
+            if isinstance(data, str) and data.startswith(f'{{"type":"{kind}"'):
+                message: dict[str, Any] = json.loads(data)
+                if ref in (None, message.get("ref")):
+                    return message
+
+
+# --- many watch
+
+
+async def _compare(presenter: ClientConnection, protocols: tuple[str, ...]) -> list[str]:
+    """Play these beside the main run; the ids of their tracks."""
+    if not protocols:
+        return []
+    runs = [{"protocol": {"name": name}} for name in protocols]
+    await presenter.send(json.dumps({"type": "compare", "ref": 0, "runs": runs}))
+    tracks = [run["id"] for run in (await _until(presenter, "compared"))["runs"]]
+    assert len(tracks) == len(protocols)
+    return tracks
+
+
+async def _lecture(
+    new_browser: Callable[[], Browser],
+    tracks: list[str],
+    watchers: int,
+    click: Callable[[], Awaitable[list[float]]],
+) -> Rows:
+    watching = Watching()
+    tasks = [
+        asyncio.create_task(_watch(new_browser(), tracks, watching, ARRIVE_S * k / watchers))
+        for k in range(watchers)
+    ]
     try:
-        with urllib.request.urlopen(request, timeout=PATIENCE_S) as response:
-            return json.load(response)
-    except HTTPError as error:
-        raise RuntimeError(f"{url}: {error.code} {error.read().decode()}") from None
+        for _ in range(watchers * len(tracks)):
+            await asyncio.wait_for(watching.arrived.acquire(), PATIENCE_S)
+        watching.gaps.clear()  # while they came
+        clicks = await click()
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+    late = quantiles(watching.gaps, n=100)[98] if len(watching.gaps) > 1 else 0.0
+    return [
+        (f"{watchers} watchers of {len(tracks)} runs: dropped", f"{len(watching.dropped)}", "0"),
+        ("99th percentile of the gap between frames", f"{1_000 * late:,.0f} ms", "250 ms"),
+        ("the presenter's click, median", f"{1_000 * median(clicks):,.0f} ms", "150 ms"),
+    ]
 
 
-@asynccontextmanager
-async def _viewer(url: str, session: dict[str, Any], token: str | None) -> AsyncIterator[ClientConnection]:
-    address = url.replace("http", "ws", 1) + session["ws"]
-    async with connect(address, max_size=None, compression=None, open_timeout=PATIENCE_S) as viewer:
-        await viewer.send(json.dumps({"type": "hello", "v": 1, "token": token}))
-        yield viewer
+async def _watch(browser: Browser, tracks: list[str], watching: Watching, after_s: float) -> None:
+    """One watcher, until it is cancelled."""
+    await asyncio.sleep(after_s)
+    await asyncio.gather(*(_watch_track(browser, track, watching) for track in tracks))
 
 
-async def _watch(
-    url: str, session: dict[str, Any], watching: Watching, ready: asyncio.Semaphore, end: asyncio.Future[None]
-) -> None:
-    """One watcher, from its first frame until the end."""
+async def _watch_track(browser: Browser, track: str, watching: Watching) -> None:
+    before = 0.0
     try:
-        async with _viewer(url, session, None) as viewer:
-            before = 0.0
-            while not end.done():
-                if isinstance(await viewer.recv(), bytes):
+        async with browser.socket(track) as socket:
+            while True:
+                if isinstance(await socket.recv(), bytes):
                     now = time.monotonic()
                     if before:
                         watching.gaps.append(now - before)
                     else:
-                        ready.release()
+                        watching.arrived.release()
                     before = now
-    except ConnectionClosed:
-        watching.dropped += 1
+    except (OSError, WebSocketException):
+        watching.dropped.add(browser)
+        if not before:
+            watching.arrived.release()
 
 
-async def _click(presenter: ClientConnection, seconds: float) -> list[float]:
+async def _click(presenter: ClientConnection, nodes: list[str], seconds: float) -> list[float]:
     """Switch a router off and on again; how long each answer took."""
     took: list[float] = []
-    nodes = await _node_ids(presenter)
     end = time.monotonic() + seconds
-    while time.monotonic() < end:
+    while not took or time.monotonic() < end:
         ref = len(took)
         event = {"do": "fail-node" if ref % 2 == 0 else "restore-node", "node": nodes[ref // 2 % len(nodes)]}
         begin = time.monotonic()
-        await presenter.send(json.dumps({"type": "command", "ref": ref, "event": event}))
-        await _until(presenter, "done")
+        await presenter.send(json.dumps({"type": "command", "ref": ref + 1, "event": event}))
+        await _until(presenter, "done", ref + 1)
         took.append(time.monotonic() - begin)
         await asyncio.sleep(CLICK_S)
     return took
 
 
-async def _node_ids(viewer: ClientConnection) -> list[str]:
-    ids: list[str] = (await _until(viewer, "welcome"))["world"]["ids"]
-    return ids
+# --- many open a link
 
 
-async def _until(viewer: ClientConnection, kind: str) -> dict[str, Any]:
-    """The next message of this type."""
-    while True:
-        data = await asyncio.wait_for(viewer.recv(), PATIENCE_S)
-        if isinstance(data, str) and data.startswith(f'{{"type":"{kind}"'):
-            message: dict[str, Any] = json.loads(data)
-            return message
+async def _open_link(visitors: list[Browser], fragment: str) -> Rows:
+    count = len(visitors)
+    took = await asyncio.gather(
+        *(_visit(one, fragment, ARRIVE_S * k / count) for k, one in enumerate(visitors))
+    )
+    return [
+        (f"{count} visitors: refused", f"{sum(visitor.refused for visitor in visitors)}", "0"),
+        ("the longest wait for the run", f"{max(took, default=0.0):,.1f} s", "15 s"),
+    ]
 
 
-async def _visit(url: str, fragment: str, after_s: float) -> float:
+async def _visit(browser: Browser, fragment: str, after_s: float) -> float:
     """Open the link after a while; seconds until the run is there."""
     await asyncio.sleep(after_s)
     begin = time.monotonic()
-    session = await asyncio.to_thread(_ask, f"{url}/api/sessions", {"link": fragment})
-    async with _viewer(url, session, session["token"]) as viewer:
-        state = (await _until(viewer, "welcome"))["run"]
+    await browser.load_page()
+    session = await browser.ask("api/sessions", {"link": fragment})
+    async with browser.socket(session["id"], session["token"]) as socket:
+        state = (await _until(socket, "welcome"))["run"]
         while state["replaying"] is not None:
-            state = await _until(viewer, "run")
+            state = await _until(socket, "run")
     return time.monotonic() - begin
