@@ -9,6 +9,7 @@ from starlette.websockets import WebSocketClose
 
 from backend.errors import Problem
 from backend.http.errors import answer
+from backend.http.rate_limits import networks_of
 
 RETRY_S = 5
 TRY_AGAIN_LATER = 1013
@@ -27,7 +28,7 @@ class Admission:
         if scope["type"] == "lifespan":
             await self.app(scope, receive, send)
             return
-        address = client[0] if (client := scope.get("client")) else ""
+        address = networks_of(scope)[0]
         too_many = self._open[address] >= self.per_address
         if (too_many or self._total >= self.in_all) and not self._is_operator(scope):
             await self._refuse(too_many, scope, receive, send)
