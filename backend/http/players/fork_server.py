@@ -12,6 +12,8 @@ from multiprocessing.process import BaseProcess
 from typing import Any
 
 PRELOADED = "backend.http.preload"
+COMMAND = "backend.cli"
+"""Each new process runs the script `ringcast` again, which imports this."""
 
 
 def start() -> None:
@@ -19,7 +21,7 @@ def start() -> None:
     if sys.platform == "linux":
         from multiprocessing import forkserver
 
-        forkserver.set_forkserver_preload([PRELOADED])
+        forkserver.set_forkserver_preload([PRELOADED, COMMAND])
         forkserver.ensure_running()
 
 
