@@ -12,6 +12,7 @@ import asyncio
 import json
 import os
 import re
+import signal
 import ssl
 import sys
 import time
@@ -71,6 +72,8 @@ def measure(options: argparse.Namespace) -> int:
     except OSError as error:
         raise ScenarioError("--cacert", options.cacert, "a PEM file", str(error)) from None
     allow_many_files()
+    if sys.platform != "win32":  # a socket that the server closes must not end this process
+        signal.signal(signal.SIGPIPE, signal.SIG_IGN)
     try:
         rows = asyncio.run(_measure(options, tls))
     except (OSError, WebSocketException) as error:
