@@ -196,7 +196,7 @@ def export_summary(root: Path, id: str) -> Iterator[bytes]:
 def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:
     """A row for each point and metric: from summary.json, or from the table if that has not all points."""
     summary = folder.read_summary() or {}
-    if summary.get("truncated") and folder.summary_table.is_dir():
+    if summary.get("truncated") and folder.done and folder.summary_table.is_dir():
         from backend.jobs import parquet
 
         for path in sorted(folder.summary_table.glob("*.parquet")):

@@ -234,6 +234,9 @@ def test_the_statistics_of_many_points_come_from_the_table(tmp_path: Path) -> No
     row = {"point": 2, "radio.loss": 0.1, "topology": "five", "metric": "messages", **spread}
     folder.summary_table.mkdir()
     pq.write_table(pa.Table.from_pylist([row, {**row, "q": None}]), folder.summary_table / "part-0.parquet")
+    unfinished = b"".join(results.export_summary(tmp_path, "many")).decode()
+    assert not list(csv.DictReader(io.StringIO(unfinished)))  # more parts may follow
+    folder.write("_done", b"")
     text = b"".join(results.export_summary(tmp_path, "many")).decode()
     first, second = csv.DictReader(io.StringIO(text))
     assert (first["topology"], first["p95"], first["worst_run"]) == ("five", "95.0", "8")
