@@ -1,4 +1,4 @@
-"""A standalone cluster of a master and two workers: the program reaches them by itself, and one may die."""
+"""A standalone cluster whose two workers cannot reach the result folder. One hangs, and then dies."""
 
 import json
 import os
@@ -6,18 +6,37 @@ import pickle
 import signal
 import subprocess
 import sys
-import threading
+import time
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
+import psutil
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder
+from engine.sweeps import Plan
 from spark_batch import shipping
 from spark_batch.cluster import Cluster
-from tests.spark_batch.support import command, folder, plain_loop, rows, sweep
+from tests.spark_batch.support import check_summary, command, folder, plain_loop, rows, sweep
 
+SPECULATION = {
+    "spark.speculation": "true",
+    "spark.speculation.quantile": "0.5",
+    "spark.speculation.multiplier": "1.5",
+    "spark.speculation.efficiency.enabled": "false",
+    "spark.speculation.task.duration.threshold": "5s",
+    "spark.cores.max": "2",
+    "spark.scheduler.minRegisteredResourcesRatio": "1",
+    "spark.scheduler.maxRegisteredResourcesWaitingTime": "600s",
+}
+# Each worker's Python notes what it can do with the results before it does Spark's work.
+WORKERS_PYTHON = """#!/bin/sh
+cat '{out}/sweep.json' >/dev/null 2>&1 && read=yes || read=no
+mkdir '{out}/mine' 2>/dev/null && write=yes || write=no
+echo "read $read, write $write" >>'{notes}'
+exec '{python}' "$@"
+"""
 ON_A_WORKER = """
 import pickle, sys
 from spark_batch.shipping import install
@@ -33,42 +52,100 @@ print(len(compiled.buffer))
 
 @pytest.fixture
 def cluster(tmp_path: Path) -> Iterator[Cluster]:
-    made = Cluster(tmp_path / "cluster")
-    made.start(workers=2)
-    yield made
-    made.stop()
+    """Its processes cannot reach `driver`, which has the results and the driver's temporary files."""
+    made, scratch = Cluster(tmp_path / "cluster"), tmp_path / "cluster" / "tmp"
+    scratch.mkdir(parents=True)
+    (tmp_path / "driver").mkdir()
+    hidden = [sys.executable, Path(__file__).with_name("hidden.py"), tmp_path / "driver"]
+    start = [sys.executable, "-m", "spark_batch", "cluster", "start", "--dir", made.folder]
+    env = {"TMPDIR": str(scratch), "JAVA_TOOL_OPTIONS": f"-Djava.io.tmpdir={scratch}"}
+    try:
+        subprocess.run([*hidden, *start], env=os.environ | env, check=True)
+        yield made
+    finally:
+        made.stop()
 
 
-def test_a_worker_may_die_in_the_middle(cluster: Cluster, tmp_path: Path) -> None:
-    of = sweep(repetitions=20)
-    out = folder(tmp_path / "out", of)
+def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: Path, closed_address) -> None:
     with pytest.raises(ScenarioError, match="it is running"):
         cluster.start(workers=1)
-    # A folder that holds neither the program nor a way to it: what workers need must be sent.
-    env = os.environ | {"RINGCAST_MASTER": str(cluster.master)}
-    process = subprocess.Popen(command(out), env=env, stderr=subprocess.PIPE, text=True)
-    hung = threading.Timer(900, process.kill)
-    hung.start()
-    try:
-        _until_some_chunks(out, process)
-        os.killpg(cluster.processes()["worker1"], signal.SIGKILL)
-        _, errors = process.communicate()
-    finally:
-        hung.cancel()
-    assert process.returncode == 0, errors
+    of, driver = sweep(), tmp_path / "driver"
+    out = folder(driver / "out[1]", of)
+    out.write_plan(Plan.of(of.runs, 1, 1, 16))  # the other 32 chunks wait for these 16
+    python, notes = cluster.folder / "python", cluster.folder / "notes"
+    python.write_text(WORKERS_PYTHON.format(out=out.path, notes=notes, python=sys.executable))
+    python.chmod(0o755)
+    subprocess.run([python, "-c", ""], check=True)  # outside the cluster
+    (out.path / "mine").rmdir()
+    settings = SPECULATION | {
+        "spark.hadoop.fs.defaultFS": f"hdfs://{closed_address}",
+        "spark.eventLog.enabled": "true",
+        "spark.eventLog.dir": driver.as_uri(),
+        "spark.eventLog.compress": "false",
+        "spark.eventLog.rolling.enabled": "false",
+    }
+    words = [*command(out), "--resume", *(f"--conf={name}={value}" for name, value in settings.items())]
+    env = {"RINGCAST_MASTER": str(cluster.master), "PYSPARK_PYTHON": str(python), "TMPDIR": str(driver)}
+    worker, errors, stopped = cluster.processes()["worker1"], tmp_path / "errors", set()
+
+    def until(state) -> None:
+        deadline = time.monotonic() + 600
+        while not state():
+            assert process.poll() is None, errors.read_text()
+            assert time.monotonic() < deadline, errors.read_text()
+            time.sleep(0.05)
+
+    def a_twin_has_won() -> bool:
+        stopped.update(_stop_python_workers(worker))
+        return len(_twins(driver)) > before
+
+    with errors.open("w") as log, subprocess.Popen(words, env=os.environ | env, stderr=log) as process:
+        try:
+            until(lambda: list(out.chunks()))
+            before = len(_twins(driver))
+            until(a_twin_has_won)
+            written = {number: out.chunk(number).stat().st_mtime_ns for number in out.chunks()}
+            os.killpg(worker, signal.SIGKILL)
+            assert len(written) < of.runs
+            assert process.wait(600) == 0, errors.read_text()
+        finally:
+            process.kill()
+            for each in stopped:
+                with suppress(psutil.Error):
+                    each.kill()
+    outside, *on_workers = notes.read_text().splitlines()
+    assert (outside, set(on_workers)) == ("read yes, write yes", {"read no, write no"})
+    assert _events(driver, "SparkListenerExecutorRemoved")
     assert rows(out) == plain_loop(of)
+    assert written == {number: out.chunk(number).stat().st_mtime_ns for number in written}
+    assert not list(out.path.rglob(".*"))
     assert out.done
-    logs = [path for path in cluster.folder.rglob("stderr") if "app-" in str(path)]
-    assert logs, "no executor was ever started"
+    check_summary(out, plain_loop(of))
 
 
-def _until_some_chunks(out: Folder, process: subprocess.Popen[str]) -> None:
-    """Wait until a chunk is there: the command tells of progress, and each line is a chance to look."""
-    assert process.stderr is not None
-    for line in process.stderr:
-        if " of " in line and any(out.chunks()):
-            return
-    raise AssertionError(f"it ended with {process.wait()} before there was a chunk")
+def _stop_python_workers(worker: int) -> list[psutil.Process]:
+    """Suspend the processes that play a worker's tasks. They are forks of Spark's daemon."""
+    stopped = []
+    for child in psutil.Process(worker).children(recursive=True):
+        with suppress(psutil.Error):
+            if "pyspark.daemon" in child.cmdline() and "pyspark.daemon" in child.parent().cmdline():
+                child.suspend()
+                stopped.append(child)
+    return stopped
+
+
+def _events(driver: Path, kind: str) -> list[dict]:
+    """From Spark's event log, whose last line may be incomplete."""
+    lines = [line for log in driver.glob("app-*") for line in log.read_bytes().split(b"\n")[:-1]]
+    return [json.loads(line) for line in lines if line.startswith(b'{"Event":"%b"' % kind.encode())]
+
+
+def _twins(driver: Path) -> list[dict]:
+    """The speculative tasks that have played a chunk to its end."""
+    stages = [event["Stage Info"] for event in _events(driver, "SparkListenerStageSubmitted")]
+    playing = {stage["Stage ID"] for stage in stages if "MapInArrow" in str(stage["RDD Info"])}
+    ended = [event for event in _events(driver, "SparkListenerTaskEnd") if event["Stage ID"] in playing]
+    return [e for e in ended if e["Task Info"]["Speculative"] and e["Task End Reason"]["Reason"] == "Success"]
 
 
 def test_a_worker_compiles_nothing_that_was_sent(tmp_path: Path) -> None:

@@ -52,6 +52,8 @@ def test_what_is_there_is_kept_and_what_is_torn_is_done_again(session: Session, 
     lost = sorted(written)[1::2]
     for number in lost:  # as a kill in the middle of writing leaves it
         out.chunk(number).rename(out.chunk(number).with_name(".part.parquet.1"))
+    lost.append(0)
+    out.chunk(0).write_bytes(out.chunk(0).read_bytes()[:-9])
     (out.path / "_done").unlink()
     (out.path / "summary.json").unlink()
     Job(session, out, "resume").play()

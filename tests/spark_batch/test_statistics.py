@@ -7,6 +7,8 @@ import pytest
 
 from engine import ENGINE_VERSION
 from engine.sweeps import Plan
+from spark_batch import summary as summaries
+from spark_batch import upload
 from spark_batch.chunks import to_table, write
 from spark_batch.statistics import by_point
 from spark_batch.summary import Summaries
@@ -26,6 +28,31 @@ def test_the_worst_and_the_unhealed_runs_of_every_metric(session, tmp_path):
             assert (found["worst_run"], found["unhealed"]) == expected(point, metric), (point, metric)
             assert (found["n"], found["mean"]) == (3, 3.0)
         assert row["engine"] == summary["engine"] == ENGINE_VERSION
+
+
+def test_points_in_several_parts_and_rows_that_are_lost_once(session, tmp_path, monkeypatch):
+    out, plan = folder(tmp_path, SWEEP), Plan.of(20, 8, 8, 1)
+    for number in range(plan.chunks):  # the second one has runs of both parts
+        write(to_table(SWEEP, ROWS[slice(*plan.chunk(number))]), out.chunk(number))
+    out.write("summary.parquet/of-an-earlier-job.parquet", b"")
+    monkeypatch.setattr(summaries, "MAX_POINTS", 3)
+    monkeypatch.setattr(upload, "BATCH_VALUES", 9 * len(NAMES))
+    uploads = []
+
+    def lose_the_first(*arguments):
+        uploads.append(upload.upload(*arguments))
+        if len(uploads) == 1:
+            for stored in session.spark.sparkContext._jsc.getPersistentRDDs().values():
+                stored.unpersist(True)
+        return uploads[-1]
+
+    monkeypatch.setattr(summaries, "upload", lose_the_first)
+    Summaries(session, SWEEP, out, plan, "parts").write_final(20, 4)
+    assert len(uploads) == 3
+    table, summary = pq.read_table(out.summary_table).to_pylist(), out.read_summary()
+    found = [(r["point"], r["metric"], r["n"], r["mean"], r["worst_run"], r["unhealed"]) for r in table]
+    assert found == [(point, name, 3, 3.0, *expected(point, name)) for point in range(4) for name in NAMES]
+    assert ([point["point"] for point in summary["points"]], summary["truncated"]) == ([0, 1, 2], True)
 
 
 def test_intervals_are_those_of_students_table(session):

@@ -1,0 +1,61 @@
+"""What the driver holds at a time is bounded, and a slow wave holds up no other."""
+
+import json
+import threading
+
+import pyarrow as pa
+import pytest
+
+from engine.sweeps import Plan
+from spark_batch import tasks, upload
+from spark_batch.waves import Waves, wave_shape
+from tests.spark_batch.support import folder, plain_loop, rows, sweep
+
+SWEEP = sweep(axes=[], compare=None, repetitions=7)
+
+
+@pytest.mark.parametrize("slots", [1, 2, 17, 200, 5000])
+@pytest.mark.parametrize("local", [True, False])
+def test_waves_fill_the_slots_twice_within_a_limit_of_bytes(slots, local):
+    count, size = wave_shape(slots, 10_000, local=local)
+    assert 2 * slots <= count * size <= max(4, 3 * slots)
+    assert local or size >= 2
+    for chunk_bytes in (10_000, 700_000, 7_000_000):
+        count, size = wave_shape(slots, chunk_bytes, local=local)
+        assert 0 < count * size * chunk_bytes <= 256_000_000
+
+
+def test_other_waves_go_on_while_one_is_held_up(session):
+    stored, all_others = [], threading.Event()
+
+    def store(number, data):
+        if number == 0:
+            assert all_others.wait(300)
+        stored.append(number)
+        if len(stored) == 6:
+            all_others.set()
+
+    Waves(session, SWEEP, Plan.of(7, 1, 1, 1), "held up", None).play(range(7), store)
+    assert (sorted(stored[:6]), stored[6:]) == ([1, 2, 3, 4, 5, 6], [0])
+
+
+def test_rows_are_read_only_as_batches_need_them(monkeypatch):
+    monkeypatch.setattr(upload, "BATCH_VALUES", 10)
+    read = []
+
+    def tables():
+        for first, end in ((0, 3), (3, 3), (3, 14), (14, 17)):
+            read.append(end)
+            yield pa.table(dict.fromkeys("ab", pa.array(range(first, end), pa.int64())))
+
+    found = [(batch["a"].to_pylist(), read[-1]) for batch in upload.batches(tables())]
+    assert found == [([0, 1, 2, 3, 4], 14), ([5, 6, 7, 8, 9], 14), ([10, 11, 12, 13, 14], 17), ([15, 16], 17)]
+
+
+def test_the_deprecated_task_still_writes_its_chunks(session, tmp_path):
+    out = folder(tmp_path, SWEEP)
+    with pytest.warns(DeprecationWarning, match="rows_task"):
+        task = tasks.chunk_task(json.dumps(SWEEP.plain), str(tmp_path), ((0, 0, 7),), None)
+    counts = session.spark.range(0, 1, 1, 1).mapInArrow(task, tasks.TASK_SCHEMA).collect()
+    assert [tuple(row) for row in counts] == [(0, 7, 0)]
+    assert rows(out) == plain_loop(SWEEP)
