@@ -129,6 +129,21 @@ class Session:
         else:
             self.spark.sparkContext.cancelJobGroup(tag)
 
+    def failed_hosts(self, tag: str) -> set[str]:
+        """The hosts on which tasks under this tag have failed, as far as Spark tells. A Connect server does not."""
+        hosts = set()
+        with suppress(Exception):  # these are Spark's internals
+            context = self.spark.sparkContext
+            tracker, scala = context.statusTracker(), context._jsc.sc()
+            scala.listenerBus().waitUntilEmpty()
+            job = tracker.getJobInfo(max(tracker.getJobIdsForGroup(tag)))
+            for stage in job.stageIds if job else ():
+                tasks = scala.statusStore().taskList(stage, 0, 1000).iterator()
+                while tasks.hasNext():
+                    if (task := tasks.next()).status() == "FAILED":
+                        hosts.add(str(task.host()))
+        return hosts
+
     def warm_up(self, document: str = "") -> None:
         """Load a sweep's code on every slot. Without a sweep, load Spark's code for statistics."""
         from spark_batch.statistics import by_point

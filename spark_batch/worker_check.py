@@ -66,7 +66,7 @@ def check_workers(
         try:
             checked = 0
             while checked < (slots := session.count_slots() or 1):  # more executors have registered meanwhile
-                session.run_tagged(tag, lambda: _check_slots(session, slots))
+                session.run_tagged(tag, lambda: _check_slots(session, tag, slots))
                 checked = slots
         except Exception as error:
             errors.append(error)
@@ -99,7 +99,7 @@ def check_workers(
         raise errors[0]
 
 
-def _check_slots(session: Session, slots: int) -> None:
+def _check_slots(session: Session, tag: str, slots: int) -> None:
     from pyspark.sql.functions import udf
 
     inspect = udf(
@@ -108,7 +108,7 @@ def _check_slots(session: Session, slots: int) -> None:
     try:
         rows = session.spark.range(0, slots, 1, slots).select(inspect("id")).collect()
     except Exception as error:
-        if problem := python_problem(error):
+        if problem := python_problem(error, lambda: session.failed_hosts(tag)):
             raise problem from error
         raise
     check_packages(json.loads(row[0]) for row in rows)
@@ -171,17 +171,17 @@ def _workers(hosts: set[str]) -> str:
     return f"worker{'s' * (len(hosts) > 1)} {', '.join(sorted(hosts)[:MAX_HOSTS])}{more}"
 
 
-def python_problem(error: Exception) -> WorkerError | None:
-    """What Spark's error says about a worker's Python, if anything."""
+def python_problem(error: Exception, failed_hosts: Callable[[], set[str]]) -> WorkerError | None:
+    """What Spark's error says about a worker's Python, if anything. Not every such error names the host."""
     text = f"{error}\n{getattr(error, '_origin', None) or ''}"
-    host = re.search(r"\((\S+) executor \w+\)", text)
-    place = f"on worker {host[1]}" if host else "on a worker"
+    hosts = set(re.findall(r"\((\S+) executor \w+\)", text)) or failed_hosts()
+    place = f"on {_workers(hosts)}" if hosts else "on a worker"
     wanted = f"Python {sys.version_info.major}.{sys.version_info.minor}"
     remedy = f"Install {wanted} there, and {OTHER_PYTHON}"
     if match := re.search(r'Cannot run program "([^"]*)"', text):
         return WorkerError(f"{place}, there is no Python {match[1]} that can be run", remedy)
-    if match := re.search(r"Python in worker has different version:? \(?(\d+)\D+(\d+)", text):
-        return WorkerError(f"{place}, Python is {match[1]}.{match[2]}, but the driver has {wanted}", remedy)
+    if match := re.search(r"Python in worker has different version\D+(\d+\.\d+)\D+(\d+\.\d+)", text):
+        return WorkerError(f"{place}, Python is {match[1]}, but the driver has Python {match[2]}", remedy)
     if match := re.search(r"Error from python worker:\n(.*?)\nPYTHONPATH was", text, re.DOTALL):
         words = match[1].strip().rpartition("\n")[2].strip()[:300]
         return WorkerError(f"{place}, Python cannot start Spark's worker: {words}", remedy)

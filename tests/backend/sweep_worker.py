@@ -1,10 +1,11 @@
 """A batch process without Spark, for tests: it speaks the same lines, plays the runs and writes the same files.
 
-    python sweep_worker.py [--trouble TEXT] [--broken TEXT]
+    python sweep_worker.py [--trouble TEXT] [--broken TEXT] [--queue FILE]
 
 A word in the name of a sweep tells how it goes: `wait` holds after the first chunk until there is a file `go` in its
 folder, `deaf` does that and takes no cancel, `die` ends the process after the first chunk, `die-once` does that once,
 `full` fails. `--trouble` and `--broken` are processes that cannot start: with a word about it, and without.
+`--queue` waits in a cluster's queue until the file exists.
 """
 
 import json
@@ -12,6 +13,7 @@ import os
 import queue
 import sys
 import threading
+import time
 from pathlib import Path
 from statistics import fmean, median_low, stdev
 from typing import Any
@@ -146,6 +148,9 @@ def main() -> int:
     if "--trouble" in sys.argv:
         say(**{"is": "trouble"}, reason=sys.argv[-1])
         return 1
+    while "--queue" in sys.argv and not Path(sys.argv[-1]).exists():
+        say(**{"is": "waiting"}, reason="waiting in the cluster's queue")
+        time.sleep(0.1)
     sys.stdout.write("a line that is not of the protocol\n")
     say(**{"is": "ready"})
     threading.Thread(target=listen, daemon=True).start()

@@ -18,7 +18,7 @@ SERVER = "org.apache.spark.sql.connect.service.SparkConnectServer"
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """A Connect server on two cores; it answers once its port is open."""
+    """A Connect server on three cores; it answers once its port is open."""
     tmp_path = tmp_path_factory.mktemp("connect")
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
@@ -26,7 +26,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     command = [str(spark_home() / "bin" / "spark-class"), "org.apache.spark.deploy.SparkSubmit"]
     command += [
         "--master",
-        "local[2]",
+        "local[3]",
         "--driver-java-options",
         java_options(),
         "--conf",
@@ -73,6 +73,32 @@ def test_connect_gives_the_same_rows(server: str, tmp_path: Path) -> None:
     summary = out.read_summary()
     assert summary is not None
     assert (summary["runs_done"], len(summary["points"])) == (of.runs, of.points)
+
+
+SETTINGS = """
+import json, sys
+from engine.core.errors import ScenarioError
+from spark_batch.session import connect
+
+try:
+    connect(sys.argv[1], {"spark.executor.memory": "3g", "spark.sql.ansi.enabled": "false", "spark.executorEnv.A": "b"})
+except ScenarioError as error:
+    refusal = str(error)
+session = connect(sys.argv[1], {"spark.sql.shuffle.partitions": "7", "spark.ui.enabled": "false"})
+partitions = session.spark.sql("set spark.sql.shuffle.partitions").collect()[0].value
+json.dump([refusal, partitions, session.slots, session.master], sys.stdout)
+"""
+
+
+def test_connect_takes_settings_or_names_them_and_has_the_servers_slots(server: str) -> None:
+    address = server.replace("127.0.0.1", "localhost")  # elsewhere a token needs TLS
+    words = [sys.executable, "-c", SETTINGS, f"{address}/;token=s3cret"]
+    result = subprocess.run(words, check=False, capture_output=True, text=True, timeout=900)
+    assert result.returncode == 0, result.stderr
+    refusal, *rest = json.loads(result.stdout)
+    assert "a running Connect server cannot change spark.executor.memory, spark.executorEnv.A" in refusal
+    assert rest == ["7", 3, f"{address}/"]
+    assert "s3cret" not in result.stdout + result.stderr
 
 
 OWN_SESSION = """

@@ -1,13 +1,15 @@
 """Addresses of masters, and Spark's errors as a user reads them."""
 
 import socket
+import threading
 import tomllib
 
 import pytest
 from packaging.requirements import Requirement
 
 from engine.core.errors import ScenarioError
-from spark_batch import shipping
+from spark_batch import launch, shipping
+from spark_batch import session as sessions
 from spark_batch.errors import reason
 from spark_batch.masters import addresses, check_master, is_on_this_machine
 from spark_batch.worker_check import PACKAGES, WorkerError, check_packages
@@ -67,6 +69,39 @@ def test_no_message_has_the_token(master, closed_address):
         check_master(master.replace("CLOSED", closed_address))
     assert "s3cret" not in f"{refusal.value} {refusal.value.as_dict()}"
     assert "s3cret" not in reason(RuntimeError(f"cannot reach {master}"))
+
+
+def test_yarn_may_keep_a_session_in_its_queue_beyond_the_timeout(monkeypatch):
+    states, ended = [], threading.Event()
+
+    def start(master, conf):
+        ended.wait()
+        raise RuntimeError("Application killed by the administrator")
+
+    def on_wait(state):
+        states.append(state)
+        ended.set()
+
+    monkeypatch.setattr(launch, "set_environment", lambda master: None)
+    monkeypatch.setattr(launch, "start_own", start)
+    monkeypatch.setattr(sessions, "START_TIMEOUT_S", 0)
+    monkeypatch.setattr(sessions, "YARN_START_S", 0)
+    with pytest.raises(ScenarioError, match="Spark did not start: Application killed by the administrator"):
+        sessions.connect("yarn", on_wait=on_wait)
+    assert set(states) == {"waiting in the cluster's queue"}
+
+
+@pytest.mark.parametrize(
+    ("master", "conf", "says"),
+    [
+        ("local[2]", {}, "--master: spark-submit has chosen yarn"),
+        (None, {"spark.driver.memory": "4g"}, "--conf: Java has started already"),
+    ],
+)
+def test_what_belongs_before_the_script_of_spark_submit(master, conf, says, monkeypatch):
+    monkeypatch.setattr(launch, "submitted_master", lambda: "yarn")
+    with pytest.raises(ScenarioError, match=says):
+        sessions.connect(master, conf)
 
 
 def test_sparks_own_message_is_the_reason(session, tmp_path):

@@ -269,6 +269,26 @@ def test_trouble_fails_what_waits_with_its_reason(
     assert not server.server.state.jobs.scheduler.worker.exists, "not tried over and over"
 
 
+def test_a_clusters_queue_is_shown_has_no_timeout_and_is_left_after_a_cancel(
+    own_server: Callable[..., Serving], scripted: Callable[..., None], tmp_path: Path
+) -> None:
+    scripted("--queue", str(tmp_path / "admitted"))
+    server, waiting = own_server(), "Spark is waiting in the cluster's queue"
+    worker = server.server.state.jobs.scheduler.worker
+    id = post(server)["id"]
+    until(server, id, "queued", reason=waiting)
+    assert server.http.post(f"/api/sweeps/{id}/cancel").json()["state"] == "cancelled"
+    wait_for(lambda: not worker.exists, "the process to leave the queue")
+    server.http.post(f"/api/sweeps/{id}/resume")
+    until(server, id, "queued", reason=waiting)
+    process, since = pid(server), worker.message_at
+    worker.started_at -= 3600
+    wait_for(lambda: worker.message_at > since + 1, "the scheduler to take some turns")
+    (tmp_path / "admitted").touch()
+    until(server, id, "done")
+    assert pid(server) == process
+
+
 def test_a_process_that_cannot_start_is_not_started_for_ever(
     own_server: Callable[..., Serving], scripted: Callable[..., None]
 ) -> None:

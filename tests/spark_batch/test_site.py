@@ -1,0 +1,183 @@
+"""A cluster that is not ours: it has a queue, settings of its own and other Pythons, and wants `spark-submit`."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+import venv
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from engine.sweeps import Folder
+from spark_batch.cluster import HOST, WORKER, Cluster
+from spark_batch.java import java_home, java_options, spark_home
+from tests.backend.support import wait_for
+from tests.spark_batch.support import command, folder, plain_loop, ringcast, rows, sweep
+from tests.spark_batch.test_worker import Worker
+
+SWEEP = sweep(repetitions=1, method="interpreted")
+WAITING = "waiting in the cluster's queue"
+ENV = {name: value for name, value in os.environ.items() if not name.startswith(("PYSPARK", "PYTHONSAFE"))}
+
+
+class Site(Cluster):
+    """A master whose worker, with three cores, comes when a test says so."""
+
+    def add_worker(self):
+        if "worker" not in self.processes():
+            options = ("--host", HOST, "--cores", "3", "--memory", "1g", "--webui-port", "0")
+            pid = self._launch(
+                "worker", WORKER, *options, "--work-dir", str(self.folder / "work"), self.master
+            )
+            self._write_state(self.master, self.processes() | {"worker": pid})
+
+
+@contextmanager
+def running_site(path):
+    made = Site(path)
+    try:
+        made.start(workers=0)
+        wait_for(lambda: "ALIVE" in (path / "master.log").read_text(), "the master", 120)
+        yield made
+    finally:
+        made.stop()
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    with running_site(tmp_path_factory.mktemp("site")) as made:
+        yield made
+
+
+def until_waiting(process):
+    assert any(WAITING in line for line in process.stderr), f"it ended with {process.wait()}"
+
+
+def test_the_servers_sweep_waits_in_the_queue_until_a_cancel_or_a_late_worker(site, tmp_path):
+    out, worker = folder(tmp_path / "out", SWEEP), Worker("--master", site.master)
+    try:
+        worker.say(do="run", job="a", out=str(out.path))
+        worker.until(lambda line: line.get("doing") == WAITING)
+        worker.say(do="cancel", job="a")
+        assert worker.ended("a")["state"] == "cancelled"
+        worker.say(do="run", job="b", out=str(out.path))
+        worker.until(lambda line: line.get("doing") == WAITING)
+        assert out.plan() is None, "the plan depends on the slots"
+        site.add_worker()
+        assert worker.ended("b") == {"is": "ended", "job": "b", "state": "done", "reason": None}
+    finally:
+        worker.close()
+    assert rows(out) == plain_loop(SWEEP)
+
+
+def test_ctrl_c_ends_the_commands_wait(site, tmp_path):
+    too_big = ("--master", site.master, "--conf", "spark.executor.memory=100g")
+    words = [*command(folder(tmp_path, SWEEP)), *too_big]
+    with subprocess.Popen(words, stderr=subprocess.PIPE, text=True) as process:
+        until_waiting(process)
+        process.send_signal(signal.SIGINT)
+        assert "--resume continues" in process.stderr.read()
+    assert process.returncode == 130
+
+
+def test_a_master_that_goes_away_ends_the_wait(tmp_path):
+    with running_site(tmp_path / "site") as own:
+        words = [*command(folder(tmp_path / "out", SWEEP)), "--master", own.master]
+        with subprocess.Popen(words, stderr=subprocess.PIPE, text=True) as process:
+            until_waiting(process)
+            own.stop()
+            assert "error: master: nobody answers there" in process.stderr.read()
+    assert process.returncode == 2
+
+
+def test_spark_submit_and_the_sites_settings_win(site, tmp_path):
+    site.add_worker()
+    home, events = tmp_path / "spark", tmp_path / "events"
+    (home / "conf").mkdir(parents=True)
+    events.mkdir()
+    for name in ("bin", "jars", "python"):
+        (home / name).symlink_to(spark_home() / name)
+    defaults = {
+        "spark.eventLog.enabled": "true",
+        "spark.eventLog.dir": events.as_uri(),
+        "spark.eventLog.compress": "false",
+        "spark.eventLog.rolling.enabled": "false",
+        "spark.task.maxFailures": "7",
+        "spark.executor.defaultJavaOptions": "-XX:+UseParallelGC -XX:TieredStopAtLevel=1",
+    }
+    (home / "conf/spark-defaults.conf").write_text("".join(f"{k} {v}\n" for k, v in defaults.items()))
+    python = tmp_path / "python of the site"
+    python.write_text(f'#!/bin/sh\ntouch "$0 was used"\nexec "{sys.executable}" "$@"\n')
+    python.chmod(0o755)
+    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    words = [home / "bin/spark-submit", "--master", site.master, "--driver-java-options", java_options()]
+    words += ["--conf", "spark.sql.shuffle.partitions=5", "--conf", f"spark.pyspark.python={python}"]
+    words += ["--conf", f"spark.pyspark.driver.python={sys.executable}", "--total-executor-cores", "1"]
+    words += [ringcast("cluster", "script").stdout.strip(), "sweep.json", "--out", "out"]
+    env = ENV | {"SPARK_HOME": str(home), "JAVA_HOME": str(java_home()), "SPARK_LOCAL_IP": HOST}
+    env |= {"RINGCAST_MASTER": "local[1]"}
+    done = subprocess.run(
+        words, cwd=tmp_path, env=env, capture_output=True, text=True, check=False, timeout=900
+    )
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert rows(Folder(tmp_path / "out")) == plain_loop(SWEEP)
+    assert Path(f"{python} was used").exists()
+    (log,) = events.glob("app-*")
+    used = next(
+        filter(None, (json.loads(line).get("Spark Properties") for line in log.read_text().splitlines()))
+    )
+    assert used["spark.master"] == site.master
+    assert (used["spark.task.maxFailures"], used["spark.sql.shuffle.partitions"]) == ("7", "5")
+    assert used["spark.scheduler.mode"] == "FAIR", "our defaults fill the gaps"
+    assert "-XX:+UseSerialGC" not in used["spark.executor.extraJavaOptions"]
+
+
+OTHER_PYTHONS = """
+import json, sys, time
+import ringcast
+from spark_batch.session import connect
+
+session = connect(sys.argv[1], {"spark.task.maxFailures": "1"})
+context, said = session.spark.sparkContext, []
+for context.pythonExec, context.pythonVer in json.loads(sys.argv[2]):
+    try:
+        ringcast.sweep("sweep.json", spark=session.spark, out="out")
+    except ringcast.ScenarioError as error:
+        said.append(str(error))
+slots = session.count_slots()
+context._jsc.sc().killExecutor("0")
+while not session.is_waiting:
+    time.sleep(0.1)
+json.dump([said, slots, session.slots], sys.stdout)
+"""
+
+
+def test_a_workers_python_is_checked_first_and_slots_follow_the_executors(site, tmp_path):
+    site.add_worker()
+    venv.create(tmp_path / "bare", symlinks=True)
+    bare, version = str(tmp_path / "bare/bin/python"), f"{sys.version_info.major}.{sys.version_info.minor}"
+    packages = tmp_path / f"bare/lib/python{version}/site-packages"
+    (packages / "pydantic.py").write_text("__version__ = '1.10.2'")
+    (packages / "numba.py").write_text("raise ImportError('Numba needs another NumPy')")
+    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    # A machine may have one Python only, so the driver claims another version.
+    pythons = [(bare, version), ("/no/python", version), (bare, "3.99")]
+    words = [sys.executable, "-c", OTHER_PYTHONS, site.master, json.dumps(pythons)]
+    done = subprocess.run(
+        words, cwd=tmp_path, env=ENV, capture_output=True, text=True, check=False, timeout=900
+    )
+    assert done.returncode == 0, done.stderr[-3000:]
+    (lacking, absent, other), slots, slots_without_executor = json.loads(done.stdout)
+    assert lacking.startswith(
+        f"on worker {os.uname().nodename}, {bare} lacks defusedxml, filelock, numpy, pandas, platformdirs, pyarrow,"
+        " pyyaml and cannot import numba (Numba needs another NumPy) and has pydantic 1.10.2, which is too old. Run"
+    )
+    assert "'pyarrow>=18' 'pydantic>=2.12'" in lacking
+    assert absent.startswith(f"on worker {HOST}, there is no Python /no/python")
+    assert other.startswith(f"on worker {HOST}, Python is {version}, but the driver has Python 3.99")
+    assert all("PYSPARK_PYTHON" in text for text in (lacking, absent, other))
+    assert Folder(tmp_path / "out").plan() is None
+    assert (slots, slots_without_executor) == (3, 1)
