@@ -67,10 +67,11 @@ def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:
         raise refused("no name of a bucket after s3://", allowed)
     if keys and not (access_key and secret_key):
         raise refused("half of a key", "s3://KEY:SECRET@BUCKET/PATH, or the keys in the AWS variables")
-    parts = [part for part in unquote(path).split("/") if part]
+    parts = [part for part in unquote(path, errors="surrogateescape").split("/") if part]
     if any(part in (".", "..") or "\\" in part or not part.isprintable() for part in parts):
         raise refused(
-            "not a path in a bucket", "names between slashes, without . or .., \\ or control characters"
+            "not a path in a bucket",
+            "names in UTF-8 between slashes, without ., .., \\ or control characters",
         )
 
     pairs = parse_qsl(query, keep_blank_values=True)

@@ -130,6 +130,7 @@ def test_options_win_over_variables():
         ("s3://key:hidden/hidden@bucket/x", "no name of a bucket"),
         ("s3://key:hidden?hidden@bucket/x", "no name of a bucket"),
         ("s3://hidden@bucket/x", "half of a key"),
+        ("s3://bucket/gr%F6n", "names in UTF-8"),
         ("s3://bucket/a/../b", "not a path in a bucket"),
         ("s3://bucket/x?secret_key=hidden@hidden", "unknown, empty or repeated option"),
         ("s3://bucket/x?region=a&region=b", "unknown, empty or repeated option"),
