@@ -53,7 +53,12 @@ def port(tmp_path_factory):
     ]
     subprocess.run([*install, "seaweedfs"], check=True)
     user = {"name": "test", "credentials": [{"accessKey": KEY, "secretKey": SECRET}], "actions": ["Admin"]}
-    (home / "s3.json").write_text(json.dumps({"identities": [user]}))
+    reader = {
+        "name": "r",
+        "credentials": [{"accessKey": "reader", "secretKey": "secret"}],
+        "actions": ["List", "Read"],
+    }
+    (home / "s3.json").write_text(json.dumps({"identities": [user, reader]}))
     with ExitStack() as stack:
         ports = {
             n: stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for n in PORTS
@@ -209,6 +214,7 @@ def test_listing_takes_one_request_for_a_thousand_chunks(port, monkeypatch):
         ("s3://missing/x", "has no bucket missing"),
         (f"s3://{KEY}:wrong-secret@results/x", "refuses the keys"),
         ("s3://nobody:wrong-secret@results/x", "refuses the keys"),
+        ("s3://reader:secret@results/x", "refuses the keys"),
         ("s3://results/mine", "there is something else in it"),
         ("s3://results/mine/notes.txt", "this is a file"),
     ],

@@ -12,8 +12,9 @@ from pyarrow import fs
 import ringcast
 from backend.python.sweep_rows import read_rows
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder
+from engine.sweeps import Folder, Plan
 from spark_batch.folders import open_folder
+from spark_batch.job import Job
 from spark_batch.s3 import S3Files
 from spark_batch.s3_address import S3Address, parse
 from tests.spark_batch import support
@@ -85,6 +86,26 @@ def test_other_content_and_other_versions_are_refused(remote):
     remote.write("versions.json", b"{")
     with pytest.raises(ScenarioError, match=r'damaged \(found "s3://bucket/a/b/versions\.json"\)'):
         remote.begin()
+
+
+def test_a_store_that_stops_answering_ends_the_sweep_which_can_be_resumed(session, remote, monkeypatch):
+    sweep, working = support.sweep(repetitions=2), Store.open_output_stream
+
+    def failing(self, path, **options):
+        if "chunk=000002" in path:
+            raise OSError("AWS Error NETWORK_CONNECTION during PutObject operation: curlCode: 7")
+        return working(self, path, **options)
+
+    remote.claim(sweep)
+    remote.write_plan(Plan.of(sweep.runs, 4, 4, 1))
+    with monkeypatch.context() as patch:
+        patch.setattr(Store, "open_output_stream", failing)
+        with pytest.raises(ScenarioError, match="does not answer"):
+            Job(session, remote, "failing store").play()
+    assert not remote.done
+    Job(session, remote, "working store").play()
+    assert remote.done
+    assert read_rows(remote)[1].to_pylist() == support.plain_loop(sweep)
 
 
 def test_rows_are_read_back_in_order(folder):
