@@ -93,7 +93,7 @@ def start_submitted(master: str, conf: Mapping[str, str]) -> SparkSession:
         allowed = "the same as an option of spark-submit, before the script"
         raise ScenarioError("--conf", ", ".join(late), allowed, "Java has started already")
     python = sys.executable if master.startswith("local") else "python3"
-    return _start(master, conf, {"spark.log.level": "WARN"}, python)
+    return _start(master, conf, {"spark.log.level": "ERROR"}, python)
 
 
 def _start(

@@ -7,12 +7,13 @@ from typing import NoReturn
 from tqdm import tqdm
 
 from spark_batch.progress import Progress
+from spark_batch.session import WAITING
 
 LOG_S = 10.0
 
 
 class ProgressBar:
-    """tqdm's bar on a terminal or in a notebook. Elsewhere, with `logs`, a line every ten seconds."""
+    """tqdm's bar on a terminal or in a notebook. Elsewhere, with `logs` or in a cluster's queue, a line every ten seconds."""
 
     def __init__(self, name: str, *, logs: bool = False) -> None:
         self._name, self._logs = name[:30], logs
@@ -30,7 +31,7 @@ class ProgressBar:
             notes += [f"{progress.per_s:,.1f}/s", f"{duration(progress.left_s)} left"]
         if self._is_watched:
             self._draw(progress, ", ".join(notes))
-        elif self._logs and self._is_due(progress):
+        elif (self._logs or progress.doing == WAITING) and self._is_due(progress):
             sys.stderr.write(", ".join([f"{progress.done:,} of {progress.of:,} runs", *notes]) + "\n")
             sys.stderr.flush()
 

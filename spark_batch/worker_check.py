@@ -33,8 +33,8 @@ PACKAGES = {
 }
 """What workers need: the module of each package, and its lowest version as in pyproject.toml."""
 CHECKING = "checking the workers"
-CHECK_S = 10.0
-"""A check that takes longer waits for a slot."""
+CHECK_S = 20.0
+"""A Connect server does not tell whether it has executors. A check that takes longer there waits for one."""
 MASTER_INTERVAL_S = 10.0
 POLL_S = 0.1
 MAX_HOSTS = 3
@@ -75,15 +75,14 @@ def check_workers(
 
     session.thread(work, f"{tag} check").start()
     state = ""
-    queued_at = master_seen_at = time.monotonic()
+    began_at = master_seen_at = time.monotonic()
     while not ended.wait(POLL_S):
         now = time.monotonic()
         if is_cancelled():
             session.cancel(tag)
             continue
-        if session.is_waiting:
-            queued_at = now
-        latest = WAITING if now == queued_at or now - queued_at > CHECK_S else CHECKING
+        waiting = now - began_at > CHECK_S if session.connect else session.is_waiting
+        latest = WAITING if waiting else CHECKING
         if latest != state:
             report(state := latest)
         if session.master.startswith("spark://") and now - master_seen_at > MASTER_INTERVAL_S:

@@ -42,6 +42,11 @@ def test_without_a_terminal_only_the_command_logs_a_sweep(logs, expected, capsys
     assert capsys.readouterr().err == expected
 
 
+def test_a_script_without_a_terminal_is_told_of_the_clusters_queue(capsys):
+    ProgressBar("density").show(Progress(0, 0, 3000, doing="waiting in the cluster's queue"))
+    assert capsys.readouterr().err == "0 of 3,000 runs, waiting in the cluster's queue\n"
+
+
 def test_a_sweep_shows_a_bar_in_a_notebook(monkeypatch, capsys):
     monkeypatch.setitem(sys.modules, "ipykernel", None)
     bar = ProgressBar("density")
