@@ -103,7 +103,10 @@ class Opening {
 
   private fail(error: unknown, address: Address): void {
     const problem = asProblem(error)
-    const away = error instanceof ApiError && (error.status === 0 || error.status >= 502)
+    const away =
+      error instanceof ApiError &&
+      (error.status === 0 || error.status >= 502) &&
+      error.problem.path !== 'sessions'
     if (away) this.obstacle = { kind: 'unreachable', problem }
     else {
       const title = address.kind === 'none' ? 'No run could be started' : 'This link cannot be opened'
@@ -115,10 +118,22 @@ class Opening {
     clearAddress()
     this.still = FIRST_NETWORK
     if (!embedding) introduction.begin()
+    // On a sweep's page, one of its runs may be opened meanwhile.
+    const created = await this.create({ example: FIRST_VISIT })
+    if (created) this.openCreated(created, { kind: 'none' })
+  }
+
+  /** A new session; null: a later request has overtaken it, as while the server was busy. Raises ApiError. */
+  private async create(asked: NewSession): Promise<Created | null> {
     const before = this.latestAsked
-    const created = await api.create({ example: FIRST_VISIT })
-    // On a sweep's page, one of its runs may have been opened meanwhile.
-    if (this.latestAsked === before) this.openCreated(created, { kind: 'none' })
+    const isWanted = (): boolean => this.latestAsked === before
+    try {
+      const created = await api.create(asked, isWanted)
+      return isWanted() ? created : null
+    } catch (error) {
+      if (isWanted()) throw error
+      return null
+    }
   }
 
   /** Starts the first example anew, with nodes that know nothing of each other. */
@@ -137,8 +152,10 @@ class Opening {
   }
 
   async openAsIs(fragment: string, address: Address, play = embedding?.play ?? null): Promise<void> {
+    this.busy = false // of a request that this one overtakes
     try {
-      this.openCreated(await api.create({ link: fragment, play }), address)
+      const created = await this.create((this.latestAsked = { link: fragment, play }))
+      if (created) this.openCreated(created, address)
     } catch (error) {
       this.fail(error, address)
     }
@@ -194,8 +211,8 @@ class Opening {
         token: session.token,
         playing: run.state?.playing ?? false,
       }
-      const created = await api.create(asked)
-      if (this.latestAsked !== asked) return false
+      const created = await this.create(asked)
+      if (!created) return false
       clearAddress()
       this.openCreated(created, { kind: 'none' })
       if (previousRuns) this.previousRuns = [...this.previousRuns, previousRuns].slice(-MAX_PREVIOUS_RUNS)

@@ -14,6 +14,7 @@ import type {
   SweepValues,
 } from '../wire/messages.gen'
 import type { SweepDocument } from './document'
+import { sweepKey } from './key.svelte'
 
 const at = (id: string, rest = ''): string => `/api/sweeps/${part(id)}${rest}`
 
@@ -28,16 +29,23 @@ function asVisitor<T>(path: string, options: RequestInit = {}): Promise<T> {
   return json<T>(path, { ...options, headers })
 }
 
+/** A request that puts work on the cluster. Without `asks` it also works without the key. */
+const withKey = <T>(path: string, options: RequestInit, asks = true): Promise<T> =>
+  sweepKey.send((key) => {
+    const headers = [...new Headers(options.headers), ...Object.entries(key)]
+    return asVisitor<T>(path, { ...options, headers })
+  }, asks)
+
 export const sweepsApi = {
   estimate: (document: SweepDocument, signal: AbortSignal) =>
-    json<SweepEstimate>('/api/sweeps/estimate', { ...post(document), signal }),
+    withKey<SweepEstimate>('/api/sweeps/estimate', { ...post(document), signal }, false),
   values: (document: SweepDocument, path: string) =>
     json<SweepValues>(`/api/sweeps/values?path=${part(path)}`, post(document)),
-  start: (document: SweepDocument) => asVisitor<Job>('/api/sweeps', post(document)),
+  start: (document: SweepDocument) => withKey<Job>('/api/sweeps', post(document)),
   all: () => asVisitor<Job[]>('/api/sweeps'),
   job: (id: string) => asVisitor<Job>(at(id)),
   cancel: (id: string) => asVisitor<Job>(at(id, '/cancel'), { method: 'POST' }),
-  resume: (id: string) => asVisitor<Job>(at(id, '/resume'), { method: 'POST' }),
+  resume: (id: string) => withKey<Job>(at(id, '/resume'), { method: 'POST' }),
   remove: (id: string) => asVisitor<SweepGone>(at(id), { method: 'DELETE' }),
   document: (id: string) => json<unknown>(at(id, '/document')),
   summary: (id: string) => json<SweepSummary>(at(id, '/summary')),

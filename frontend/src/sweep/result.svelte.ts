@@ -153,7 +153,8 @@ export class Result {
 
   private retryLater(what: () => void): void {
     clearTimeout(this.timer)
-    if (!this.closed) this.timer = setTimeout(what, RETRY_MS[Math.min(this.tries++, RETRY_MS.length - 1)])
+    const pause = RETRY_MS[Math.min(this.tries++, RETRY_MS.length - 1)] ?? 0
+    if (!this.closed) this.timer = setTimeout(what, pause * (0.8 + 0.4 * Math.random()))
   }
 
   /** Tries again at once. */

@@ -67,7 +67,16 @@ function isProblem(value: unknown): value is ErrorBody {
   )
 }
 
-export async function request(path: string, options: RequestInit = {}): Promise<Response> {
+/**
+ * Repeats a request after `Retry-After`: on 429, since the server has then done nothing, and on 503 if `isWanted` is
+ * given. That is for requests that may be repeated, and ends the repeats by returning false.
+ */
+export async function request(
+  path: string,
+  options: RequestInit = {},
+  isWanted?: () => boolean,
+  since?: number,
+): Promise<Response> {
   let response: Response
   try {
     response = await ask(path, options)
@@ -75,16 +84,28 @@ export async function request(path: string, options: RequestInit = {}): Promise<
     throw new ApiError(0, unreachable)
   }
   if (response.ok) return response
+  const { status, headers } = response
   const body: unknown = await response.json().catch(() => null)
-  if (isProblem(body)) throw new ApiError(response.status, body.error, body.preview)
-  const message = `the server could not do this (error ${response.status})`
-  throw new ApiError(response.status, { path, value: '', allowed: '', message })
+  const message = `the server could not do this (error ${status})`
+  const error = isProblem(body)
+    ? new ApiError(status, body.error, body.preview)
+    : new ApiError(status, { path, value: '', allowed: '', message })
+  const after = headers.get('Retry-After')
+  if (after && (status === 429 || (status === 503 && isWanted))) {
+    since ??= Date.now()
+    const retry = await import('./retry.svelte').catch(() => null)
+    if ((await retry?.waitToRetry(after, since, error.message)) && isWanted?.() !== false)
+      return request(path, options, isWanted, since)
+  }
+  throw error
 }
 
 /** Types of bodies are generated from backend/http/bodies.py. The socket checks the version. */
-export async function json<T>(path: string, options?: RequestInit): Promise<T> {
-  return (await (await request(path, options)).json()) as T
+export async function json<T>(path: string, options: RequestInit = {}, isWanted?: () => boolean): Promise<T> {
+  return (await (await request(path, options, isWanted)).json()) as T
 }
+
+const always = (): boolean => true
 
 export const post = (body: unknown): RequestInit => ({
   method: 'POST',
@@ -98,7 +119,7 @@ const lists = new Map<string, Promise<unknown>>()
 function once<T>(path: string): Promise<T> {
   const known = lists.get(path)
   if (known) return known as Promise<T>
-  const asked = json<T>(path)
+  const asked = json<T>(path, {}, always)
   lists.set(path, asked)
   asked.catch(() => lists.delete(path))
   return asked
@@ -109,7 +130,7 @@ export const part = encodeURIComponent
 const AGAIN_MS = 1000
 
 /** Asks again while the server is busy with a replay of the run, as long as the answer is wanted. */
-export async function patiently<T>(question: () => Promise<T>, isWanted = (): boolean => true): Promise<T> {
+export async function patiently<T>(question: () => Promise<T>, isWanted = always): Promise<T> {
   for (;;) {
     try {
       return await question()
@@ -202,7 +223,7 @@ export const api = {
   judge: (id: string, lesson: string) => json<Result>(`/api/sessions/${part(id)}/lessons/${part(lesson)}`),
   judgeLink: (lesson: string, fragment: string) =>
     json<Result>(`/api/lessons/${part(lesson)}/results`, post({ fragment })),
-  create: (asked: NewSession) => json<Created>('/api/sessions', post(asked)),
+  create: (asked: NewSession, isWanted = always) => json<Created>('/api/sessions', post(asked), isWanted),
   why: (id: string, publication: number) =>
     json<Why>(`/api/sessions/${part(id)}/publications/${publication}/why`),
   /** What the nodes said in one layer in the second after t. */
@@ -220,12 +241,12 @@ export const api = {
   comparison: (id: string) => json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison`),
   report: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/report`),
   scenario: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/scenario`),
-  unlink: (fragment: string) => json<Unlinked>('/api/unlink', post({ fragment })),
+  unlink: (fragment: string) => json<Unlinked>('/api/unlink', post({ fragment }), always),
   /** A link to the last moment of a link, which plays from shortly before it. */
   moment: (fragment: string, question: string) =>
     json<SharedLink>('/api/moments', post({ fragment, question })),
   shorten: (fragment: string) => json<ShortLink>('/api/links', post({ fragment })),
-  stored: (hash: string) => json<StoredLink>(`/api/links/${part(hash)}`),
+  stored: (hash: string) => json<StoredLink>(`/api/links/${part(hash)}`, {}, always),
   /** Reads a network file; its name helps to detect the format. */
   upload: (file: File, { format, columns }: FileChoice = { format: '', columns: [] }) =>
     json<UploadedNetwork>(

@@ -2,8 +2,10 @@
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import { session } from '../../run/session.svelte'
+  import { sweepKey } from '../key.svelte'
   import { Result } from '../result.svelte'
   import DraftPage from './DraftPage.svelte'
+  import KeyDialog from './KeyDialog.svelte'
   import ResultPage from './ResultPage.svelte'
 
   let { id }: { id: string | null } = $props()
@@ -26,6 +28,7 @@
   $effect(() => () => {
     if (held && held === run.session) session.play()
   })
+  $effect(() => () => sweepKey.answer(null))
 </script>
 
 <main class="sweep scroll" aria-label="Sweep">
@@ -35,6 +38,7 @@
     <ResultPage {result} />
   {/if}
 </main>
+{#if sweepKey.question}{#key sweepKey.question}<KeyDialog wrong={sweepKey.question.wrong} />{/key}{/if}
 
 <style>
   .sweep {

@@ -1,0 +1,62 @@
+/** What a visitor sees of a server's limits: waiting for it, and its key for sweeps. */
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { test } from './fixtures.ts'
+import { expect, live, openMesh } from './page.ts'
+
+test.use({ expectedErrors: [/status of (403|429|503)/] })
+
+test('the page waits for a busy server and tries again, until it is told to stop', async ({ page }) => {
+  let refusal: { status: number; after: string } | null = { status: 429, after: '1' }
+  await page.route('/api/sessions', (route) => {
+    if (!refusal) return route.continue()
+    const error = { path: 'sessions', value: '', allowed: '', message: `no room (${refusal.status})` }
+    return route.fulfill({
+      status: refusal.status,
+      headers: { 'Retry-After': refusal.after },
+      json: { error },
+    })
+  })
+  const waiting = page.getByTestId('waiting')
+  await page.goto('/')
+  await expect(waiting).toContainText('Waiting for the server: no room (429)')
+  refusal = { status: 503, after: '60' }
+  await expect(waiting).toContainText(/no room \(503\)\.\s+Next try in [5-9]\d/)
+  await waiting.getByRole('button', { name: 'Stop waiting' }).click()
+  await expect(page.getByTestId('obstacle')).toContainText('no room (503)', { ignoreCase: true })
+
+  refusal = { status: 429, after: '1' }
+  await page.getByRole('button', { name: 'Try again' }).click()
+  await expect(waiting).toBeVisible()
+  refusal = null
+  await live(page)
+  await expect(waiting).toBeHidden()
+})
+
+test('the page asks once for the key for sweeps', async ({ page, ownServer }) => {
+  const key = 'correct-horse-battery'
+  const file = join(ownServer.data, 'key')
+  await writeFile(file, `${key}\n`)
+  ownServer.flags = ['--sweep-key-file', file]
+  await ownServer.up()
+  const addresses: string[] = []
+  page.on('request', (request) => addresses.push(request.url()))
+  await openMesh(page, ownServer.url)
+  await page.getByRole('button', { name: 'Sweep' }).click()
+  await page.getByRole('button', { name: /^Lease s\b/ }).click()
+  await page.getByRole('button', { name: 'Start the sweep' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Sweeps on this server need a key' })
+  await dialog.getByLabel('Key').fill('a-guess')
+  await page.keyboard.press('Enter')
+  await expect(dialog).toContainText('not the right one')
+  await dialog.getByLabel('Key').fill(key)
+  await page.keyboard.press('Enter')
+  await page.waitForURL(/\/sweep\/\w+/)
+
+  // This server has no Spark, so the sweep fails and can be resumed.
+  await page.reload()
+  const answer = page.waitForResponse(/\/resume$/)
+  await page.getByRole('button', { name: 'Resume' }).click()
+  expect((await answer).status()).toBe(200)
+  expect(`${addresses.join()} ${ownServer.log}`).not.toContain(key)
+})

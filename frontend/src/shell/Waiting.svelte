@@ -1,0 +1,47 @@
+<!-- Says that the page waits for a busy server. -->
+<script lang="ts" module>
+  export interface Wait {
+    /** What the server said. */
+    reason: string
+    /** Time of the next try, as Date.now() counts. */
+    at: number
+    stop: () => void
+  }
+</script>
+
+<script lang="ts">
+  let { waiting }: { waiting: { all: Wait[] } } = $props()
+  const wait = $derived(waiting.all[0])
+  let now = $state(0)
+
+  $effect(() => {
+    if (!wait) return undefined
+    now = Date.now()
+    const timer = setInterval(() => (now = Date.now()), 250)
+    return () => clearInterval(timer)
+  })
+</script>
+
+<div role="status">
+  {#if wait}
+    <div class="message" data-testid="waiting">
+      <div class="text">
+        <b>Waiting for the server:</b>
+        {wait.reason}.
+        <span aria-hidden="true">Next try in {Math.max(1, Math.ceil((wait.at - now) / 1000))}&nbsp;s.</span>
+      </div>
+      <button class="outline" onclick={() => waiting.all.forEach(({ stop }) => stop())}>Stop waiting</button>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .message {
+    position: fixed;
+    z-index: 40;
+    top: 60px;
+    bottom: auto;
+    margin-inline: auto;
+    font-variant-numeric: tabular-nums;
+  }
+</style>

@@ -1,0 +1,47 @@
+/** The key that a server may want for sweeps. The page asks once, and the browser keeps it. */
+import { inBrowser, readText, saveText } from '../storage'
+import { ApiError } from '../wire/api'
+
+const HEADER = 'ringcast-sweep-key'
+const STORED = 'ringcast.sweep-key'
+
+interface Question {
+  /** The last key was not the right one. */
+  wrong: boolean
+  /** null: cancelled. */
+  answer: (key: string | null) => void
+}
+
+class SweepKey {
+  question = $state.raw<Question | null>(null)
+  /** For a browser that keeps nothing. */
+  private key: string | null = null
+
+  /** Makes a request with the key. If that is missing or wrong, it `asks` for one, or else goes on without. */
+  async send<T>(request: (headers: Record<string, string>) => Promise<T>, asks: boolean): Promise<T> {
+    const key = this.key ?? readText(inBrowser, STORED)
+    try {
+      return await request(key ? { [HEADER]: key } : {})
+    } catch (error) {
+      if (!(error instanceof ApiError && error.problem.path === HEADER)) throw error
+      if (key === this.key) this.key = null
+      if (key === readText(inBrowser, STORED)) saveText(inBrowser, STORED, null)
+      if (asks ? !(await this.ask(key !== null)) : !key) throw error
+      return this.send(request, asks)
+    }
+  }
+
+  private async ask(wrong: boolean): Promise<boolean> {
+    this.question?.answer(null)
+    const key = await new Promise<string | null>((answer) => (this.question = { wrong, answer }))
+    if (key) saveText(inBrowser, STORED, (this.key = key))
+    return Boolean(key)
+  }
+
+  answer(key: string | null): void {
+    this.question?.answer(key)
+    this.question = null
+  }
+}
+
+export const sweepKey = new SweepKey()
