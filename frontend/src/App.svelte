@@ -19,7 +19,6 @@
   import { ui, WATCH_CODE } from './openPanels.svelte'
   import { readSweepPath, watchPath } from './shell/url'
   import Inspector from './inspector/Inspector.svelte'
-  import Keys from './shell/Keys.svelte'
   import Stage from './stage/Stage.svelte'
   import Tabs from './shell/Tabs.svelte'
   import Timeline from './playback/Timeline.svelte'
@@ -233,7 +232,13 @@
       {#if (media.phone || media.flat) && showsPanel('inspector')}<Tabs />{/if}
     {/if}
   {/if}
-  <Keys />
+  {#if ui.keys}
+    {#await import('./shell/Keys.svelte') then { default: Keys }}
+      <Keys />
+    {:catch}
+      {@render unloaded()}
+    {/await}
+  {/if}
   {#if ui.drawing}
     {#await loadDraw() then { default: Draw }}
       <Draw />

@@ -54,35 +54,31 @@
     ...(inPage ? [] : [SWEEP]),
   ])
   let box = $state.raw<HTMLElement>()
-  $effect(() => {
-    if (ui.keys) box?.focus()
-  })
+  $effect(() => box?.focus())
 </script>
 
-{#if ui.keys}
-  <div class="keys" role="dialog" aria-label="Keys" tabindex="-1" bind:this={box}>
-    <div class="row">
-      <h2>Keys</h2>
-      <button class="icon" aria-label="Close" onclick={() => (ui.keys = false)}><Icon name="close" /></button>
-    </div>
-    <DocsLink />
-    <div class="cols">
-      {#each keys as [title, list] (title)}
-        <div>
-          <h3>{title}</h3>
-          <dl>
-            {#each list as [pressed, what] (what)}
-              <dt>
-                {#each pressed as key (key)}<kbd class="kbd">{key}</kbd>{' '}{/each}
-              </dt>
-              <dd>{what}</dd>
-            {/each}
-          </dl>
-        </div>
-      {/each}
-    </div>
+<div class="keys" role="dialog" aria-label="Keys" tabindex="-1" bind:this={box}>
+  <div class="row">
+    <h2>Keys</h2>
+    <button class="icon" aria-label="Close" onclick={() => (ui.keys = false)}><Icon name="close" /></button>
   </div>
-{/if}
+  <DocsLink />
+  <div class="cols">
+    {#each keys as [title, list] (title)}
+      <div>
+        <h3>{title}</h3>
+        <dl>
+          {#each list as [pressed, what] (what)}
+            <dt>
+              {#each pressed as key (key)}<kbd class="kbd">{key}</kbd>{' '}{/each}
+            </dt>
+            <dd>{what}</dd>
+          {/each}
+        </dl>
+      </div>
+    {/each}
+  </div>
+</div>
 
 <style>
   .keys {
