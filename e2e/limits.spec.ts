@@ -59,4 +59,5 @@ test('the page asks once for the key for sweeps', async ({ page, ownServer }) =>
   await page.getByRole('button', { name: 'Resume' }).click()
   expect((await answer).status()).toBe(200)
   expect(`${addresses.join()} ${ownServer.log}`).not.toContain(key)
+  await page.close() // before its server stops
 })

@@ -23,7 +23,7 @@
 >
   <form onsubmit={submit}>
     <h2 id="key-title" class="heading">Sweeps on this server need a key</h2>
-    <p class="mute">Ask whoever runs the server. This browser remembers the key.</p>
+    <p class="mute">Ask whoever runs the server. This browser remembers it.</p>
     <input
       class="input"
       type="password"
