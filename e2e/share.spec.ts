@@ -294,6 +294,7 @@ test('a long run is taken along without a long address', async ({ page, server }
     channel: 'c',
   }))
   await openSession(page, {
+    version: 1,
     topology: { kind: 'line', n: 5 },
     protocol: { name: 'psvr' },
     events,
