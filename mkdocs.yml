@@ -18,6 +18,7 @@ nav:
   - Teach:
       - lessons.md
       - In class: in-class.md
+      - hosting.md
       - Embedding: embedding.md
       - write-a-lesson.md
   - Systems:

@@ -1,0 +1,153 @@
+"""docs/hosting.md, really run: its nginx configuration, its unit's command, its backup and its restore."""
+
+import asyncio
+import json
+import re
+import shutil
+import subprocess
+from contextlib import asynccontextmanager
+from urllib.parse import quote, urljoin
+
+import pytest
+
+from backend.research.bench.browser import Browser
+from tests.backend.support import scenario, wait_for
+from tests.long.hosting import Hosting, program
+from tools.console import ROOT
+
+VIEWERS = 50
+
+
+@pytest.fixture(scope="module")
+def hosting(tmp_path_factory):
+    here = Hosting(tmp_path_factory.mktemp("hosting"))
+    with here.server(RINGCAST_MAX_VIEWERS=str(VIEWERS)), here.nginx():
+        yield here
+
+
+@pytest.fixture
+def browser(hosting):
+    with hosting.client() as client:
+        yield client
+
+
+def new_run(browser):
+    """A session, and a short link to it."""
+    session = (
+        browser.post("api/sessions", json={"scenario": scenario(), "play": False}).raise_for_status().json()
+    )
+    fragment = browser.get(f"api/sessions/{session['id']}/link").json()["fragment"]
+    return session, browser.post("api/links", json={"fragment": fragment}).json()["path"].lstrip("/")
+
+
+@asynccontextmanager
+async def viewer(hosting, session, token=None):
+    """A socket through nginx; yields its first message."""
+    async with Browser(hosting.url, hosting.tls).socket(session["id"], token) as socket:
+        yield json.loads(await socket.recv())
+
+
+def test_page_files_cookies_sockets_and_previews_work(hosting, browser):
+    page = browser.get(f"{hosting.origin}/ringcast", follow_redirects=True)
+    assert str(page.url) == hosting.url
+    assert "; Secure" in page.headers["set-cookie"]
+    files = re.findall(r'(?:src|href)="([^":]+\.(?:js|css|svg))"', page.text)
+    assert {browser.get(urljoin(hosting.url, file)).status_code for file in files} == {200}
+    session, link = new_run(browser)
+
+    async def role():
+        async with viewer(hosting, session, session["token"]) as welcome:
+            return welcome["role"]
+
+    assert asyncio.run(role()) == "owner"
+    assert f'"{hosting.url}{link}/preview.png"' in browser.get(link).text
+
+
+@pytest.mark.parametrize("origin", ["https://other.example", "https://localhost:1", "https://localhost"])
+def test_other_sites_stay_out(browser, origin):
+    forged = {"Origin": origin, "X-Forwarded-Host": origin.removeprefix("https://"), "X-Forwarded-Port": "1"}
+    assert browser.post("api/sessions", json={"scenario": scenario()}, headers=forged).status_code == 403
+
+
+def test_operator_routes_stay_closed(browser):
+    assert browser.get("api/work", headers={"X-Forwarded-For": "127.0.0.1"}).status_code == 403
+
+
+def test_the_longest_addresses_of_the_page_pass(browser):
+    letter = quote("\N{SATELLITE ANTENNA}")
+    upload = f"api/networks?filename={letter * 255}&format=edge-list&columns={quote('-,' * 1_000)}"
+    origin = f"api/sessions/0/nodes/-/origin?node_id={letter * 64}&channel={letter * 64}&entry=1&t=1"
+    for answer in (browser.post(upload, content=b"a b"), browser.get(origin)):
+        assert answer.headers["content-type"] == "application/json"  # nginx refuses in HTML
+    fragment = "s1." + "a" * 3_000_000
+    assert (ROOT / "build" / "ringcast.html").is_file(), "make page"
+    assert json.dumps(fragment) in browser.post("ringcast.html", json={"fragment": fragment}).text
+
+
+def test_one_visitor_with_all_its_connections_locks_nobody_out(hosting, browser):
+    sessions = []
+    for _ in range(16):  # an address may have 4 * 50 + 600 sockets
+        with hosting.client() as own:
+            own.get("")
+            sessions.append(new_run(own)[0])
+
+    async def watch(session, arrived, done):
+        async with viewer(hosting, session):
+            arrived.release()
+            await done.wait()
+
+    async def take_all():
+        arrived, done = asyncio.Semaphore(0), asyncio.Event()
+        async with asyncio.TaskGroup() as group:
+            for session in sessions:
+                for _ in range(VIEWERS):
+                    group.create_task(watch(session, arrived, done))
+                for _ in range(VIEWERS):
+                    await arrived.acquire()
+            assert browser.get("api/health", headers={"X-Forwarded-For": "192.0.2.1"}).status_code == 429
+            with hosting.client("127.0.0.2") as other:
+                assert other.get("api/health").status_code == 200
+            listed = hosting.shell("Limits and the key for sweeps", 1)
+            assert listed.count(f"{VIEWERS} watching") == len(sessions)
+            done.set()
+
+    asyncio.run(take_all())
+
+
+def test_a_class_from_one_address_is_neither_dropped_nor_refused(tmp_path):
+    hosting = Hosting(tmp_path)
+    with hosting.server(), hosting.nginx():
+        printed = hosting.bench("--seconds", "5")
+    assert re.search(r"300 watchers of 4 runs: dropped +\| 0 ", printed), printed
+    assert re.search(r"100 visitors: refused +\| 0 ", printed), printed
+
+
+def test_a_backup_of_a_running_server_brings_back_runs_links_and_sweeps(tmp_path):
+    program("sqlite3", "sqlite3")
+    hosting = Hosting(tmp_path)
+    hosting.shell("Limits and the key for sweeps")
+    key = {"Ringcast-Sweep-Key": (tmp_path / "ringcast.env").read_text().strip().partition("=")[2]}
+    sweep = {"version": 1, "base": scenario(duration_s=5), "repetitions": 3, "metrics": ["messages"]}
+    with hosting.nginx(), hosting.client() as browser:
+        with hosting.server():
+            session, link = new_run(browser)
+            hosting.shell("Backup")  # before there is any sweep
+            assert browser.post("api/sweeps", json=sweep).status_code == 403
+            job = f"api/sweeps/{browser.post('api/sweeps', json=sweep, headers=key).raise_for_status().json()['id']}"
+            wait_for(lambda: browser.get(job).json()["state"] == "done", "the sweep", 300)
+            paths = [f"api/sessions/{session['id']}/scenario", f"{link}/preview.png", f"{job}/rows.csv"]
+            before = [browser.get(path).raise_for_status().content for path in paths]
+            hosting.shell("Backup")
+        shutil.rmtree(hosting.data)
+        hosting.shell("Restore")
+        with hosting.server():
+            assert [browser.get(path).content for path in paths] == before
+
+
+def test_systemd_accepts_the_unit(tmp_path):
+    unit = tmp_path / "ringcast.service"
+    unit.write_text(Hosting(tmp_path).block("The service", 1))
+    checked = subprocess.run(
+        [program("systemd-analyze", "systemd"), "verify", unit], check=False, capture_output=True, text=True
+    )
+    assert (checked.returncode, checked.stderr) == (0, "")
