@@ -16,11 +16,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
-import pyarrow as pa
-
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
-from spark_batch.chunks import arrow_schema, read_runs
+from spark_batch.chunks import read_runs
 from spark_batch.folders import open_folder
 from spark_batch.job import Job, reason
 from spark_batch.progress_bar import ProgressBar
@@ -55,9 +53,7 @@ def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
     """Spark on this machine reads a local folder when it needs the rows. Any other gets them now."""
     if folder.local and session.master.startswith("local"):
         return read_rows(session.spark, sweep, [folder.rows])
-    schema = pa.schema(field.with_nullable(True) for field in arrow_schema(sweep))  # as Spark reads files
-    tables = (table.cast(schema) for table in read_runs(folder, sorted(folder.chunks())))
-    rows = upload(session.spark, tables, lambda action: action())
+    rows = upload(session.spark, read_runs(folder, sorted(folder.chunks())), lambda action: action())
     assert rows is not None  # a sweep has runs
     return rows
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from itertools import chain
+from itertools import chain, islice
 from typing import TYPE_CHECKING
 
 import pyarrow as pa
@@ -40,15 +40,19 @@ def upload(spark: SparkSession, tables: Iterable[pa.Table], run: Run) -> DataFra
     """
     from pyspark import StorageLevel
 
+    def frame(batch: pa.Table) -> DataFrame:
+        nullable = pa.schema(field.with_nullable(True) for field in batch.schema)  # as Spark reads files
+        return spark.createDataFrame(batch.cast(nullable))
+
     def stored(batch: pa.Table) -> DataFrame:
-        frame = spark.createDataFrame(batch).coalesce(1)
-        return run(lambda: frame.localCheckpoint(eager=True, storageLevel=StorageLevel.DISK_ONLY))
+        rows = frame(batch).coalesce(1)
+        return run(lambda: rows.localCheckpoint(eager=True, storageLevel=StorageLevel.DISK_ONLY))
 
     rest = batches(tables)
-    first, second = next(rest, None), next(rest, None)
-    if second is None:
-        return None if first is None else spark.createDataFrame(first)
-    return _union([stored(batch) for batch in chain((first, second), rest)])
+    head = list(islice(rest, 2))
+    if len(head) < 2:
+        return frame(head[0]) if head else None
+    return _union([stored(batch) for batch in chain(head, rest)])
 
 
 def _union(frames: list[DataFrame]) -> DataFrame:
