@@ -205,3 +205,10 @@ def test_a_refusal_is_one_sentence_without_the_words_of_the_store(status, code, 
 def test_a_store_that_does_not_answer_is_named(closed_address):
     with pytest.raises(ScenarioError, match=f"the store at http://{closed_address} does not answer"):
         open_folder("s3://results/x")
+
+
+def test_an_exported_file_is_read_by_its_file_address(tmp_path):
+    sweep, file = support.sweep(), tmp_path / "all runs.parquet"
+    pq.write_table(pa.table({"run": [1, 0]}, metadata={"sweep": json.dumps(sweep.plain)}), file)
+    results = ringcast.read_sweep(file.as_uri())
+    assert (results.rows["run"].tolist(), results.document) == ([0, 1], sweep.plain)
