@@ -146,6 +146,8 @@ class Session:
 
     def warm_up(self, document: str = "") -> None:
         """Load a sweep's code on every slot. Without a sweep, load Spark's code for statistics."""
+        import pyarrow as pa
+
         from spark_batch.statistics import by_point
         from spark_batch.tasks import warm_up_task
 
@@ -153,9 +155,9 @@ class Session:
         slots = self.spark.range(0, count, 1, count)
         slots.mapInArrow(warm_up_task(document), "id long").collect()
         if not document:
-            row = "id as run", "id as point", "cast(null as string) as error", "1.0D as metric_of_none"
-            rows = self.spark.range(0, 1, 1, 1).selectExpr(*row)
-            by_point(rows, ["metric_of_none"], single_partition=True).collect()
+            row = pa.table({"run": [0], "point": [0], "error": [""], "metric_of_none": [1.0]})
+            rows = self.spark.createDataFrame(row).coalesce(1)
+            by_point(rows, ["metric_of_none"], single_partition=True).toArrow()
 
     def thread(self, work: Callable[[], None], name: str) -> threading.Thread:
         """A thread that may use the session."""

@@ -47,7 +47,7 @@ class Waves:
         self._task = tasks.rows_task(json.dumps(sweep.plain), program)
 
     def play(self, numbers: Iterable[int], store: Store, poll: Callable[[], None] = lambda: None) -> None:
-        """Play these chunks, in about this order. No wave outlives the call.
+        """Play these chunks, in about this order. After an error, the other waves are cancelled.
 
         `store` is called from the threads of the waves. `poll` is called here, after each wave and every POLL_S.
         Raises: the first error of Spark, `store` or `poll`.
