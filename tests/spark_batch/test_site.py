@@ -7,13 +7,16 @@ import subprocess
 import sys
 import venv
 from contextlib import contextmanager
+from importlib.metadata import distribution
 from pathlib import Path
 
 import pytest
+from packaging.requirements import Requirement
 
 from engine.sweeps import Folder
 from spark_batch.cluster import HOST, WORKER, Cluster
 from spark_batch.java import java_home, java_options, spark_home
+from spark_batch.worker_check import PACKAGES
 from tests.backend.support import wait_for
 from tests.spark_batch.support import command, folder, plain_loop, ringcast, rows, sweep
 from tests.spark_batch.test_worker import Worker
@@ -50,6 +53,20 @@ def running_site(path):
 def site(tmp_path_factory):
     with running_site(tmp_path_factory.mktemp("site")) as made:
         yield made
+
+
+def python_with(path, names):
+    """A new virtual environment with these packages and those they require: its Python, and its folder of packages."""
+    venv.create(path, symlinks=True)
+    (packages,), names = path.glob("lib/*/site-packages"), list(names)
+    while names:
+        package = distribution(names.pop())
+        for top in {file.parts[0] for file in package.files} - {"..", "__pycache__"}:
+            if not (packages / top).exists():
+                (packages / top).symlink_to(package.locate_file(top))
+        required = map(Requirement, package.requires or ())
+        names += [one.name for one in required if not one.marker or one.marker.evaluate({"extra": ""})]
+    return str(path / "bin/python"), packages
 
 
 def until_waiting(process):
@@ -109,8 +126,9 @@ def test_spark_submit_and_the_sites_settings_win(site, tmp_path):
         "spark.executor.defaultJavaOptions": "-XX:+UseParallelGC -XX:TieredStopAtLevel=1",
     }
     (home / "conf/spark-defaults.conf").write_text("".join(f"{k} {v}\n" for k, v in defaults.items()))
+    least, _ = python_with(tmp_path / "venv", PACKAGES)  # what passes the check must be enough
     python = tmp_path / "python of the site"
-    python.write_text(f'#!/bin/sh\ntouch "$0 was used"\nexec "{sys.executable}" "$@"\n')
+    python.write_text(f'#!/bin/sh\ntouch "$0 was used"\nexec "{least}" "$@"\n')
     python.chmod(0o755)
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
     words = [home / "bin/spark-submit", "--master", site.master, "--driver-java-options", java_options()]
@@ -157,9 +175,8 @@ json.dump([said, slots, session.slots], sys.stdout)
 
 def test_a_workers_python_is_checked_first_and_slots_follow_the_executors(site, tmp_path):
     site.add_worker()
-    venv.create(tmp_path / "bare", symlinks=True)
-    bare, version = str(tmp_path / "bare/bin/python"), f"{sys.version_info.major}.{sys.version_info.minor}"
-    packages = tmp_path / f"bare/lib/python{version}/site-packages"
+    bare, packages = python_with(tmp_path / "bare", [])
+    version = f"{sys.version_info.major}.{sys.version_info.minor}"
     (packages / "pydantic.py").write_text("__version__ = '1.10.2'")
     (packages / "numba.py").write_text("raise ImportError('Numba needs another NumPy')")
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
