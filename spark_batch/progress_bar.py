@@ -13,7 +13,7 @@ LOG_S = 10.0
 
 
 class ProgressBar:
-    """tqdm's bar on a terminal or in a notebook. Elsewhere, with `logs` or in a cluster's queue, a line every ten seconds."""
+    """tqdm's bar on a terminal or in a notebook. Elsewhere a line every ten seconds, with `logs` or in a queue."""
 
     def __init__(self, name: str, *, logs: bool = False) -> None:
         self._name, self._logs = name[:30], logs
