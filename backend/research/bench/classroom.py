@@ -233,10 +233,14 @@ async def _visit(browser: Browser, fragment: str, after_s: float) -> float:
     """Open the link after a while; seconds until the run is there."""
     await asyncio.sleep(after_s)
     begin = time.monotonic()
-    await browser.load_page()
-    session = await browser.ask("api/sessions", {"link": fragment})
-    async with browser.socket(session["id"], session["token"]) as socket:
-        state = (await _until(socket, "welcome"))["run"]
-        while state["replaying"] is not None:
-            state = await _until(socket, "run")
+    try:
+        await browser.load_page()
+        session = await browser.ask("api/sessions", {"link": fragment})
+        async with browser.socket(session["id"], session["token"]) as socket:
+            state = (await _until(socket, "welcome"))["run"]
+            while state["replaying"] is not None:
+                state = await _until(socket, "run")
+    except (OSError, WebSocketException) as error:
+        sys.stderr.write(f"a visitor got no run: {error!r}\n")
+        browser.refused = True
     return time.monotonic() - begin
