@@ -27,6 +27,7 @@ from platformdirs import user_cache_path
 
 from engine.compiled import inlining
 from engine.compiled.fingerprint import fingerprint
+from engine.documents.locations import local_path
 
 MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed
 MARK = ".ringcast-cache"
@@ -47,7 +48,7 @@ _configuring = Lock()  # numba's settings are global
 def home() -> Path:
     """The folder of the cache: RINGCAST_CACHE, or the user's own; a temporary folder if that is not writable."""
     named = os.environ.get("RINGCAST_CACHE")
-    base = Path(named) if named else user_cache_path("ringcast", appauthor=False)
+    base = local_path(named, "RINGCAST_CACHE") if named else user_cache_path("ringcast", appauthor=False)
     try:
         base.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryFile(dir=base):

@@ -8,6 +8,7 @@ import pytest
 from backend.cli import parser
 from backend.research import bench
 from backend.settings import Settings
+from engine.compiled import cache
 from engine.core.errors import ScenarioError
 from engine.documents.locations import local_name, local_path
 from engine.sweeps import Folder
@@ -83,3 +84,11 @@ def test_the_data_folder_is_local(tmp_path):
     assert Settings.from_env({"RINGCAST_DATA": tmp_path.as_uri()}).data == tmp_path
     with pytest.raises(ScenarioError, match="RINGCAST_DATA: this address cannot be used"):
         Settings.from_env({"RINGCAST_DATA": "s3://bucket/data"})
+
+
+def test_the_cache_of_compiled_code_refuses_an_address(monkeypatch, tmp_path):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("RINGCAST_CACHE", "s3://b/x")
+    with pytest.raises(ScenarioError, match="RINGCAST_CACHE"):
+        cache.home()
+    assert not list(tmp_path.iterdir())
