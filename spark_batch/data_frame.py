@@ -12,14 +12,13 @@ import shutil
 import tempfile
 import threading
 from contextlib import suppress
-from pathlib import Path
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
 from spark_batch.chunks import read_runs
-from spark_batch.folders import open_folder
+from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job, reason
 from spark_batch.progress_bar import ProgressBar
 from spark_batch.session import DEFAULT_MASTER, Session, borrow, connect
@@ -35,17 +34,15 @@ _started: list[Session] = []
 
 def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[str] | None) -> DataFrame:
     """See `ringcast.sweep`."""
-    folder = None if out is None else _claimed(out, sweep)
-    session = _session(spark)
-    if folder is None:
-        path = tempfile.mkdtemp(prefix="ringcast-sweep-")
-        atexit.register(shutil.rmtree, path, ignore_errors=True)
-        folder = _claimed(Path(path), sweep)
-    bar = ProgressBar(sweep.name)
-    try:
-        _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
-    finally:
-        bar.close()
+    folder = _folder(out)
+    with claimed(folder, sweep):
+        folder.check_engine()
+        session = _session(spark)
+        bar = ProgressBar(sweep.name)
+        try:
+            _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
+        finally:
+            bar.close()
     return _rows(session, sweep, folder).orderBy("run")
 
 
@@ -58,13 +55,13 @@ def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
     return rows
 
 
-def _claimed(out: str | os.PathLike[str], sweep: Sweep) -> Folder:
+def _folder(out: str | os.PathLike[str] | None) -> Folder:
+    """The folder at `out`, or a temporary one."""
+    if out is None:
+        out = tempfile.mkdtemp(prefix="ringcast-sweep-")
+        atexit.register(shutil.rmtree, out, ignore_errors=True)
     folder = open_folder(out)
-    if folder.local:
-        folder = Folder(folder.path.absolute())
-    folder.claim(sweep)
-    folder.check_engine()
-    return folder
+    return Folder(folder.path.absolute()) if folder.local else folder
 
 
 def _session(spark: SparkSession | None) -> Session:

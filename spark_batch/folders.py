@@ -1,9 +1,13 @@
 """Opens the result folder that a user names: a path, or an address in an object store."""
 
 import os
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 
+from engine.core.errors import ScenarioError
 from engine.documents.locations import LOCAL, local_path
-from engine.sweeps import Folder
+from engine.sweeps import Folder, Sweep
+from engine.sweeps.folder import VERSIONS
 from spark_batch import s3_address
 from spark_batch.s3 import connect
 
@@ -17,3 +21,19 @@ def open_folder(given: str | os.PathLike[str], option: str = "out") -> Folder:
         return Folder(connect(s3_address.parse(name, option, os.environ), option))
     allowed = ALLOWED if isinstance(given, str) else f"{ALLOWED} as a str, since Path drops a slash"
     return Folder(local_path(name, option, allowed))
+
+
+@contextmanager
+def claimed(folder: Folder, sweep: Sweep) -> Iterator[None]:
+    """Claim the folder. If it was free and the sweep never gets a plan, it is free again afterwards.
+
+    Raises: ScenarioError
+    """
+    was_free = folder.claim(sweep)
+    try:
+        yield
+    finally:
+        with suppress(OSError, ScenarioError):  # the reason why it never began matters more
+            if was_free and folder.plan() is None:
+                folder.remove(VERSIONS)
+                folder.remove("sweep.json")

@@ -63,7 +63,13 @@ def parse(text: str, option: str, env: Mapping[str, str]) -> S3Address:
     keys, _, bucket = authority.rpartition("@")
     access_key, _, secret_key = map(unquote, keys.partition(":"))
     if not BUCKET.fullmatch(bucket):
-        allowed = f"{FORM}, with the store's host in AWS_ENDPOINT_URL and the keys in the AWS variables"
+        if "@" in path + query:
+            raise refused(
+                "a / or ? in the key", "%2F and %3F in their place, or the keys in the AWS variables"
+            )
+        allowed = (
+            f"{FORM}, where a bucket has 3 characters or more; the store's host goes in AWS_ENDPOINT_URL"
+        )
         raise refused("no name of a bucket after s3://", allowed)
     if keys and not (access_key and secret_key):
         raise refused("half of a key", "s3://KEY:SECRET@BUCKET/PATH, or the keys in the AWS variables")

@@ -13,7 +13,7 @@ from engine.sweeps.folder import other_engine
 from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
-from spark_batch.folders import open_folder
+from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job, check_disk, reason
 from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar, duration
@@ -44,7 +44,11 @@ def run(args: Namespace) -> int:
     if not args.out:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
     folder = open_folder(args.out)
-    folder.claim(sweep)
+    with claimed(folder, sweep):
+        return _play(sweep, folder, args)
+
+
+def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder):
         advice = "To play it with this engine, give --out a new folder."
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")

@@ -86,8 +86,11 @@ class Folder:
         """The rows of a chunk."""
         return self.path / chunk_name(number)
 
-    def claim(self, sweep: Sweep) -> None:
-        """Write the sweep's document. Raises: ScenarioError if the folder holds another sweep or other files."""
+    def claim(self, sweep: Sweep) -> bool:
+        """Write the sweep's document. False if it was there.
+
+        Raises: ScenarioError if the folder holds another sweep or other files.
+        """
         try:
             self.files.create()
             current_id = self.sweep_id()
@@ -105,6 +108,7 @@ class Folder:
             if current_id is None:
                 self.write("sweep.json", dump(sweep.plain) + b"\n")
                 self.begin()
+            return current_id is None
         except OSError as error:
             allowed = "a folder that can be written"
             raise ScenarioError("out", str(self), allowed, error.strerror or str(error)) from None

@@ -13,7 +13,7 @@ import ringcast
 from backend.python.sweep_rows import read_rows
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan
-from spark_batch.folders import open_folder
+from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job
 from spark_batch.s3 import S3Files
 from spark_batch.s3_address import S3Address, parse
@@ -69,6 +69,22 @@ def test_files_and_chunks_are_the_same_in_both_places(folder, tmp_path):
     folder.remove("rows")
     assert not folder.exists("rows")
     assert (folder.plan(), folder.read_summary(), folder.done) == (None, None, False)
+
+
+def test_a_sweep_that_never_began_leaves_the_folder_free(folder):
+    with pytest.raises(KeyboardInterrupt), claimed(folder, support.sweep()):
+        raise KeyboardInterrupt
+    other = support.sweep(repetitions=2)
+    with claimed(folder, other):
+        folder.write_plan(Plan.of(other.runs, 1, 1, 1))
+    assert folder.sweep().repetitions == 2
+
+
+def test_a_document_that_was_there_before_stays(folder):
+    folder.claim(support.sweep())
+    with claimed(folder, support.sweep()):
+        pass
+    assert folder.exists("sweep.json")
 
 
 def test_other_content_and_other_versions_are_refused(remote):
@@ -148,8 +164,8 @@ def test_options_win_over_variables():
         ("s3://", "no name of a bucket"),
         ("s3:///bucket/x", "no name of a bucket"),
         ("s3://127.0.0.1:9000/bucket", "no name of a bucket"),
-        ("s3://key:hidden/hidden@bucket/x", "no name of a bucket"),
-        ("s3://key:hidden?hidden@bucket/x", "no name of a bucket"),
+        ("s3://key:hidden/hidden@bucket/x", "in the key"),
+        ("s3://key:hidden?hidden@bucket/x", "in the key"),
         ("s3://hidden@bucket/x", "half of a key"),
         ("s3://bucket/gr%F6n", "names in UTF-8"),
         ("s3://bucket/a/../b", "not a path in a bucket"),
