@@ -43,17 +43,23 @@ def own_address(scope: Scope) -> str:
     return str(address).removeprefix("::ffff:")  # IPv4 on a socket for both
 
 
-def same_origin(headers: Headers, settings: Settings) -> bool:
-    """Whether the request comes from no page, from a page of this server, or from an allowed origin."""
+def same_origin(headers: Headers, settings: Settings, scheme: str = "http") -> bool:
+    """Whether the request comes from no page, from a page of this server, or from an allowed origin.
+
+    `scheme`: of the request. An https page may ask by http, since a proxy need not say that it ends TLS.
+    """
     origin = headers.get("origin")
     if origin is None:
         return True
     if origin.casefold() in settings.allowed_origins:
         return True
     try:
-        return urlsplit(origin).netloc.casefold() == headers.get("host", "").casefold()
+        page = urlsplit(origin)
     except ValueError:  # no address at all
         return False
+    if scheme in ("https", "wss") and page.scheme != "https":
+        return False
+    return page.netloc.casefold() == headers.get("host", "").casefold()
 
 
 def is_embedded(scope: Scope) -> bool:
@@ -131,7 +137,7 @@ class Guard:
                     path="Host", value=shown(name), allowed=allowed, message="this server has another name"
                 )
         if (scope["type"] == "websocket" or scope["method"] not in SAFE) and not same_origin(
-            headers, self.settings
+            headers, self.settings, scope.get("scheme", "http")
         ):
             allowed = "pages of this server; others by RINGCAST_ORIGINS"
             origin = shown(headers.get("origin"))

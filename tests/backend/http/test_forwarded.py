@@ -1,10 +1,11 @@
 """Forwarded headers count only from the proxies that the operator names."""
 
 import pytest
+from websockets.exceptions import InvalidStatus
 
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
-from tests.backend.support import serving, settings_for
+from tests.backend.support import Viewer, serving, settings_for
 
 HOST, PORT, PROTO = "X-Forwarded-Host", "X-Forwarded-Port", "X-Forwarded-Proto"
 
@@ -36,6 +37,10 @@ def post(server, origin, headers):
         ("https://class.example:9999", {PORT: "443"}, 403),
         ("https://class.example:9999", {"Sec-Fetch-Site": "same-site"}, 403),
         ("http://class.example:8080", {PROTO: "https"}, 403),
+        ("http://class.example", {HOST: "class.example", PROTO: "https", PORT: "443"}, 403),
+        ("http://class.example:8443", {PROTO: "https", PORT: "8443"}, 403),
+        ("http://class.example", {PROTO: "http", PORT: "80"}, 422),
+        ("https://class.example", {}, 422),
         ("https://other.example:8443", {}, 403),
         ("https://class.example.other.example", {}, 403),
         ("https://class.example:port", {}, 403),
@@ -47,6 +52,15 @@ def post(server, origin, headers):
 )
 def test_own_pages_get_in_and_no_others(proxied, origin, headers, status):
     assert post(proxied, origin, headers) == status
+
+
+def test_an_http_page_gets_no_socket_of_an_https_server(proxied):
+    url = f"ws://127.0.0.1:{proxied.port}{proxied.create()['ws']}"
+    headers = {HOST: "class.example", PROTO: "https", PORT: "443"}
+    with Viewer(url, origin="https://class.example", additional_headers=headers) as viewer:
+        assert viewer.until("welcome")["role"] == "watcher"
+    with pytest.raises(InvalidStatus, match="403"):
+        Viewer(url, origin="http://class.example", additional_headers=headers)
 
 
 def test_previews_name_the_public_address(proxied):
