@@ -304,7 +304,8 @@ test('a long run is taken along without a long address', async ({ page, server }
   page.on('request', (request) => lengths.push(request.url().length))
   await page.getByRole('button', { name: 'Share' }).click()
   const saved = page.waitForEvent('download')
-  await page.getByRole('link', { name: 'Take it with you' }).click()
+  await page.getByRole('button', { name: 'Take it with you' }).click()
+  await expect(page.locator('a[href*="ringcast.html"]')).toHaveCount(0)
   const fragment = /"run":"([^"]+)"/.exec(readFileSync(await (await saved).path(), 'utf8'))?.[1] ?? ''
   expect(fragment.length).toBeGreaterThan(8192)
   expect(Math.max(...lengths)).toBeLessThan(2100)

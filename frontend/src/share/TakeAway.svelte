@@ -14,12 +14,11 @@
   let loading = $state(false)
   let problem = $state.raw<Problem | null>(null)
 
-  /** Proxies refuse long addresses, so a long run goes into the body of a request. */
+  /** Proxies refuse long addresses, so a long run goes into the body of a request. No link can hold it. */
   const isLong = $derived(!inPage && part(fragment).length > LONG_LINK)
-  const href = $derived(inPage ? NAME : publicPath(`/${NAME}${isLong ? '' : `?run=${part(fragment)}`}`))
+  const href = $derived(inPage ? NAME : publicPath(`/${NAME}?run=${part(fragment)}`))
 
-  async function fetchFile(event: MouseEvent): Promise<void> {
-    event.preventDefault()
+  async function fetchFile(): Promise<void> {
     if (loading) return
     loading = true
     try {
@@ -33,8 +32,12 @@
 </script>
 
 <p class="help">
-  <a {href} download={NAME} onclick={isLong ? fetchFile : undefined}>Take it with you</a>: one file with the
-  whole program, which opens by a double click and needs no server.
+  {#if isLong}<button class="link" onclick={fetchFile}>Take it with you</button>{:else}<a
+      {href}
+      download={NAME}
+    >
+      Take it with you
+    </a>{/if}: one file with the whole program, which opens by a double click and needs no server.
   <span role="status">{loading ? 'Downloading…' : ''}</span>
 </p>
 {#if problem}<ErrorMessage {problem} />{/if}
