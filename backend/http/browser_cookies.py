@@ -75,8 +75,9 @@ class BrowserCookies:
             await send(message)
 
         needs_id = False
-        if scope["type"] == "http":
+        if scope["type"] in ("http", "websocket"):
             scope[BROWSER] = self._id_of(scope)
+        if scope["type"] == "http":
             # A frame in another site could not keep it.
             needs_id = scope[BROWSER] is None and scope["method"] == "GET" and not is_embedded(scope)
         await self.app(scope, receive, send_with_cookie if needs_id else send)

@@ -13,8 +13,9 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from backend.errors import ErrorBody, Refusal
 from backend.http.errors import answer, refusals
-from backend.http.rate_limits import BROWSER, Rates
+from backend.http.rate_limits import BROWSER, Rates, networks_of
 from backend.http.turns import Turns
+from backend.live.places import VISITOR, Visitor
 
 
 class Where(Enum):
@@ -87,6 +88,7 @@ class Dispatcher:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         where, cost, id = self._find(scope)
+        VISITOR.set(Visitor(networks_of(scope)[0], scope.get(BROWSER)))
         try:
             async with AsyncExitStack() as held:
                 if cost is Cost.COUNTED:

@@ -8,12 +8,13 @@ import asyncio
 import logging
 import time
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from typing import Generic, TypeVar
-from weakref import WeakValueDictionary
+from weakref import WeakKeyDictionary, WeakValueDictionary
 
 from backend.errors import Refusal
+from backend.live.places import VISITOR, Shares, Visitor
 from backend.live.saving import Saving
 from backend.settings import Settings
 from backend.store import Store
@@ -25,6 +26,8 @@ Live = TypeVar("Live")
 
 JANITOR_S = 1.0
 PRUNE_S = 3_600.0
+RETURN_S = 10.0
+"""For so long an unwatched session is not parked if its holder could take the place back: its page may be connecting."""
 
 
 class SessionHost(ABC, Generic[Live]):
@@ -34,7 +37,8 @@ class SessionHost(ABC, Generic[Live]):
         self.settings, self.store, self.saving = settings, store, Saving(store)
         self.live: dict[str, Live] = {}
         self._closing = False
-        self._opening = 0  # sessions that will be in `live` soon
+        self._opening: list[Visitor] = []  # their sessions will be in `live` soon
+        self._holders: WeakKeyDictionary[Live, Visitor] = WeakKeyDictionary()
         self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
     @abstractmethod
@@ -108,23 +112,43 @@ class SessionHost(ABC, Generic[Live]):
         left = ((self._left_at(live), id) for id, live in self.live.items())
         return sorted((since, id) for since, id in left if since is not None)
 
+    def _hold(self, id: str, live: Live) -> None:
+        """Put a session into `live`. Its place counts for the visitor who opened or woke it."""
+        self.live[id] = live
+        self._holders.setdefault(live, VISITOR.get())
+
+    def _to_park(self, newcomer: Visitor) -> Iterator[str]:
+        """The sessions that may make room for one in `_opening`, best first: unwatched ones, then by `Shares`."""
+        holders = {id: self._holders[live] for id, live in self.live.items()}
+        places, now = [*holders.values(), *self._opening], time.monotonic()
+        for since, id in self._unwatched():
+            after = places.copy()
+            after.remove(holders[id])
+            if now - since > RETURN_S or not Shares(after).must_yield(newcomer, holders[id]):
+                yield id
+        places.remove(newcomer)
+        shares, viewers = Shares(places), self.viewers_by_session()
+        surplus = [id for id, holder in holders.items() if shares.must_yield(holder, newcomer)]
+        yield from sorted(surplus, key=lambda id: (shares.rank(holders[id]), viewers[id]))
+
     @asynccontextmanager
     async def _place(self) -> AsyncIterator[None]:
-        """A place for one more session. If none is free, parks the one unwatched for longest. Raises Refusal."""
+        """A place for one more session. If none is free, parks another. Raises Refusal."""
         self._check_open()
         most, tried = self.settings.max_sessions, set[str]()  # the disk may refuse
-        while len(self.live) + self._opening >= most:
-            oldest = next((id for _, id in self._unwatched() if id not in tried), None)
-            if oldest is None:
-                message = f"all {most} places on this server are taken"
-                raise Refusal(503, "sessions", most, "the same in a few minutes", message, retry_s=60)
-            tried.add(oldest)
-            await self.park(oldest)
-        self._opening += 1
+        newcomer = VISITOR.get()
+        self._opening.append(newcomer)  # before parking, so that nobody else takes the freed place
         try:
+            while len(self.live) + len(self._opening) > most:
+                id = next((id for id in self._to_park(newcomer) if id not in tried), None)
+                if id is None:
+                    message = f"all {most} places on this server are taken"
+                    raise Refusal(503, "sessions", most, "the same in a few minutes", message, retry_s=60)
+                tried.add(id)
+                await self.park(id)
             yield
         finally:
-            self._opening -= 1
+            self._opening.remove(newcomer)
 
     async def _look_after(self, prune: bool) -> None:
         s, pruned = self.settings, float("-inf")

@@ -152,7 +152,7 @@ class Sessions(SessionHost[Session]):
             if session.failed and self.live.get(session.id) is session:
                 del self.live[session.id]  # the next visit brings it back from its document
 
-        self.live[session.id] = session
+        self._hold(session.id, session)
         session.record.saving = self.saving
         session.start().add_done_callback(forget)
         return session

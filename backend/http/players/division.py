@@ -50,7 +50,8 @@ class Players(SessionHost[PlayerProcess]):
             return self._admit(id, await self._take_process())
 
     def _admit(self, id: str, process: PlayerProcess) -> PlayerProcess:
-        self.live[id], process.left_at = process, time.monotonic()
+        self._hold(id, process)
+        process.left_at = time.monotonic()
         return process
 
     async def _park(self, id: str, live: PlayerProcess) -> None:

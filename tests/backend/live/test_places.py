@@ -1,0 +1,100 @@
+"""On a full server the places for sessions are shared among addresses and browsers."""
+
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+
+import httpx2
+import pytest
+
+from backend.http.browser_cookies import COOKIE
+from backend.live.messages import Close
+from tests.backend.support import PATIENCE_S, Viewer, scenario, wait_for
+
+pytestmark = pytest.mark.hosts("local", "processes")
+
+HALL, ELSEWHERE = "192.0.2.1", "192.0.2.2"
+
+
+class Browser:
+    """Has a cookie, and comes through a proxy on loopback."""
+
+    def __init__(self, server, tabs, address):
+        self.server, self.tabs = server, tabs
+        cookie = httpx2.get(server.http.base_url).cookies[COOKIE]
+        self.headers = {"Cookie": f"{COOKIE}={cookie}", "X-Forwarded-For": address}
+
+    def post(self):
+        url = self.server.http.base_url.join("/api/sessions")
+        return httpx2.post(url, json={"scenario": scenario()}, headers=self.headers, timeout=PATIENCE_S)
+
+    def connect(self, session):
+        url = f"ws://127.0.0.1:{self.server.port}{session['ws']}"
+        return self.tabs.enter_context(Viewer(url, session["token"], additional_headers=self.headers))
+
+    def open(self):
+        response = self.post()
+        assert response.status_code == 201, response.text
+        viewer = self.connect(response.json())
+        viewer.until("welcome")
+        return response.json(), viewer
+
+
+@pytest.fixture
+def hall(own_server):
+    with ExitStack() as tabs:
+
+        def start(places, *addresses):
+            server = own_server(max_sessions=places)
+            browsers = [Browser(server, tabs, address) for address in addresses]
+            return server.server.state.session_host, *browsers
+
+        yield start
+
+
+@pytest.mark.parametrize("address", [HALL, ELSEWHERE])
+def test_a_newcomer_takes_the_least_watched_place_of_one_who_holds_more(hall, address):
+    host, lecturer, newcomer = hall(2, HALL, address)
+    (lecture, _), (spare, tab) = lecturer.open(), lecturer.open()
+    newcomer.connect(lecture).until("welcome")
+    wait_for(lambda: host.viewers_by_session()[lecture["id"]] == 2, "the second viewer")
+    tab.command(1, do="fail-node", node="1")
+    assert lecturer.post().status_code == 503
+
+    own = newcomer.post().json()
+    assert tab.until_closed()[1] == Close.GOING_AWAY
+    assert lecturer.connect(spare).until_closed()[1] == Close.FULL  # before the newcomer's page has connected
+    newcomer.connect(own).until("welcome")
+    assert lecturer.connect(spare).until_closed()[1] == Close.FULL
+    assert newcomer.post().status_code == 503
+    assert set(host.live) == {lecture["id"], own["id"]}
+
+    newcomer.tabs.close()
+    wait_for(lambda: len(host._unwatched()) == 2, "the viewers to go")
+    assert lecturer.connect(spare).until("welcome")["run"]["undoable"] == 1
+
+
+def test_nobody_loses_an_only_session(hall):
+    _, first, second, near, far = hall(2, HALL, HALL, HALL, ELSEWHERE)
+    first.open()
+    second.open()
+    assert near.post().status_code == far.post().status_code == 503
+
+
+def test_a_socket_wakes_a_session_for_its_own_browser(hall, monkeypatch):
+    monkeypatch.setattr("backend.live.host.RETURN_S", 0.0)
+    host, first, second = hall(2, HALL, HALL)
+    session = second.post().json()
+    first.open()
+    first.open()
+    assert session["id"] not in host.live
+    second.connect(session).until("welcome")
+    assert first.post().status_code == second.post().status_code == 503
+
+
+def test_requests_at_once_take_no_more_than_a_share(hall):
+    host, first, second = hall(3, HALL, ELSEWHERE)
+    held = {first.open()[0]["id"] for _ in range(3)}
+    with ThreadPoolExecutor(3) as pool:
+        statuses = set(pool.map(lambda _: second.post().status_code, range(3)))
+    assert 201 in statuses
+    assert len(held & set(host.live)) == 2
