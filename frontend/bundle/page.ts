@@ -87,6 +87,7 @@ const others: [string, string][] = [
   ['Pyodide, with its sources at https://github.com/pyodide/pyodide', join(LICENCES, 'pyodide.txt')],
   ['Python', join(LICENCES, 'python.txt')],
   ['Svelte', join(ROOT, 'node_modules', 'svelte', 'LICENSE.md')],
+  ['CodeMirror, with Lezer and their helpers', join(ROOT, 'node_modules', '@codemirror', 'view', 'LICENSE')],
 ]
 const text = (name: string): string => String(page[name])
 sizes.push(['page.js', gzipSync(text('page.js')).length])

@@ -1,0 +1,62 @@
+/** How CodeMirror shows Python, for reading and for editing. Its colours are the page's, so they follow the theme. */
+import { pythonLanguage } from '@codemirror/lang-python'
+import { HighlightStyle, indentUnit, syntaxHighlighting } from '@codemirror/language'
+import { EditorState, type Extension } from '@codemirror/state'
+import { EditorView, highlightSpecialChars, lineNumbers } from '@codemirror/view'
+import { tags } from '@lezer/highlight'
+
+/** Characters that cannot be seen, look like a space or reorder the text around them. */
+export const HIDDEN = /(?![\t\n ])[\p{Cc}\p{Cf}\p{Cs}\p{Z}\p{Default_Ignorable_Code_Point}\u2800]/gu
+
+/** `U+202E` */
+export const codePoint = (code: number): string => `U+${code.toString(16).toUpperCase().padStart(4, '0')}`
+
+const colours = HighlightStyle.define([
+  { tag: [tags.keyword, tags.bool, tags.null], color: 'var(--sub)' },
+  { tag: [tags.function(tags.definition(tags.variableName)), tags.className], fontWeight: '700' },
+  { tag: tags.string, color: 'var(--legit)' },
+  { tag: [tags.number, tags.meta], color: 'var(--run-b)' },
+  { tag: tags.comment, color: 'var(--ink-3)', fontStyle: 'italic' },
+])
+
+const look = EditorView.theme({
+  '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--panel)', fontSize: 'var(--t0)' },
+  '&.cm-focused': { outline: '2px solid var(--focus)', outlineOffset: '-2px' },
+  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.6', scrollbarWidth: 'thin' },
+  '.cm-content': { caretColor: 'var(--ink)', fontVariantLigatures: 'none' },
+  '.cm-gutters': { backgroundColor: 'var(--panel)', color: 'var(--ink-3)', border: 'none' },
+  '.cm-specialChar': {
+    color: 'var(--wrong-ink)',
+    backgroundColor: 'var(--wrong-soft)',
+    outline: '1px solid var(--wrong)',
+    borderRadius: '3px',
+    padding: '0 2px',
+  },
+})
+
+function hiddenCharacter(code: number): HTMLElement {
+  const properties = {
+    className: 'cm-specialChar',
+    textContent: codePoint(code),
+    title: 'An invisible character',
+  }
+  return Object.assign(document.createElement('span'), properties)
+}
+
+/** Python with line numbers. `label` names the text for screen readers. */
+export const python = (label: string): Extension => [
+  pythonLanguage,
+  indentUnit.of('    '),
+  syntaxHighlighting(colours),
+  lineNumbers(),
+  highlightSpecialChars({ specialChars: HIDDEN, render: hiddenCharacter }),
+  look,
+  EditorView.contentAttributes.of({ 'aria-label': label }),
+]
+
+/** The text can be focused, scrolled and selected, but not changed. A phone shows no keyboard. */
+export const readOnly: Extension = [
+  EditorState.readOnly.of(true),
+  EditorView.editable.of(false),
+  EditorView.contentAttributes.of({ tabindex: '0' }),
+]
