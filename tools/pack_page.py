@@ -25,8 +25,8 @@ LEFT_OUT = (
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
     "numpy/fft/",
     "numpy/lib/recfunctions", "numpy/ma/", "numpy/polynomial/", "numpy/random/", "numpy/testing/", "numpy/typing/",
-    "pydantic/mypy", "pydantic/v1/_hypothesis", "pydantic/v1/mypy", "starlette/testclient", "_yaml/", "yaml/_yaml",
-    "yaml/cyaml",
+    "pydantic/mypy", "pydantic/v1/_hypothesis", "pydantic/v1/mypy", "ringcast/_runs", "ringcast/_sweeps",
+    "starlette/testclient", "_yaml/", "yaml/_yaml", "yaml/cyaml",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
 REPLACED = {
@@ -35,9 +35,14 @@ REPLACED = {
     "numpy/_core/_add_newdocs_scalars.py": "",
 }
 """A third of numpy solves equations, which no engine does. The other two are documentation."""
-READ = ("anyio/__init__", "anyio/abc/__init__", "engine/core/", "engine/layers/", "engine/protocols/")
+TEMPLATE = "backend/cli/template.txt"
+"""The editor starts from it."""
+READ = (
+    "anyio/__init__", "anyio/abc/__init__", "backend/lessons/", "backend/workbench/", "engine/core/", "engine/layers/",
+    "engine/protocols/", "ringcast/",
+)  # fmt: skip
 """Their sources are read while they run."""
-OURS = ("backend/", "engine/")
+OURS = ("backend/", "engine/", "ringcast/")
 """Other modules lose their documentation."""
 STDLIB_LEFT_OUT = (
     "_pydatetime", "_pydecimal", "_pyio", "_pyrepl/", "bdb", "cmd", "ctypes/", "doctest", "ensurepip/", "ftplib",
@@ -78,7 +83,8 @@ async def pack() -> str:
 def _left_out(name: str) -> bool:
     licence = "dist-info/" in name and not name.endswith(("METADATA", "entry_points.txt"))
     replaced = name.startswith("numpy/linalg/") and name not in REPLACED
-    return licence or replaced or "tests" in name or name.startswith(LEFT_OUT)
+    tests = "tests" in name and not name.startswith(OURS)
+    return licence or replaced or tests or (name.startswith(LEFT_OUT) and name != TEMPLATE)
 
 
 def _add(archive: zipfile.ZipFile, path: Path, name: str) -> None:
@@ -92,7 +98,7 @@ def _add(archive: zipfile.ZipFile, path: Path, name: str) -> None:
         source = REPLACED.get(name, path.read_text("utf-8"))
         path.write_text(re.sub(r'\bDoc\(\s*r?""".*?"""\s*\)', 'Doc("")', source, flags=re.DOTALL), "utf-8")
     compiled = py_compile.compile(
-        str(path), "/module.pyc", name, True, level, py_compile.PycInvalidationMode.UNCHECKED_HASH
+        str(path), "/module.pyc", None, True, level, py_compile.PycInvalidationMode.UNCHECKED_HASH
     )
     assert compiled is not None
     if name.startswith(READ):

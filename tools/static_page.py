@@ -24,7 +24,7 @@ def make(address: str) -> None:
 
 def build() -> None:
     """Build the file if anything in it has changed."""
-    sources = install.sources("backend", "engine", "examples", "frontend")
+    sources = install.sources("backend", "engine", "examples", "frontend", "ringcast")
     own = [ROOT / parts.PAGE_LOCK, ROOT / "package-lock.json", ROOT / "tools" / "pack_page.py"]
 
     def work() -> None:

@@ -57,7 +57,7 @@ async function packPython(): Promise<Packed> {
   const python = await loadPyodide()
   for (const wheel of readdirSync(wheels).filter((name) => name.endsWith('.whl')))
     python.unpackArchive(new Uint8Array(readFileSync(join(wheels, wheel))), 'zip', { extractDir: '/server' })
-  for (const folder of ['engine', 'backend'])
+  for (const folder of ['engine', 'backend', 'ringcast'])
     for (const entry of readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true })) {
       const path = join(entry.parentPath, entry.name)
       if (!entry.isFile() || path.includes('__pycache__')) continue
