@@ -13,7 +13,6 @@
   import LossField from './LossField.svelte'
   import Popover from '../ui/Popover.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
-  import Storm from './Storm.svelte'
   import { submit } from '../forms'
 
   let open = $state(false)
@@ -89,7 +88,9 @@
         <Icon name="chevron" small />
       </span>
     </button>
-    {#if storming}<Storm onstart={() => (open = false)} />{/if}
+    {#if storming}{#await import('./Storm.svelte') then { default: Storm }}<Storm
+          onstart={() => (open = false)}
+        />{/await}{/if}
     <div class="row loss"><GlyphIcon name="loss" /><LossField ondone={() => (open = false)} /></div>
     {#if losesTooLittle()}<button class="item" onclick={() => then(loseAsMeasured)}>
         <GlyphIcon name="loss" />Lose what was measured, in a new run

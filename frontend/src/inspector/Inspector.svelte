@@ -8,7 +8,6 @@
   import { ui } from '../openPanels.svelte'
   import type { View } from '../openPanels.svelte'
   import { overlayOf, run } from '../run/run.svelte'
-  import EventLog from './EventLog.svelte'
   import LinkFacts from './LinkFacts.svelte'
   import NodeFacts from './NodeFacts.svelte'
   import OverlayPane from '../stage/OverlayPane.svelte'
@@ -52,7 +51,8 @@
       {/each}
     </div>
     <div class="lower">
-      {#if view === 'events'}<EventLog />
+      {#if view === 'events'}{#await import('./EventLog.svelte') then { default: EventLog }}<EventLog
+          />{/await}
       {:else if view === 'messages'}{#await import('./MessageCounts.svelte') then { default: MessageCounts }}<MessageCounts
           />{/await}
       {:else if overlay}{#key `${overlay}/${shown.session}`}<OverlayPane {shown} name={overlay} />{/key}{/if}

@@ -17,7 +17,6 @@
   import ActionsMenu from '../commands/ActionsMenu.svelte'
   import Advice from '../guide/Advice.svelte'
   import CannotOpen from '../shell/CannotOpen.svelte'
-  import EventLog from '../inspector/EventLog.svelte'
   import FindNode from '../inspector/FindNode.svelte'
   import Icon from '../ui/Icon.svelte'
   import Legend from './Legend.svelte'
@@ -26,7 +25,6 @@
   import OpeningRun from '../shell/OpeningRun.svelte'
   import OverlayPane from './OverlayPane.svelte'
   import Pictures from './Pictures.svelte'
-  import PresentStrip from '../playback/PresentStrip.svelte'
   import Reconnecting from '../shell/Reconnecting.svelte'
   import Stopwatch from './Stopwatch.svelte'
   import Tabs from '../shell/Tabs.svelte'
@@ -146,13 +144,17 @@
       <button class="link" onclick={() => void opening.growFromNothing()}>Watch it grow from nothing</button>
     {/if}
     <Advice>
-      {#if ui.presenting}<PresentStrip />{:else if !media.compact}<Legend
+      {#if ui.presenting}{#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}<PresentStrip
+          />{/await}{:else if !media.compact}<Legend
         />{:else if !run.selection && !compares && alone && showsPanel('inspector')}<Words />{/if}
     </Advice>
     {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
       />{/if}
   </div>
-  {#if media.compact && ui.tab === 'events'}<div class="over events"><RunChoice /><EventLog /></div>{/if}
+  {#if media.compact && ui.tab === 'events'}<div class="over events">
+      <RunChoice />{#await import('../inspector/EventLog.svelte') then { default: EventLog }}<EventLog
+        />{/await}
+    </div>{/if}
   {#if media.compact && ui.tab === 'more'}<div class="over">
       {#await import('../shell/MoreTab.svelte') then { default: MoreTab }}<MoreTab />{/await}
     </div>{/if}
