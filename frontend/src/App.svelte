@@ -5,7 +5,7 @@
   import { embedding, showsPanel } from './embed/embedding'
   import { expose } from './hook'
   import { introduction } from './introduction.svelte'
-  import { loadDraw, loadLessons, loadSweep, loadWhy } from './laterPanels'
+  import { loadCode, loadDraw, loadLessons, loadSweep, loadWhy } from './laterPanels'
   import { press } from './commands/actions'
   import { pressTime } from './playback/timeActions'
   import { media } from './media.svelte'
@@ -33,7 +33,9 @@
       !sweepPage.sweep &&
       ui.why === null,
   )
-  const inspects = $derived(!media.compact && !ui.presenting && introduction.shows('overlay'))
+  /** The code stands beside the map, in place of the inspector. A lesson needs the ring, so its code stands below. */
+  const codeBeside = $derived(ui.source !== null && (!learning || ui.source.editing === true))
+  const inspects = $derived(!media.compact && !ui.presenting && introduction.shows('overlay') && !codeBeside)
   const title = $derived(sweepPage.sweep ? sweepPage.title : run.scenario?.name)
 
   comparison.start()
@@ -105,6 +107,11 @@
       case 'T':
         ui.present(!ui.presenting)
         return true
+      case 'v':
+      case 'V':
+        if (sweepPage.sweep) return false
+        ui.toggleSource()
+        return true
       case 'q':
       case 'Q':
         if (inPage) return false
@@ -136,6 +143,7 @@
     else if (ui.menu) ui.menu = null
     else if (ui.sheetOpen) ui.sheetOpen = false
     else if (comparison.inspected.selection || run.selection) comparison.select(null)
+    else if (ui.source && !ui.source.editing) ui.source = null
     else ui.present(false)
   }
 
@@ -218,11 +226,20 @@
       {/await}
     {/if}
     <main class="work">
-      <div class="middle">
-        {#if run.welcomed && run.state?.hunt}
-          {#await import('./hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
+      <div class="split">
+        <div class="middle">
+          {#if run.welcomed && run.state?.hunt}
+            {#await import('./hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
+          {/if}
+          <Stage bind:this={stage} />
+        </div>
+        {#if ui.source}
+          {#await loadCode() then { default: CodeView }}
+            <CodeView below={inspects} />
+          {:catch}
+            {@render unloaded()}
+          {/await}
         {/if}
-        <Stage bind:this={stage} />
       </div>
       {#if inspects}<Inspector />{/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
@@ -344,10 +361,14 @@
     min-width: 0;
     position: relative;
   }
+  .split,
   .middle {
     flex: 1;
     min-width: 0;
+    min-height: 0;
     display: flex;
+  }
+  .middle {
     flex-direction: column;
   }
   .dropping {

@@ -1,6 +1,8 @@
 /** Panels that are loaded when somebody opens them. */
 export const loadWhy = () => import('./why/Why.svelte')
 
+export const loadCode = () => import('./code/CodeView.svelte')
+
 export const loadDraw = () => import('./draw/Draw.svelte')
 
 export const loadLessons = () => import('./lessons/Lessons.svelte')

@@ -24,6 +24,13 @@ export type Setup = 'network' | 'protocol' | 'radio' | 'traffic' | 'mobility' | 
 export type Code = { url: string | null; title: string }
 export const WATCH_CODE: Code = { url: null, title: 'Watch live' }
 
+/** Where the Code view opens: without a file at the protocol's own. `editing`: it shows the editor. */
+export interface SourceAsked {
+  file?: string
+  line?: number
+  editing?: boolean
+}
+
 class Ui {
   placing = $state.raw<Placing>(null)
   /** The small menu at a node or link. */
@@ -42,6 +49,8 @@ class Ui {
   drawing = $state<'new' | 'current' | null>(null)
   share = $state(false)
   code = $state.raw<Code | null>(null)
+  /** The Code view; null: it is closed. */
+  source = $state.raw<SourceAsked | null>(null)
   finding = $state(false)
   /** The publication whose story is told instead of the run. */
   why = $state<number | null>(null)
@@ -64,6 +73,11 @@ class Ui {
     // Browsers may refuse; the page fills its window then.
     if (on) void whole.requestFullscreen?.().catch(() => undefined)
     else if (document.fullscreenElement) void document.exitFullscreen()
+  }
+
+  toggleSource(): void {
+    this.source = this.source ? null : {}
+    this.tab = 'run'
   }
 
   place(placing: Placing): void {

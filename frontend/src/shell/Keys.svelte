@@ -41,6 +41,7 @@
         [['+', '−', '0'], 'zoom in, out, show everything'],
         [['Shift', 'arrows'], 'pan'],
         [['/'], 'find a node by its name'],
+        [['V'], 'view the code of the protocol'],
         [['T'], 'present: large type, for a projector'],
         ...(inPage ? [] : IN_CLASS),
         [['Esc'], 'deselect, close, cancel'],

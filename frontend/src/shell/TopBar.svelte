@@ -196,6 +196,15 @@
     {/if}
     {#if !sweepPage.sweep}<button
         class="ghost desk sweep"
+        aria-label="Code"
+        aria-pressed={ui.source !== null}
+        title="Code: read and change the rules of the protocol (V)"
+        onclick={() => ui.toggleSource()}
+      >
+        <Icon name="code" /><span class="wide">Code</span>
+      </button>{/if}
+    {#if !sweepPage.sweep}<button
+        class="ghost desk sweep"
         aria-pressed={ui.lesson !== null}
         title="Lessons: learn how it works, step by step"
         onclick={() => (ui.lesson = ui.lesson === null ? 'all' : null)}

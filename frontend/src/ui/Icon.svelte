@@ -36,6 +36,7 @@
     search: '<circle cx="7" cy="7" r="4.5"/><path d="m10.5 10.5 3.5 3.5"/>',
     present: '<path d="M2 3h12v7.5H2zM8 10.5V14M5 14h6"/>',
     book: '<path d="M8 4C6.5 2.8 4.5 2.5 1.8 2.6v10c2.7-.1 4.7.2 6.2 1.4 1.5-1.2 3.5-1.5 6.2-1.4v-10C11.5 2.5 9.5 2.8 8 4zM8 4v10"/>',
+    code: '<path d="M5 4.5 1.5 8 5 11.5M11 4.5 14.5 8 11 11.5M9.2 3 6.8 13"/>',
     down: '<path d="M8 2v8M5 7.4 8 10l3-2.6M3 13.5h10"/>',
   } as const
   export type IconName = keyof typeof PATHS

@@ -1,0 +1,136 @@
+<!-- The frame of the Code view: beside or below what precedes it, with an edge to drag. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import { inBrowser, readText, saveText } from '../storage'
+
+  let { below, children }: { below: boolean; children: Snippet } = $props()
+
+  /** Of the parent, in percent. */
+  const [LEAST, MOST, STEP] = [20, 85, 5]
+  const STEPS: Readonly<Record<string, number>> = {
+    ArrowLeft: STEP,
+    ArrowUp: STEP,
+    ArrowRight: -STEP,
+    ArrowDown: -STEP,
+    Home: -100,
+    End: 100,
+  }
+  const limited = (percent: number): number => Math.min(MOST, Math.max(LEAST, percent))
+
+  const key = $derived(`ringcast.code-${below ? 'height' : 'width'}`)
+  /** 0: the style sheet decides. */
+  let chosen = $derived(Number(readText(inBrowser, key)) || 0)
+  let frame = $state.raw<HTMLElement>()
+  let width = $state(0)
+  let height = $state(0)
+  const share = $derived.by(() => {
+    const parent = frame?.parentElement
+    const part = below ? height / (parent?.clientHeight || 1) : width / (parent?.clientWidth || 1)
+    return Math.round(limited(chosen || 100 * part))
+  })
+
+  function resize(percent: number): void {
+    chosen = limited(percent)
+    saveText(inBrowser, key, String(chosen))
+  }
+
+  function drag(e: PointerEvent & { currentTarget: HTMLElement }): void {
+    const box = frame?.parentElement?.getBoundingClientRect()
+    if (!box || !e.currentTarget.hasPointerCapture(e.pointerId)) return
+    resize(100 * (below ? (box.bottom - e.clientY) / box.height : (box.right - e.clientX) / box.width))
+  }
+
+  function press(e: KeyboardEvent): void {
+    const step = STEPS[e.key]
+    if (step === undefined || e.shiftKey) return
+    e.preventDefault()
+    resize(share + step)
+  }
+</script>
+
+<section
+  class={['code-view', below ? 'under' : 'beside']}
+  aria-label="Code"
+  style:flex-basis={chosen ? `${limited(chosen)}%` : null}
+  bind:this={frame}
+  bind:offsetWidth={width}
+  bind:offsetHeight={height}
+>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a separator that moves is a widget) -->
+  <div
+    class="edge"
+    role="separator"
+    tabindex="0"
+    aria-label="Size of the code"
+    aria-orientation={below ? 'horizontal' : 'vertical'}
+    aria-valuemin={LEAST}
+    aria-valuemax={MOST}
+    aria-valuenow={share}
+    onpointerdown={(e) => e.currentTarget.setPointerCapture(e.pointerId)}
+    onpointermove={drag}
+    onkeydown={press}
+  ></div>
+  {@render children()}
+</section>
+
+<style>
+  .code-view {
+    --code-size: 12px;
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    background: var(--panel);
+  }
+  /* 110 characters and the line numbers, where the map keeps two fifths. */
+  .beside {
+    flex: 0 0 min(calc(66 * var(--code-size) + 76px), 60.5%);
+    border-left: 1px solid var(--line);
+  }
+  .under {
+    flex: 0 0 58%;
+    border-top: 1px solid var(--line);
+  }
+  :global(:has(> .code-view.under)) {
+    flex-direction: column;
+  }
+  :global(.presenting) .code-view {
+    --code-size: 16px;
+  }
+  .edge {
+    position: absolute;
+    z-index: 6;
+    display: grid;
+    place-items: center;
+    touch-action: none;
+    user-select: none;
+    outline-offset: -2px;
+  }
+  .edge::before {
+    content: '';
+    border-radius: 2px;
+    background: var(--line-2);
+  }
+  .edge:hover::before {
+    background: var(--ink-3);
+  }
+  .beside > .edge {
+    inset: 0 auto 0 -6px;
+    width: 11px;
+    cursor: col-resize;
+  }
+  .beside > .edge::before {
+    width: 4px;
+    height: 36px;
+  }
+  .under > .edge {
+    inset: -10px 0 auto;
+    height: 19px;
+    cursor: row-resize;
+  }
+  .under > .edge::before {
+    width: 36px;
+    height: 4px;
+  }
+</style>
