@@ -20,7 +20,7 @@ from engine.check.networks import size_of
 from engine.check.play import play
 from engine.check.shrink import shrink
 from engine.core.errors import ScenarioError
-from engine.core.promises import Promise
+from engine.core.promises import Promise, Promises
 from engine.registry import protocol
 
 
@@ -28,12 +28,20 @@ class Checker:
     """Checks a protocol for `promises`, by default those that it makes. Raises ScenarioError.
 
     `passed` counts the cases by the promise that they are about, `deliveries` those that they owed.
+    With `times`, the protocol's own promises and judges do not count.
     """
 
     def __init__(
-        self, name: str, promises: Sequence[Promise] = (), params: Mapping[str, Any] | None = None
+        self,
+        name: str,
+        promises: Sequence[Promise] = (),
+        params: Mapping[str, Any] | None = None,
+        times: Promises | None = None,
     ) -> None:
-        self.spec = protocol(name)
+        self.spec, self._is_judged = protocol(name), times is None
+        if times is not None:
+            layers = tuple(replace(layer, judge=None) for layer in self.spec.layers)
+            self.spec = replace(self.spec, promises=times, layers=layers)
         self.promises = tuple(dict.fromkeys(promises)) or self.spec.promised.made
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
@@ -71,6 +79,8 @@ class Checker:
         seen = play(case.document(self.protocol, max(ends) + promised.deliver_s), guarded=case.guarded)
         if seen.failure is not None:
             return seen.failure, 0
+        if not self._is_judged:
+            seen.verdicts.clear()
         found = Findings(self.spec, {Promise.QUIET, *self.promises}, model, seen)
         return min(found.failures, key=lambda f: (f.kind.rank, f.t), default=None), found.owed
 
