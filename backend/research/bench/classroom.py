@@ -194,7 +194,8 @@ async def _watch_track(browser: Browser, track: str, watching: Watching) -> None
                     else:
                         watching.arrived.release()
                     before = now
-    except (OSError, WebSocketException):
+    except (OSError, WebSocketException) as error:
+        sys.stderr.write(f"a watcher was dropped: {error}\n")
         watching.dropped.add(browser)
         if not before:
             watching.arrived.release()
