@@ -5,7 +5,7 @@ import { test } from './fixtures.ts'
 import { expect, openSession } from './page.ts'
 import type { Server } from './server.ts'
 
-const TEMPLATE = resolve(import.meta.dirname, '../backend/cli/template.txt')
+const TEMPLATE = resolve(import.meta.dirname, '../engine/plugins/template.txt')
 const GRID = {
   version: 1,
   topology: { kind: 'grid', rows: 3, cols: 3 },

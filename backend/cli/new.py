@@ -7,9 +7,9 @@ from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.plugins.declaration import NAME, NAME_RULE
+from engine.plugins.starting_point import template
 from engine.registry import protocols
 
-TEMPLATE = Path(__file__).with_name("template.txt")
 PACKAGES = (
     "ringcast",
     "engine",
@@ -35,7 +35,7 @@ def _new(args: argparse.Namespace) -> int:
     file = Path(f"{name}.py")
     try:
         with file.open("x", encoding="utf-8") as out:
-            out.write(TEMPLATE.read_text("utf-8").replace('"my-flood"', f'"{name}"'))
+            out.write(template(name).text)
     except FileExistsError:
         raise ScenarioError("NAME", name, "another name", f"{file} exists already") from None
     print(f"Wrote {file}. Test it, or see it on the page:")

@@ -3,7 +3,7 @@
 import subprocess
 import sys
 
-from backend.cli.new import TEMPLATE
+from engine.plugins.starting_point import TEMPLATE
 
 SOURCE = TEMPLATE.read_text("utf-8")
 GRID = {

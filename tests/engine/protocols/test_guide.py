@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from backend.cli.new import TEMPLATE
+from engine.plugins.starting_point import TEMPLATE
 from engine.protocols import token_ring
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
