@@ -141,14 +141,19 @@ def register(plugin: ProtocolSpec | str | PathLike[str]) -> list[ProtocolSpec]:
 
 def add(plugins: list[ProtocolSpec]) -> list[ProtocolSpec]:
     """Add protocols that `engine.plugins.load` has checked. Raises PluginError if a name is taken."""
+    check_names(plugins)
+    PROTOCOLS.update((spec.name, spec) for spec in plugins)
+    return plugins
+
+
+def check_names(plugins: list[ProtocolSpec]) -> None:
+    """Raises PluginError if one has the name of another, or of a built-in protocol."""
     names = [spec.name for spec in plugins]
     for spec in plugins:
         assert spec.origin is not None
         if spec.name in BUILT_IN or names.count(spec.name) > 1:
             remedy = f'Give the protocol its own, such as "my-{spec.name}"'
             raise PluginError(spec.origin.file, spec.origin.line, f"the name {spec.name} is taken", remedy)
-    PROTOCOLS.update(zip(names, plugins, strict=True))
-    return plugins
 
 
 @cache

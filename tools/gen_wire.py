@@ -18,6 +18,7 @@ from backend.http import bodies, run_figures, why_answer
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
 from backend.live import binary_frames, messages
+from backend.workbench import answers as workbench
 from engine.commands.registry import COMMANDS
 from engine.core.trace import REASONS
 from engine.networks.builtin import CatalogueEntry
@@ -48,6 +49,7 @@ def models() -> list[type[BaseModel]]:
             examples,
             demos,
             lessons,
+            workbench,
             errors,
         )
         for m in vars(module).values()

@@ -1,7 +1,7 @@
 """The application: routes, errors, guards, and the sessions' life from start to stop."""
 
 import asyncio
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 
 from fastapi import FastAPI
@@ -10,7 +10,7 @@ from starlette.types import ASGIApp
 from backend.http import errors
 from backend.http.browser_cookies import BrowserCookies
 from backend.http.guard import Guard, policy
-from backend.http.policy import Dispatcher
+from backend.http.policy import Dispatcher, Router
 from backend.http.precompile import Precompiler
 from backend.http.rate_limits import Rates
 from backend.http.routes import catalogue, lessons, links, operator, page, sessions, socket, sweeps
@@ -33,11 +33,16 @@ def state_of(app: ASGIApp) -> State:
 
 
 def create_app(
-    settings: Settings | None = None, *, host: str = "127.0.0.1", plays_for: str | None = None
+    settings: Settings | None = None,
+    *,
+    host: str = "127.0.0.1",
+    plays_for: str | None = None,
+    more_routes: Callable[[State], Router] | None = None,
 ) -> ASGIApp:
     """The server as an ASGI application. `host`: where it listens.
 
     `plays_for`: the id of a server in another process, which counts requests and does all but playing sessions.
+    `more_routes`: makes routes that only this application has.
     Raises: ScenarioError when the data folder cannot be used.
     """
     settings = settings or Settings.from_env()
@@ -73,7 +78,8 @@ def create_app(
     )
     app.state.ringcast = state
     errors.install(app)
-    for router in ROUTERS:  # `include_router` would build each route again, in the process of every session
+    routers = [more_routes(state), *ROUTERS] if more_routes else ROUTERS
+    for router in routers:  # `include_router` would build each route again, in the process of every session
         app.router.routes.extend(router.api.routes)
     forward = None
     if settings.processes:
@@ -81,5 +87,5 @@ def create_app(
 
         state.session_host = players = Players(settings, store, app, host)
         forward = players.forward
-    dispatched = app if plays_for else BrowserCookies(Dispatcher(app, ROUTERS, rates, forward), settings)
+    dispatched = app if plays_for else BrowserCookies(Dispatcher(app, routers, rates, forward), settings)
     return Guard(dispatched, state, policy(settings.dist / "index.html"))

@@ -3,6 +3,8 @@
 from pathlib import Path
 
 from backend.http.app import create_app, state_of
+from backend.http.policy import Router
+from backend.http.services import State
 from backend.inside import MessageServer, Reply
 from backend.settings import Settings
 
@@ -13,8 +15,11 @@ PREPARED = Path(__file__).parent / "prepared.bin"
 """The first example at the moment where it begins; made by tools/pack_page.py."""
 
 
-def server(reply: Reply) -> MessageServer:
-    """A server for one visitor, without sweeps, for which a browser has no Spark."""
+def server(reply: Reply, workbench: bool = False) -> MessageServer:
+    """A server for one visitor, without sweeps, for which a browser has no Spark.
+
+    workbench: it runs code that it is sent. Only for the sandbox, which has neither the page's origin nor a network.
+    """
     settings = Settings.from_env(
         {},
         data=FOLDER,
@@ -25,7 +30,13 @@ def server(reply: Reply) -> MessageServer:
         prepared_mb=0.0,  # nobody else opens a link here, and the page asks for one every few seconds
         create_rate=1000.0,
     )
-    app = create_app(settings)
+    app = create_app(settings, more_routes=_workbench if workbench else None)
     if PREPARED.exists():
         state_of(app).sessions.prepared.load(PREPARED)
     return MessageServer(app, reply)
+
+
+def _workbench(state: State) -> Router:
+    from backend.http.routes.workbench import router_for  # other pages start sooner without it
+
+    return router_for(state.sessions)

@@ -56,6 +56,7 @@ class PluginError(ScenarioError):
 
     def __init__(self, file: str, line: int, problem: str, remedy: str) -> None:
         super().__init__(f"{file}:{line}", "", remedy, problem.removesuffix("."))
+        self.file, self.line = file, line
 
     def __str__(self) -> str:
         return f"{self.path}: {self.problem}. {self.allowed}."

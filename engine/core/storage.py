@@ -71,7 +71,7 @@ def columns(spec: ProtocolSpec) -> Iterator[tuple[str, Field]]:
 
 
 @lru_cache(maxsize=256)
-def _slotted(shape: type) -> type:
+def slotted(shape: type) -> type:
     """A class with the fields and methods of a named tuple, whose fields Python reads several times as fast."""
     methods = {k: f for k, f in vars(shape).items() if isinstance(f, FunctionType) and not k.startswith("_")}
     names = shape._fields  # type: ignore[attr-defined]
@@ -80,7 +80,7 @@ def _slotted(shape: type) -> type:
 
 def _record(values: Any) -> Any:
     """An object with the fields of this named tuple, which handlers read faster."""
-    record = _slotted(values.__class__)()
+    record = slotted(values.__class__)()
     for name, value in zip(values._fields, values, strict=True):
         setattr(record, name, value)
     return record

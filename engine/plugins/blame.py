@@ -2,7 +2,7 @@
 
 import re
 import traceback
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Iterable
 from pathlib import PurePath
 
 from engine.core.declare import ProtocolSpec
@@ -25,6 +25,8 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (ProtocolBug, "Change the rule; docs/your-own-protocol.md says what rules may do"),
     (BaseException, "Rules must not raise, whatever the state and the message: test for this case before"),
 )
+LISTENERS: list[Callable[[PluginError], None]] = []
+"""Each is told of every mistake in a run, whoever plays it."""
 
 
 def while_loading(error: BaseException, path: str) -> PluginError:
@@ -44,14 +46,20 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
     rule = next((f for f in own_functions(spec) if f.__name__ in named), None)
     remedy = "Change that rule, or a function that it calls. Unless the index is negative, such as NONE,"
     remedy += " the interpreted engine names the line"
-    return _explained(error, places.of(spec.origin, rule), remedy if rule else "")
+    return _told(_explained(error, places.of(spec.origin, rule), remedy if rule else ""))
 
 
 def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError | None:
     """For an exception that has passed through the code of one of these plug-ins; else None."""
     paths = {f.__code__.co_filename for spec in specs if spec.origin for f in own_functions(spec)}
     place = _innermost(error, paths)
-    return place and _explained(error, place)
+    return place and _told(_explained(error, place))
+
+
+def _told(mistake: PluginError) -> PluginError:
+    for listener in LISTENERS:
+        listener(mistake)
+    return mistake
 
 
 def _innermost(error: BaseException, paths: Collection[str]) -> tuple[str, int] | None:

@@ -1,8 +1,9 @@
 """Run a plug-in's source, and find the protocols that it defines. Only whoever starts the program calls this."""
 
+import ast
 import linecache
 import sys
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from hashlib import blake2b
 from importlib.util import decode_source
@@ -12,37 +13,59 @@ from types import ModuleType
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.origin import Origin
-from engine.plugins import blame, places
+from engine.plugins import blame, loops, places
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
 from engine.plugins.parts import digest_of, own_functions
+
+MODULE = "ringcast_plugin_"
 
 
 def read(path: Path) -> str:
     """The source in a file, with line ends as on Linux. Raises ScenarioError."""
     try:
-        return decode_source(path.read_bytes())
+        return decoded(path.read_bytes(), path.name)
     except OSError as error:
         problem = "there is no such file" if isinstance(error, FileNotFoundError) else str(error.strerror)
         raise ScenarioError(
             "plug-in", str(path), "a Python file; `ringcast new NAME` writes one", problem
         ) from None
-    except (SyntaxError, ValueError):
-        raise PluginError(path.name, 1, "this is not text in UTF-8", "Save the file as UTF-8") from None
 
 
-def from_source(path: str, text: str, imported: Collection[ProtocolSpec]) -> list[ProtocolSpec]:
+def decoded(data: bytes, file: str) -> str:
+    """The source in the bytes of a file, with line ends as on Linux. Raises PluginError."""
+    try:
+        return decode_source(data)
+    except (SyntaxError, ValueError, LookupError):
+        raise PluginError(file, 1, "this is not text in UTF-8", "Save the file as UTF-8") from None
+
+
+def from_source(
+    path: str,
+    text: str,
+    imported: Collection[ProtocolSpec],
+    *,
+    stop_loops: bool = False,
+    given: Mapping[str, object] | None = None,
+) -> list[ProtocolSpec]:
     """The protocols that a source defines, checked. The file need not exist here. Raises PluginError.
 
     imported: protocols that the source may have imported.
+    stop_loops: an endless loop raises an error. Such a protocol is for the interpreted engine only.
+    given: names that the source finds in place of Python's own, such as `print`.
     """
     # numba's cache finds classes by their module, so equal sources get equal names on every machine.
-    module = ModuleType(f"ringcast_plugin_{blake2b(text.encode(), digest_size=8).hexdigest()}")
+    module = ModuleType(f"{MODULE}{blake2b(text.encode(), digest_size=8).hexdigest()}")
     module.__file__ = path
     sys.modules[module.__name__] = module
     remember_source(path, text)
     try:
-        exec(compile(text, path, "exec", dont_inherit=True), vars(module))
+        source: str | ast.Module = text
+        if stop_loops:
+            source = loops.counted(ast.parse(text, path))
+            vars(module)[loops.COUNTER] = loops.counter()
+        vars(module).update(given or {})
+        exec(compile(source, path, "exec", dont_inherit=True), vars(module))
     except (Exception, SystemExit) as error:
         raise blame.while_loading(error, path) from error
     specs = [

@@ -49,7 +49,7 @@ def _function(f: FunctionType) -> Iterator[str]:
     except OSError:  # typed at a prompt that keeps no source
         yield f"{f.__code__.co_code.hex()} {f.__code__.co_names} {_plain(f.__code__.co_consts)}"
     yield _plain([f.__defaults__, *(cell.cell_contents for cell in f.__closure__ or ())])
-    read = sorted(names(f.__code__))
+    read = sorted(filter(str.isidentifier, names(f.__code__)))  # without the counter of loops
     for name in read:
         value = f.__globals__.get(name)
         if isinstance(value, ModuleType):

@@ -27,11 +27,13 @@ from backend.http.services import Server
 from backend.live.limits import build
 from backend.protocols import Protocol
 from backend.static_page import docs
+from backend.workbench.answers import Code
 from engine import ENGINE_VERSION
 from engine.core.declare import ProtocolSpec
 from engine.documents.limits import MAX_COORDINATE
 from engine.documents.wording import one_of
 from engine.networks.builtin import CatalogueEntry, catalogue
+from engine.plugins.starting_point import copy_of, template
 from engine.radios.registry import load_radio
 from engine.registry import describe, parameters, protocol, protocols, warnings
 from engine.scenario.scenario import load_scenario
@@ -130,6 +132,18 @@ async def all_protocols() -> list[Protocol]:
 async def protocol_demos(name: Name) -> demos.Demos:
     """Small runs that show a protocol and that break it, and its promises."""
     return demos.of(_known(name))
+
+
+@router.get("/protocols/{name}/editable", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
+async def editable(name: Name) -> Code:
+    """A plug-in to start from: a copy of the protocol under a name of its own; for `template`, a short one."""
+    if name == "template":
+        return Code(**template()._asdict())
+    spec = _known(name)
+    if spec.origin is not None:
+        allowed = "a built-in protocol, or the template"
+        raise Refusal(403, "protocol", name, allowed, "this server does not show the code of its plug-ins")
+    return Code(**(await asyncio.to_thread(copy_of, spec))._asdict())
 
 
 def _known(name: str) -> ProtocolSpec:

@@ -113,6 +113,13 @@ export interface ClosePoll {
   forget?: boolean;
 }
 
+/** A plug-in's file. */
+export interface Code {
+  /** its name, such as my-psvr.py */
+  file: string;
+  text: string;
+}
+
 /** A scenario event without `t`: takes effect now and is appended to the document. */
 export interface Command {
   type: 'command';
@@ -613,6 +620,15 @@ export interface LessonTitle {
   rules: string;
 }
 
+/** The protocol of a file, or its mistake. After a mistake the earlier code stays. */
+export interface Loaded {
+  /** the latest */
+  mistake: Mistake | null;
+  /** the latest, the oldest first */
+  printed: Printed[];
+  protocol: Protocol | null;
+}
+
 /** Lines of the event log, the most informative ones where there are too many. Commands come as `event` messages. */
 export interface Log {
   type: 'log';
@@ -656,6 +672,13 @@ export interface MessageHop {
   outcome: string;
   /** the hop that caused it; null: none of those listed */
   parent: number | null;
+}
+
+/** What is wrong at a line of the edited file, and what to do. */
+export interface Mistake {
+  line: number;
+  message: string;
+  remedy: string;
 }
 
 /** A link to a run, whose end is to be shared as a moment. */
@@ -752,6 +775,14 @@ export interface Outlook {
   damage: ('links' | 'memory' | 'messages')[];
 }
 
+/** What the loaded code has raised and printed. */
+export interface Output {
+  /** the latest */
+  mistake: Mistake | null;
+  /** the latest, the oldest first */
+  printed: Printed[];
+}
+
 /** One parameter: what a form needs. */
 export interface Param {
   name: string;
@@ -832,6 +863,12 @@ export interface Prediction {
   options: string[];
   /** the option that the run showed */
   right: number;
+}
+
+/** The text of one call of `print`, and the line of the call. */
+export interface Printed {
+  line: number;
+  text: string;
 }
 
 /** What is wrong with a request, and what is allowed instead. */

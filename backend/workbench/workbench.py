@@ -1,0 +1,81 @@
+"""The edited code that plays in this process. Loading other code ends all that the earlier code began."""
+
+from backend.live.sessions import Sessions
+from backend.protocols import Protocol
+from backend.workbench.answers import Code, Loaded, Output
+from backend.workbench.edited import Edited
+from engine import registry
+from engine.core.errors import PluginError
+from engine.plugins import blame
+
+CHANGED = "the code has changed; run it again"
+
+
+class Workbench:
+    """There is one in a process, since protocols are registered for the whole process."""
+
+    def __init__(self, sessions: Sessions) -> None:
+        self._sessions = sessions
+        self._edited: Edited | None = None
+
+    async def load(self, code: Code) -> Loaded:
+        """Run the file, and register its protocol in place of the earlier one."""
+        if self._edited is not None and self._edited.code == code:
+            self._edited.mistake = None
+            return _loaded(self._edited)
+        new = Edited(code)
+        try:
+            loaded = _loaded(new)
+            if new.spec is not None:
+                registry.check_names([new.spec])
+        except PluginError as error:
+            new.spec = None
+            new.note(error)
+            loaded = _loaded(new)
+        if new.spec is None:
+            new.forget()
+            return loaded
+        await self._end_sessions()
+        self.unload()
+        self._edited = new
+        registry.add([new.spec])
+        blame.LISTENERS.append(self._note)
+        return loaded
+
+    def unload(self) -> None:
+        """Forget the loaded code."""
+        edited, self._edited = self._edited, None
+        if edited is not None and edited.spec is not None:
+            blame.LISTENERS.remove(self._note)
+            del registry.PROTOCOLS[edited.spec.name]
+            edited.forget()
+
+    def output(self) -> Output:
+        """What the loaded code has raised and printed."""
+        return Output(mistake=None, printed=[]) if self._edited is None else self._edited.output()
+
+    def _note(self, error: PluginError) -> None:
+        if self._edited is not None:
+            self._edited.note(error)
+
+    async def _end_sessions(self) -> None:
+        """A session finds its protocol by name whenever it replays, so it would mix both versions."""
+        for id in list(self._sessions.live):
+            await self._sessions.delete(id, CHANGED)
+
+
+def _loaded(edited: Edited) -> Loaded:
+    """Raises PluginError if the declaration has something that the page cannot show."""
+    protocol = None
+    if (spec := edited.spec) is not None:
+        assert spec.origin is not None
+        try:
+            protocol = Protocol.model_validate(registry.describe(spec))
+            protocol.model_dump_json()
+        except Exception as error:  # a declaration may hold any object
+            problem = " ".join(line.strip() for line in str(error).partition(" [type=")[0].splitlines()[-2:])
+            remedy = "Give titles, summaries and help as text in quotes, and limits as numbers"
+            raise PluginError(
+                spec.origin.file, spec.origin.line, f"the declaration cannot be shown: {problem}", remedy
+            ) from error
+    return Loaded(protocol=protocol, **dict(edited.output()))
