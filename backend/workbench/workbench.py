@@ -1,10 +1,13 @@
 """The edited code that plays in this process. Loading other code ends all that the earlier code began."""
 
+from backend.errors import Refusal
 from backend.live.sessions import Sessions
 from backend.protocols import Protocol
 from backend.workbench.answers import Code, Loaded, Output
+from backend.workbench.checking import Checking
 from backend.workbench.edited import Edited
 from engine import registry
+from engine.check.task import Task
 from engine.core.errors import PluginError
 from engine.plugins import blame
 
@@ -17,6 +20,7 @@ class Workbench:
     def __init__(self, sessions: Sessions) -> None:
         self._sessions = sessions
         self._edited: Edited | None = None
+        self._checking: Checking | None = None
 
     async def load(self, code: Code) -> Loaded:
         """Run the file, and register its protocol in place of the earlier one."""
@@ -44,7 +48,7 @@ class Workbench:
 
     def unload(self) -> None:
         """Forget the loaded code."""
-        edited, self._edited = self._edited, None
+        edited, self._edited, self._checking = self._edited, None, None
         if edited is not None and edited.spec is not None:
             blame.LISTENERS.remove(self._note)
             del registry.PROTOCOLS[edited.spec.name]
@@ -53,6 +57,30 @@ class Workbench:
     def output(self) -> Output:
         """What the loaded code has raised and printed."""
         return Output(mistake=None, printed=[]) if self._edited is None else self._edited.output()
+
+    def begin_check(self, task: Task) -> Checking:
+        """Check the loaded code, in place of any other check. Raises Refusal, ScenarioError."""
+        self._checking = None
+        if self._edited is None or self._edited.spec is None:
+            raise Refusal(409, "code", None, "code that loads without a mistake", "there is no code to check")
+        self._edited.mistake = None
+        self._checking = Checking(self._edited.spec.name, task)
+        return self._checking
+
+    def continue_check(self) -> Checking:
+        """Play a few more cases. Raises Refusal; ScenarioError, which ends the check."""
+        checking, self._checking = self._checking, None
+        if checking is None:
+            raise Refusal(
+                409, "check", None, "a new check", "the check was cancelled, or the code has changed"
+            )
+        checking.go_on()
+        self._checking = checking
+        return checking
+
+    def cancel_check(self) -> None:
+        """Forget the check, if there is one."""
+        self._checking = None
 
     def _note(self, error: PluginError) -> None:
         if self._edited is not None:

@@ -99,8 +99,11 @@ def check(name: str, task: Task) -> Steps:
     report = unchecked(task, "passed", "", text, spec.name)
     report.messages = count
     if found is not None:
-        yield CheckProgress(stage="shrinking", done=checker.passed.total(), total=task.cases)
-        found = checker.shrink(found)
+        progress = CheckProgress(stage="shrinking", done=checker.passed.total(), total=task.cases)
+        yield progress
+        for smaller in checker.shrinking(found):
+            found = smaller
+            yield progress
         report.outcome, report.sentence, report.failure = "failed", found.sentence(), _failing_run(found)
     elif count is not None and count.sent > count.budget:
         report.outcome = "over budget"

@@ -6,7 +6,7 @@ if found := checker.search(range(100)):
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -18,7 +18,7 @@ from engine.check.generate import generate
 from engine.check.model import Model
 from engine.check.networks import size_of
 from engine.check.play import play
-from engine.check.shrink import shrink
+from engine.check.shrink import shrinking
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.registry import protocol
@@ -86,6 +86,10 @@ class Checker:
 
     def shrink(self, found: Counterexample) -> Counterexample:
         """A case that fails in the same way, and that no single step makes smaller."""
+        return [found, *self.shrinking(found)][-1]
+
+    def shrinking(self, found: Counterexample) -> Iterator[Counterexample]:
+        """The same step by step: the smallest so far, after each case that is played."""
 
         def still_fails(case: Case) -> bool:
             nonlocal found
@@ -103,5 +107,6 @@ class Checker:
         needed = tuple(e for e in case.events if e["do"] != "publish" or e["t"] == found.failure.t)
         if not still_fails(replace(case, events=needed)):
             still_fails(case)
-        shrink(found.case, still_fails, self.spec.promised.settle_s)
-        return found
+        yield found
+        for _ in shrinking(found.case, still_fails, self.spec.promised.settle_s):
+            yield found

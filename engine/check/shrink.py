@@ -14,12 +14,12 @@ from engine.check.networks import NAMES
 
 def shrink(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> Case:
     """The last case for which `still_fails` was true."""
-    tried = {repr(case)}
+    return [case, *shrinking(case, still_fails, settle_s)][-1]
 
-    def is_better(candidate: Case) -> bool:
-        is_new = repr(candidate) not in tried
-        tried.add(repr(candidate))
-        return is_new and still_fails(candidate)
+
+def shrinking(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> Iterator[Case]:
+    """The smallest case so far, after each call of `still_fails`."""
+    tried = {repr(case)}
 
     def shorter(case: Case) -> Iterator[Case]:
         return _shorter_pauses(case, settle_s)
@@ -28,9 +28,13 @@ def shrink(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> 
     while case != before:
         before = case
         for step in (_fewer_events, _fewer_nodes, _fewer_links, shorter, _tidied):
-            while smaller := next(filter(is_better, step(case)), None):
-                case = smaller
-    return case
+            candidates = step(case)
+            while candidate := next(candidates, None):
+                if repr(candidate) not in tried:
+                    tried.add(repr(candidate))
+                    if still_fails(candidate):
+                        case, candidates = candidate, step(candidate)
+                    yield case
 
 
 def _fewer_events(case: Case) -> Iterator[Case]:

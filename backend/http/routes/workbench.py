@@ -1,9 +1,13 @@
 """The routes that run code. Only the application in the page's sandbox has them: see backend/http/in_page.py."""
 
+from backend.http.bodies import NewSession
+from backend.http.check_bodies import CheckAsked, CheckState
 from backend.http.policy import Cost, Router, Where
 from backend.live.sessions import Sessions
 from backend.workbench.answers import Code, Loaded, Output
+from backend.workbench.checking import Checking
 from backend.workbench.workbench import Workbench
+from engine.check.failure import Kind
 
 
 def router_for(sessions: Sessions) -> Router:
@@ -20,5 +24,29 @@ def router_for(sessions: Sessions) -> Router:
     async def output() -> Output:
         """What the loaded code has raised and printed."""
         return workbench.output()
+
+    @router.post("/check", Where.SERVER, Cost.FREE)
+    async def check(asked: CheckAsked) -> CheckState:
+        """Begin to check the loaded code."""
+        return _state(workbench.begin_check(asked.task()))
+
+    @router.post("/check/next", Where.SERVER, Cost.FREE)
+    async def next_cases() -> CheckState:
+        """Play the next few cases."""
+        return _state(workbench.continue_check())
+
+    @router.delete("/check", Where.SERVER, Cost.FREE, status_code=204)
+    async def cancel() -> None:
+        """Cancel the check."""
+        workbench.cancel_check()
+
+    def _state(checking: Checking) -> CheckState:
+        failure = checking.report.failure if checking.report else None
+        return CheckState(
+            progress=checking.progress,
+            report=checking.report,
+            open=failure and NewSession(scenario=failure.scenario, from_s=failure.from_s, play=False),
+            mistake=workbench.output().mistake if failure and failure.kind == Kind.RAISES else None,
+        )
 
     return router

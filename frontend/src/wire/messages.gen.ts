@@ -92,6 +92,52 @@ export interface Challenge {
   solution: Record<string, unknown>;
 }
 
+/** What the loaded code is checked for, as with `ringcast check`. */
+export interface CheckAsked {
+  /** default: those that it makes */
+  promises?: string[];
+  params?: Record<string, unknown>;
+  cases?: number;
+  seed?: number;
+}
+
+/** What a check does next. */
+export interface CheckProgress {
+  stage: 'cases' | 'shrinking';
+  /** cases that have passed */
+  done: number;
+  total: number;
+}
+
+/** The result of a check. */
+export interface CheckReport {
+  version: 1;
+  ringcast: string;
+  /** error: the file cannot be checked; timeout: the check did not end */
+  outcome: 'passed' | 'failed' | 'over budget' | 'error' | 'timeout';
+  sentence: string;
+  protocol: string | null;
+  /** of the plug-in's text in UTF-8, with line ends as on Linux */
+  sha256: string | null;
+  exercise: string | null;
+  seed: number;
+  /** that were asked for */
+  cases: number;
+  promises: PromiseResult[];
+  failure: FailingRun | null;
+  messages: MessageCount | null;
+}
+
+/** How far a check is. It is over when it has a report. */
+export interface CheckState {
+  progress: CheckProgress;
+  report: CheckReport | null;
+  /** the smallest failing run, paused just before it goes wrong */
+  open: NewSession | null;
+  /** what a rule raises in that run */
+  mistake: Mistake | null;
+}
+
 /** A scenario that can be run. */
 export interface Checked {
   ok: true;
@@ -330,6 +376,18 @@ export interface Fact {
   value: string;
   wrong: boolean;
   help: string;
+}
+
+/** The smallest run that was found to fail. */
+export interface FailingRun {
+  kind: string;
+  scenario: Record<string, unknown>;
+  /** shortly before it goes wrong */
+  from_s: number;
+  /** it has gone wrong by then, or cannot be played further */
+  until_s: number;
+  /** the fragment of a share link */
+  link: string;
 }
 
 /** The figures that compare a run with others. Messages are counted at every hop. */
@@ -659,6 +717,12 @@ export interface LossLine {
   reason: number;
 }
 
+/** The messages of an exercise's scenario. */
+export interface MessageCount {
+  sent: number;
+  budget: number;
+}
+
 /** A message to one receiver. Times are seconds after the answer's `t`. */
 export interface MessageHop {
   /** its name */
@@ -891,6 +955,20 @@ export interface PromiseCase {
   meaning: string;
   /** the checker's smallest run that breaks it */
   counterexample: Demo | null;
+}
+
+/** One promise. It is ok only if all its cases were played. */
+export interface PromiseResult {
+  promise: string;
+  /** ends the sentence `It delivers when` */
+  title: string;
+  state: 'ok' | 'failed' | 'not promised' | 'not tested';
+  /** that passed */
+  cases: number;
+  /** that these cases owed */
+  deliveries: number;
+  /** why it is not promised */
+  reason: string;
 }
 
 /** A protocol's declaration. */

@@ -1,0 +1,37 @@
+"""Bodies of the routes that check edited code."""
+
+from typing import Any
+
+from pydantic import BaseModel, Field
+
+from backend.http.bodies import Asked, NewSession
+from backend.workbench.answers import Mistake
+from engine.check.report import CheckProgress, CheckReport
+from engine.check.task import Task
+from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
+from engine.documents.wording import one_of
+
+
+class CheckAsked(Asked):
+    """What the loaded code is checked for, as with `ringcast check`."""
+
+    promises: list[str] = Field([], description="default: those that it makes")
+    params: dict[str, Any] = {}
+    cases: int = Field(Task.cases, ge=1, le=10_000)
+    seed: int = Field(Task.seed, ge=0, lt=1 << 32)
+
+    def task(self) -> Task:
+        """Raises ScenarioError for an unknown promise."""
+        if unknown := [name for name in self.promises if name not in list(Promise)]:
+            raise ScenarioError("promises", unknown[0], one_of(unknown[0], list(Promise)), "no such promise")
+        return Task(tuple(map(Promise, self.promises)), self.cases, self.seed, self.params)
+
+
+class CheckState(BaseModel):
+    """How far a check is. It is over when it has a report."""
+
+    progress: CheckProgress
+    report: CheckReport | None
+    open: NewSession | None = Field(description="the smallest failing run, paused just before it goes wrong")
+    mistake: Mistake | None = Field(description="what a rule raises in that run")

@@ -1,0 +1,36 @@
+"""A check that goes on only when it is asked to, so that other requests are answered between its cases."""
+
+import time
+
+from engine.check import report
+from engine.check.report import CheckProgress, CheckReport
+from engine.check.task import Task
+
+SLICE_S = 0.2
+
+
+class Checking:
+    """A check of a registered protocol. Raises ScenarioError if it cannot begin."""
+
+    def __init__(self, name: str, task: Task) -> None:
+        self.progress = CheckProgress(stage="cases", done=0, total=task.cases)
+        self.report: CheckReport | None = None
+        self._steps = report.check(name, task)
+        self._step()
+
+    def go_on(self) -> None:
+        """Play cases for about `SLICE_S`, at least one. The clock has no effect on the report. Raises ScenarioError."""
+        end, stage = time.monotonic() + SLICE_S, self.progress.stage
+        while self.report is None:
+            self._step()
+            if time.monotonic() >= end or self.progress.stage != stage:
+                break
+
+    def _step(self) -> None:
+        try:
+            self.progress = next(self._steps)
+        except StopIteration as end:
+            self.report = end.value
+            if end.value.failure is None:
+                done = sum(promise.cases for promise in end.value.promises)
+                self.progress = self.progress.model_copy(update={"done": done})
