@@ -9,7 +9,7 @@ from starlette.types import ASGIApp
 
 from backend.http import errors
 from backend.http.browser_cookies import BrowserCookies
-from backend.http.guard import Guard, policy
+from backend.http.guard import WASM, Guard, policy
 from backend.http.policy import Dispatcher, Router
 from backend.http.precompile import Precompiler
 from backend.http.rate_limits import Rates
@@ -88,4 +88,4 @@ def create_app(
         state.session_host = players = Players(settings, store, app, host)
         forward = players.forward
     dispatched = app if plays_for else BrowserCookies(Dispatcher(app, routers, rates, forward), settings)
-    return Guard(dispatched, state, policy(settings.dist / "index.html"))
+    return Guard(dispatched, state, policy(settings.dist / "index.html", WASM))

@@ -26,6 +26,8 @@ from engine.core.errors import shown
 SAFE = frozenset({"GET", "HEAD", "OPTIONS"})
 SENT_HOST = "ringcast.sent_host"
 """In the scope: the Host as it came, before a forwarded one replaced it. A page on loopback can forge the latter."""
+WASM = " 'wasm-unsafe-eval'"
+"""Lets a page run Python. The sandbox needs it too, since its frame inherits the page's policy."""
 DISCARD_S = 2.0
 """How long the rest of a body that is too big is read and ignored, so that its sender can read the answer."""
 

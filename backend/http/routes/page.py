@@ -13,7 +13,7 @@ from fastapi.responses import FileResponse, HTMLResponse, RedirectResponse, Resp
 from backend.errors import Refusal
 from backend.http import preview
 from backend.http.bodies import FragmentBody
-from backend.http.guard import policy
+from backend.http.guard import WASM, policy
 from backend.http.policy import Cost, Router, Where
 from backend.http.root_path import with_root_path
 from backend.http.services import Server, State
@@ -191,7 +191,7 @@ def _is_newer(file: FilePath, published: FilePath) -> bool:
 def _publish(file: FilePath, folder: FilePath) -> dict[str, str]:
     """Write the folder, and return the policy of each page in it: those of earlier versions have other scripts."""
     publish(file, folder)
-    return {page.name: policy(page, " 'wasm-unsafe-eval'") for page in folder.glob("*.html")}
+    return {page.name: policy(page, WASM) for page in folder.glob("*.html")}
 
 
 @router.route(READ, "/docs", Where.SERVER, Cost.FREE)

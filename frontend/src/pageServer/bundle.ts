@@ -17,9 +17,10 @@ export interface Bundle {
   licences: string
 }
 
-export function readBundle(page: Document): Bundle {
+/** `base`: the address of the page. */
+export function readBundle(page: Document, base = page.baseURI): Bundle {
   const bundle = JSON.parse(page.getElementById('ringcast-server')?.textContent ?? '') as Bundle
-  const absolute = (url: string): string => new URL(url, page.baseURI).href
+  const absolute = (url: string): string => new URL(url, base).href
   for (const file of Object.values(bundle.files)) file.url = absolute(file.url)
   return { ...bundle, worker: absolute(bundle.worker) }
 }

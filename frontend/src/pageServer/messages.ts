@@ -8,7 +8,8 @@ export interface ServerFile {
 export type ServerFiles = Record<'pyodide.asm.wasm' | 'python_stdlib.zip' | 'server.zst', ServerFile>
 
 export type ToWorker =
-  | { what: 'start'; files: ServerFiles }
+  /** `workbench`: it takes edited code. Only the sandbox asks for that. */
+  | { what: 'start'; files: ServerFiles; workbench?: boolean }
   | {
       what: 'request'
       id: number

@@ -9,6 +9,9 @@ export type SocketLike = Pick<
   'send' | 'close' | 'binaryType' | 'readyState' | 'onopen' | 'onmessage' | 'onclose'
 >
 
+/** Sees what a socket gets before the socket does, and returns the data to pass on; null: nothing happens. */
+export type SocketFilter = (kind: 'open' | 'message' | 'close', data: Reply['data']) => Reply['data'] | null
+
 export class PageServer {
   private readonly worker: Worker
   private readonly requests = new Map<
@@ -48,11 +51,12 @@ export class PageServer {
     })
   }
 
-  open(path: string): SocketLike {
+  open(path: string, filter: SocketFilter = (_, data) => data): SocketLike {
     const id = ++this.last
     const socket = new PageSocket(
       (text) => this.post({ what: 'message', id, text: String(text) }),
       () => this.post({ what: 'close', id }),
+      filter,
     )
     this.sockets.set(id, socket)
     this.post({ what: 'open', id, path })
@@ -103,9 +107,12 @@ class PageSocket implements SocketLike {
   constructor(
     readonly send: SocketLike['send'],
     readonly close: () => void,
+    private readonly filter: SocketFilter,
   ) {}
 
-  receive(kind: 'open' | 'message' | 'close', data: unknown): void {
+  receive(kind: 'open' | 'message' | 'close', given: Reply['data']): void {
+    const data = this.filter(kind, given)
+    if (data === null) return
     const socket = this as unknown as WebSocket // as its handlers are declared
     if (kind === 'message') return void socket.onmessage?.(new MessageEvent('message', { data }))
     this.readyState = kind === 'open' ? 1 : 3

@@ -81,7 +81,7 @@ sys.path.insert(0, '/server')
 `
 
 /** Starts the server, and returns what passes a message of the page on to it. */
-async function start(files: ServerFiles): Promise<(message: ToWorker) => void> {
+async function start(files: ServerFiles, workbench = false): Promise<(message: ToWorker) => void> {
   const wasm = files['pyodide.asm.wasm']
   const parts: Record<string, Promise<Response>> = {
     'pyodide.asm.wasm': wasm.url.startsWith('data:') ? unpack(wasm, 'application/wasm') : load(wasm),
@@ -101,8 +101,8 @@ async function start(files: ServerFiles): Promise<(message: ToWorker) => void> {
   python.FS.writeFile('/server.zst', new Uint8Array(await packages))
   python.runPython(UNPACK)
   const server = (
-    python.pyimport('backend.http.in_page') as { server(to: typeof reply): MessageServer }
-  ).server(reply)
+    python.pyimport('backend.http.in_page') as { server(to: typeof reply, workbench: boolean): MessageServer }
+  ).server(reply, workbench)
   await server.start()
   return (message) => {
     if (message.what === 'request') {
@@ -120,7 +120,7 @@ const fail = (error: unknown): void => post({ what: 'failed', reason: String(err
 
 self.onmessage = ({ data }: MessageEvent<ToWorker>) => {
   if (data.what === 'start') {
-    deliver = start(data.files)
+    deliver = start(data.files, data.workbench)
     deliver.then(() => post({ what: 'started' }), fail)
   } else deliver.then((to) => to(data)).catch(fail)
 }

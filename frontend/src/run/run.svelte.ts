@@ -9,6 +9,7 @@ import { untrack } from 'svelte'
 import { OVERLAYS } from '../canvas/overlay/overlays'
 import { inWords, parseTopic, topicsOf, type Topic } from '../commands/topics'
 import { radioOf } from '../setup/radios'
+import { isEdited } from '../wire/diversion.svelte'
 import { FrameError, apply, decode, type Frame, type Model } from '../wire/frames'
 import type {
   ClientMessage,
@@ -100,6 +101,8 @@ export class Run {
   shownMessages = $state.raw<string[]>([])
   lossesShown = $state(false)
 
+  /** It plays edited code, in the sandbox. */
+  readonly edited = $derived(isEdited(this.session))
   /** The session shows a moment of the past. */
   readonly looksBack = $derived(this.state !== null && this.state.present !== null)
   /** How far the run is. */
@@ -153,6 +156,11 @@ export class Run {
     this.selection = this.hovered = this.inspect = this.radioUse = null
     this.channel = this.shownPublication = null
     this.shownMessages = []
+  }
+
+  /** It has a socket, live or not. */
+  get connected(): boolean {
+    return this.socket !== null
   }
 
   addViewer(viewer: Viewer): () => void {

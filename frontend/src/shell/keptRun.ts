@@ -23,7 +23,7 @@ export function keepRun(): () => void {
   let latest = ''
   const keep = async (): Promise<void> => {
     const now = `${run.session} ${run.present} ${run.state?.playing}`
-    if (!run.live || now === latest) return
+    if (!run.live || run.edited || now === latest) return
     latest = now
     const playing = run.state?.playing ?? false
     try {

@@ -1,6 +1,7 @@
 /** Opens runs: from links, from saved sessions, on a first visit, and from the forms. */
 import { ApiError, OWN_PAGE, api, asProblem, playsHere } from '../wire/api'
 import { home, inPage, sharedRun } from '../wire/connection'
+import { isEdited } from '../wire/diversion.svelte'
 import { embedding } from '../embed/embedding'
 import { introduction } from '../introduction.svelte'
 import { notices } from '../notices.svelte'
@@ -124,11 +125,11 @@ class Opening {
   }
 
   /** A new session; null: a later request has overtaken it, as while the server was busy. Raises ApiError. */
-  private async create(asked: NewSession): Promise<Created | null> {
+  private async create(asked: NewSession, make = api.create): Promise<Created | null> {
     const before = this.latestAsked
     const isWanted = (): boolean => this.latestAsked === before
     try {
-      const created = await api.create(asked, isWanted)
+      const created = await make(asked, isWanted)
       return isWanted() ? created : null
     } catch (error) {
       if (isWanted()) throw error
@@ -200,9 +201,9 @@ class Opening {
 
   /**
    * Starts another run in place of the present one; false: a later request has overtaken it. Raises ApiError, and
-   * then keeps the run.
+   * then keeps the run. `make` creates its session.
    */
-  async replace(asked: NewSession): Promise<boolean> {
+  async replace(asked: NewSession, make = api.create): Promise<boolean> {
     this.latestAsked = asked
     this.busy = true
     try {
@@ -211,7 +212,7 @@ class Opening {
         token: session.token,
         playing: run.state?.playing ?? false,
       }
-      const created = await this.create(asked)
+      const created = await this.create(asked, make)
       if (!created) return false
       clearAddress()
       this.openCreated(created, { kind: 'none' })
@@ -270,7 +271,8 @@ class Opening {
     this.fromLink = address.kind === 'link' || address.kind === 'short'
     // A class comes along to the presenter's next run.
     this.hasClass ||= session.owner && (run.state?.viewers ?? 0) > 1
-    if (this.hasClass && session.owner && next.token && next.id !== run.session)
+    const canFollow = !run.edited && !isEdited(next.id)
+    if (this.hasClass && canFollow && session.owner && next.token && next.id !== run.session)
       run.send({ type: 'lead', session: next.id })
     session.open(next)
   }

@@ -4,6 +4,7 @@ import { embedding } from '../embed/embedding'
 import { publicPath, serverPath } from '../rootPath'
 import { inTab, readJson, readText, saveText, type Store } from '../storage'
 import { inPage } from '../wire/connection'
+import { isEdited } from '../wire/diversion.svelte'
 
 export type Address =
   | { kind: 'link'; fragment: string }
@@ -89,7 +90,12 @@ function isSavedSession(value: unknown): value is SavedSession {
   return typeof id === 'string' && typeof token === 'string' && typeof from === 'string'
 }
 
+/** An edited run is not saved: a reload resumes the run before it, and runs no code. */
 export function saveSession(saved: SavedSession | null, store = storage): void {
+  if (saved && isEdited(saved.id)) {
+    const before = readSavedSession(store)
+    saved = before && { ...before, from: saved.from }
+  }
   saveText(store, KEY, saved && JSON.stringify(saved))
 }
 

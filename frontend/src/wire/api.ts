@@ -1,5 +1,6 @@
 /** The HTTP API. All errors are ApiErrors with a Problem to show. */
 import { inPage, publishedDocs, request as ask } from './connection'
+import { diversion } from './diversion.svelte'
 import { publicPath } from '../rootPath'
 import type { Schema } from './schema'
 import type { StaticNetwork } from '../canvas/staticNetwork'
@@ -80,8 +81,8 @@ export async function request(
   let response: Response
   try {
     response = await ask(path, options)
-  } catch {
-    throw new ApiError(0, unreachable)
+  } catch (error) {
+    throw error instanceof ApiError ? error : new ApiError(0, unreachable)
   }
   if (response.ok) return response
   const { status, headers } = response
@@ -188,7 +189,12 @@ export interface FileChoice {
 
 export const api = {
   health: () => json<Health>('/api/health'),
-  protocols: () => once<Protocol[]>('/api/protocols'),
+  serverProtocols: () => once<Protocol[]>('/api/protocols'),
+  /** In an edited run, with the edited one. */
+  protocols: async (): Promise<Protocol[]> => {
+    const edited = diversion.protocols()
+    return [...(await api.serverProtocols()), ...edited]
+  },
   demos: (protocol: string) => once<Demos>(`/api/protocols/${part(protocol)}/demos`),
   formats: () => once<NetworkFormat[]>('/api/formats'),
   networks: () => once<CatalogueEntry[]>('/api/networks'),

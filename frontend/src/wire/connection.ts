@@ -3,6 +3,7 @@ import { PageServer, type SocketLike } from '../pageServer/pageServer'
 import { readBundle } from '../pageServer/bundle'
 import { engine } from '../pageServer/engine.svelte'
 import { publicPath } from '../rootPath'
+import { diversion } from './diversion.svelte'
 
 /** The page runs without a server elsewhere: `vite build frontend --mode page`. */
 export const inPage = import.meta.env.MODE === 'page'
@@ -28,7 +29,8 @@ export const licences = (): string => pageServer().bundle.licences
 
 /** `fetch` for a path of the server. */
 export const request = (path: string, options: RequestInit): Promise<Response> =>
-  inPage ? pageServer().request(path, options) : fetch(publicPath(path), options)
+  diversion.to?.request(path, options) ??
+  (inPage ? pageServer().request(path, options) : fetch(publicPath(path), options))
 
 /** The address of a WebSocket at a path of the server. */
 export const socketUrl = (path: string): string =>
@@ -36,4 +38,4 @@ export const socketUrl = (path: string): string =>
 
 /** `new WebSocket` for a path of the server. */
 export const openSocket = (path: string): SocketLike =>
-  inPage ? pageServer().open(path) : new WebSocket(socketUrl(path))
+  diversion.to?.open(path) ?? (inPage ? pageServer().open(path) : new WebSocket(socketUrl(path)))

@@ -5,6 +5,7 @@
  * Commands fail while offline: queued ones would take effect at a time nobody chose.
  */
 import { inPage, openSocket } from './connection'
+import { EDITED } from './diversion.svelte'
 import type { SocketLike } from '../pageServer/pageServer'
 import { CLOSE, WIRE_VERSION } from './messages.gen'
 import type { ClientMessage, ServerMessage, Welcome } from './messages.gen'
@@ -127,7 +128,9 @@ export class Socket {
 
   private checkConnection(): void {
     if (this.retryTimer !== null) return
-    if (Date.now() - this.lastMessageAt > SILENCE_MS) this.restart('nothing was heard for a while')
+    // The sandbox has its own watchdog.
+    if (Date.now() - this.lastMessageAt > SILENCE_MS && !this.path.includes(EDITED))
+      this.restart('nothing was heard for a while')
     else this.send({ type: 'ping', ref: 0 })
   }
 

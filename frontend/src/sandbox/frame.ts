@@ -1,0 +1,66 @@
+/**
+ * A worker in a frame that has no origin and no network. The frame's document is the template `sandbox` in index.html.
+ *
+ * The worker talks to the page through a port. Edited code shares the worker, so nothing that comes out is trusted.
+ */
+import type { Parts } from './parts'
+
+/** Of Python's heap. */
+const MEMORY_BYTES = 2 ** 30
+
+/** Runs first in the worker, as text: it can use nothing else of this module. `program` starts pageServer/worker.ts. */
+function prelude(program: () => void, memoryBytes: number): void {
+  self.onmessage = ({ data: contents, ports: [port] }: MessageEvent<Parts['contents']>) => {
+    if (!port) return
+    Object.assign(self, {
+      postMessage: port.postMessage.bind(port),
+      fetch: async (url: string) =>
+        Object.hasOwn(contents, url)
+          ? new Response(contents[url])
+          : Promise.reject(new TypeError('edited code has no network')),
+      // Pyodide refuses a worker in which this works, and a frame without an origin can start no module from a blob.
+      importScripts: undefined,
+    })
+    const { grow } = WebAssembly.Memory.prototype
+    WebAssembly.Memory.prototype.grow = function (pages: number) {
+      const used = this.buffer.byteLength
+      if (used + pages * 65_536 <= memoryBytes) return grow.call(this, pages)
+      // One request that is too big is a MemoryError at its line. A heap that is nearly full never shrinks.
+      if (used > 0.75 * memoryBytes) port.postMessage({ what: 'full' })
+      throw new RangeError('out of memory')
+    }
+    port.onmessage = ({ data }: MessageEvent<{ what: string }>) => {
+      if (data.what === 'ping') port.postMessage({ what: 'pong' })
+      else self.dispatchEvent(new MessageEvent('message', { data }))
+    }
+    program()
+  }
+}
+
+export interface Frame {
+  port: MessagePort
+  /** Ends the worker, whatever it does. */
+  remove(): void
+}
+
+export function openFrame({ worker, contents }: Parts): Frame {
+  const { port1: port, port2 } = new MessageChannel()
+  const script = `(${prelude})(function () {${worker}\n}, ${MEMORY_BYTES})`
+  const frame = document.createElement('iframe')
+  frame.sandbox.add('allow-scripts')
+  frame.hidden = true
+  frame.srcdoc = `<!doctype html>${document.getElementById('sandbox')?.innerHTML}`
+  // A frame without an origin cannot be named.
+  frame.addEventListener('load', () => frame.contentWindow?.postMessage({ script, contents }, '*', [port2]), {
+    once: true,
+  })
+  document.body.append(frame)
+  return {
+    port,
+    remove() {
+      port.onmessage = null
+      port.close()
+      frame.remove()
+    },
+  }
+}

@@ -1,0 +1,30 @@
+/** Which requests go to the sandbox. Only what the page itself knows decides that. */
+import type { Scenario } from '../run/scenario'
+import { EDITED } from '../wire/diversion.svelte'
+import type { NewSession } from '../wire/messages.gen'
+
+export interface Present {
+  /** The page shows a run of the sandbox. */
+  edited: boolean
+  /** The protocols of the server. */
+  known: ReadonlySet<string>
+}
+
+export function isForSandbox(path: string, body: unknown, { edited, known }: Present): boolean {
+  if (path.startsWith(`/api/sessions/${EDITED}`)) return true
+  if (!edited) return false
+  if (path === '/api/moments') return true
+  if (path === '/api/sessions')
+    return protocolsIn(JSON.parse(String(body)) as NewSession).some((name) => !known.has(name))
+  const name = /^\/api\/protocols\/([^/]*)\//.exec(path)?.[1]
+  return name !== undefined && !known.has(decodeURIComponent(name)) && !path.endsWith('/editable')
+}
+
+function protocolsIn(asked: NewSession): string[] {
+  const scenario = asked.scenario as Partial<Scenario> | null | undefined
+  const runs = [scenario, ...(Array.isArray(scenario?.compare) ? scenario.compare : [])]
+  return runs.flatMap((one) => one?.protocol?.name ?? [])
+}
+
+/** The path as the sandbox knows it. */
+export const inSandbox = (path: string): string => path.replace(/^(\/api\/sessions\/|\/ws\/)edited\./, '$1')

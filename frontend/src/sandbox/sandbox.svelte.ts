@@ -1,0 +1,239 @@
+/**
+ * Runs edited code: the server of a page (pageServer/), started in a frame without origin and network.
+ *
+ * While an edited run is shown, the page's requests about it come here, so every view works as with a server.
+ * See docs/adr/0014-edited-code-runs-in-a-sandbox.md.
+ */
+import { untrack } from 'svelte'
+import { notices } from '../notices.svelte'
+import type { Start } from '../pageServer/engine.svelte'
+import { PageServer, type SocketLike } from '../pageServer/pageServer'
+import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
+import { opening } from '../shell/open.svelte'
+import { watchPath } from '../shell/url'
+import { ApiError, api, asProblem, post } from '../wire/api'
+import { EDITED, diversion, isEdited } from '../wire/diversion.svelte'
+import { CLOSE } from '../wire/messages.gen'
+import type { Code, Created, ErrorBody, Loaded, NewSession, Protocol } from '../wire/messages.gen'
+import { openFrame } from './frame'
+import { Guard, STOPPED } from './guard'
+import { loadParts, type Parts } from './parts'
+import { inSandbox, isForSandbox } from './routing'
+import { readBody, readMessage } from './untrusted'
+
+const BY_USER = 'You have stopped the code.'
+const REPLACED = 'The code has changed since it began.'
+/** New code ends the runs of the earlier one. Their last picture stays so long, for the next run to take over. */
+const TAKE_OVER_MS = 2000
+
+const failure = (message: string): ApiError => new ApiError(0, { path: '', value: '', allowed: '', message })
+
+interface Running {
+  server: PageServer
+  guard: Guard
+  ready: Promise<void>
+}
+
+class Sandbox {
+  /** `off`: not asked for yet, or stopped. `failed`: it could not start. */
+  start = $state.raw<Start | { state: 'off' }>({ state: 'off' })
+  /** Why it was last stopped, in a sentence or two; empty once it starts again. */
+  stopped = $state('')
+  /** The edited protocol; null: no code is loaded. */
+  protocol = $state.raw<Protocol | null>(null)
+  private parts: Promise<Parts> | null = null
+  private running: Running | null = null
+  private known: ReadonlySet<string> = new Set()
+  private stops = 0
+  private loaded: Code | null = null
+  private played = $state.raw<Code | null>(null)
+
+  constructor() {
+    diversion.to = {
+      request: (path, options) => {
+        const present = { edited: untrack(() => run.edited), known: this.known }
+        return isForSandbox(path, options.body, present) ? this.ask(path, options) : null
+      },
+      open: (path) => (path.startsWith(`/ws/${EDITED}`) ? this.open(path) : null),
+    }
+    diversion.protocols = () =>
+      run.edited && this.protocol && !this.known.has(this.protocol.name) ? [this.protocol] : []
+  }
+
+  /** What the present run plays; null: it is not edited. */
+  get code(): Code | null {
+    return run.edited ? this.played : null
+  }
+
+  /** The page shows a run of edited code. */
+  get edited(): boolean {
+    return run.edited
+  }
+
+  /** Downloads and starts Python. Never throws: `start` tells how it goes. */
+  async warmUp(): Promise<void> {
+    await this.ready().catch(() => undefined)
+  }
+
+  /** Loads the code as a plug-in. Raises ApiError. */
+  async load(file: string, text: string): Promise<Loaded> {
+    const loaded = await this.request<Loaded>('/api/workbench/code', post({ file, text }))
+    if (!loaded.protocol) return loaded
+    if (text !== this.loaded?.text) this.forgetRuns()
+    this.protocol = loaded.protocol
+    this.loaded = { file, text }
+    return loaded
+  }
+
+  /** Asks the sandbox's application, and returns the JSON of its answer. Raises ApiError. */
+  async request<T>(path: string, options: RequestInit = {}): Promise<T> {
+    await this.ready()
+    const response = await this.ask(path, options)
+    const body: unknown = response.status === 204 ? null : await response.json()
+    if (response.ok) return body as T
+    throw new ApiError(response.status, (body as ErrorBody).error)
+  }
+
+  /** Opens a run of the sandbox in place of the present one; false: a later request has overtaken it. Raises ApiError. */
+  async play(asked: NewSession): Promise<boolean> {
+    const watched = session.owner || run.edited ? null : watchPath(run.session)
+    if (!(await opening.replace(asked, () => this.request<Created>('/api/sessions', post(asked)))))
+      return false
+    opening.watched = watched ?? opening.watched
+    this.played = this.loaded
+    this.forgetRuns()
+    return true
+  }
+
+  /** Ends Python, whatever it does. The next call starts it anew, without code. */
+  stop(): void {
+    this.stops++
+    if (this.running) this.running.guard.stop(BY_USER)
+    else this.start = { state: 'off' }
+  }
+
+  private async ready(): Promise<void> {
+    if (!this.running) {
+      const { stops } = this
+      this.stopped = ''
+      const parts = await this.getParts()
+      if (stops !== this.stops) throw failure(BY_USER)
+      this.running ??= this.launch(parts)
+    }
+    await this.running.ready
+  }
+
+  private async getParts(): Promise<Parts> {
+    if (this.start.state !== 'loading') this.start = { state: 'loading', share: 0 }
+    try {
+      this.parts ??= loadParts((share) => {
+        if (this.start.state === 'loading') this.start = { state: 'loading', share }
+      })
+      const [parts, protocols] = await Promise.all([this.parts, api.serverProtocols()])
+      this.known = new Set(protocols.map(({ name }) => name))
+      return parts
+    } catch (error) {
+      this.parts = null
+      this.start = { state: 'failed', reason: asProblem(error).message }
+      throw failure(this.start.reason)
+    }
+  }
+
+  private launch(parts: Parts): Running {
+    const guard = new Guard(openFrame(parts))
+    let server!: PageServer
+    const ready = new Promise<void>((resolve, reject) => {
+      const onStart = (start: Start): void => {
+        if (start.state === 'failed') {
+          this.ended(start.reason)
+          return reject(failure(start.reason))
+        }
+        this.start = start.state === 'ready' ? start : { state: 'starting' }
+        if (start.state === 'ready') resolve()
+      }
+      const bundle = {
+        worker: '',
+        files: parts.files,
+        answers: {},
+        address: '',
+        run: '',
+        docs: '',
+        licences: '',
+      }
+      server = new PageServer(bundle, onStart, guard as unknown as Worker)
+    })
+    return { server, guard, ready }
+  }
+
+  private ended(reason: string): void {
+    const couldStart = this.start.state === 'ready' || reason === BY_USER
+    this.start = couldStart ? { state: 'off' } : { state: 'failed', reason }
+    this.stopped = reason
+    this.running = this.protocol = this.loaded = null
+    this.leave(reason)
+  }
+
+  /** Goes back from an edited run that has ended to the latest run of the server. */
+  private leave(reason: string): void {
+    this.forgetRuns()
+    if (!run.edited || !run.connected) return
+    session.close()
+    if (opening.previousRuns.length) opening.goBack()
+    else void opening.start()
+    notices.show('The edited run has ended', reason)
+  }
+
+  private forgetRuns(): void {
+    opening.previousRuns = opening.previousRuns.filter(({ id }) => !isEdited(id))
+  }
+
+  /** Only the method and the body go in, and only checked JSON comes out. */
+  private async ask(path: string, { method = 'GET', body = null }: RequestInit): Promise<Response> {
+    const { running } = this
+    if (!running) throw failure(this.stopped)
+    const headers = { 'Content-Type': 'application/json' }
+    const response = await running.server
+      .request(inSandbox(path), { method, body, headers })
+      .catch((error: Error) => {
+        throw failure(error.message)
+      })
+    const { status, ok } = response
+    if (status === 204) return response
+    const text = await response.text()
+    if (status === 500 && !text) throw failure('Python could not answer.')
+    try {
+      return Response.json(readBody(text, path, ok), { status })
+    } catch {
+      running.guard.stop(STOPPED.garbage)
+      throw failure(STOPPED.garbage)
+    }
+  }
+
+  /** A socket whose messages are checked. One that is malformed throws, and the guard then ends the worker. */
+  private open(path: string): SocketLike {
+    if (!this.running) throw failure(this.stopped)
+    const id = path.slice('/ws/'.length)
+    let hasEnded = false
+    return this.running.server.open(inSandbox(path), (kind, data) => {
+      if (hasEnded) return null
+      if (kind !== 'message' || typeof data !== 'string') return data
+      const message = readMessage(data, id)
+      if (message?.type !== 'bye' || message.code < CLOSE.VERSION || message.code === CLOSE.TOO_SLOW)
+        return message && JSON.stringify(message)
+      hasEnded = true
+      this.leaveSoon(id, message.code === CLOSE.ENDED ? REPLACED : 'Run the code again.')
+      return null
+    })
+  }
+
+  private leaveSoon(id: string, reason: string): void {
+    setTimeout(() => {
+      if (run.session !== id) return
+      if (opening.busy) this.leaveSoon(id, reason)
+      else this.leave(reason)
+    }, TAKE_OVER_MS)
+  }
+}
+
+export const sandbox = new Sandbox()

@@ -1,0 +1,24 @@
+/** Runs of edited code play in the sandbox, which is loaded on demand and then takes their requests: see docs/adr/0014. */
+import type { SocketLike } from '../pageServer/pageServer'
+import type { Protocol } from './messages.gen'
+
+/** The page puts this before every id that comes from the sandbox. A server's ids have no dot. */
+export const EDITED = 'edited.'
+
+export const isEdited = (session: string): boolean => session.startsWith(EDITED)
+
+export interface Diversion {
+  /** null: the request is for the server. */
+  request(path: string, options: RequestInit): Promise<Response> | null
+  /** null: the socket is the server's. */
+  open(path: string): SocketLike | null
+}
+
+class Diverted {
+  /** Not reactive: no request is repeated because the sandbox has started. */
+  to: Diversion | null = null
+  /** Those that the present run can have besides the server's. */
+  protocols = $state.raw((): Protocol[] => [])
+}
+
+export const diversion = new Diverted()
