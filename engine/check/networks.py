@@ -47,6 +47,13 @@ def network(dice: Dice, n: int, *, cycles: bool, clients: bool) -> Case:
     return Case(dice.between(1, 9999), tuple(NAMES[:n]), tuple(sorted(pairs)), homes)
 
 
+def tree(dice: Dice, n: int) -> Case:
+    """A case without events, whose network has no cycle."""
+    order = dice.shuffled(NAMES[:n])
+    pairs = [(order[dice.below(v)], order[v]) for v in range(1, n)]
+    return Case(dice.between(1, 9999), tuple(NAMES[:n]), tuple(sorted((min(p), max(p)) for p in pairs)))
+
+
 def _shape(dice: Dice, n: int, cycles: bool) -> list[tuple[int, int]]:
     line, star = [(v - 1, v) for v in range(1, n)], [(0, v) for v in range(1, n)]
     tree = [(dice.below(v), v) for v in range(1, n)]

@@ -13,6 +13,7 @@ from engine.check.model import Model
 from engine.check.networks import size_of
 from engine.check.search import Checker
 from engine.check.task import Task
+from engine.core.declare import ProtocolSpec
 from engine.core.promises import TITLES, Promise
 from engine.scenario.share_link import decode
 
@@ -22,7 +23,7 @@ Outcome = Literal["passed", "failed", "over budget", "error", "timeout"]
 class CheckProgress(BaseModel):
     """What a check does next."""
 
-    stage: Literal["cases", "shrinking"]
+    stage: Literal["cases", "budget", "shrinking"]
     done: int = Field(description="cases that have passed")
     total: int
 
@@ -63,6 +64,7 @@ class CheckReport(BaseModel):
     outcome: Outcome = Field(description="error: the file cannot be checked; timeout: the check did not end")
     sentence: str
     protocol: str | None
+    title: str | None
     sha256: str | None = Field(description="of the plug-in's text in UTF-8, with line ends as on Linux")
     exercise: str | None
     seed: int
@@ -77,26 +79,25 @@ Steps = Generator[CheckProgress, None, CheckReport]
 
 def check(name: str, task: Task) -> Steps:
     """Check a registered protocol. Yields before each case, and returns the report. Raises ScenarioError."""
-    checker = Checker(name, task.promises, task.params, task.times)
+    checker = Checker(name, task.promises, task.params, task.times, trees=task.trees)
     spec = checker.spec
     text = spec.origin.text if spec.origin else ""
     if objection := task.objection(spec):
-        return unchecked(task, "error", objection, text, spec.name)
-    found, count = None, None
-    if task.example is not None:
-        yield CheckProgress(stage="cases", done=0, total=task.cases)
+        return unchecked(task, "error", objection, text, spec)
+    found, count, suspect = None, None, Promise.QUIET
+    for number in sorted(range(task.cases), key=size_of):
+        yield CheckProgress(stage="cases", done=checker.passed.total(), total=task.cases)
+        if found := checker.search([number], task.seed):
+            suspect = checker.promises[number % len(checker.promises)]
+            break
+    if found is None and task.example is not None:
+        yield CheckProgress(stage="budget", done=task.cases, total=task.cases)
         if failure := checker.examine(task.example)[0]:
             found = Counterexample(checker.protocol, task.example, failure)
         elif task.budget is not None:
             sent = budget.messages(task.example, checker.protocol, spec.promised.deliver_s)
             count = MessageCount(sent=sent, budget=task.budget)
-    suspect = Promise.QUIET
-    for number in sorted(range(task.cases), key=size_of) if found is None else ():
-        yield CheckProgress(stage="cases", done=checker.passed.total(), total=task.cases)
-        if found := checker.search([number], task.seed):
-            suspect = checker.promises[number % len(checker.promises)]
-            break
-    report = unchecked(task, "passed", "", text, spec.name)
+    report = unchecked(task, "passed", "", text, spec)
     report.messages = count
     if found is not None:
         progress = CheckProgress(stage="shrinking", done=checker.passed.total(), total=task.cases)
@@ -118,13 +119,14 @@ def check(name: str, task: Task) -> Steps:
 
 
 def unchecked(
-    task: Task, outcome: Outcome, sentence: str, text: str = "", protocol: str | None = None
+    task: Task, outcome: Outcome, sentence: str, text: str = "", spec: ProtocolSpec | None = None
 ) -> CheckReport:
     """A report in which no promise is tested. `text` is the plug-in's."""
     return CheckReport(
         outcome=outcome,
         sentence=sentence,
-        protocol=protocol,
+        protocol=spec.name if spec else None,
+        title=spec.title if spec else None,
         sha256=sha256(text.encode(errors="replace")).hexdigest() if text else None,
         exercise=task.exercise,
         seed=task.seed,

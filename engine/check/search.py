@@ -16,7 +16,7 @@ from engine.check.failure import Failure, Kind
 from engine.check.findings import Findings
 from engine.check.generate import generate
 from engine.check.model import Model
-from engine.check.networks import size_of
+from engine.check.networks import Dice, size_of, tree
 from engine.check.play import play
 from engine.check.shrink import shrinking
 from engine.core.errors import ScenarioError
@@ -28,7 +28,7 @@ class Checker:
     """Checks a protocol for `promises`, by default those that it makes. Raises ScenarioError.
 
     `passed` counts the cases by the promise that they are about, `deliveries` those that they owed.
-    With `times`, the protocol's own promises and judges do not count.
+    With `times`, the protocol's own promises and judges do not count. With `trees`, no network has a cycle.
     """
 
     def __init__(
@@ -37,7 +37,10 @@ class Checker:
         promises: Sequence[Promise] = (),
         params: Mapping[str, Any] | None = None,
         times: Promises | None = None,
+        *,
+        trees: bool = False,
     ) -> None:
+        self._trees = trees
         self.spec, self._is_judged = protocol(name), times is None
         if times is not None:
             layers = tuple(replace(layer, judge=None) for layer in self.spec.layers)
@@ -54,7 +57,8 @@ class Checker:
     ) -> Counterexample | None:
         """Play the cases with these numbers, smallest first, up to the first that fails."""
         for number in sorted(numbers, key=size_of):
-            case = generate(self.spec, self.promises, seed, number)
+            on = tree(Dice(seed, "tree", number), size_of(number)) if self._trees else None
+            case = generate(self.spec, self.promises, seed, number, on)
             try:
                 failure, owed = self.examine(case)
             except ScenarioError as error:

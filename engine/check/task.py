@@ -16,7 +16,8 @@ class Task:
     """By default, a protocol is held to its own promises and times.
 
     times: `settle_s` and `deliver_s` of an exercise. With them, the protocol's promises and judges do not count.
-    example: a case to play first.
+    trees: whether the networks have no cycle.
+    example: one more case, which is played last.
     budget: the most messages that the example may take.
     """
 
@@ -25,6 +26,7 @@ class Task:
     seed: int = 1
     params: Mapping[str, Any] = field(default_factory=dict)
     times: Promises | None = None
+    trees: bool = False
     example: Case | None = None
     budget: int | None = None
     exercise: str | None = None
