@@ -72,6 +72,7 @@ class Settings(BaseModel):
         "127.0.0.1,::1",
         description="addresses and networks of the proxies whose X-Forwarded headers count, comma-separated, or `none`",
     )
+    show_plugins: bool = Field(False, description="whether visitors may read the source of plug-in files")
 
     compile_ahead: bool = Field(
         False,

@@ -14,7 +14,7 @@ from pydantic import BaseModel
 from pydantic.json_schema import models_json_schema
 
 from backend import demos, errors, examples, file_formats, networks, protocols
-from backend.http import bodies, check_bodies, run_figures, why_answer
+from backend.http import bodies, check_bodies, code_answer, run_figures, why_answer
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
 from backend.live import binary_frames, messages
@@ -43,6 +43,7 @@ def models() -> list[type[BaseModel]]:
             bodies,
             check_bodies,
             why_answer,
+            code_answer,
             run_figures,
             schemas,
             networks,

@@ -29,6 +29,7 @@ def server(reply: Reply, workbench: bool = False) -> MessageServer:
         snapshots_mb=16.0,
         prepared_mb=0.0,  # nobody else opens a link here, and the page asks for one every few seconds
         create_rate=1000.0,
+        show_plugins=True,  # they are the visitor's own
     )
     app = create_app(settings, more_routes=_workbench if workbench else None)
     if PREPARED.exists():

@@ -4,6 +4,8 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
+from backend.http.code_answer import CodePlace
+
 
 class WhyEntry(BaseModel):
     """An entry of a node's routing table, as it was when the node handled the publication."""
@@ -35,6 +37,9 @@ class WhyHop(MessageHop):
 
     positions: list[int] | None = Field(description="on the ring: where it left from, and where it went")
     entry: WhyEntry | None = Field(description="what decided this hop; null: that is not known")
+    rule: CodePlace | None = Field(
+        None, description="the line that sent it; null: routing forwarded it, or the file is not shown"
+    )
 
 
 class WhyRow(BaseModel):

@@ -23,6 +23,16 @@ class SourceLine(BaseModel):
     ran: bool = Field(description="in this step")
 
 
+class LessonCode(BaseModel):
+    """The function that a step shows, in a file of GET /api/protocols/{name}/source."""
+
+    file: str
+    function: str
+    first: int = Field(description="its first line; that of the file is 1")
+    last: int
+    ran: list[int] = Field(description="its lines that ran in this step, at any node")
+
+
 class Prediction(BaseModel):
     """A question about what the run will show."""
 
@@ -43,6 +53,7 @@ class LessonStep(BaseModel):
     after: list[str] = Field(description="paragraphs to show once it has run")
     prediction: Prediction | None
     code: list[SourceLine]
+    source: LessonCode | None = Field(None, description="where `code` stands; null: the step shows none")
 
 
 class Challenge(BaseModel):

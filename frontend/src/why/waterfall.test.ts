@@ -11,6 +11,7 @@ const hop = (sender: string, receiver: string, start: number, parent: number | n
   outcome: 'passed-on',
   parent,
   positions: null,
+  rule: null,
   entry: null,
 })
 const row = (node: string, t: number | null, way: number[]): WhyRow => ({

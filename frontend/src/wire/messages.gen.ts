@@ -166,6 +166,13 @@ export interface Code {
   text: string;
 }
 
+/** A line in a file of the protocol's source; the first is 1. */
+export interface CodePlace {
+  file: string;
+  function: string;
+  line: number;
+}
+
 /** A scenario event without `t`: takes effect now and is appended to the document. */
 export interface Command {
   type: 'command';
@@ -390,6 +397,13 @@ export interface FailingRun {
   link: string;
 }
 
+/** A field of a message. */
+export interface FieldValue {
+  name: string;
+  /** as the code sees it, then what that means, such as `2 (c)` */
+  value: string;
+}
+
 /** The figures that compare a run with others. Messages are counted at every hop. */
 export interface Figures {
   /** virtual time up to which they are */
@@ -426,6 +440,13 @@ export interface Figures {
   energy_j: number;
   /** after power-on and each of the latest faults, in order */
   healings: HealingFigures[];
+}
+
+/** The lines of a file that ran. A statement counts with all its lines. */
+export interface FileLines {
+  file: string;
+  /** ascending */
+  lines: number[];
 }
 
 /** The beginning of a file, and the formats that fit it. */
@@ -651,6 +672,17 @@ export interface Lesson {
   challenge: Challenge | null;
 }
 
+/** The function that a step shows, in a file of GET /api/protocols/{name}/source. */
+export interface LessonCode {
+  file: string;
+  function: string;
+  /** its first line; that of the file is 1 */
+  first: number;
+  last: number;
+  /** its lines that ran in this step, at any node */
+  ran: number[];
+}
+
 /** A part of a run, and what to say about it. */
 export interface LessonStep {
   title: string;
@@ -667,6 +699,8 @@ export interface LessonStep {
   after: string[];
   prediction: Prediction | null;
   code: SourceLine[];
+  /** where `code` stands; null: the step shows none */
+  source: LessonCode | null;
 }
 
 /** A lesson to choose. */
@@ -736,6 +770,12 @@ export interface MessageHop {
   outcome: string;
   /** the hop that caused it; null: none of those listed */
   parent: number | null;
+}
+
+/** A message with its fields. */
+export interface MessageValue {
+  name: string;
+  fields: FieldValue[];
 }
 
 /** What is wrong at a line of the edited file, and what to do. */
@@ -1008,6 +1048,14 @@ export interface ProtocolAsked {
   params?: Record<string, unknown>;
 }
 
+/** The code that a protocol runs. */
+export interface ProtocolSource {
+  /** the protocol's own first, then its layers from the top down */
+  files: SourceFile[];
+  /** why the protocol's own file is missing; empty: it is not */
+  note: string;
+}
+
 /** A publication; sent when published and whenever it changed. */
 export interface Publication {
   type: 'publication';
@@ -1153,6 +1201,37 @@ export interface Row {
   key: number;
 }
 
+/** One node has handled one event. */
+export interface RuleCall {
+  node: string;
+  /** `own-message`: from `net.after`; `returned`: nobody acknowledged it */
+  cause: 'message' | 'timer' | 'command' | 'own-message' | 'returned';
+  /** the neighbour that the message came from, or was meant for */
+  sender: string | null;
+  /** null: a timer */
+  message: MessageValue | null;
+  /** where it begins; null: not in a file that is shown, or the node only forwarded */
+  rule: CodePlace | null;
+  /** in the order in which the files were entered */
+  lines: FileLines[];
+  outputs: RuleOutput[];
+  /** how many are left out */
+  more_outputs: number;
+  changes: VariableChange[];
+  more_changes: number;
+}
+
+/** A call of `net` by a rule. */
+export interface RuleOutput {
+  how: 'broadcast' | 'unicast' | 'send' | 'forward' | 'after' | 'deliver';
+  /** a node's id; null: all neighbours, or the node itself */
+  to: string | null;
+  /** of `deliver`: the channel and the publication */
+  message: MessageValue;
+  /** null: not in a file that is shown */
+  place: CodePlace | null;
+}
+
 /** How the run stands. */
 export interface RunState {
   type: 'run';
@@ -1295,6 +1374,15 @@ export interface Show {
   tint?: 'bytes' | 'air_time_s' | 'energy_j' | null;
 }
 
+/** A file of a protocol or of one of its layers. */
+export interface SourceFile {
+  /** such as `engine/protocols/psvr.py`; of a plug-in only the file's name */
+  file: string;
+  text: string;
+  /** titles of the layers whose rules begin here */
+  layers: string[];
+}
+
 /** A line of the protocol. */
 export interface SourceLine {
   text: string;
@@ -1315,6 +1403,19 @@ export interface Step {
   what: 'event' | 'round' | 'second';
   /** towards the past */
   back?: boolean;
+}
+
+/** What ran in the latest step or command. After anything else: in all events at exactly the time shown. */
+export interface StepTrace {
+  t: number;
+  /** as in the socket's `run` message: the moment that this is about */
+  events: number;
+  /** `do` of the commands that took effect */
+  commands: string[];
+  /** in order; empty: no rule ran, as when a message is lost */
+  calls: RuleCall[];
+  /** how many are left out */
+  more_calls: number;
 }
 
 /** The fragment behind a short link. */
@@ -1563,6 +1664,16 @@ export interface Usage {
   listening_j: number;
 }
 
+/** An entry of the node's state that a rule has changed. Values are written as those of fields. */
+export interface VariableChange {
+  /** as in the code, such as `st.flood.seen[v][0]` */
+  name: string;
+  /** in words, with the neighbour or channel that the entry is for */
+  label: string;
+  old: string;
+  new: string;
+}
+
 /** Answer the question, in place of an earlier answer of the same voter. */
 export interface Vote {
   type: 'vote';
@@ -1656,6 +1767,8 @@ export interface WhyHop {
   positions: number[] | null;
   /** what decided this hop; null: that is not known */
   entry: WhyEntry | null;
+  /** the line that sent it; null: routing forwarded it, or the file is not shown */
+  rule: CodePlace | null;
 }
 
 /** A subscriber. Those that do not have it have a reason in words: `title` and `text`. */
