@@ -17,7 +17,7 @@ class CheckAsked(Asked):
     """What the loaded code is checked for, as with `ringcast check`."""
 
     promises: list[str] = Field([], description="default: those that it makes")
-    params: dict[str, Any] = {}
+    params: dict[str, Any] = Field({}, description="of the protocol, in place of its defaults")
     cases: int = Field(Task.cases, ge=1, le=10_000)
     seed: int = Field(Task.seed, ge=0, lt=1 << 32)
 

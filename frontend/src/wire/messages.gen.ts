@@ -96,6 +96,7 @@ export interface Challenge {
 export interface CheckAsked {
   /** default: those that it makes */
   promises?: string[];
+  /** of the protocol, in place of its defaults */
   params?: Record<string, unknown>;
   cases?: number;
   seed?: number;
