@@ -8,7 +8,8 @@
   import { bibtex } from './cite'
   import { fileName, save } from './files'
 
-  let { link }: { link: SharedLink } = $props()
+  /** `plugin`: the file with the run's edited code. */
+  let { link, plugin = '' }: { link: SharedLink; plugin?: string } = $props()
   let problem = $state.raw<Problem | null>(null)
   let copied = $state(false)
   let field = $state.raw<HTMLTextAreaElement>()
@@ -20,6 +21,7 @@
       digest: link.digest,
       end_s: link.end_s,
       file: fileName('scenario.json'),
+      plugin,
       year: new Date().getFullYear(),
     }),
   )

@@ -1,6 +1,7 @@
 <!-- The button that opens the ways to share a run. They are loaded when they are needed. -->
 <script lang="ts">
   import { ui } from '../openPanels.svelte'
+  import { run } from '../run/run.svelte'
   import WhenOpen from '../shell/WhenOpen.svelte'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
@@ -15,7 +16,7 @@
   buttonLabel="Share"
 >
   {#snippet button()}<Icon name="share" /><span class="desk">Share</span>{/snippet}
-  {#await import('./ShareMoment.svelte')}
+  {#await run.edited ? import('../code/edit/ShareChange.svelte') : import('./ShareMoment.svelte')}
     <p class="mute">Preparing the link…</p>
   {:then { default: ShareMoment }}
     <WhenOpen><ShareMoment /></WhenOpen>

@@ -9,6 +9,8 @@ export interface CitedRun {
   end_s: number
   /** Where the scenario was saved. */
   file: string
+  /** The file of edited code. */
+  plugin?: string
   year: number
 }
 
@@ -16,8 +18,8 @@ export interface CitedRun {
 export const AUTHOR = 'The Ringcast authors'
 
 /** Plays the scenario to the same moment. */
-export const commandOf = ({ file, end_s }: Pick<CitedRun, 'file' | 'end_s'>): string =>
-  `ringcast run ${file} --until ${end_s}`
+export const commandOf = ({ file, end_s, plugin }: Pick<CitedRun, 'file' | 'end_s' | 'plugin'>): string =>
+  `ringcast run ${file} --until ${end_s}${plugin ? ` --plugin ${plugin}` : ''}`
 
 /** TeX has its own meaning for these. */
 const escaped = (text: string): string =>
@@ -32,7 +34,7 @@ export function bibtex(run: CitedRun): string {
     `  version = {${run.engine}},`,
     `  year = {${run.year}},`,
     `  note = {Digest ${run.digest} at ${clock(run.end_s, 3)}. Scenario: \\texttt{${escaped(run.file)}}. ` +
-      `Command: \\texttt{${escaped(commandOf(run)).replace('--', '-{}-')}}}`,
+      `Command: \\texttt{${escaped(commandOf(run)).replaceAll('--', '-{}-')}}}`,
     '}',
     '',
   ].join('\n')

@@ -33,6 +33,12 @@
     </div>
     <DocsLink />
   </div>
+{:else if obstacle?.kind === 'change'}
+  {#await import('../code/edit/SharedChange.svelte') then { default: SharedChange }}
+    {#key obstacle}<SharedChange fragment={obstacle.fragment} />{/key}
+  {:catch}
+    <p class="obstacle" role="alert">This part of the page could not be loaded. Load the page again.</p>
+  {/await}
 {:else if obstacle}
   <div class="obstacle" data-testid="obstacle">
     {#if obstacle.kind === 'needs-server'}

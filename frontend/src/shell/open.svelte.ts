@@ -37,6 +37,7 @@ export type Obstacle =
   | { kind: 'unreachable'; problem: Problem }
   | { kind: 'gone'; message: string }
   | { kind: 'needs-server' }
+  | { kind: 'change'; fragment: string }
 
 /** A run that was replaced by another one. */
 interface PreviousRun {
@@ -71,6 +72,10 @@ class Opening {
     const address = readAddress(location.pathname, location.hash || (inPage ? `#${sharedRun()}` : ''))
     if (address.kind === 'lesson') {
       ui.lesson = address // which opens a run of its own
+      return
+    }
+    if (address.kind === 'change') {
+      this.obstacle = address // until the visitor chooses to run its code
       return
     }
     if (inPage) return this.startInPage(address)

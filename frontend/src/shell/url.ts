@@ -8,18 +8,20 @@ import { isEdited } from '../wire/diversion.svelte'
 
 export type Address =
   | { kind: 'link'; fragment: string }
+  | { kind: 'change'; fragment: string }
   | { kind: 'short'; id: string }
   | { kind: 'watch'; session: string }
   | { kind: 'lesson'; name: string; step: number; result: string | null }
   | { kind: 'none' }
 
 /**
- * Reads an address: `#s1.…` (a whole scenario), `/s/<id>` (kept by the server), `#watch.<session>`, `#lesson.<name>` with a
- * step (`.2`) or a result to beat (`.s1.…`).
+ * Reads an address: `#s1.…` (a whole scenario), `#c1.…` (one with changed code), `/s/<id>` (kept by the server),
+ * `#watch.<session>`, `#lesson.<name>` with a step (`.2`) or a result to beat (`.s1.…`).
  */
 export function readAddress(pathname: string, hash: string): Address {
   const fragment = hash.replace(/^#/, '')
   if (/^s\d+\./.test(fragment)) return { kind: 'link', fragment }
+  if (/^c\d+\./.test(fragment)) return { kind: 'change', fragment }
   const watch = /^watch\.([\w-]{1,64})$/.exec(fragment)
   if (watch?.[1]) return { kind: 'watch', session: watch[1] }
   const lesson = /^lesson\.([\w-]{1,100})(?:\.(\d{1,2}|s\d+\..+))?$/.exec(fragment)
@@ -54,6 +56,7 @@ function decodePart(text: string): string {
 export function addressKey(address: Address): string {
   switch (address.kind) {
     case 'link':
+    case 'change':
       return `#${address.fragment}`
     case 'short':
       return `/s/${address.id}`

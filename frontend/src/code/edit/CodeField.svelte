@@ -1,0 +1,69 @@
+<!-- The draft in CodeMirror, with its mistake. -->
+<script lang="ts">
+  import { isolateHistory } from '@codemirror/commands'
+  import { Compartment } from '@codemirror/state'
+  import { EditorView } from '@codemirror/view'
+  import { untrack } from 'svelte'
+  import { ui } from '../../openPanels.svelte'
+  import { python } from '../codemirror'
+  import { draft } from './draft.svelte'
+  import { changesBetween, difference, editing, showMistake } from './extensions'
+  import { trial } from './trial.svelte'
+
+  let { showsDifference }: { showsDifference: boolean } = $props()
+
+  let view = $state.raw<EditorView>()
+  const differenceSlot = new Compartment()
+  const mistake = $derived(trial.code?.origin === draft.origin ? trial.mistake : null)
+
+  function create(parent: HTMLElement): () => void {
+    const made = new EditorView({
+      parent,
+      doc: untrack(() => draft.text),
+      extensions: [
+        python('Your code'),
+        EditorView.lineWrapping,
+        EditorView.contentAttributes.of({ 'aria-describedby': 'editor-keys' }),
+        editing,
+        differenceSlot.of([]),
+        EditorView.updateListener.of(
+          (update) => update.docChanged && draft.write(update.state.doc.toString()),
+        ),
+      ],
+    })
+    view = made
+    return () => made.destroy()
+  }
+
+  // A reset or another tab has changed the text. Undo takes that back.
+  $effect(() => {
+    const shown = view?.state.doc.toString()
+    if (shown === undefined || shown === draft.text) return
+    const changes = changesBetween(shown, draft.text)
+    untrack(() => view?.dispatch({ changes, annotations: isolateHistory.of('full') }))
+  })
+  $effect(() => {
+    view?.dispatch({ effects: differenceSlot.reconfigure(showsDifference ? difference(draft.original) : []) })
+  })
+  $effect(() => {
+    const line = ui.source?.line
+    if (!view || !line || line > view.state.doc.lines) return
+    const { from } = view.state.doc.line(line)
+    view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) })
+  })
+  $effect(goToMistake)
+
+  export function goToMistake(): void {
+    if (view) showMistake(view, mistake, trial.code?.text ?? '')
+  }
+</script>
+
+<div class="code" {@attach create}></div>
+
+<style>
+  .code {
+    flex: 1;
+    min-height: 72px;
+    overflow: hidden;
+  }
+</style>

@@ -1,0 +1,218 @@
+<!-- Edits a protocol, and plays the present scenario with it. -->
+<script lang="ts">
+  import { onMount, untrack, type Snippet } from 'svelte'
+  import { media } from '../../media.svelte'
+  import { ui } from '../../openPanels.svelte'
+  import { run } from '../../run/run.svelte'
+  import { sandbox } from '../../sandbox/sandbox.svelte'
+  import { download } from '../../share/files'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import Warning from '../../ui/Warning.svelte'
+  import { api, asProblem } from '../../wire/api'
+  import type { Protocol } from '../../wire/messages.gen'
+  import CodeField from './CodeField.svelte'
+  import { draft } from './draft.svelte'
+  import Printed from './Printed.svelte'
+  import PythonState from './PythonState.svelte'
+  import StartFrom from './StartFrom.svelte'
+  import { trial } from './trial.svelte'
+
+  /** `onleave` goes back to reading. `children` stand below the code. */
+  let { onleave, children }: { onleave: () => void; children?: Snippet } = $props()
+
+  const RUN_KEYS = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ Enter' : 'Ctrl Enter'
+
+  let protocols = $state.raw<Protocol[]>([])
+  let field = $state.raw<ReturnType<typeof CodeField>>()
+  let showsDifference = $state(draft.name !== draft.origin)
+
+  const original = $derived(protocols.find(({ name }) => name === draft.origin))
+  /** The template and the exercises are no protocols of the sandbox. */
+  const beside = $derived(original ?? protocols.find(({ name }) => name === (draft.protocol || 'flooding')))
+  const canRun = $derived(draft.name !== '' && run.scenario !== null)
+  const isTried = $derived(trial.code?.origin === draft.origin)
+  const mistake = $derived(isTried ? trial.mistake : null)
+
+  const report = (error: unknown): void => void (trial.problem = asProblem(error))
+
+  onMount(() => {
+    void sandbox.warmUp()
+    api.serverProtocols().then((all) => (protocols = all), report)
+    return trial.watch()
+  })
+
+  const unedited = $derived(run.welcomed && !run.edited ? run.protocol?.name : undefined)
+  $effect(() => {
+    const inLesson = ui.lesson !== null
+    if (unedited) untrack(() => draft.follow(unedited, inLesson).catch(report))
+  })
+
+  function choose(name: string): void {
+    trial.problem = null
+    draft.choose(name).catch(report)
+  }
+
+  function runByKey(e: KeyboardEvent): void {
+    if (e.key !== 'Enter' || !(e.ctrlKey || e.metaKey)) return
+    e.preventDefault()
+    e.stopPropagation()
+    if (canRun && !e.repeat) void trial.run()
+  }
+
+  /** The page's keys do not work in the code, not even Escape. */
+  function keepKey(e: KeyboardEvent): void {
+    if (e.target instanceof Element && e.target.closest('.cm-editor')) e.stopPropagation()
+  }
+</script>
+
+<svelte:window onkeydowncapture={runByKey} />
+
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div class="editor" data-testid="editor" onkeydown={keepKey}>
+  <div class="bar">
+    <StartFrom {protocols} onchoose={choose} />
+    <button class="chip" aria-pressed={showsDifference} onclick={() => (showsDifference = !showsDifference)}>
+      Difference
+    </button>
+    {#if draft.beforeReset}
+      <button class="chip" onclick={() => draft.undoReset()}>Undo the reset</button>
+    {:else}
+      <button class="chip" disabled={!draft.changed} onclick={() => draft.reset()}>Reset</button>
+    {/if}
+    <button
+      class="icon"
+      aria-label="Download {draft.file}"
+      title="Download {draft.file}, for --plugin"
+      disabled={!draft.name}
+      onclick={() => download(new Blob([draft.text], { type: 'text/x-python' }), draft.file)}
+    >
+      <Icon name="down" />
+    </button>
+    <button
+      class="icon"
+      aria-label="Close the editor"
+      title="Back to reading. Your draft stays"
+      onclick={onleave}
+    >
+      <Icon name="close" small />
+    </button>
+  </div>
+
+  {#if draft.name}
+    {#key draft.name}<CodeField bind:this={field} showsDifference={showsDifference && draft.changed} />{/key}
+  {:else}<div class="grow"></div>{/if}
+  {#if isTried && trial.printed.length}<Printed printed={trial.printed} />{/if}
+
+  <div class="notes scroll">
+    {#if showsDifference && !draft.changed}<p class="help">The code is the same as the original.</p>{/if}
+    {#if !draft.saved}
+      <div role="alert">
+        <Warning
+          text="This draft is not saved: the browser's storage is full or switched off. Download it to keep it."
+        />
+      </div>
+    {/if}
+    {#if draft.base !== draft.original}
+      {const moved = $derived(draft.onNewOriginal())}
+      <p class="help">
+        The original has changed since you began this draft.
+        {#if moved === null}It differs in lines that you have edited: see <i>Difference</i>.
+        {:else}
+          <button class="link" onclick={() => draft.write(moved, draft.original)}>
+            Apply my change to the new original
+          </button>
+        {/if}
+      </p>
+    {/if}
+    {#if mistake}
+      <p role="alert" class="mistake">
+        {#if mistake.line}
+          <button class="link" onclick={() => field?.goToMistake()}>A mistake in line {mistake.line}</button>
+        {/if}
+        <span class={[mistake.line && 'aloud']}>{mistake.message} {mistake.remedy}</span>
+      </p>
+    {/if}
+    {#if trial.problem}<ErrorMessage problem={trial.problem} />{/if}
+    <PythonState />
+  </div>
+
+  <div class="bar run">
+    <button
+      class="solid"
+      disabled={!canRun}
+      aria-keyshortcuts="Control+Enter Meta+Enter"
+      onclick={() => void trial.run()}
+    >
+      <Icon name="play" />Run{#if !media.phone}<kbd aria-hidden="true">{RUN_KEYS}</kbd>{/if}
+    </button>
+    {#if beside}
+      <button class="outline" disabled={!canRun} onclick={() => void trial.run(beside)}>
+        Compare with {original ? 'the original' : beside.title}
+      </button>
+    {/if}
+    {#if trial.busy}<button class="ghost" onclick={() => sandbox.stop()}>Stop</button>{/if}
+    <span class="help" id="editor-keys">Esc, then Tab leaves the code</span>
+  </div>
+  {@render children?.()}
+</div>
+
+<style>
+  .editor {
+    flex: 1;
+    min-height: 0;
+    min-width: 0;
+    display: flex;
+    flex-direction: column;
+    overflow-y: auto;
+  }
+  .bar {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    padding: 0 6px;
+    border-bottom: 1px solid var(--line);
+  }
+  .chip:enabled {
+    color: var(--ink-2);
+  }
+  .notes {
+    flex: none;
+    max-height: 30%;
+    padding: 0 12px;
+    border-top: 1px solid var(--line);
+  }
+  .notes > :global(:not([role='status'])),
+  .notes > :global([role='status'] > *) {
+    display: block;
+    margin-top: 6px;
+  }
+  .mistake,
+  .mistake .link {
+    color: var(--wrong-ink);
+    font-weight: 550;
+  }
+  .run {
+    gap: 8px;
+    padding: 6px 12px;
+    border-bottom: 0;
+  }
+  .run .solid {
+    height: 32px;
+  }
+  kbd {
+    font: 400 var(--t-1) var(--sans);
+  }
+  #editor-keys {
+    display: none;
+    margin-left: auto;
+    text-align: right;
+    line-height: 1.15;
+  }
+  @media (hover: hover) {
+    .editor:has(:global(.cm-focused)) #editor-keys {
+      display: block;
+    }
+  }
+</style>

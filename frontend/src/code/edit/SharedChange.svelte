@@ -1,0 +1,150 @@
+<!-- A link with changed code: shows the difference, and runs it only when the visitor chooses to. -->
+<script lang="ts">
+  import { EditorView } from '@codemirror/view'
+  import { ui } from '../../openPanels.svelte'
+  import { opening } from '../../shell/open.svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import Warning from '../../ui/Warning.svelte'
+  import { ApiError, asProblem } from '../../wire/api'
+  import { HIDDEN, python, readOnly } from '../codemirror'
+  import { changedText, checksum, decodeChange } from './changeLink'
+  import { draft } from './draft.svelte'
+  import { difference } from './extensions'
+  import { originalOf } from './origins'
+  import PythonState from './PythonState.svelte'
+  import { trial } from './trial.svelte'
+
+  let { fragment }: { fragment: string } = $props()
+  let tried = $state(false)
+
+  async function read(link: string) {
+    const change = await decodeChange(link)
+    const original = await originalOf(change.origin).then(
+      ({ text }) => text,
+      (error: unknown) => {
+        if (error instanceof ApiError && error.status >= 400 && error.status < 500 && error.status !== 429)
+          return ''
+        throw error
+      },
+    )
+    const text = changedText(change, original)
+    const patch = 'patch' in change ? change.patch : []
+    const side = (k: 1 | 2): string => patch.map((hunk) => hunk[0] + hunk[k] + hunk[3]).join('…\n')
+    return {
+      change,
+      fits: text !== null,
+      isOther: 'base' in change && change.base !== checksum(original),
+      before: text === null ? side(1) : original,
+      after: text ?? side(2),
+    }
+  }
+  type Read = Awaited<ReturnType<typeof read>>
+
+  const show = ({ before, after }: Read) =>
+    function (parent: HTMLElement): () => void {
+      const extensions = [python('The changed code'), readOnly, EditorView.lineWrapping]
+      const view = new EditorView({
+        parent,
+        doc: after,
+        extensions: [extensions, before === after ? [] : difference(before)],
+      })
+      return () => view.destroy()
+    }
+
+  async function play({ change: { origin, file, run }, before, after }: Read): Promise<void> {
+    tried = true
+    const code = { origin, file, text: after }
+    if (!(await trial.play(code, () => ({ link: run, play: true })))) return
+    draft.adopt(code, before)
+    ui.source = { editing: true }
+  }
+</script>
+
+{#snippet leave()}
+  <button class="outline" onclick={() => void opening.startExample()}>Start with an example</button>
+{/snippet}
+
+<div class="shared" data-testid="shared-change">
+  {#await read(fragment)}
+    <p class="mute">Reading the link…</p>
+  {:then shared}
+    {const hidden = $derived(shared.after.match(HIDDEN)?.length ?? 0)}
+    <h2 class="page-title">This link has changed code</h2>
+    <p>
+      {#if !shared.fits}The change to <b class="mono">{shared.change.file}</b> cannot be run here. You can make
+        it by hand.
+      {:else}
+        <b class="mono">{shared.change.file}</b>
+        {shared.before === shared.after
+          ? 'is the same as its original.'
+          : shared.before
+            ? 'differs from its original in these lines.'
+            : 'has no original here.'}
+        It runs only if you choose to: in your browser, without access to the network or to your data. Your own
+        drafts stay.
+      {/if}
+    </p>
+    {#if shared.isOther}
+      <Warning
+        text="The change was made for another version of the original. {shared.fits
+          ? 'It fits this one, but the run may differ.'
+          : 'Ask for a link with the whole file.'}"
+      />
+    {/if}
+    {#if hidden}<Warning
+        text="The code has invisible characters, which can hide what it does. They are shown as U+…."
+      />{/if}
+    <div class="code" {@attach show(shared)}></div>
+    {#if tried}
+      {#if trial.mistake}
+        <div role="alert">
+          <Warning text="Line {trial.mistake.line}: {trial.mistake.message} {trial.mistake.remedy}" />
+        </div>
+      {/if}
+      {#if trial.problem}<ErrorMessage problem={trial.problem} />{/if}
+      <PythonState />
+    {/if}
+    <div class="buttons">
+      {#if shared.fits}
+        <button class="solid" disabled={trial.busy} onclick={() => void play(shared)}>
+          <Icon name="play" />Run this code
+        </button>
+      {/if}
+      {@render leave()}
+    </div>
+  {:catch error}
+    <h2 class="page-title">This link cannot be opened</h2>
+    <ErrorMessage problem={asProblem(error)} />
+    <div class="buttons">{@render leave()}</div>
+  {/await}
+</div>
+
+<style>
+  .shared {
+    position: absolute;
+    inset: 0;
+    z-index: 7;
+    display: flex;
+    flex-direction: column;
+    gap: 10px;
+    padding: 20px max(14px, calc(50% - 440px));
+    background: var(--paper);
+    overflow: auto;
+  }
+  p {
+    color: var(--ink-2);
+    overflow-wrap: anywhere;
+  }
+  .code {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 90px;
+    border: 1px solid var(--line);
+    border-radius: var(--r1);
+    overflow: hidden;
+  }
+  .buttons > :global(button) {
+    height: 34px;
+  }
+</style>

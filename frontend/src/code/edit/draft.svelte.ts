@@ -1,0 +1,130 @@
+/** The code in the editor. Each change is stored at once, and the other tabs follow it. */
+import { inTab, readJson, saveText } from '../../storage'
+import { checksum, type ChangedCode } from './changeLink'
+import { KeptDrafts } from './keptDrafts'
+import { isExercise, originalOf } from './origins'
+import { applyPatch, makePatch } from './patch'
+
+const CHOICE = 'ringcast.editing'
+const FROM_LINK = /^link\.\w+\./
+
+/** A draft is named after its origin. One from a link has a name of its own, and so replaces no other. */
+export const originOf = (name: string): string => name.replace(FROM_LINK, '')
+
+function chosenBeside(protocol: string): string {
+  const choice = readJson(inTab, CHOICE)
+  return Array.isArray(choice) && choice[0] === protocol ? String(choice[1]) : protocol
+}
+
+class Draft {
+  private readonly kept = new KeptDrafts()
+  /** Counts the drafts asked for, so that a slow answer does not replace a later one. */
+  private asked = 0
+
+  /** Empty: no draft is open. */
+  name = $state('')
+  file = $state('')
+  text = $state('')
+  original = $state('')
+  /** The original that the text was made from. An update of Ringcast may have changed it. */
+  base = $state('')
+  /** false: the storage is denied or full. */
+  saved = $state(true)
+  /** The names of all drafts. */
+  names = $state.raw<string[]>([])
+  /** What a reset has replaced, until the next change. */
+  beforeReset = $state.raw<{ text: string; base: string } | null>(null)
+
+  /** Of the latest run that was not edited; empty: none since a link was opened. */
+  protocol = $state('')
+
+  readonly origin = $derived(originOf(this.name))
+  readonly changed = $derived(this.text !== this.original)
+
+  constructor() {
+    for (const event of ['storage', 'pageshow']) globalThis.addEventListener?.(event, () => this.restore())
+  }
+
+  /** Opens the draft of this name, or its original. Raises ApiError. */
+  async open(name: string): Promise<void> {
+    const asked = ++this.asked
+    const { file, text } = await originalOf(originOf(name)).catch((error: unknown) => {
+      const kept = this.kept.read(name)
+      if (kept) return { file: kept.file, text: kept.base }
+      throw error
+    })
+    if (asked === this.asked) this.begin(name, text, file)
+  }
+
+  /** Opens a draft, and remembers the choice for a reload. Raises ApiError. */
+  async choose(name: string): Promise<void> {
+    await this.open(name)
+    saveText(inTab, CHOICE, JSON.stringify([this.protocol, name]))
+  }
+
+  /** A run of this protocol is shown: opens its draft, or the one that was chosen beside it. Raises ApiError. */
+  async follow(protocol: string, inLesson: boolean): Promise<void> {
+    const isSame = this.protocol === protocol || this.protocol === ''
+    const stays = isExercise(this.name) ? inLesson : this.name !== '' && isSame
+    this.protocol = protocol
+    if (stays) return
+    await this.open(chosenBeside(protocol)).catch(() => this.open(protocol))
+  }
+
+  /** Opens the draft of this name; without one, the original. */
+  begin(name: string, original: string, file = 'my-protocol.py'): void {
+    this.asked++
+    if (name !== this.name) this.beforeReset = null
+    Object.assign(this, { name, file, original })
+    this.restore()
+  }
+
+  /** Opens the code of a link as a draft of its own. */
+  adopt({ origin, file, text }: ChangedCode, original: string): void {
+    const isOwn = text === (this.kept.read(origin)?.text ?? original)
+    const name = isOwn ? origin : `link.${checksum(text).toString(36)}.${origin}`
+    this.protocol = ''
+    this.begin(name, original, file)
+    if (!this.kept.read(name)) this.write(text)
+  }
+
+  code(): ChangedCode {
+    return { origin: this.origin, file: this.file, text: this.text }
+  }
+
+  write(text: string, base = this.base): void {
+    if (text === this.text && base === this.base) return
+    this.text = text
+    this.base = this.changed ? base : this.original
+    this.beforeReset = null
+    this.saved = this.kept.save(this.name, this.changed ? { file: this.file, text, base } : null)
+    if (this.changed !== this.names.includes(this.name)) this.names = this.kept.names()
+  }
+
+  reset(): void {
+    const before = { text: this.text, base: this.base }
+    this.write(this.original)
+    this.beforeReset = before
+  }
+
+  undoReset(): void {
+    if (this.beforeReset) this.write(this.beforeReset.text, this.beforeReset.base)
+  }
+
+  /** The newer original with the student's change; null: they have changed the same lines. */
+  onNewOriginal(): string | null {
+    return applyPatch(this.original, makePatch(this.base, this.text))
+  }
+
+  private restore(): void {
+    const kept = this.kept.read(this.name)
+    this.file = kept?.file ?? this.file
+    this.text = kept?.text ?? this.original
+    this.base = kept?.base ?? this.original
+    this.saved = this.kept.isSaved(this.name)
+    this.names = this.kept.names()
+    if (this.changed) this.beforeReset = null
+  }
+}
+
+export const draft = new Draft()

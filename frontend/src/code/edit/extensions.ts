@@ -1,0 +1,134 @@
+/** What CodeMirror needs beyond reading: keys for editing, a mistake at its line, and the difference to an original. */
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
+import { bracketMatching, indentOnInput } from '@codemirror/language'
+import { diff, unifiedMergeView } from '@codemirror/merge'
+import { search, searchKeymap } from '@codemirror/search'
+import { ChangeSet, StateEffect, StateField, type Extension } from '@codemirror/state'
+import { Decoration, EditorView, WidgetType, keymap, type DecorationSet } from '@codemirror/view'
+import type { Mistake } from '../../wire/messages.gen'
+
+/** What makes the second text of the first, in small parts, so that places in it keep their meaning. */
+export function changesBetween(a: string, b: string): ChangeSet {
+  const parts = diff(a, b, { scanLimit: 500 })
+  return ChangeSet.of(
+    parts.map(({ fromA, toA, fromB, toB }) => ({ from: fromA, to: toA, insert: b.slice(fromB, toB) })),
+    a.length,
+  )
+}
+
+class MistakeNote extends WidgetType {
+  constructor(private readonly mistake: Mistake) {
+    super()
+  }
+
+  toDOM(): HTMLElement {
+    const note = Object.assign(document.createElement('div'), { className: 'cm-mistake' })
+    note.dataset.testid = 'mistake'
+    note.append(Object.assign(document.createElement('b'), { textContent: this.mistake.message }))
+    note.append(this.mistake.remedy)
+    return note
+  }
+}
+
+const setMistake = StateEffect.define<DecorationSet>()
+const mistakeField = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update: (marks, { changes, effects }) => effects.find((e) => e.is(setMistake))?.value ?? marks.map(changes),
+  provide: (field) => EditorView.decorations.from(field),
+})
+
+/** Shows a mistake below its line, and scrolls there. `text` is the code that had it, which may have changed since. */
+export function showMistake(view: EditorView, mistake: Mistake | null, text: string): void {
+  if (!mistake?.line) return view.dispatch({ effects: setMistake.of(Decoration.none) })
+  const { doc } = view.state
+  const end = text.split('\n').slice(0, mistake.line).join('\n').length
+  const line = doc.lineAt(changesBetween(text, doc.toString()).mapPos(end))
+  const marks = Decoration.set([
+    Decoration.line({ class: 'cm-mistakeLine' }).range(line.from),
+    Decoration.widget({ widget: new MistakeNote(mistake), block: true, side: 1 }).range(line.to),
+  ])
+  view.dispatch({ effects: [setMistake.of(marks), EditorView.scrollIntoView(line.to, { y: 'center' })] })
+}
+
+/** Until another key is pressed, Tab moves the focus instead of indenting. */
+const releaseTab = (view: EditorView): void => view.setTabFocusMode(Number.MAX_SAFE_INTEGER)
+
+/** Tab indents only after a click or another key, so whoever tabs through the page is never caught. */
+const tabKey = EditorView.domEventObservers({
+  focus: (_, view) => releaseTab(view),
+  click: (_, view) => view.setTabFocusMode(false),
+  keyup: (event, view) => void (event.key === 'Escape' && releaseTab(view)),
+})
+
+const editingLook = EditorView.theme({
+  '.cm-line.cm-mistakeLine': { backgroundColor: 'var(--wrong-soft)' },
+  '.cm-mistake': {
+    padding: '6px 10px',
+    borderLeft: '3px solid var(--wrong)',
+    backgroundColor: 'var(--wrong-soft)',
+    font: 'var(--t1) / 1.42 var(--sans)',
+    whiteSpace: 'normal',
+    overflowWrap: 'anywhere',
+  },
+  '.cm-mistake b': { display: 'block' },
+  '.cm-panels': {
+    backgroundColor: 'var(--sunk)',
+    color: 'var(--ink)',
+    borderColor: 'var(--line)',
+    zIndex: 1,
+  },
+  '.cm-textfield, .cm-button': {
+    background: 'var(--panel)',
+    border: '1px solid var(--line-2)',
+    fontSize: '100%',
+  },
+  '.cm-searchMatch': { backgroundColor: 'var(--wrong-soft)' },
+  '.cm-searchMatch-selected': { outline: '1px solid var(--wrong-ink)' },
+})
+
+export const editing: Extension = [
+  history(),
+  indentOnInput(),
+  bracketMatching(),
+  search({ top: true }),
+  mistakeField,
+  tabKey,
+  editingLook,
+  // Mod-Enter runs the code.
+  keymap.of([
+    ...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter'),
+    ...historyKeymap,
+    ...searchKeymap,
+    indentWithTab,
+  ]),
+]
+
+const sign = (content: string): Record<string, string> => ({
+  content: `"${content}"`,
+  position: 'absolute',
+  left: '4px',
+  textIndent: '0',
+  fontWeight: '700',
+})
+
+const differenceLook = EditorView.theme({
+  '&.cm-merge-b .cm-line, &.cm-merge-b .cm-deletedLine': { position: 'relative', paddingLeft: '18px' },
+  '&.cm-merge-b .cm-changedLine': { backgroundColor: 'var(--legit-soft)' },
+  '&.cm-merge-b .cm-changedLine::before': sign('+'),
+  '&.cm-merge-b .cm-deletedChunk': { backgroundColor: 'var(--pub-soft)', paddingLeft: '0' },
+  '&.cm-merge-b .cm-deletedLine::before': sign('−'),
+  '&.cm-merge-b .cm-changedText, &.cm-merge-b .cm-deletedChunk .cm-deletedText': {
+    background: 'linear-gradient(var(--ink-2), var(--ink-2)) bottom / 100% 2px no-repeat',
+  },
+  '&.cm-merge-b .cm-collapsedLines': {
+    background: 'var(--sunk)',
+    color: 'var(--ink-2)',
+    fontFamily: 'var(--sans)',
+  },
+})
+
+/** Shows removed lines, marks added ones, and folds the others away. */
+export const difference = (original: string): Extension => [
+  unifiedMergeView({ original, mergeControls: false, gutter: false, collapseUnchanged: { margin: 3 } }),
+  differenceLook,
+]

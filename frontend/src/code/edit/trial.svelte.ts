@@ -1,0 +1,99 @@
+/** Plays edited code in the sandbox, and keeps what it has raised and printed. */
+import { plural } from '../../format'
+import { notices } from '../../notices.svelte'
+import { run } from '../../run/run.svelte'
+import type { Scenario } from '../../run/scenario'
+import { sandbox } from '../../sandbox/sandbox.svelte'
+import { asProblem } from '../../wire/api'
+import type { Mistake, NewSession, Output, Printed, Problem, Protocol } from '../../wire/messages.gen'
+import type { ChangedCode } from './changeLink'
+import { draft } from './draft.svelte'
+import { carryOver, startOf, under } from './scenario'
+
+const POLL_MS = 400
+
+class Trial {
+  /** The code that was tried last. */
+  code = $state.raw<ChangedCode | null>(null)
+  mistake = $state.raw<Mistake | null>(null)
+  printed = $state.raw<Printed[]>([])
+  /** What went wrong outside the code. */
+  problem = $state.raw<Problem | null>(null)
+  busy = $state(false)
+  /** Counts the attempts, so that a later one overtakes an earlier one. */
+  private attempts = 0
+  /** The sandbox has `code`, so its output is about that. */
+  private isLoaded = false
+
+  /** Loads code into the sandbox. null: it has a mistake, or later code has overtaken it. Raises ApiError. */
+  async load(code = draft.code()): Promise<Protocol | null> {
+    Object.assign(this, { code, mistake: null, printed: [], problem: null, isLoaded: false })
+    const { protocol, mistake, printed } = await sandbox.load(code.file, code.text)
+    if (code !== this.code) return null
+    Object.assign(this, { mistake, printed, isLoaded: protocol !== null })
+    return protocol
+  }
+
+  /** Plays the present scenario with the draft; with `beside`, next to that protocol. */
+  run(beside: Protocol | null = null): Promise<boolean> {
+    const { scenario, protocol: before } = run
+    if (!scenario) return Promise.resolve(false)
+    const published = run.publications.map(({ t }) => t)
+    const wasEdited = sandbox.protocol?.name
+    return this.play(draft.code(), (protocol) => {
+      const next: Scenario = under(scenario, before, protocol)
+      // A compared run of the earlier code goes on with the new one.
+      next.compare = beside
+        ? [{ protocol: carryOver(scenario.protocol, before, beside) }]
+        : (scenario.compare ?? []).map((other) =>
+            other.protocol && other.protocol.name === wasEdited
+              ? { ...other, protocol: carryOver(other.protocol, before, protocol) }
+              : other,
+          )
+      const left = (scenario.events?.length ?? 0) - (next.events?.length ?? 0)
+      if (left) notices.show(`Left out: ${plural(left, 'action')} that ${protocol.title} does not know`)
+      return { scenario: { ...next }, from_s: startOf(next, published), play: true }
+    })
+  }
+
+  /** Loads code and opens a run of it. false: `mistake` or `problem` tells why not. */
+  async play(code: ChangedCode, ask: (protocol: Protocol) => NewSession): Promise<boolean> {
+    const attempt = ++this.attempts
+    this.busy = true
+    try {
+      const protocol = await this.load(code)
+      return protocol !== null && (await sandbox.play(ask(protocol)))
+    } catch (error) {
+      await this.readOutput()
+      // The sandbox says itself why it was stopped.
+      if (attempt === this.attempts && !this.mistake && !sandbox.stopped) this.problem = asProblem(error)
+      return false
+    } finally {
+      if (attempt === this.attempts) this.busy = false
+    }
+  }
+
+  /** Follows the output until the returned function is called. */
+  watch(): () => void {
+    let asking = false
+    const timer = setInterval(async () => {
+      if (asking || this.busy) return
+      asking = true
+      await this.readOutput()
+      asking = false
+    }, POLL_MS)
+    return () => clearInterval(timer)
+  }
+
+  private async readOutput(): Promise<void> {
+    const { code } = this
+    // A request would start a stopped sandbox anew.
+    if (!this.isLoaded || !sandbox.protocol) return
+    const output = await sandbox.request<Output>('/api/workbench/output').catch(() => null)
+    if (!output || code !== this.code) return
+    if (JSON.stringify(output.mistake) !== JSON.stringify(this.mistake)) this.mistake = output.mistake
+    if (JSON.stringify(output.printed) !== JSON.stringify(this.printed)) this.printed = output.printed
+  }
+}
+
+export const trial = new Trial()
