@@ -62,6 +62,7 @@ class Settings(BaseModel):
         default_factory=lambda: built("ringcast.html", ROOT / "build" / "ringcast.html"),
         description="the page as a file that needs no server",
     )
+    lessons: Path | None = Field(None, description="folder of further lessons and exercises")
     hosts: str = Field(
         "",
         description="further names the server answers to, comma-separated, beside its addresses and this machine's name",
@@ -194,8 +195,8 @@ class Settings(BaseModel):
         given: dict[str, Any] = {
             name: env[PREFIX + name.upper()] for name in cls.model_fields if env.get(PREFIX + name.upper())
         }
-        if "data" in given:
-            given["data"] = local_path(given["data"], PREFIX + "DATA")
+        for name in given.keys() & {"data", "lessons"}:
+            given[name] = local_path(given[name], PREFIX + name.upper())
         given.update(over)
         try:
             return cls.model_validate(given)

@@ -17,6 +17,7 @@ from backend import demos, errors, examples, file_formats, networks, protocols
 from backend.http import bodies, check_bodies, code_answer, run_figures, why_answer
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
+from backend.lessons import exercise_task
 from backend.live import binary_frames, messages
 from backend.workbench import answers as workbench
 from engine.commands.registry import COMMANDS
@@ -51,6 +52,7 @@ def models() -> list[type[BaseModel]]:
             examples,
             demos,
             lessons,
+            exercise_task,
             workbench,
             errors,
         )

@@ -13,6 +13,7 @@ from compression import zstd  # type: ignore[import-not-found]  # new in Python 
 
 from backend import examples
 from backend.http.in_page import PREPARED, server
+from backend.lessons.exercise_file import without_solution
 from backend.live import limits
 from backend.live.prepared import Prepared
 from backend.settings import Settings
@@ -90,6 +91,8 @@ def _left_out(name: str) -> bool:
 def _add(archive: zipfile.ZipFile, path: Path, name: str) -> None:
     if name.endswith("-linux-gnu.so"):
         raise RuntimeError(f"{name} does not run in a browser: its package has no wheel for browsers")
+    if name.startswith("backend/lessons/exercises/"):
+        path.write_text(without_solution(path.read_text("utf-8")), "utf-8")
     if path.suffix != ".py":
         archive.write(path, name)
         return

@@ -59,6 +59,11 @@ def parser() -> argparse.ArgumentParser:
         metavar="FILE",
         help="run sweeps only for those who have the key in this file (default: RINGCAST_SWEEP_KEY, or for all)",
     )
+    serve.add_argument(
+        "--lessons",
+        metavar="DIR",
+        help="also offer the lessons and exercises in this folder (default: RINGCAST_LESSONS)",
+    )
     serve.set_defaults(run=_serve)
 
     operator.add_to(commands)
@@ -98,6 +103,8 @@ def _serve(args: argparse.Namespace) -> int:
         found.hand_down(protocols().values())
     if args.sweep_key is not None:
         os.environ["RINGCAST_SWEEP_KEY"] = args.sweep_key
+    if args.lessons is not None:
+        os.environ["RINGCAST_LESSONS"] = args.lessons
     if args.root_path is not None:
         os.environ["RINGCAST_ROOT_PATH"] = args.root_path
     if args.proxies is not None:
@@ -138,7 +145,7 @@ def main(argv: Sequence[str] | None = None) -> int:
         if argv[:1] and argv[0] in SPARK_COMMANDS:
             _start_spark_command(argv)
         args = parser().parse_args(argv)
-        for file in getattr(args, "plugin", ()):
+        for file in () if "loads_plugins" in args else getattr(args, "plugin", ()):
             register(file)
         run: Callable[[argparse.Namespace], int] = args.run
         code = run(args)

@@ -4,18 +4,25 @@ from __future__ import annotations
 
 import argparse
 import json
+import sys
+from contextlib import nullcontext, redirect_stdout
+from dataclasses import replace
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from backend.cli.files import open_output
-from backend.terminal import clear_progress, count, seed, show_progress, show_share
+from backend.cli.files import open_output, read_file
+from backend.terminal import clear_progress, count, seconds, seed, show_progress, show_share
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
+from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.locations import output_path
 
 if TYPE_CHECKING:
-    from engine.check.search import Checker
+    from engine.check.report import CheckProgress, CheckReport
+    from engine.check.task import Task
 
 PAGE = "http://127.0.0.1:8000/"
+TIMEOUT_S = 300
 
 
 def add_to(commands: Any) -> None:
@@ -24,13 +31,16 @@ def add_to(commands: Any) -> None:
         "test a protocol's promises, and shrink a failure to a smallest network; exit code 1 if there is one"
     )
     command = commands.add_parser("check", help=text, description=text)
-    command.add_argument("protocol", metavar="PROTOCOL", help="a name that `ringcast protocols` lists")
     command.add_argument(
-        "--cases", type=count, default=100, metavar="N", help="number of scenarios (default: %(default)s)"
+        "protocol",
+        nargs="?",
+        metavar="PROTOCOL",
+        help="a name that `ringcast protocols` lists (default: that of the plug-in)",
     )
     command.add_argument(
-        "--seed", type=seed, default=1, metavar="S", help="their seed (default: %(default)s)"
+        "--cases", type=count, metavar="N", help="number of scenarios (default: 100, or the exercise's)"
     )
+    command.add_argument("--seed", type=seed, metavar="S", help="their seed (default: 1)")
     command.add_argument(
         "--out",
         type=output_path,
@@ -52,7 +62,17 @@ def add_to(commands: Any) -> None:
         metavar="NAME=VALUE",
         help="a parameter of the protocol, instead of its default; can be repeated",
     )
-    command.set_defaults(run=_check)
+    command.add_argument(
+        "--exercise", metavar="E", help="judge it as the page judges this exercise: a name, or a FILE.md"
+    )
+    command.add_argument("--report", metavar="FILE", help="write the result as JSON; - is standard output")
+    command.add_argument(
+        "--timeout",
+        type=seconds,
+        metavar="SECONDS",
+        help=f"stop a plug-in's check after this time (default with --report or --exercise: {TIMEOUT_S})",
+    )
+    command.set_defaults(run=_check, loads_plugins=True)
 
 
 def _parameter(text: str) -> tuple[str, Any]:
@@ -65,40 +85,78 @@ def _parameter(text: str) -> tuple[str, Any]:
         return name, value
 
 
+def _task(args: argparse.Namespace) -> Task:
+    """Raises ScenarioError, Refusal."""
+    from engine.check.task import Task
+
+    if args.exercise is None:
+        task = Task(tuple(map(Promise, args.promise or ())), params=dict(args.param or ()))
+    elif args.promise or args.param:
+        flag = "--promise" if args.promise else "--param"
+        raise ScenarioError(flag, args.exercise, f"{flag} or --exercise", "an exercise fixes this")
+    else:
+        from backend import lessons
+        from backend.lessons.exercise_file import ExerciseFile
+
+        if args.exercise.endswith(".md"):
+            task = ExerciseFile(Path(args.exercise).name, read_file(args.exercise, MAX_DOCUMENT)).task
+        else:
+            task = lessons.exercise(args.exercise).task
+    return replace(task, cases=args.cases or task.cases, seed=task.seed if args.seed is None else args.seed)
+
+
 def _check(args: argparse.Namespace) -> int:
-    from engine.check.search import Checker  # no other command needs to load it
+    # No other command needs to load these.
+    from backend.cli.checking_process import check_apart, chosen
+    from engine.check.report import check, finished
 
     if args.out.exists() and not args.out.is_dir():
         raise ScenarioError("--out", str(args.out), "a folder", "this is a file")
-    checker = Checker(args.protocol, list(map(Promise, args.promise or ())), dict(args.param or ()))
-    found = checker.search(range(args.cases), args.seed, lambda done: show_share("check", done / args.cases))
-    clear_progress()
-    file = args.out / "counterexample.json"
-    if found is None:
-        _print_promises(checker)
-        if file.exists():
-            print(f"{file} is from an earlier check.")
-        return 0
-    print(f"{checker.spec.title} fails case {checker.passed.total() + 1:,}: {found.failure.kind}", flush=True)
-    show_progress("shrinking it")
-    found = checker.shrink(found)
-    clear_progress()
-    print(found.sentence())
-    print(f"link      {PAGE}#{found.link()}")
-    args.out.mkdir(parents=True, exist_ok=True)
-    with open_output(str(file)) as out:
-        out.write(json.dumps(found.document(), indent=2) + "\n")
-    print(f"scenario  {file}")
-    return 1
-
-
-def _print_promises(checker: Checker) -> None:
-    weaknesses = checker.spec.promised.weaknesses
-    for promise in Promise:
-        if cases := checker.passed[promise]:
-            print(f"{promise:<13} ok  cases {cases:<5,} deliveries {checker.deliveries[promise]:,}")
-        elif promise in weaknesses:
-            print(f"{promise:<13} not promised. {weaknesses[promise]}")
+    if args.protocol is None and not args.plugin:
+        raise ScenarioError("PROTOCOL", "", "a name, or --plugin FILE.py", "there is nothing to check")
+    if args.timeout and not args.plugin:
+        raise ScenarioError("--timeout", args.timeout, "--timeout with --plugin", "it limits a plug-in")
+    task = _task(args)
+    with open_output(args.report) if args.report else nullcontext() as out:
+        if args.plugin and (args.report or args.exercise or args.timeout):
+            report = check_apart(args.protocol, args.plugin, task, args.timeout or TIMEOUT_S, _show)
         else:
-            print(f"{promise:<13} not tested")
-    print(f"{checker.spec.title} passes {checker.passed.total():,} of {checker.passed.total():,} cases.")
+            report = finished(check(chosen(args.protocol, args.plugin), task), _show)
+        clear_progress()
+        if out is not None:
+            out.write(report.model_dump_json(indent=2) + "\n")
+    if report.outcome == "error":
+        print(f"ringcast: {' '.join(report.sentence.split())}", file=sys.stderr)
+        return 2
+    with redirect_stdout(sys.stderr if args.report == "-" else sys.stdout):
+        _print(report, args.out / "counterexample.json")
+    return 0 if report.outcome == "passed" else 1
+
+
+def _show(progress: CheckProgress) -> None:
+    if progress.stage == "shrinking":
+        show_progress("shrinking a case that fails")
+    else:
+        show_share("check", progress.done / progress.total)
+
+
+def _print(report: CheckReport, file: Path) -> None:
+    if (failure := report.failure) is not None:
+        number = sum(promise.cases for promise in report.promises) + 1
+        print(f"{report.title} fails case {number:,}: {failure.kind}\n{report.sentence}")
+        print(f"link      {PAGE}#{failure.link}")
+        file.parent.mkdir(parents=True, exist_ok=True)
+        with open_output(str(file)) as out:
+            out.write(json.dumps(failure.scenario, indent=2) + "\n")
+        print(f"scenario  {file}")
+        return
+    for one in report.promises if report.outcome != "timeout" else ():
+        if one.state == "ok":
+            print(f"{one.promise:<13} ok  cases {one.cases:<5,} deliveries {one.deliveries:,}")
+        elif report.exercise is None:
+            print(f"{one.promise:<13} {one.state}{one.reason and '. ' + one.reason}")
+    if report.messages is not None:
+        print(f"{'messages':<13} {report.messages.sent:,} of at most {report.messages.budget:,}")
+    print(report.sentence)
+    if file.exists():
+        print(f"{file} is from an earlier check.")

@@ -13,11 +13,12 @@ from engine.documents.limits import MAX_DOCUMENT
 
 if TYPE_CHECKING:
     from backend.lessons.answers import Lesson
+    from backend.lessons.exercise_file import ExerciseFile
 
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "check lessons by playing them, and print them; without a file: print the measures they can use"
+    text = "play lessons or run exercises, and print them; without a file: print the measures that lessons can use"
     lesson = commands.add_parser("lesson", help=text, description=text)
     lesson.add_argument("files", metavar="FILE", nargs="*", help="a lesson (docs/write-a-lesson.md)")
     lesson.set_defaults(run=_check)
@@ -25,16 +26,19 @@ def add_to(commands: Any) -> None:
 
 def _check(args: argparse.Namespace) -> int:
     # Loading these takes a while.
-    from backend.lessons.document import LessonFile
+    from backend.lessons.exercise_file import ExerciseFile, read_lesson
     from backend.lessons.measures import vocabulary
     from backend.lessons.play import Player
 
     for measure, meaning in vocabulary().items() if not args.files else ():
         print(f"{measure:<16}{meaning}")
     for name in args.files:
-        file = LessonFile(Path(name).name, read_file(name, MAX_DOCUMENT))
+        file = read_lesson(Path(name).name, read_file(name, MAX_DOCUMENT))
         if file.note:
             print(f"ringcast: {file.file}: {file.note}", file=sys.stderr)
+        if isinstance(file, ExerciseFile):
+            _check_exercise(file)
+            continue
         player = Player(file)
         for warning in player.warnings:
             print(f"ringcast: {warning}", file=sys.stderr)
@@ -42,6 +46,39 @@ def _check(args: argparse.Namespace) -> int:
         for _, result in player.refused:
             print(f"Refused: {result.reason}")
     return 0
+
+
+def _check_exercise(file: ExerciseFile) -> None:
+    """Print it, and run its code: the start must fail, and the solution must pass. Raises ScenarioError."""
+    from engine import registry
+    from engine.check.report import check, finished
+    from engine.plugins import load
+
+    if "solution" not in file.code:
+        raise file.error(1, "no solution", "`## Solution` with a block ```python", "")
+    exercise = file.exercise
+    print(f"# {exercise.title}\n\n{exercise.summary}\n")
+    _print_text([*exercise.text, *(f"Hint: {' '.join(hint)}" for hint in exercise.hints), ""])
+    for part in ("start", "solution"):
+        code = file.code[part]
+        # Blank lines before the code give its mistakes the line numbers of the exercise's file.
+        specs = load.from_source(file.file, "\n" * code.line + code.text, registry.BUILT_IN.values())
+        if len(specs) > 1:
+            raise file.error(code.line, f"the {part} defines several protocols", "one protocol")
+        report = finished(check(registry.add(specs)[0].name, file.task))
+        if part == "start" and report.outcome == "passed":
+            raise file.error(
+                code.line, "the start solves the exercise", "code that fails, or a stricter task"
+            )
+        if part == "solution" and report.outcome != "passed":
+            problem = f"the solution fails: {report.sentence.rstrip('.')}"
+            raise file.error(code.line, problem, "code that passes, or an easier task")
+        if part == "start":
+            print(f"The start fails: {report.sentence}")
+        elif report.messages is not None:
+            print(
+                f"The solution passes, with {report.messages.sent:,} of {report.messages.budget:,} messages."
+            )
 
 
 def _print(lesson: Lesson) -> None:

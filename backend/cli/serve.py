@@ -14,6 +14,7 @@ from pathlib import Path
 import uvicorn
 from starlette.types import ASGIApp
 
+from backend import lessons
 from backend.cli.connections import AbortingProtocol, PatientProtocol, most_connections
 from backend.cli.data_folder import CERTIFICATE, claimed
 from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host, own_names
@@ -35,6 +36,8 @@ def serve(host: str, port: int, https: bool) -> int:
     """Serve until told to stop. Raises ScenarioError for a port or a data folder that cannot be used."""
     logging.basicConfig(format="%(levelname)s: %(message)s", level=logging.WARNING)
     settings = Settings.from_env({f"{PREFIX}PROCESSES": "1", **os.environ})
+    if settings.lessons is not None:
+        lessons.files(settings.lessons)  # a mistake shows now, not to a student
     with claimed(settings.data) as note_server, listening(host, port) as sock:
         server = make_server(settings, host, sock, https)
         note_server(_own_url(host, sock.getsockname()[1], https), server.state.operator_key)

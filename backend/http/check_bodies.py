@@ -5,6 +5,7 @@ from typing import Any
 from pydantic import BaseModel, Field
 
 from backend.http.bodies import Asked, NewSession
+from backend.lessons.exercise_task import ExerciseTask
 from backend.workbench.answers import Mistake
 from engine.check.report import CheckProgress, CheckReport
 from engine.check.task import Task
@@ -20,9 +21,12 @@ class CheckAsked(Asked):
     params: dict[str, Any] = Field({}, description="of the protocol, in place of its defaults")
     cases: int = Field(Task.cases, ge=1, le=10_000)
     seed: int = Field(Task.seed, ge=0, lt=1 << 32)
+    exercise: ExerciseTask | None = Field(None, description="in place of all other fields")
 
     def task(self) -> Task:
         """Raises ScenarioError for an unknown promise."""
+        if self.exercise is not None:
+            return self.exercise.task()
         if unknown := [name for name in self.promises if name not in list(Promise)]:
             raise ScenarioError("promises", unknown[0], one_of(unknown[0], list(Promise)), "no such promise")
         return Task(tuple(map(Promise, self.promises)), self.cases, self.seed, self.params)

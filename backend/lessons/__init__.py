@@ -1,25 +1,52 @@
-"""Lessons: `backend/lessons/*.md`, in the order of their file names. Each is played by the engine when it is opened."""
+"""Lessons and exercises: `*.md` here and in `exercises`, in the order of their file names, then those of a lecturer.
 
+A lesson is played by the engine when it is opened. The code of an exercise is only handed out.
+"""
+
+import re
 from functools import lru_cache
 from pathlib import Path
 
 from backend.errors import Refusal
 from backend.lessons.answers import LessonTitle
 from backend.lessons.document import LessonFile
+from backend.lessons.exercise_file import ExerciseFile, read_lesson
+from backend.lessons.exercise_task import ExerciseTitle
 from backend.lessons.play import Player
+from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 
 FOLDER = Path(__file__).parent
+_NAME = re.compile(r"[\w-]{1,100}", re.ASCII)  # it stands in addresses
 
 
-@lru_cache(maxsize=1)
-def _files() -> dict[str, LessonFile]:
-    """By name."""
-    lessons = [LessonFile(path.name, path.read_bytes()) for path in sorted(FOLDER.glob("*.md"))]
-    return {lesson.name: lesson for lesson in lessons}
+@lru_cache(maxsize=4)
+def files(own: Path | None) -> dict[str, LessonFile]:
+    """By name, with those in the folder `own`. Raises ScenarioError."""
+    paths = [*sorted(FOLDER.glob("*.md")), *sorted(FOLDER.glob("exercises/*.md"))]
+    if own is not None:
+        if not (added := sorted(own.glob("[!.]*.md"))):
+            raise ScenarioError("--lessons", str(own), "a folder with files *.md", "there is no lesson")
+        paths += added
+    found: dict[str, LessonFile] = {}
+    for path in paths:
+        lesson = read_lesson(path.name, path.read_bytes())
+        if lesson.name in found or not _NAME.fullmatch(lesson.name):
+            problem = "this name is taken" if lesson.name in found else "no address can hold this name"
+            raise ScenarioError(path.name, lesson.name, "a new file name of a-z, digits and -", problem)
+        found[lesson.name] = lesson
+    return found
 
 
-def titles() -> list[LessonTitle]:
+def _lessons(own: Path | None) -> dict[str, LessonFile]:
+    return {name: file for name, file in files(own).items() if not isinstance(file, ExerciseFile)}
+
+
+def _exercises(own: Path | None) -> dict[str, ExerciseFile]:
+    return {name: file for name, file in files(own).items() if isinstance(file, ExerciseFile)}
+
+
+def titles(own: Path | None = None) -> list[LessonTitle]:
     """All lessons, the first one first."""
     return [
         LessonTitle(
@@ -28,13 +55,25 @@ def titles() -> list[LessonTitle]:
             summary=" ".join(x.text for x in lesson.intro.before),
             rules=lesson.rules,
         )
-        for name, lesson in _files().items()
+        for name, lesson in _lessons(own).items()
     ]
 
 
 @lru_cache(maxsize=64)
-def played(name: str) -> Player:
+def played(name: str, own: Path | None = None) -> Player:
     """A lesson, played to its end. Raises Refusal."""
-    if name not in _files():
-        raise Refusal(404, "lesson", name, one_of(name, list(_files())), "there is no such lesson")
-    return Player(_files()[name])
+    if name not in (known := _lessons(own)):
+        raise Refusal(404, "lesson", name, one_of(name, list(known)), "there is no such lesson")
+    return Player(known[name])
+
+
+def exercise_titles(own: Path | None = None) -> list[ExerciseTitle]:
+    """All exercises, the first one first."""
+    return [ExerciseTitle(**dict(file.exercise)) for file in _exercises(own).values()]
+
+
+def exercise(name: str, own: Path | None = None) -> ExerciseFile:
+    """Raises Refusal."""
+    if name not in (known := _exercises(own)):
+        raise Refusal(404, "exercise", name, one_of(name, list(known)), "there is no such exercise")
+    return known[name]

@@ -148,7 +148,9 @@ class LessonFile:
         if match is None or match[2].capitalize() != "Format":
             raise self.error(self._at, "text before the title", "`# Title` in the first line")
         if match[3] not in ("1", "2"):
-            raise self.error(self._at, "unknown format", "`Format: 2`, or a newer Ringcast")
+            raise self.error(
+                self._at, "unknown format", "`Format: 2`, 3 for an exercise, or a newer Ringcast"
+            )
         self.format = int(match[3])
 
     def _rule(self) -> None:
@@ -176,13 +178,10 @@ class LessonFile:
             raise self.error(found.line, "this heading has no meaning here", allowed)
 
     def _block(self, fence: str, language: str) -> None:
-        first, lines = self._at, []
+        first = self._at
         if language.lower() != "json":
             raise self.error(first, "only a scenario can stand in a block", "```json")
-        while self._at < len(self._lines) and not self._lines[self._at].strip().startswith(fence):
-            lines.append(self._lines[self._at])
-            self._at += 1
-        self._at += 1
+        lines = self._fenced(fence)
         try:
             scenario = json.loads("\n".join(lines))
         except json.JSONDecodeError as error:
@@ -190,6 +189,15 @@ class LessonFile:
         if not isinstance(scenario, dict):
             raise self.error(first, "no scenario", "an object: a scenario, or what is to change in it")
         self.steps[-1].scenario, self.steps[-1].scenario_line = scenario, first
+
+    def _fenced(self, fence: str) -> list[str]:
+        """Read the lines of a block."""
+        lines = []
+        while self._at < len(self._lines) and not self._lines[self._at].strip().startswith(fence):
+            lines.append(self._lines[self._at])
+            self._at += 1
+        self._at += 1
+        return lines
 
     def _key(self, key: str, value: Text, line: str) -> None:
         step = self.steps[-1]

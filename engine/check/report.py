@@ -1,6 +1,6 @@
 """A whole check and its result as a document: for the command line, for the page and for grading."""
 
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 from hashlib import sha256
 from typing import Any, Literal
 
@@ -138,11 +138,11 @@ def unchecked(
     )
 
 
-def finished(steps: Steps) -> CheckReport:
-    """The report of a check that nobody watches."""
+def finished(steps: Steps, on_progress: Callable[[CheckProgress], None] = lambda step: None) -> CheckReport:
+    """Take all steps of a check, and return its report."""
     while True:
         try:
-            next(steps)
+            on_progress(next(steps))
         except StopIteration as end:
             report: CheckReport = end.value
             return report

@@ -11,6 +11,7 @@ from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.lessons.answers import Lesson, LessonTitle, Result
+from backend.lessons.exercise_task import Exercise, ExerciseTitle
 from engine.scenario import share_link
 
 router = Router(prefix="/api", tags=["lessons"])
@@ -18,31 +19,43 @@ Name = Annotated[str, Path(max_length=100, description="from GET /api/lessons")]
 
 
 @router.get("/lessons", Where.SERVER, Cost.FREE)
-async def all_lessons() -> list[LessonTitle]:
+async def all_lessons(server: Server) -> list[LessonTitle]:
     """The lessons, the first one first."""
-    return await asyncio.to_thread(lessons.titles)
+    return await asyncio.to_thread(lessons.titles, server.settings.lessons)
 
 
 @router.get("/lessons/{name}", Where.SERVER, Cost.COUNTED, responses=refusals(404))
-async def lesson(name: Name) -> Lesson:
+async def lesson(server: Server, name: Name) -> Lesson:
     """A lesson with the numbers of its runs. The first time, the engine plays it, which takes about a second."""
-    return (await asyncio.to_thread(lessons.played, name)).lesson
+    return (await asyncio.to_thread(lessons.played, name, server.settings.lessons)).lesson
 
 
 @router.get("/sessions/{id}/lessons/{name}", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: Name) -> Result:
     """Whether a session has solved the challenge of a lesson, and how well."""
-    player = await asyncio.to_thread(lessons.played, name)
+    player = await asyncio.to_thread(lessons.played, name, server.settings.lessons)
     scenario, now_s = await server.sessions.on(id, lambda session: (session.run.scenario, session.run.now))
     return await asyncio.to_thread(player.judge, scenario, now_s)
 
 
 @router.post("/lessons/{name}/results", Where.SHARED, Cost.COUNTED, responses=refusals(404, 413))
-async def judge_link(name: Name, body: FragmentBody) -> Result:
+async def judge_link(server: Server, name: Name, body: FragmentBody) -> Result:
     """The same of a run that somebody shared as a link."""
 
     def judge() -> Result:
         shared = share_link.decode(body.fragment)
-        return lessons.played(name).judge(shared.scenario, shared.end_s or 0.0)
+        return lessons.played(name, server.settings.lessons).judge(shared.scenario, shared.end_s or 0.0)
 
     return await asyncio.to_thread(judge)
+
+
+@router.get("/exercises", Where.SERVER, Cost.FREE)
+async def all_exercises(server: Server) -> list[ExerciseTitle]:
+    """The exercises, the first one first."""
+    return await asyncio.to_thread(lessons.exercise_titles, server.settings.lessons)
+
+
+@router.get("/exercises/{name}", Where.SERVER, Cost.FREE, responses=refusals(404))
+async def exercise(server: Server, name: Annotated[str, Path(max_length=100)]) -> Exercise:
+    """An exercise without its solution. The page runs and checks its code, never the server."""
+    return (await asyncio.to_thread(lessons.exercise, name, server.settings.lessons)).exercise

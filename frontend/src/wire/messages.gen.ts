@@ -100,11 +100,13 @@ export interface CheckAsked {
   params?: Record<string, unknown>;
   cases?: number;
   seed?: number;
+  /** in place of all other fields */
+  exercise?: ExerciseTask | null;
 }
 
 /** What a check does next. */
 export interface CheckProgress {
-  stage: 'cases' | 'shrinking';
+  stage: 'cases' | 'budget' | 'shrinking';
   /** cases that have passed */
   done: number;
   total: number;
@@ -118,6 +120,7 @@ export interface CheckReport {
   outcome: 'passed' | 'failed' | 'over budget' | 'error' | 'timeout';
   sentence: string;
   protocol: string | null;
+  title: string | null;
   /** of the plug-in's text in UTF-8, with line ends as on Linux */
   sha256: string | null;
   exercise: string | null;
@@ -376,6 +379,49 @@ export interface Example {
   title: string;
   summary: string;
   is_sweep: boolean;
+}
+
+/** An exercise without its solution. */
+export interface Exercise {
+  name: string;
+  title: string;
+  summary: string;
+  /** changes with the task, so that results under other rules do not count */
+  rules: string;
+  /** paragraphs; **bold** and `code` as in Markdown */
+  text: string[];
+  /** the paragraphs of each */
+  hints: string[][];
+  /** the code that the student begins with */
+  start: string;
+  /** shortly before the scenario's first publication */
+  from_s: number;
+  task: ExerciseTask;
+}
+
+/** What the checker asks of a student's protocol. The student's file can change none of it. */
+export interface ExerciseTask {
+  name: string;
+  promises: Promise[];
+  settle_s: number;
+  deliver_s: number;
+  cases: number;
+  /** whether the networks of the cases have no cycle */
+  trees: boolean;
+  params: Record<string, unknown>;
+  /** the most messages that the scenario may take */
+  budget: number;
+  /** it shows the problem; its protocol is one to compare with */
+  scenario: Record<string, unknown>;
+}
+
+/** An exercise to choose. */
+export interface ExerciseTitle {
+  name: string;
+  title: string;
+  summary: string;
+  /** changes with the task, so that results under other rules do not count */
+  rules: string;
 }
 
 /** One value of a layer, as text. */
@@ -986,6 +1032,10 @@ export interface Problem {
   allowed: string;
   /** what is wrong, in a sentence */
   message: string;
+}
+
+/** After this, and time to settle, each publication reaches each connected subscriber once, and nobody else. */
+export interface Promise {
 }
 
 /** A promise, whether the protocol makes it or not. */

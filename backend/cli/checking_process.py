@@ -1,0 +1,86 @@
+"""Check plug-ins in a process of their own, so that there is a report whatever their code does.
+
+This is no sandbox: the code has the rights of whoever runs the command.
+"""
+
+import multiprocessing
+import os
+import signal
+import time
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from pydantic import TypeAdapter
+
+from engine.check.report import CheckProgress, CheckReport, Outcome, check, finished, unchecked
+from engine.check.task import Task
+from engine.core.errors import ScenarioError
+from engine.documents.wording import listed
+from engine.plugins import load
+from engine.registry import plugin_mistake, register
+
+_MESSAGE: TypeAdapter[CheckProgress | CheckReport] = TypeAdapter(CheckProgress | CheckReport)
+
+
+def chosen(name: str | None, plugins: Sequence[Path]) -> str:
+    """Load the plug-ins. Returns `name`, or that of the last plug-in's only protocol. Raises ScenarioError."""
+    defined = [[spec.name for spec in register(file)] for file in plugins]
+    if name is None and len(defined[-1]) > 1:
+        problem = "it defines several protocols"
+        raise ScenarioError(plugins[-1].name, listed(defined[-1]), "one, or a PROTOCOL to check", problem)
+    return name or defined[-1][0]
+
+
+def check_apart(
+    name: str | None,
+    plugins: Sequence[Path],
+    task: Task,
+    timeout_s: float,
+    on_progress: Callable[[CheckProgress], None],
+) -> CheckReport:
+    """The report, also if a file does not load, never ends or ends its process."""
+    text = ""
+    with suppress(ScenarioError):  # the process reports it
+        text = load.read(plugins[-1])
+
+    def without_result(outcome: Outcome, sentence: str) -> CheckReport:
+        return unchecked(task, outcome, sentence, text)
+
+    context = multiprocessing.get_context("spawn")
+    answers, sender = context.Pipe(duplex=False)
+    process = context.Process(target=_work, args=(name, plugins, task, text, sender), daemon=True)
+    end = time.monotonic() + timeout_s
+    process.start()
+    sender.close()
+    try:
+        while (left := end - time.monotonic()) > 0 and answers.poll(left):
+            message = _MESSAGE.validate_json(answers.recv_bytes())
+            if isinstance(message, CheckReport):
+                return message
+            on_progress(message)
+        return without_result(
+            "timeout", f"The check did not end within {timeout_s:g} s. Does a loop never end?"
+        )
+    except (EOFError, OSError):
+        return without_result("error", "The code ended its process before the check was over.")
+    finally:
+        process.kill()
+        process.join()
+        answers.close()
+
+
+def _work(name: str | None, plugins: Sequence[Path], task: Task, text: str, sender: Any) -> None:
+    os.dup2(2, 1)  # what the code prints must not get into a report on standard output
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent ends this process
+
+    def send(message: CheckProgress | CheckReport) -> None:
+        sender.send_bytes(message.model_dump_json().encode())
+
+    try:
+        send(finished(check(chosen(name, plugins), task), send))
+    except (Exception, SystemExit) as error:  # a plug-in may raise anything
+        known = plugin_mistake(error) or (error if isinstance(error, ScenarioError) else None)
+        sentence = str(known or f"{type(error).__name__}: {error}")
+        send(unchecked(task, "error", sentence.encode(errors="replace").decode(), text))

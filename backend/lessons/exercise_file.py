@@ -1,0 +1,139 @@
+"""Reads an exercise: a lesson of format 3, as docs/write-a-lesson.md describes it. Its code stays text."""
+
+import json
+import re
+from hashlib import sha256
+from typing import Any
+
+from pydantic import ValidationError
+
+from backend.lessons.document import LessonFile, Text
+from backend.lessons.exercise_task import Exercise, ExerciseTask
+from engine.check.budget import window
+from engine.check.generate import NEED_CYCLES
+from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
+from engine.documents.text import decoded
+from engine.scenario.scenario import as_document, load_scenario
+
+KEYS = {
+    "Promises": ("promises", f"some of {', '.join(Promise)}"),
+    "Settle": ("settle_s", "seconds from a change until the promises hold, up to 600"),
+    "Deliver": ("deliver_s", "seconds that a publication may take, up to 600"),
+    "Cases": ("cases", "how many random cases the checker plays, 1 to 1000"),
+    "Networks": ("trees", "`trees` or `any`"),
+    "Params": ("params", 'parameters as JSON, such as {"lease_s": 4}'),
+    "Budget": ("budget", "the most messages that the scenario may take, as a whole number"),
+}
+"""For each word: the field of the task, and what is allowed."""
+SECTIONS = ("task", "hint", "start", "solution")
+_FORMAT_3 = re.compile(r"\s*\**format\**\s*:\**\s*3\s*$", re.IGNORECASE | re.MULTILINE)
+_SOLUTION = re.compile(r"^## Solution\n.*", re.DOTALL | re.MULTILINE)
+
+
+def read_lesson(file: str, data: bytes) -> LessonFile:
+    """A lesson or an exercise, as its format says. Raises ScenarioError."""
+    is_exercise = data.strip() and _FORMAT_3.match(decoded(data, file)[0])
+    return ExerciseFile(file, data) if is_exercise else LessonFile(file, data)
+
+
+def without_solution(text: str) -> str:
+    """The file of a built-in exercise, for a page that carries its own server."""
+    return _SOLUTION.sub("", text)
+
+
+class ExerciseFile(LessonFile):
+    """An exercise as it is written. `code` has its `start`, and its `solution` if there is one.
+
+    Raises ScenarioError.
+    """
+
+    def __init__(self, file: str, data: bytes | str) -> None:
+        self.code: dict[str, Text] = {}
+        self._given: dict[str, Text] = {}
+        super().__init__(file, data)
+        asked = self._asked()
+        try:
+            asked.scenario = as_document(load_scenario(asked.scenario))
+            self.task = asked.task()
+        except ScenarioError as error:
+            problem = f"{error.path}: {error.problem or 'not allowed'}"
+            raise self.error(self.intro.scenario_line, problem, error.allowed, error.value or None) from None
+        assert self.task.example is not None
+        text = [paragraph for section in self._sections("task") for paragraph in section]
+        if not text or "start" not in self.code:
+            remedy = "`## Task` with a text, and `## Start` with a block ```python"
+            raise self.error(len(self._lines), "no task" if not text else "no code to start from", remedy)
+        self.exercise = Exercise(
+            name=self.name,
+            title=self.intro.title.text,
+            summary=" ".join(paragraph.text for paragraph in self.intro.before),
+            rules=sha256(asked.model_dump_json(exclude_defaults=True).encode()).hexdigest()[:8],
+            text=text,
+            hints=self._sections("hint"),
+            start=self.code["start"].text,
+            from_s=max(0.0, window(self.task.example, 0)[0] - 1),
+            task=asked,
+        )
+
+    def _sections(self, title: str) -> list[list[str]]:
+        found = (step for step in self.steps if step.title.text.lower() == title)
+        return [[paragraph.text for paragraph in (*step.before, *step.after)] for step in found]
+
+    def _asked(self) -> ExerciseTask:
+        values = {KEYS[key][0]: _value(key, line.text) for key, line in self._given.items()}
+        try:
+            asked = ExerciseTask(name=self.name, scenario=self.intro.scenario or {}, **values)
+        except ValidationError as error:
+            key = next(key for key in KEYS if KEYS[key][0] == error.errors()[0]["loc"][0])
+            line, problem = (self._given[key].line, "wrong value") if key in self._given else (1, f"no {key}")
+            raise self.error(line, problem, f"{key}: {KEYS[key][1]}") from None
+        if asked.trees and (cyclic := [p for p in asked.promises if p in (*NEED_CYCLES, Promise.JOIN)]):
+            raise self.error(self._given["Networks"].line, f"{cyclic[0]} needs cycles", "Networks: any")
+        if asked.cases < len(asked.promises):
+            raise self.error(self._given["Cases"].line, "too few cases", "at least one for each promise")
+        return asked
+
+    def _format(self, text: str) -> None:
+        if not _FORMAT_3.match(text):
+            raise self.error(self._at, "not the start of an exercise", "`Format: 3`, then `# Title`")
+        self.format = 3
+
+    def _heading(self, found: Text) -> None:
+        super()._heading(found)
+        step = self.steps[-1]
+        if len(self.steps) > 1 and (step.question or step.title.text.lower() not in SECTIONS):
+            allowed = ", ".join(f"`## {title.capitalize()}`" for title in SECTIONS)
+            raise self.error(found.line, "this heading has no meaning in an exercise", allowed)
+
+    def _block(self, fence: str, language: str) -> None:
+        if len(self.steps) == 1:
+            super()._block(fence, language)
+            return
+        section, first = self.steps[-1].title.text.lower(), self._at
+        if language.lower() != "python" or section not in ("start", "solution") or section in self.code:
+            allowed = "one block ```python below `## Start`, and one below `## Solution`"
+            raise self.error(first, "this block has no meaning here", allowed)
+        self.code[section] = Text(first, "\n".join(self._fenced(fence)) + "\n")
+
+    def _key(self, key: str, value: Text, line: str) -> None:
+        if len(self.steps) > 1:
+            self._line_of_text(line)
+        elif key in KEYS:
+            self._given[key] = value
+        elif value.text.endswith((".", "!", "?")):
+            self._line_of_text(line)
+        else:
+            raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))
+
+
+def _value(key: str, text: str) -> Any:
+    """What is wrong stays text, for the model to refuse."""
+    if key == "Promises":
+        return text.replace(",", " ").split()
+    if key == "Networks":
+        return {"trees": True, "any": False}.get(text.lower(), [text])
+    try:
+        return json.loads(text.removesuffix(" s"))
+    except ValueError:
+        return text

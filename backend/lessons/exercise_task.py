@@ -1,0 +1,108 @@
+"""An exercise as the page gets it, and its task for the checker. Nothing here runs its code."""
+
+from typing import Any
+
+from pydantic import BaseModel, Field
+
+from engine.check.case import Case, Event, InvalidCase
+from engine.check.counterexample import CLAUSES
+from engine.check.model import Model
+from engine.check.task import Task
+from engine.commands.command import Command
+from engine.core.errors import ScenarioError
+from engine.core.promises import CHECKED_NODES, Promise, Promises
+from engine.scenario.scenario import Scenario, load_scenario
+from engine.scenario.workload import expand
+
+MOST_CASES = 1_000
+LONGEST_S = 600.0
+_FIELDS = {"t", "do", "node", "link", "channel", "layer", "share", "oneway", "id", "x", "y", "links"}
+
+
+class ExerciseTask(BaseModel):
+    """What the checker asks of a student's protocol. The student's file can change none of it."""
+
+    name: str
+    promises: list[Promise] = Field(min_length=1)
+    settle_s: float = Field(ge=0, le=LONGEST_S)
+    deliver_s: float = Field(default=1.0, gt=0, le=LONGEST_S)
+    cases: int = Field(default=24, ge=1, le=MOST_CASES)
+    trees: bool = Field(default=False, description="whether the networks of the cases have no cycle")
+    params: dict[str, Any] = Field(default_factory=dict)
+    budget: int = Field(ge=1, description="the most messages that the scenario may take")
+    scenario: dict[str, Any] = Field(description="it shows the problem; its protocol is one to compare with")
+
+    def task(self) -> Task:
+        """The same for the checker. Raises ScenarioError if the scenario would test nothing."""
+        example = _as_case(load_scenario(self.scenario))
+        self._check(example)
+        return Task(
+            promises=tuple(self.promises),
+            cases=self.cases,
+            params=self.params,
+            times=Promises(settle_s=self.settle_s, deliver_s=self.deliver_s),
+            trees=self.trees,
+            example=example,
+            budget=self.budget,
+            exercise=self.name,
+        )
+
+    def _check(self, example: Case) -> None:
+        """Every delivery of the scenario must be owed: else a silent protocol would keep the budget."""
+        try:
+            model = Model(example)
+        except InvalidCase as error:
+            raise _unusable(str(error), "a connected network, and commands that the checker knows") from None
+        if not any(p.subscriptions for p in model.publications):
+            raise _unusable("no publication has a subscriber", "a subscription, and later a publication")
+        for p in model.publications:
+            if missing := sorted(p.needs - {Promise.QUIET, *self.promises}):
+                raise _unusable(f"it needs the promise {missing[0]}", "this promise in the line `Promises:`")
+            last = max(t for t in model.changes if t <= p.t + self.deliver_s)
+            if p.t < last + self.settle_s:
+                problem = f"{p.node} publishes at {p.t:g} s, too near the change at {last:g} s"
+                raise _unusable(problem, f"{self.settle_s:g} s to settle before each publication")
+
+
+class ExerciseTitle(BaseModel):
+    """An exercise to choose."""
+
+    name: str
+    title: str
+    summary: str
+    rules: str = Field(description="changes with the task, so that results under other rules do not count")
+
+
+class Exercise(ExerciseTitle):
+    """An exercise without its solution."""
+
+    text: list[str] = Field(description="paragraphs; **bold** and `code` as in Markdown")
+    hints: list[list[str]] = Field(description="the paragraphs of each")
+    start: str = Field(description="the code that the student begins with")
+    from_s: float = Field(description="shortly before the scenario's first publication")
+    task: ExerciseTask
+
+
+def _as_case(scenario: Scenario) -> Case:
+    if scenario.clients or scenario.radio.kind != "ideal" or scenario.mobility.kind != "static":
+        raise _unusable("it has clients, a real radio or nodes that walk", "a scenario without these")
+    network = scenario.topology.build(scenario.seed, drawn=False)
+    if network.n > CHECKED_NODES:
+        raise _unusable(f"it has {network.n:,} nodes", f"at most {CHECKED_NODES}")
+    commands: list[Command] = [*scenario.events]
+    if scenario.workload is not None:
+        commands += expand(scenario.workload, network, scenario.seed, scenario.duration_s)
+    events: list[Event] = []
+    for command in sorted(commands, key=lambda command: command.t):
+        event = command.model_dump(mode="json", by_alias=True, exclude_defaults=True, exclude={"data"})
+        if event["do"] not in CLAUSES or event.keys() - _FIELDS or event.get("layer", "*") != "*":
+            allowed = f'{", ".join(CLAUSES)}; each with one node or link, a channel, and the layer "*"'
+            raise _unusable(f"the checker cannot follow {event['do']} at {command.t:g} s", allowed)
+        events.append({"t": command.t, **event})
+    ids = tuple(network.ids)
+    links = tuple((ids[a], ids[b]) for a in range(network.n) for b in network.neighbours(a) if a < b)
+    return Case(scenario.seed, ids, links, events=tuple(events))
+
+
+def _unusable(problem: str, allowed: str) -> ScenarioError:
+    return ScenarioError("scenario", "", allowed, problem)
