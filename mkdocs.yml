@@ -17,6 +17,7 @@ nav:
       - sources.md
   - Teach:
       - lessons.md
+      - edit-a-protocol.md
       - In class: in-class.md
       - hosting.md
       - Embedding: embedding.md
