@@ -72,7 +72,8 @@
   })
 
   const typing = (target: EventTarget | null): boolean =>
-    target instanceof HTMLElement && target.closest('input, select, textarea, [contenteditable]') !== null
+    target instanceof HTMLElement &&
+    target.closest('input, select, textarea, [contenteditable=true]') !== null
 
   /** The focus came by a click, not by keys: then Space pauses instead of clicking again. */
   let clicked = false

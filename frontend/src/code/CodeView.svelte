@@ -1,15 +1,74 @@
 <!-- The source of the inspected run's protocol and layers, to read or to edit. -->
 <script lang="ts">
+  import RunChoice from '../compare/RunChoice.svelte'
+  import { embedding } from '../embed/embedding'
+  import { media } from '../media.svelte'
   import { ui } from '../openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
+  import Files from './Files.svelte'
+  import { reading } from './reading.svelte'
   import Resizable from './Resizable.svelte'
+  import Steps from './Steps.svelte'
+  import './room.css'
 
+  /** `below`: it stands below the map also on a wide screen. */
   let { below = false }: { below?: boolean } = $props()
+
+  reading.follow()
+
+  let width = $state(innerWidth)
+  let height = $state(innerHeight)
+  const upright = $derived(media.compact && height > width && (media.phone || ui.lesson === null))
+
+  function edit(line: number): void {
+    ui.why = null
+    ui.source = { editing: true, line }
+  }
 </script>
 
-<Resizable {below}>
-  <button class="icon" aria-label="Close the code" onclick={() => (ui.source = null)}>
-    <Icon name="close" small />
-  </button>
-  <!-- The editor's place, while ui.source?.editing. -->
+<svelte:window bind:innerWidth={width} bind:innerHeight={height} />
+
+<Resizable below={below || upright}>
+  {#if ui.source?.editing && ui.why === null}
+    {#await import('./edit/Editor.svelte') then { default: Editor }}
+      <Editor onleave={() => (ui.source = {})} />
+    {:catch}
+      <p class="unloaded" role="alert">The editor could not be loaded. Load the page again.</p>
+    {/await}
+  {:else}
+    <Files>
+      {#snippet buttons(line)}
+        {#if !embedding}
+          <button
+            class="outline"
+            title="Change a copy of the protocol's own file, and run it"
+            onclick={() => edit(line)}
+          >
+            Edit
+          </button>
+        {/if}
+        <button
+          class="icon"
+          aria-label="Close the code"
+          title="Close the code (V)"
+          onclick={() => (ui.source = null)}
+        >
+          <Icon name="close" small />
+        </button>
+      {/snippet}
+    </Files>
+  {/if}
+  {#if !reading.pointed}<div class="tracks"><RunChoice /></div>{/if}
+  <Steps />
 </Resizable>
+
+<style>
+  .unloaded {
+    flex: 1;
+    padding: 16px;
+  }
+  .tracks {
+    --around: 4px 12px;
+    flex: none;
+  }
+</style>

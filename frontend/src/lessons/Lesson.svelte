@@ -1,5 +1,10 @@
 <!-- A lesson: one step at a time. First a prediction, then the run, then what it showed. -->
 <script lang="ts">
+  import { untrack } from 'svelte'
+  import { reading } from '../code/reading.svelte'
+  import { linesText } from '../code/rules'
+  import { ui } from '../openPanels.svelte'
+  import { session } from '../run/session.svelte'
   import { media } from '../media.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
@@ -27,6 +32,32 @@
   })
   $effect(() => {
     if (phase === 'after') result?.scrollIntoView({ block: 'nearest' })
+  })
+
+  /** The lesson has opened the Code view, and closes it with the step. */
+  let opened = false
+  function showCode(): void {
+    if (!lesson.atEnd) session.seek(step.end)
+    opened ||= ui.source === null
+    ui.source = {}
+  }
+  $effect(() => {
+    void step
+    return () => {
+      if (opened && !ui.source?.editing) ui.source = null
+      opened = false
+    }
+  })
+  $effect(() => {
+    if (!step.source || !lesson.atEnd) return
+    const { file, function: rule, first, ran } = step.source
+    const caption = ran.length
+      ? `Lines of ${rule} that ran in this step: ${linesText(ran)}.`
+      : `No line of ${rule} ran in this step.`
+    reading.pointed = { file, lines: ran, line: first, caption }
+    // On a phone the code takes much of the map, so the student asks for it.
+    untrack(() => media.phone || media.flat || ui.source || showCode())
+    return () => (reading.pointed = null)
   })
 </script>
 
@@ -73,16 +104,8 @@
   {/if}
   {#if phase === 'after'}
     <div bind:this={result} class="result"><Prose paragraphs={step.after} /></div>
-    {#if step.code.length}
-      <details open={!media.compact}>
-        <summary>The lines that ran</summary>
-        <ol class="code">
-          {#each step.code as { text, ran }, i (i)}
-            {const shown = $derived(text.trimStart())}
-            <li class={{ ran }} style:--indent="{(text.length - shown.length) / 2}ch">{shown}</li>
-          {/each}
-        </ol>
-      </details>
+    {#if step.source && !(ui.source && reading.pointed)}
+      <button class="outline lines" onclick={showCode}><Icon name="code" />Show the lines that ran</button>
     {/if}
   {/if}
   {#if lesson.left}
@@ -202,29 +225,8 @@
   .result:empty {
     display: none;
   }
-  summary {
-    color: var(--ink-2);
-    cursor: pointer;
-  }
-  .code {
-    list-style: none;
-    margin: 8px 0 0;
-    padding: 8px 0;
-    font: 11.5px/1.5 var(--mono);
-    color: var(--ink-3);
-    background: var(--sunk);
-    border-radius: var(--r1);
-  }
-  .code li {
-    padding: 1px 10px 1px calc(12px + var(--indent) + 2ch);
-    text-indent: -2ch;
-    border-left: 3px solid transparent;
-    overflow-wrap: anywhere;
-    min-height: 1.5em;
-  }
-  .ran {
-    color: var(--ink);
-    border-color: var(--pub) !important;
+  .lines {
+    align-self: start;
   }
   .left {
     color: var(--wrong-ink);

@@ -39,6 +39,8 @@ export class OpenLesson {
   readonly left: boolean
   /** What is left to do in this step before its result can be read. */
   readonly phase: 'before' | 'running' | 'after'
+  /** The moment shown is the last of the step. */
+  readonly atEnd: boolean
 
   constructor(lesson: Lesson) {
     this.lesson = lesson
@@ -54,6 +56,9 @@ export class OpenLesson {
       if (state.t >= this.step.end - NEAR_S) return 'after'
       return state.playing ? 'running' : 'before'
     })
+    this.atEnd = $derived(
+      this.phase === 'after' && !this.left && (run.state?.t ?? 0) <= this.step.end + NEAR_S,
+    )
   }
 
   /** Shows a step, at the moment when it begins. */

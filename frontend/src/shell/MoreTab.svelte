@@ -31,9 +31,6 @@
   {/if}
   <div class="list">
     <button class="item" onclick={learn}><Icon name="book" />Lessons</button>
-    <button class="item" onclick={() => ui.toggleSource()}>
-      <Icon name="code" />{ui.source ? 'Close the code' : 'Code of the protocol'}
-    </button>
     <button class="item" onclick={() => show('network')}><Icon name="net" />Choose a network</button>
     <button class="item" onclick={() => show('protocol')}><Icon name="list" />Protocol and parameters</button>
     <button class="item" onclick={() => void showPublishedPsvr()}>

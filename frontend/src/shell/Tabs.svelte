@@ -17,6 +17,11 @@
   {#each TABS as [tab, title, icon] (tab)}
     <button aria-pressed={ui.tab === tab} onclick={() => (ui.tab = tab)}><Icon name={icon} />{title}</button>
   {/each}
+  {#if !embedding}
+    <button aria-pressed={ui.source !== null} onclick={() => ui.toggleSource()}>
+      <Icon name="code" />Code
+    </button>
+  {/if}
 </nav>
 
 <style>

@@ -1,5 +1,8 @@
 <!-- How a publication reached its subscribers, and why some missed it: the answer of the server, with map and ring. -->
 <script lang="ts">
+  import { reading } from '../code/reading.svelte'
+  import { loadCode } from '../laterPanels'
+  import { ui } from '../openPanels.svelte'
   import { comparison } from '../compare/comparison.svelte'
   import RunChoice from '../compare/RunChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -64,6 +67,24 @@
     (chosen && hop === (chosen.way.at(-1) ?? null) ? chosen.entry : null) ?? lit?.entry ?? null,
   )
 
+  // The Code view follows the lit hop.
+  $effect(() => {
+    const rule = lit?.rule
+    const caption =
+      lit && rule
+        ? `Line ${rule.line} sent ${lit.message} from ${nameOf(lit.sender)} to ${lit.receiver === null ? 'all neighbours' : nameOf(lit.receiver)}.`
+        : lit
+          ? 'No rule that can be shown sent this hop.'
+          : 'Choose a hop to see the rule that sent it.'
+    reading.pointed = {
+      file: rule?.file ?? '',
+      line: rule?.line ?? 1,
+      lines: rule ? [rule.line] : [],
+      caption,
+    }
+    return () => (reading.pointed = null)
+  })
+
   /** A row whose way has this hop, if there is one. */
   function pickHop(one: number): void {
     const own = why?.rows.findIndex(({ way }) => way.includes(one)) ?? -1
@@ -76,7 +97,7 @@
   }
 </script>
 
-<main class="why" data-testid="why">
+<main class={['why', ui.source && 'coding']} data-testid="why">
   <div class="pictures">
     {#if why}
       <WhyMap {why} world={run.world} {row} {hop} onrow={(k) => pick(k, why?.rows[k]?.way.at(-1) ?? null)} />
@@ -146,6 +167,12 @@
               t={entry.t}
             />
           {/if}
+          {#if lit?.rule}
+            {const { file, line, function: rule } = $derived(lit.rule)}
+            <button class="link rule" onclick={() => (ui.source = { file, line })}>
+              Sent by the rule <span class="mono">{rule}</span>
+            </button>
+          {/if}
         </p>
       </div>
     {:else if problem}
@@ -154,6 +181,9 @@
       <p class="mute">Replaying p{publication} …</p>
     {/if}
   </section>
+  {#if ui.source}
+    {#await loadCode() then { default: CodeView }}<CodeView />{/await}
+  {/if}
 </main>
 
 <style>
@@ -179,6 +209,27 @@
     min-height: 0;
     padding: 14px 28px;
     background: var(--panel);
+  }
+  /* The code takes the place of the pictures. */
+  .why.coding {
+    display: flex;
+  }
+  .why.coding .pictures {
+    display: none;
+  }
+  .coding .answer {
+    flex: 1;
+    min-width: 0;
+    overflow: auto;
+  }
+  .coding .hop {
+    flex: none;
+    flex-wrap: wrap;
+    gap: 8px 20px;
+  }
+  .rule {
+    display: block;
+    min-height: 24px;
   }
   .back {
     align-self: start;

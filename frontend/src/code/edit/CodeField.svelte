@@ -4,8 +4,11 @@
   import { Compartment } from '@codemirror/state'
   import { EditorView } from '@codemirror/view'
   import { untrack } from 'svelte'
+  import { comparison } from '../../compare/comparison.svelte'
   import { ui } from '../../openPanels.svelte'
+  import { sandbox } from '../../sandbox/sandbox.svelte'
   import { python } from '../codemirror'
+  import { followMarks } from '../follow.svelte'
   import { draft } from './draft.svelte'
   import { changesBetween, difference, editing, showMistake } from './extensions'
   import { trial } from './trial.svelte'
@@ -51,6 +54,13 @@
     const { from } = view.state.doc.line(line)
     view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) })
   })
+  followMarks(
+    () => view,
+    () => {
+      const name = comparison.inspected.protocol?.name
+      return name === draft.origin || (name === sandbox.protocol?.name && trial.code?.origin === draft.origin)
+    },
+  )
   $effect(goToMistake)
 
   export function goToMistake(): void {

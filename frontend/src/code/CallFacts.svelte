@@ -1,0 +1,115 @@
+<!-- The message that a node got, the rules that ran, the variables that changed, and what it sent. -->
+<script lang="ts">
+  import { ui } from '../openPanels.svelte'
+  import type { RuleCall } from '../wire/messages.gen'
+  import { fieldsText, outputText } from './calls'
+  import { reading } from './reading.svelte'
+  import { baseName, byRule, linesText, rulesOf } from './rules'
+
+  let { call, name }: { call: RuleCall | undefined; name: (id: string) => string } = $props()
+
+  const ran = $derived(
+    (call?.lines ?? []).flatMap(({ file, lines }) => {
+      const text = reading.files.find((one) => one.file === file)?.text ?? ''
+      return byRule(rulesOf(text), lines).map((rule) => ({ file, name: rule.name, lines: rule.lines }))
+    }),
+  )
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+<div class="facts scroll" tabindex="0" role="group" aria-label="What the event did">
+  {#if call}
+    <dl>
+      {#if call.message?.fields.length}
+        <dt>Got</dt>
+        <dd data-testid="got">{call.message.name} <code>{fieldsText(call.message)}</code></dd>
+      {/if}
+      <dt>Changed</dt>
+      {#each call.changes as change, k (k)}
+        <dd data-testid="changed">
+          <code>{change.name}</code>
+          <code class="old"><span class="aloud">from</span> {change.old}</code>
+          <span aria-hidden="true">→</span>
+          <code class="new"><span class="aloud">to</span> {change.new}</code>
+          <span class="mute">{change.label}</span>
+        </dd>
+      {:else}
+        <dd class="mute">nothing</dd>
+      {/each}
+      {#if call.more_changes}<dd class="mute">and {call.more_changes} more</dd>{/if}
+      {#if call.outputs.length}
+        <dt>Sent</dt>
+        {#each call.outputs as output, k (k)}
+          <dd data-testid="sent">{outputText(output, name)} <code>{fieldsText(output.message)}</code></dd>
+        {/each}
+        {#if call.more_outputs}<dd class="mute">and {call.more_outputs} more</dd>{/if}
+      {/if}
+      {#if ran.length}
+        <dt>Ran</dt>
+        <dd class="ran">
+          {#each ran as { file, name: rule, lines }, k (k)}
+            {const where = $derived(`${rule} in ${baseName(file)}, lines ${linesText(lines)}`)}
+            <button
+              class="link"
+              title={where}
+              aria-label={where}
+              onclick={() => (ui.source = { file, line: lines[0] ?? 1 })}
+            >
+              {rule}
+            </button>
+          {/each}
+        </dd>
+      {/if}
+    </dl>
+  {/if}
+</div>
+
+<style>
+  /* One height for all events: the code above does not jump. */
+  .facts {
+    position: relative;
+    flex: 0 1 9.6em;
+    min-height: 0;
+    padding: 6px 12px;
+    font-size: var(--code-size);
+    background: var(--paper);
+    border-bottom: 1px solid var(--line);
+    outline-offset: -2px;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 2px 12px;
+    align-items: baseline;
+  }
+  dt {
+    grid-column: 1;
+    color: var(--ink-3);
+  }
+  dd {
+    grid-column: 2;
+    overflow-wrap: anywhere;
+  }
+  code,
+  .link {
+    font-family: var(--mono);
+    font-variant-ligatures: none;
+  }
+  .old {
+    margin-left: 6px;
+    color: var(--ink-3);
+  }
+  .new {
+    margin-right: 6px;
+    font-weight: 700;
+    color: var(--pub);
+  }
+  .ran {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 14px;
+  }
+  .link {
+    min-height: 24px;
+  }
+</style>

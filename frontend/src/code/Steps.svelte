@@ -1,0 +1,126 @@
+<!-- Buttons to step by event, and what the event did at its node. -->
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { comparison } from '../compare/comparison.svelte'
+  import { plural } from '../format'
+  import { ui } from '../openPanels.svelte'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import CallFacts from './CallFacts.svelte'
+  import { callText } from './calls'
+  import { reading } from './reading.svelte'
+
+  const { call, calls, trace, pointed } = $derived(reading)
+  const name = (id: string): string => comparison.inspected.name(id)
+  const disabled = $derived(!run.live || run.state === null)
+  const more = $derived(typeof trace === 'object' ? (trace?.more_calls ?? 0) : 0)
+
+  const sentence = $derived.by(() => {
+    if (pointed) return pointed.caption
+    if (call) return callText(call, name)
+    if (typeof trace === 'string') return `What ran is not known: ${trace}.`
+    if (trace) return 'No rule ran at this moment.'
+    if (!run.state?.playing) return ''
+    return session.owner ? 'Step to see which lines run.' : 'Lines are marked when the presenter steps.'
+  })
+
+  // The map marks the node as it marks those of a lesson.
+  $effect(() => {
+    if (!call) return
+    const [before, own] = [untrack(() => ui.pointed), [call.node]]
+    ui.pointed = own
+    return () => queueMicrotask(() => ui.pointed === own && (ui.pointed = before))
+  })
+</script>
+
+<div class="steps" data-testid="step">
+  <div class="line">
+    {#if session.owner && ui.why === null}
+      <button
+        class="outline back"
+        aria-label="One event back"
+        title="One event back (Shift .)"
+        {disabled}
+        onclick={() => session.step('event', true)}
+      >
+        <Icon name="chevron" />
+      </button>
+      <button
+        class="outline on"
+        title="One event on (.)"
+        disabled={disabled || run.state?.ended}
+        onclick={() => session.step('event')}
+      >
+        Step<Icon name="chevron" />
+      </button>
+    {/if}
+    <p class={[call && 'called']} role="status">{sentence}</p>
+    {#if call && calls.length > 1}
+      <label class="quiet">
+        <span class="aloud">Event of this moment</span>
+        <select value={calls.indexOf(call)} onchange={(e) => reading.choose(Number(e.currentTarget.value))}>
+          {#each calls as { node }, k (k)}<option value={k}>
+              {k + 1} of {calls.length}: {name(node)}
+            </option>{/each}
+          {#if more}<option disabled>{plural(more, 'more event')}</option>{/if}
+        </select>
+        <Icon name="chevron" small />
+      </label>
+    {/if}
+  </div>
+  {#if !pointed && run.state && !run.state.playing && (call || !ui.source?.editing)}<CallFacts
+      {call}
+      {name}
+    />{/if}
+</div>
+
+<style>
+  /* The buttons are last, so they stay under the pointer while the facts above them change. */
+  .steps {
+    flex: 0 1 auto;
+    display: flex;
+    flex-direction: column-reverse;
+    max-height: 50%;
+    border-top: 1px solid var(--line);
+  }
+  .line {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 44px;
+    padding: 4px 8px 4px 12px;
+  }
+  button {
+    flex: none;
+    padding: 0 8px;
+  }
+  .on {
+    gap: 2px;
+    padding-left: 12px;
+  }
+  .back :global(.ic) {
+    rotate: 90deg;
+  }
+  .on :global(.ic) {
+    rotate: -90deg;
+  }
+  p {
+    flex: 1;
+    min-width: 0;
+    max-height: 2.9em;
+    padding-left: 4px;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+    color: var(--ink-2);
+  }
+  .called {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  label {
+    height: 32px;
+    max-width: 28%;
+  }
+</style>

@@ -1,0 +1,32 @@
+/** What a node did in one event, in words. */
+import type { MessageValue, RuleCall, RuleOutput } from '../wire/messages.gen'
+
+type NameOf = (id: string) => string
+
+/** "Node b got PUB from a." */
+export function callText({ node, cause, sender, message, rule }: RuleCall, name: NameOf): string {
+  const [who, what] = [`Node ${name(node)}`, message?.name ?? 'a message']
+  switch (cause) {
+    case 'timer':
+      return `${who}: ${rule ? `the timer ${rule.function}` : 'a timer'} fired.`
+    case 'command':
+      return `${who} got the command ${what}.`
+    case 'own-message':
+      return `${who} got its own ${what}.`
+    case 'returned':
+      return `${who} got ${what} back: ${sender === null ? 'nobody acknowledged' : `${name(sender)} did not acknowledge`} it.`
+    default:
+      return `${who} got ${what}${sender === null ? '' : ` from ${name(sender)}`}.`
+  }
+}
+
+/** "goal = 7, ep = 8" */
+export const fieldsText = ({ fields }: MessageValue): string =>
+  fields.map(({ name, value }) => `${name} = ${value}`).join(', ')
+
+/** "PUB to b" */
+export function outputText({ how, to, message }: RuleOutput, name: NameOf): string {
+  if (how === 'deliver') return 'to its application'
+  if (how === 'after') return `${message.name} to itself, later`
+  return `${message.name} to ${to === null ? 'all neighbours' : name(to)}`
+}

@@ -1,0 +1,20 @@
+/** Shows in the editor which of its unchanged lines ran. */
+import type { EditorView } from '@codemirror/view'
+import { markLines, scrollToLine, unchangedLines } from './lineMarks'
+import { reading } from './reading.svelte'
+import { lineAbove, rulesOf } from './rules'
+
+/** `isCopy`: whether the editor holds a copy of the protocol that is inspected. */
+export function followMarks(editor: () => EditorView | null | undefined, isCopy: () => boolean): void {
+  $effect(() => {
+    const view = editor()
+    if (!view) return
+    const [own] = reading.files
+    const ran = isCopy() ? reading.marks.find(({ file }) => file === own?.file) : undefined
+    const text = view.state.doc.toString()
+    const lines = own && ran ? unchangedLines(own.text, text, ran.lines) : []
+    markLines(view, lines)
+    // The text does not move away from somebody who types.
+    if (lines[0] && !view.hasFocus) scrollToLine(view, lineAbove(rulesOf(text), lines[0]))
+  })
+}

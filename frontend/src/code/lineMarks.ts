@@ -1,0 +1,61 @@
+/** Marks of lines that ran, in CodeMirror. A mark moves with its line, and goes when the line is changed. */
+import { diff } from '@codemirror/merge'
+import { StateEffect, StateField, Text } from '@codemirror/state'
+import { Decoration, EditorView, type DecorationSet } from '@codemirror/view'
+
+/** Where lines of `before` are in `after`. Those that were changed or removed are left out. */
+export function unchangedLines(before: string, after: string, lines: readonly number[]): number[] {
+  const [old, present] = [Text.of(before.split('\n')), Text.of(after.split('\n'))]
+  const changes = diff(before, after, { scanLimit: 2000 })
+  return lines.flatMap((number) => {
+    if (!Number.isInteger(number) || number < 1 || number > old.lines) return []
+    const { from, to, text } = old.line(number)
+    // The middle of the code: an inserted line may begin or end like its neighbour.
+    const middle = to - (text.trimStart().length >> 1)
+    if (changes.some(({ fromA, toA }) => fromA <= from && to <= toA)) return []
+    const last = changes.findLast(({ toA }) => toA <= middle)
+    const found = present.lineAt(Math.min(present.length, middle + (last ? last.toB - last.toA : 0)))
+    return found.text === text ? [found.number] : []
+  })
+}
+
+const RAN = Decoration.line({ class: 'cm-ran' })
+const setLines = StateEffect.define<readonly number[]>()
+
+const marked = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(marks, { effects, changes, docChanged, startState, state }) {
+    const at = (lines: readonly number[]): DecorationSet =>
+      Decoration.set(
+        lines.map((line) => RAN.range(state.doc.line(line).from)),
+        true,
+      )
+    for (const effect of effects) if (effect.is(setLines)) return at(effect.value)
+    if (!docChanged) return marks
+    const kept: number[] = []
+    for (const mark = marks.iter(); mark.value; mark.next()) {
+      const line = state.doc.lineAt(changes.mapPos(mark.from, 1))
+      if (line.text === startState.doc.lineAt(mark.from).text) kept.push(line.number)
+    }
+    return at(kept)
+  },
+  provide: (field) => [
+    EditorView.decorations.from(field),
+    EditorView.theme({
+      '.cm-line.cm-ran': { backgroundColor: 'var(--ran)', boxShadow: 'inset 3px 0 var(--pub)' },
+    }),
+  ],
+})
+
+/** Marks these lines and no others. */
+export function markLines(view: EditorView, lines: readonly number[]): void {
+  if (!view.state.field(marked, false)) view.dispatch({ effects: StateEffect.appendConfig.of(marked) })
+  view.dispatch({ effects: setLines.of(lines) })
+}
+
+/** Scrolls a line to the top. */
+export function scrollToLine(view: EditorView, line: number): void {
+  const { doc } = view.state
+  const { from } = doc.line(Math.max(1, Math.min(doc.lines, Math.round(line) || 1)))
+  view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 6 }) })
+}

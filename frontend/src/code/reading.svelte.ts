@@ -1,0 +1,115 @@
+/**
+ * What the Code view shows: the source of the inspected track, and the lines that are marked. Every answer is kept with
+ * the track or moment that it is about, so it is gone as soon as another is shown.
+ */
+import { untrack } from 'svelte'
+import { comparison } from '../compare/comparison.svelte'
+import { run, type Run } from '../run/run.svelte'
+import { asProblem, json, part, patiently } from '../wire/api'
+import type { FileLines, ProtocolSource, StepTrace } from '../wire/messages.gen'
+
+/** Lines that a lesson or a hop of Why? points at, instead of those of the latest event. */
+export interface Pointed extends FileLines {
+  /** The line to turn to. */
+  line: number
+  /** What the marks mean. */
+  caption: string
+}
+
+/** Names the moment of a track; empty while it moves. */
+function momentOf({ session, state, welcomed, events }: Run): string {
+  if (!welcomed || !state || state.playing || state.replaying !== null) return ''
+  return [session, state.t, state.events, state.jumps, events.length].join()
+}
+
+const stepOf = ({ session }: Run): Promise<StepTrace> =>
+  patiently(() => json<StepTrace>(`/api/sessions/${part(session)}/step`))
+
+class Reading {
+  pointed = $state.raw<Pointed | null>(null)
+  private sources = $state.raw<Record<string, ProtocolSource | string>>({})
+  private answer = $state.raw<{ moment: string; trace: StepTrace | string; call: number } | null>(null)
+  private asking = $state(false)
+
+  /** A lesson may point into the protocol of any track. */
+  private readonly track = $derived.by(() => {
+    const has = ({ session }: Run): boolean => {
+      const source = this.sources[session]
+      return typeof source === 'object' && source.files.some(({ file }) => file === this.pointed?.file)
+    }
+    return [comparison.inspected, ...comparison.runs].find(has) ?? comparison.inspected
+  })
+  /** A string says why there is none; undefined: it is on its way. */
+  readonly source = $derived(this.sources[this.track.session])
+  readonly files = $derived(typeof this.source === 'object' ? this.source.files : [])
+
+  private readonly moment = $derived.by(() => {
+    const moments = [momentOf(run), momentOf(comparison.inspected)]
+    return this.pointed || moments.includes('') ? '' : moments.join()
+  })
+  /** What ran at the moment shown. A string says why that is not known. */
+  readonly trace = $derived(this.answer?.moment === this.moment ? this.answer.trace : null)
+  readonly calls = $derived(typeof this.trace === 'string' ? [] : (this.trace?.calls ?? []))
+  readonly call = $derived(this.calls[this.answer?.call ?? 0])
+  readonly marks = $derived<readonly FileLines[]>(this.pointed ? [this.pointed] : (this.call?.lines ?? []))
+
+  /** Shows another of the calls of this moment. */
+  choose(call: number): void {
+    if (this.answer) this.answer = { ...this.answer, call }
+  }
+
+  /** Keeps all this up to date for as long as the calling component lives. */
+  follow(): void {
+    const tracks = $derived(
+      JSON.stringify(
+        comparison.runs.flatMap(({ session, protocol, welcomed }) =>
+          welcomed && protocol ? [[session, protocol.name]] : [],
+        ),
+      ),
+    )
+    $effect(() => {
+      const wanted = JSON.parse(tracks) as [session: string, protocol: string][]
+      untrack(() => {
+        const loaded = wanted.filter(([session]) => typeof this.sources[session] === 'object')
+        this.sources = Object.fromEntries(loaded.map(([session]) => [session, this.sources[session] ?? '']))
+        for (const [session, protocol] of wanted)
+          if (!this.sources[session]) void this.load(session, protocol)
+      })
+    })
+    $effect(() => {
+      const { moment } = this
+      if (moment && moment !== this.answer?.moment && !this.asking) untrack(() => void this.ask(moment))
+    })
+  }
+
+  private async load(session: string, protocol: string): Promise<void> {
+    const source = await json<ProtocolSource>(
+      `/api/protocols/${part(protocol)}/source`,
+      {},
+      () => true,
+    ).catch((error: unknown) => asProblem(error).message)
+    this.sources = { ...this.sources, [session]: source }
+  }
+
+  private async ask(moment: string): Promise<void> {
+    const shown = comparison.inspected
+    const events = shown.state?.events
+    this.asking = true
+    try {
+      const trace = await stepOf(shown)
+      // A compared track plays all events of a moment at once. Its call at the node of the first track comes first.
+      const node = shown !== run && trace.calls.length > 1 ? (await stepOf(run)).calls[0]?.node : undefined
+      const call = Math.max(
+        0,
+        trace.calls.findIndex((one) => one.node === node),
+      )
+      this.answer = { moment, call, trace: trace.events === events ? trace : 'the run has moved on' }
+    } catch (error) {
+      this.answer = { moment, call: 0, trace: asProblem(error).message }
+    } finally {
+      this.asking = false
+    }
+  }
+}
+
+export const reading = new Reading()

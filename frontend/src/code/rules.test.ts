@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { byRule, lineAbove, linesText, rulesOf } from './rules'
+
+const rules = rulesOf(
+  'X = 1\ndef a(v):\n    def inner():\n        pass\n\ndef b(\n    v,\n):\n\n\n\n    pass',
+)
+
+test('rules are the functions at the top level', () => {
+  expect(rules).toEqual([
+    { name: 'a', line: 2 },
+    { name: 'b', line: 6 },
+  ])
+  expect(byRule(rules, [3, 4, 12])).toEqual([
+    { name: 'a', lines: [3, 4] },
+    { name: 'b', lines: [12] },
+  ])
+})
+
+test('reading begins at the head of the rule, unless that is far above', () => {
+  expect([4, 7, 12].map((line) => lineAbove(rules, line))).toEqual([2, 6, 8])
+})
+
+test('lines are told as ranges', () => {
+  expect(linesText([9, 3, 4, 5, 4, 11, 12])).toBe('3 to 5, 9, 11 to 12')
+})

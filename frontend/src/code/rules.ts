@@ -1,0 +1,48 @@
+/** The functions of a Python file, to jump to. */
+
+export interface Rule {
+  name: string
+  /** Of its `def`, from 1. */
+  line: number
+}
+
+/** The functions at the top level, in their order. */
+export const rulesOf = (text: string): Rule[] =>
+  text.split('\n').flatMap((line, k) => {
+    const name = /^def (\w+)\(/.exec(line)?.[1]
+    return name ? [{ name, line: k + 1 }] : []
+  })
+
+/** The function that a line of code belongs to. */
+export const ruleAt = (rules: readonly Rule[], line: number): Rule | undefined =>
+  rules.findLast((rule) => rule.line <= line)
+
+/** "3 to 5, 9", for those who do not see the marks. */
+export function linesText(lines: readonly number[]): string {
+  const ranges: [number, number][] = []
+  for (const line of [...new Set(lines)].toSorted((a, b) => a - b)) {
+    const last = ranges.at(-1)
+    if (last?.[1] === line - 1) last[1] = line
+    else ranges.push([line, line])
+  }
+  return ranges.map(([from, to]) => (from === to ? from : `${from} to ${to}`)).join(', ')
+}
+
+const CONTEXT = 4
+
+/** Where to begin reading for a line: at its `def`, if that is near. */
+export const lineAbove = (rules: readonly Rule[], line: number): number =>
+  Math.max(ruleAt(rules, line)?.line ?? 1, line - CONTEXT)
+
+/** The functions that these lines belong to, each with its own of them. */
+export function byRule(
+  rules: readonly Rule[],
+  lines: readonly number[],
+): { name: string; lines: number[] }[] {
+  const found = new Map<Rule | undefined, number[]>()
+  for (const line of lines) found.set(ruleAt(rules, line), [...(found.get(ruleAt(rules, line)) ?? []), line])
+  return [...found].map(([rule, own]) => ({ name: rule?.name ?? `line ${own[0]}`, lines: own }))
+}
+
+/** `psvr.py` of `engine/protocols/psvr.py`. */
+export const baseName = (file: string): string => file.slice(file.lastIndexOf('/') + 1)
