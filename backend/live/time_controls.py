@@ -29,10 +29,14 @@ async def step(session: Session, what: str, back: bool) -> None:
     if back and what != "event":
         await seek(session, max(0.0, run.now - seconds))
     elif back:
-        t, events = run.now, run.simulation.sim.events_before
+        t, before = run.now, run.before_step
+        events = run.simulation.sim.events_before
+        events = events if before is None else min(events, before.events)
         if events >= 0:
             session.playback.look_back(t, main.present.now)
             await main.seek_event(t, events)
+            if main.run.events > events and (before := main.run.before_step):  # that was within a step
+                await main.seek_event(t, before.events)
             session.playback.reached(t)
             session.arrive()
     else:

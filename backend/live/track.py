@@ -150,9 +150,9 @@ class Track:
             self.broadcast.show_run(run)
 
     async def seek_event(self, t: float, events: int) -> None:
-        """Show the run after so many engine events, which it has played by time t."""
-        scenario = self.present.scenario
-        run = await self.shared.load.build(lambda: self.snapshots.run_before(scenario, t, events))
+        """Show the run after the step by which it has played so many engine events, which is by time t."""
+        scenario, before = self.present.scenario, max(0, events - 1)
+        run = await self.shared.load.build(lambda: self.snapshots.run_before(scenario, t, before))
         self.broadcast.show_run(run)
         while run.events < events:
             pause_at = min(events, run.events + EVENTS_AT_ONCE)

@@ -13,7 +13,7 @@ from __future__ import annotations
 import marshal
 from collections.abc import Callable, Collection
 from math import inf
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine import ENGINE_VERSION
 from engine.commands.command import Command
@@ -35,10 +35,18 @@ from engine.run.tree_setup import TreeSetup
 from engine.scenario.scenario import Scenario, as_document, load_event, load_scenario
 
 CHECK_S = 1.0  # between two checks of tables and depth: fixed times, whatever the engine, judges and slices
+IDLE_S = 60.0  # how far a step goes at most while no engine event is pending
 BRIEF = 4_000  # records between two calls of `drain`: see `watch`
 
 _MOVED = ("CHANNELS", "HAS_NUMBA", "LARGE_NODES", "NODES_PER_SAMPLE", "RAREST_SAMPLES", "WORTH_COMPILING")
 keep_constants(__name__, "engine.run.setup", **{name: vars(setup)[name] for name in _MOVED})
+
+
+class Progress(NamedTuple):
+    """Engine events played, and commands that have taken effect."""
+
+    events: int
+    commands: int
 
 
 class Run(DeprecatedMembers):
@@ -87,6 +95,7 @@ class Run(DeprecatedMembers):
         self._next_check = CHECK_S if needed else inf
         self._ticks = 0  # samples due so far on the regular grid
         self._records: list[Record] = []
+        self._latest_step = Progress(0, 0), Progress(0, 0), -inf  # from, to, and when it ended
         if state is not None:
             self._load(state)
         self.watch(trace)
@@ -164,22 +173,38 @@ class Run(DeprecatedMembers):
     def step_event(self) -> bool:
         """Play one engine event, after any command, sample and check that is due before it; False if none is left.
 
-        The compiled engine plays a broadcast with all its receivers.
+        The events that the commands of one moment start are a step together. The compiled engine and a real radio play a
+        broadcast with all its receivers.
         """
-        t = self.simulation.sim.next_time()
-        if t is None:
-            return False
-        while (due := self.schedule.due) is not None and due < t:
-            self.advance(due)
-        while (grid := min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)) < t:
-            self.advance(grid)
-        while (check := self._next_check) < t:
-            self.advance(check)
-        if (check := self._last_check()) < t:
-            self.advance(check)
-        self.simulation.step()
-        self._collect()
+        begin, last_check = self.progress, self._last_check()
+        while self.events == begin.events:
+            t, due = self.simulation.sim.next_time(), self.schedule.due
+            if t is None:  # a protocol without timers waits for the next command
+                if due is None:
+                    return False
+                self.advance(min(due, self.now + IDLE_S))
+                break
+            grid = min((self._ticks + 1) * self.sample_s, (self._steps + 1) * self._step_s)
+            stop = min(inf if due is None else due, grid, self._next_check, last_check)
+            if stop >= t:
+                self.simulation.step()
+                self._collect()
+                break
+            self.advance(stop)
+            last_check = inf if stop == last_check else last_check
+        self._latest_step = begin, self.progress, self.now
         return True
+
+    @property
+    def progress(self) -> Progress:
+        """How far it has played."""
+        return Progress(self.events, len(self.applied))
+
+    @property
+    def before_step(self) -> Progress | None:
+        """The progress before the step or live command that has led here; None: something else has."""
+        begin, end, t = self._latest_step
+        return begin if (end, t) == (self.progress, self.now) else None
 
     def _apply(self, index: int, event: Command) -> None:
         self._follow_tree_setup()
@@ -208,6 +233,7 @@ class Run(DeprecatedMembers):
         index = len(self.scenario.events)
         self.advance(self.now)  # what is left of this moment comes first, also when the document is replayed
         self._check_tables()
+        begin = self.progress
         event = self.schedule.named(index, command, "event")
         event.check_network(self.schedule.registry, "event")
         event.check_protocol(self.protocol, "event")
@@ -228,6 +254,7 @@ class Run(DeprecatedMembers):
             raise ScenarioError(path, error.value, error.allowed, error.problem) from None
         self.scenario = grown
         self.sizes.demand = self.sizes.demand.after(grown)
+        self._latest_step = begin, self.progress, self.now
         return index
 
     # --- the judge
