@@ -13,7 +13,7 @@ from backend.http.guard import WASM, Guard, policy
 from backend.http.policy import Dispatcher, Router
 from backend.http.precompile import Precompiler
 from backend.http.rate_limits import Rates
-from backend.http.routes import catalogue, lessons, links, operator, page, sessions, socket, sweeps
+from backend.http.routes import catalogue, lessons, links, operator, page, sessions, socket, source, sweeps
 from backend.http.services import State
 from backend.http.sweep_key import GUESS_BURST, GUESS_RATE
 from backend.jobs.jobs import Jobs
@@ -23,7 +23,9 @@ from backend.store import Store
 from engine import ENGINE_VERSION
 
 ABOUT = "See, break and measure publish/subscribe protocols for wireless ad-hoc networks. The socket: docs/wire.md."
-ROUTERS = [routes.router for routes in (catalogue, sessions, lessons, links, socket, sweeps, operator, page)]
+ROUTERS = [
+    routes.router for routes in (catalogue, sessions, source, lessons, links, socket, sweeps, operator, page)
+]
 
 
 def state_of(app: ASGIApp) -> State:

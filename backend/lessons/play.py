@@ -213,7 +213,7 @@ class Player:
         if step.best is not None:
             self._solve(step, now)
         elif step.until is not None:
-            with code.recorded() if code is not None else nullcontext():
+            with code.recorded(run) if code is not None else nullcontext():
                 self._play(step, now)
         self.seen.append({name: value(now) for name, (_, value) in MEASURES.items()})
         return LessonStep(
@@ -226,6 +226,7 @@ class Player:
             after=self._filled(step.after, now),
             prediction=self._prediction(step, now),
             code=[SourceLine(text=text, ran=ran) for text, ran in code.marked()] if code is not None else [],
+            source=None if code is None else code.place(),
         )
 
     def _words(self, name: str, value: Value) -> str:

@@ -1,14 +1,16 @@
 """The lines of a protocol that run: its real source, and a record of what the interpreter executes."""
 
 import inspect
-import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from importlib import import_module
-from types import CodeType, FrameType
 from typing import Any
 
+from backend.lessons.answers import LessonCode
 from engine.core.errors import ScenarioError
+from engine.run.code.files import file_of_module, text_of_module
+from engine.run.code.lines import recorded, unfused, whole_statements
+from engine.run.run import Run
 
 
 class Function:
@@ -28,14 +30,13 @@ class Function:
             allowed = "MODULE.FUNCTION of engine/protocols or engine/layers, such as psvr.route"
             raise ScenarioError("Code", name, allowed, "there is no such function")
         self.lines, self.first = inspect.getsourcelines(found)
-        self._code: CodeType = found.__code__
+        self._function = found
         self.executed: set[int] = set()
 
     def marked(self) -> list[tuple[str, bool]]:
         """Its lines without the docstring, each with whether it has run."""
         lines = [line.rstrip() for line in self.lines]
-        docstring = self._code.co_consts[0] if self._code.co_consts else None
-        found, inside = [], isinstance(docstring, str)
+        found, inside = [], self._function.__doc__ is not None
         for k, line in enumerate(lines):
             if inside and line.strip().startswith('"""'):
                 inside = False
@@ -43,23 +44,23 @@ class Function:
             found.append((line, k + self.first in self.executed))
         return found
 
+    def place(self) -> LessonCode:
+        """Where it stands, and the numbers of the lines that have run."""
+        return LessonCode(
+            file=file_of_module(self._function.__module__),
+            function=self._function.__name__,
+            first=self.first,
+            last=self.first + len(self.lines) - 1,
+            ran=sorted(self.executed),
+        )
+
     @contextmanager
-    def recorded(self) -> Iterator[None]:
-        """Note every line that runs meanwhile, in this thread."""
-
-        def note(frame: FrameType, event: str, arg: Any) -> Any:
-            if event == "line":
-                self.executed.add(frame.f_lineno)
-            return note
-
-        def enter(frame: FrameType, event: str, arg: Any) -> Any:
-            code = frame.f_code  # a handler may be called in a fused copy of the same lines
-            same = code.co_name == self._code.co_name and code.co_filename == self._code.co_filename
-            return note if same else None
-
-        before = sys.gettrace()
-        sys.settrace(enter)
-        try:
+    def recorded(self, run: Run) -> Iterator[None]:
+        """Note its lines that run meanwhile."""
+        code, module = self._function.__code__, self._function.__module__
+        with (
+            unfused(run.simulation.interpreted().sim),
+            recorded(lambda frame: module if frame.f_code is code else None) as lines,
+        ):
             yield
-        finally:
-            sys.settrace(before)
+        self.executed.update(whole_statements(text_of_module(module), lines.get(module, ())))

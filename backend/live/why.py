@@ -14,6 +14,7 @@ from backend.live.snapshots import Snapshots
 from backend.live.track import Track
 from engine.core.declare import Layer
 from engine.core.errors import ScenarioError
+from engine.run.code.files import Files
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, pending
 from engine.run.run import Run
@@ -53,6 +54,7 @@ class Question:
     past: Past
     now: float
     waiting: dict[int, DeliveryState]
+    files: Files | None = None
 
     @classmethod
     def about(cls, track: Track, number: int) -> Question:
@@ -63,7 +65,17 @@ class Question:
             raise ScenarioError("publication", number, allowed, "there is no such publication")
         found = run.publications[number - 1]
         copy = replace(found, delivered=dict(found.delivered), routed=set(found.routed), sends=[], hops={})
-        return cls(found, copy, Past(run.scenario, track.snapshots), run.now, pending(run, found))
+        past = Past(run.scenario, track.snapshots)
+        return cls(found, copy, past, run.now, pending(run, found), shown_files(track))
+
+    def answer(self) -> dict[str, Any]:
+        """As plain data; for a worker thread. Raises ScenarioError."""
+        return as_plain(why(self.past.start, self.copy, self.now, self.waiting, self.files))
+
+
+def shown_files(track: Track) -> Files:
+    """The files of a track's protocol that visitors may read."""
+    return Files(track.present.protocol, plugin=track.shared.settings.show_plugins)
 
 
 def who_set(
@@ -139,9 +151,7 @@ class Answers:
             for kept in self._kept:
                 if kept.fits(question):
                     return kept.answer
-            answer = await self._load.build(
-                lambda: as_plain(why(question.past.start, question.copy, question.now, question.waiting))
-            )
+            answer = await self._load.build(question.answer)
             if all(hop["end"] is not None for hop in answer["hops"]):
                 self._kept.append(Kept(ref(question.publication), question.copy, question.waiting, answer))
             return answer

@@ -131,7 +131,7 @@ async def all_protocols() -> list[Protocol]:
 @router.get("/protocols/{name}/demos", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def protocol_demos(name: Name) -> demos.Demos:
     """Small runs that show a protocol and that break it, and its promises."""
-    return demos.of(_known(name))
+    return demos.of(known_protocol(name))
 
 
 @router.get("/protocols/{name}/editable", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
@@ -139,14 +139,15 @@ async def editable(name: Name) -> Code:
     """A plug-in to start from: a copy of the protocol under a name of its own; for `template`, a short one."""
     if name == "template":
         return Code(**template()._asdict())
-    spec = _known(name)
+    spec = known_protocol(name)
     if spec.origin is not None:
         allowed = "a built-in protocol, or the template"
         raise Refusal(403, "protocol", name, allowed, "this server does not show the code of its plug-ins")
     return Code(**(await asyncio.to_thread(copy_of, spec))._asdict())
 
 
-def _known(name: str) -> ProtocolSpec:
+def known_protocol(name: str) -> ProtocolSpec:
+    """The protocol of a path. Raises Refusal."""
     if name not in protocols():
         known = list(protocols())
         raise Refusal(404, "protocol", name, one_of(name, known), "there is no such protocol")
@@ -159,7 +160,7 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
 
     Parameters that name a node are taken as they are: which nodes there are, only a scenario says.
     """
-    spec = _known(name)
+    spec = known_protocol(name)
     nodes = [
         value
         for p in spec.all_params()

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache
 from math import nextafter
 
@@ -17,6 +17,8 @@ from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.core.port import LOCAL
 from engine.core.trace import DELIVER, RECV, SEND, Record
+from engine.run.code.files import Files, Place
+from engine.run.code.outputs import Output, watch_outputs
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import DeliveryState, is_final, is_travelling, pending
 from engine.run.run import Run
@@ -49,6 +51,8 @@ class Answer:
     columns: tuple[tuple[str, str], ...]
     simulation: Simulation
     """As it is at `until`."""
+    sent_at: dict[int, Place] = field(default_factory=dict)
+    """The line that sent a message, by its sequence number."""
 
     def decided_by(self, hop: int) -> tuple[Look, int] | None:
         """What the sender of a hop knew, and the entry in that which it followed; None if it is not known."""
@@ -64,16 +68,22 @@ class Answer:
 
 
 def why(
-    start: Start, publication: Publication, now: float, waiting: Mapping[int, DeliveryState] | None = None
+    start: Start,
+    publication: Publication,
+    now: float,
+    waiting: Mapping[int, DeliveryState] | None = None,
+    files: Files | None = None,
 ) -> Answer:
     """The answer for a publication of a run that is at time `now`. Raises ScenarioError if it is too long ago.
 
-    `waiting`: its `pending` deliveries at that time; None: a replay finds them.
+    `waiting`: its `pending` deliveries at that time; None: a replay finds them. `files`: those whose lines may be named;
+    None: all of the protocol.
     """
     before = nextafter(publication.t, 0.0)  # a snapshot of that very moment may have its first messages
     run = start(before)
     missed = publication.missing()
     watch = TableWatch(run, publication.number, publication.channel, missed)
+    sent_at = _watch_sends(run, publication.number, files or Files(run.protocol))
     run.watch("publications")
     events = run.events
     if not run.advance(publication.t, MOST_EVENTS):
@@ -108,7 +118,19 @@ def why(
     if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
-    return Answer(publication, run.now, story, reasons, case, watch.columns, run.simulation)
+    return Answer(publication, run.now, story, reasons, case, watch.columns, run.simulation, sent_at)
+
+
+def _watch_sends(run: Run, number: int, files: Files) -> dict[int, Place]:
+    """Fills up with the lines that send messages of this publication."""
+    found: dict[int, Place] = {}
+
+    def note(output: Output) -> None:
+        if output.place is not None and getattr(output.message, "publication", NONE) == number:
+            found[output.seq] = output.place
+
+    watch_outputs(run.simulation.interpreted().sim, files, note)
+    return found
 
 
 def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int, DeliveryState]:

@@ -381,6 +381,7 @@ def test_answers_have_the_fields_the_description_promises(server: Serving) -> No
         "/api/networks/{name}": "mesh-17",
         "/api/examples/{name}": "psvr-fig5",
         "/api/protocols/{name}/demos": "phoenix",
+        "/api/protocols/{name}/source": "psvr",
         "/api/lessons/{name}": "shortcuts",
         "/api/sessions/{id}/lessons/{name}": "shortcuts",
         "/api/schemas/{name}": "scenario",

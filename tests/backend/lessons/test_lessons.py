@@ -1,5 +1,7 @@
 """Lessons play to their end, and a mistake in one names file, line and remedy."""
 
+from pathlib import Path
+
 import pytest
 
 from backend import lessons
@@ -96,6 +98,16 @@ def test_the_lines_that_ran_are_marked(function: str, runs: bool) -> None:
     first, *lines = play(steps).lesson.steps[0].code
     assert first.text.startswith(f"def {function}(")
     assert {line.ran for line in lines} == {runs}
+
+
+def test_a_step_tells_where_its_code_stands() -> None:
+    steps = "## News\n\nDo: publish node=0 channel=news\nCode: flooding.on_pub\nUntil: delivered = 1\n"
+    source = play(steps).lesson.steps[0].source
+    assert (source.file, source.function) == ("engine/protocols/flooding.py", "on_pub")
+    lines = (Path(__file__).parents[3] / source.file).read_text("utf-8").split("\n")
+    assert lines[source.first - 1].startswith("def on_pub(")
+    assert lines[source.last - 1].strip() == "net.broadcast(v, Pub(m.channel, m.publication, m.hops + 1))"
+    assert source.ran == list(range(source.first + 1, source.last + 1))
 
 
 @pytest.mark.parametrize(

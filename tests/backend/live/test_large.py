@@ -71,11 +71,15 @@ def test_a_viewer_sees_the_same_with_both_engines(server: Serving, monkeypatch: 
 
 def test_steps_lead_back_to_the_same_states(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("engine.run.setup.LARGE_NODES", 10)
-    with server.viewer(server.create(topology=GRID, events=[])) as viewer:
+    session = server.create(topology=GRID, events=[])
+    with server.viewer(session) as viewer:
         states = [play_to(viewer, 12.0)]
         for _ in range(8):
             viewer.send(type="step", what="event")
             states.append(viewer.until(lambda m: kind(m) == "run" and m["events"] > states[-1]["events"]))
+            calls = server.http.get(f"/api/sessions/{session['id']}/step").json()["calls"]
+            assert len({call["node"] for call in calls}) == states[-1]["events"] - states[-2]["events"]
+            assert all(call["lines"] for call in calls)
         assert states[-1]["events"] > states[0]["events"] + 8, "a broadcast is one step"
         for state in reversed(states[:-1]):
             viewer.send(type="step", what="event", back=True)

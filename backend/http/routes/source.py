@@ -1,0 +1,53 @@
+"""The source of a protocol, and what its rules did in a step of a session."""
+
+from backend.http.code_answer import ProtocolSource, SourceFile, StepTrace
+from backend.http.errors import refusals
+from backend.http.policy import Cost, Router, Where
+from backend.http.routes.catalogue import Name, known_protocol
+from backend.http.routes.sessions import Id
+from backend.http.services import Server
+from backend.live.steps import step_question
+from engine.core.declare import Layer, ProtocolSpec
+from engine.run.code.files import Files
+
+router = Router(prefix="/api", tags=["source"])
+
+
+@router.get("/protocols/{name}/source", Where.SERVER, Cost.FREE, responses=refusals(404))
+async def source(server: Server, name: Name) -> ProtocolSource:
+    """The files of a protocol and of its layers."""
+    spec, show_plugins = known_protocol(name), server.settings.show_plugins
+    files = Files(spec, plugin=show_plugins)
+    layers = [(layer.title, _files_of(layer, files)) for layer in reversed(spec.layers)]
+    return ProtocolSource(
+        files=[
+            SourceFile(file=file, text=text, layers=[title for title, own in layers if file in own])
+            for file, text in files.texts.items()
+        ],
+        note=_note(spec, show_plugins),
+    )
+
+
+def _files_of(layer: Layer, files: Files) -> set[str]:
+    places = map(files.place_of_rule, (*layer.every, *layer.on.values(), *layer.back.values()))
+    return {place.file for place in places if place is not None}
+
+
+def _note(spec: ProtocolSpec, show_plugins: bool) -> str:
+    if spec.origin is None:
+        return ""
+    if not spec.origin.text:
+        return "This plug-in was not loaded from a file of its own, so its source is not shown."
+    if not show_plugins:
+        return "This server keeps the source of plug-ins to itself. To show it, start it with RINGCAST_SHOW_PLUGINS=1."
+    return ""
+
+
+# Free, because only the owner's steps cause a replay, and the socket limits those.
+@router.get("/sessions/{id}/step", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
+async def step(server: Server, id: Id) -> StepTrace:
+    """The rules that ran in the latest step of a paused run: their lines, messages and changed variables."""
+    question = await server.sessions.on(id, step_question)
+    if isinstance(question.answer, dict):
+        return StepTrace.model_validate(question.answer)
+    return StepTrace.model_validate(await server.sessions.answers.find(question.find))

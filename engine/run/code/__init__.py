@@ -1,0 +1,1 @@
+"""The source of a protocol, and what its rules do line by line."""

@@ -1,0 +1,101 @@
+"""The files that a protocol's rules stand in. They come from loaded modules: no name from outside becomes a path."""
+
+import inspect
+import sys
+from collections.abc import Iterator
+from functools import cache
+from types import CodeType, FrameType, FunctionType, ModuleType
+from typing import Any, NamedTuple
+
+from engine.core.declare import ProtocolSpec
+from engine.core.source import names
+
+PACKAGES = ("engine.protocols.", "engine.layers.")
+
+
+class Place(NamedTuple):
+    """A line of a file; the first is 1."""
+
+    file: str
+    function: str
+    line: int
+
+
+class Files:
+    """The files of a protocol that may be shown. `plugin`: whether that of a plug-in is among them.
+
+    `texts` has them by name: the protocol's own first, then its layers from the top down, then what these call.
+    """
+
+    def __init__(self, spec: ProtocolSpec, *, plugin: bool = True) -> None:
+        self.texts: dict[str, str] = {}
+        self._modules: dict[str, str] = {}
+        self._plugin = spec.origin if plugin and spec.origin and spec.origin.text else None
+        if self._plugin is not None:
+            self.texts[self._plugin.file] = self._plugin.text
+        rules = [rule for rule in reversed(spec.rules) if isinstance(rule, FunctionType)]
+        used: list[Any] = [*rules, *(layer.state for layer in reversed(spec.layers))]
+        used += [*_called(rules), *spec.message_types]
+        for module in (*_homes(spec), *(thing.__module__ for thing in used)):
+            if module.startswith(PACKAGES):
+                self._modules[module] = file = file_of_module(module)
+                self.texts[file] = text_of_module(module)
+
+    def _file(self, code: CodeType, namespace: dict[str, Any]) -> str | None:
+        if self._plugin is not None and code.co_filename == self._plugin.path:
+            return self._plugin.file
+        return self._modules.get(namespace.get("__name__", ""))
+
+    def of_frame(self, frame: FrameType) -> str | None:
+        """The file that a frame runs in; None: none of these."""
+        return self._file(frame.f_code, frame.f_globals)
+
+    def place_of_frame(self, frame: FrameType) -> Place | None:
+        """The line that a frame is at."""
+        file = self.of_frame(frame)
+        return None if file is None else Place(file, frame.f_code.co_name, frame.f_lineno)
+
+    def place_of_rule(self, rule: object) -> Place | None:
+        """The line where a function begins."""
+        if not isinstance(rule, FunctionType):
+            return None
+        code = rule.__code__
+        file = self._file(code, rule.__globals__)
+        return None if file is None else Place(file, code.co_name, code.co_firstlineno)
+
+
+def file_of_module(module: str) -> str:
+    """Its name as in a clone, wherever it is installed."""
+    return module.replace(".", "/") + ".py"
+
+
+@cache
+def text_of_module(module: str) -> str:
+    """The source of a loaded module."""
+    return inspect.getsource(sys.modules[module])
+
+
+def _homes(spec: ProtocolSpec) -> Iterator[str]:
+    """The module of a built-in protocol."""
+    for name, module in list(sys.modules.items()):
+        if name.startswith(PACKAGES) and any(value is spec for value in vars(module).values()):
+            yield name
+
+
+def _called(rules: list[FunctionType]) -> list[FunctionType]:
+    """The rules, and what they may call by a name, through a module or through a closure; the nearest first."""
+    found, seen = list(rules), set(rules)
+    for function in found:
+        read = sorted(names(function.__code__))
+        values = [function.__globals__.get(name) for name in read]
+        values += [cell.cell_contents for cell in function.__closure__ or ()]
+        values += [vars(x).get(name) for x in values if isinstance(x, ModuleType) for name in read]
+        for value in values:
+            if isinstance(value, FunctionType) and value not in seen and _may_be_shown(value, function):
+                seen.add(value)
+                found.append(value)
+    return found
+
+
+def _may_be_shown(function: FunctionType, caller: FunctionType) -> bool:
+    return function.__globals__ is caller.__globals__ or function.__module__.startswith(PACKAGES)

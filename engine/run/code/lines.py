@@ -1,0 +1,69 @@
+"""Which lines the interpreter executes."""
+
+import ast
+import sys
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from functools import lru_cache
+from types import FrameType
+from typing import Any
+
+from engine.core.simulator import Simulator
+
+
+@contextmanager
+def recorded(file_of: Callable[[FrameType], str | None]) -> Iterator[dict[str, set[int]]]:
+    """Note the lines that run meanwhile in this thread, by file. Frames without a file are left out."""
+    found: dict[str, set[int]] = {}
+
+    def enter(frame: FrameType, event: str, arg: Any) -> Any:
+        if (file := file_of(frame)) is None:
+            return None
+        lines = found.setdefault(file, set())
+
+        def note(frame: FrameType, event: str, arg: Any) -> Any:
+            if event == "line":
+                lines.add(frame.f_lineno)
+            return note
+
+        return note
+
+    before = sys.gettrace()
+    sys.settrace(enter)
+    try:
+        yield found
+    finally:
+        sys.settrace(before)
+
+
+@contextmanager
+def unfused(sim: Simulator) -> Iterator[None]:
+    """Call handlers as they are written. A fused one also runs parts of lines that no receiver reaches."""
+    fused, sim.fused = sim.fused, dict.fromkeys(sim.fused)
+    try:
+        yield
+    finally:
+        sim.fused = fused
+
+
+def whole_statements(text: str, lines: Iterable[int]) -> list[int]:
+    """These lines of a source with the rest of their statements, of which each Python version reports other lines."""
+    spans = _statements(text)
+    return sorted({k for line in lines for k in spans.get(line, (line,))})
+
+
+@lru_cache(maxsize=64)
+def _statements(text: str) -> dict[int, range]:
+    """By line: the lines of its statement. Of an `if` or a loop that is the head."""
+    found, lines = {}, text.split("\n")
+    for node in ast.walk(ast.parse(text)):
+        if isinstance(node, ast.If | ast.While | ast.For):
+            last = (node.iter if isinstance(node, ast.For) else node.test).end_lineno or node.lineno
+            last += last < len(lines) and lines[last].lstrip().startswith(")")
+        elif isinstance(node, ast.stmt) and not hasattr(node, "body") and not isinstance(node, ast.Match):
+            last = node.end_lineno or node.lineno
+        else:
+            continue
+        span = range(node.lineno, last + 1)
+        found.update(dict.fromkeys(span, span))
+    return found

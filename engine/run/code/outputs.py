@@ -1,0 +1,77 @@
+"""What rules ask of `net`, and in which line."""
+
+import sys
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from engine.core.declare import NONE
+from engine.core.simulator import Simulator
+from engine.core.underlay import access_slot
+from engine.run.code.files import Files, Place
+
+
+class Delivery(NamedTuple):
+    """The arguments of `net.deliver`."""
+
+    channel: int
+    publication: int
+
+
+class Output(NamedTuple):
+    """A call of the method `how`. `to`: a node, or NONE. `seq`: the sequence number of the message, if it leaves."""
+
+    how: str
+    to: int
+    message: Any
+    seq: int
+    place: Place | None
+
+
+class WatchedNet:
+    """Takes the place of an engine's `net`, and tells `on_output` of each call. It changes nothing in the run."""
+
+    def __init__(self, sim: Simulator, files: Files, on_output: Callable[[Output], None]) -> None:
+        self._sim, self._net, self._files, self._on_output = sim, sim.net, files, on_output
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._net, name)
+
+    def _note(self, how: str, to: int, m: Any, seq: int) -> None:
+        place = self._files.place_of_frame(sys._getframe(2))
+        self._on_output(Output(how, to, m, seq if self._sim.seq > seq else NONE, place))
+
+    def broadcast(self, v: int, m: Any) -> None:
+        seq = self._sim.seq
+        self._net.broadcast(v, m)
+        self._note("broadcast", NONE, m, seq)
+
+    def unicast(self, v: int, j: int, m: Any) -> None:
+        seq = self._sim.seq
+        self._net.unicast(v, j, m)
+        to = self._sim.peers[v][j] if j >= 0 else access_slot(j)  # slot NONE makes it a broadcast
+        self._note("broadcast" if j == NONE else "unicast", to, m, seq)
+
+    def send(self, v: int, m: Any) -> None:
+        seq = self._sim.seq
+        self._net.send(v, m)
+        self._note("send", m.to, m, seq)
+
+    def forward(self, v: int, m: Any) -> None:
+        seq = self._sim.seq
+        self._net.forward(v, m)
+        self._note("forward", m.to, m, seq)
+
+    def after(self, v: int, delay: float, m: Any) -> None:
+        seq = self._sim.seq
+        self._net.after(v, delay, m)
+        self._note("after", NONE, m, seq)
+
+    def deliver(self, v: int, channel: int, publication: int) -> None:
+        self._net.deliver(v, channel, publication)
+        self._note("deliver", NONE, Delivery(channel, publication), self._sim.seq)
+
+
+def watch_outputs(sim: Simulator, files: Files, on_output: Callable[[Output], None]) -> None:
+    """Watch an engine from now on."""
+    watched: Any = WatchedNet(sim, files, on_output)
+    sim.net = watched

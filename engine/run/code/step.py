@@ -1,0 +1,149 @@
+"""What the rules did in the latest step of a run.
+
+The run itself is never watched. A copy is replayed to the events in question, and only their rules are traced, always on
+the interpreted engine. Only calls of rules are told, which the nodes know themselves: no lost message and no failed node
+gives a hidden fault away.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from math import inf, nextafter
+from typing import Any
+
+from engine.core.declare import NONE
+from engine.core.errors import ScenarioError
+from engine.run.code import words
+from engine.run.code.files import Files, Place
+from engine.run.code.lines import recorded, unfused, whole_statements
+from engine.run.code.outputs import Output, watch_outputs
+from engine.run.code.variables import NodeState
+from engine.run.run import Progress, Run
+
+MOST_EVENTS = 300_000
+"""Engine events that a replay plays."""
+MOST_CALLS, MOST_LISTED = 64, 32
+"""Calls of rules in an answer; outputs and changes of a call."""
+
+
+@dataclass(frozen=True)
+class Step:
+    """The events at time t up to `end`: from `begin` on, or else all."""
+
+    t: float
+    begin: Progress | None
+    end: Progress
+
+    @classmethod
+    def latest(cls, run: Run) -> Step:
+        """The step or command that has brought a run to where it is; after anything else, its whole moment."""
+        return cls(run.now, run.before_step, run.progress)
+
+    def untraced(self) -> dict[str, Any]:
+        """The answer without any call."""
+        return {"t": self.t, "events": self.end.events, "commands": [], "calls": [], "more_calls": 0}
+
+
+def trace_step(start: Callable[[float], Run], step: Step, files: Files) -> dict[str, Any]:
+    """What ran in a step, as plain data. `start` gives a copy of the run at a time or before it. Raises ScenarioError."""
+    before = nextafter(step.t, -inf)
+    run = start(before)
+    if step.end.events - run.events > MOST_EVENTS:
+        problem = "the run would have to be replayed for too long"
+        raise ScenarioError("step", step.t, "a smaller network, or an earlier moment", problem)
+    if run.now < before:
+        run.advance(before)
+    run.leave_compiled(judged=False)
+    begin = step.begin or run.progress
+    _step_to(run, step.t, begin.events)
+    calls = _Calls(run, files, begin.events)
+    with unfused(calls.sim):
+        _step_to(run, step.t, step.end.events)
+        if run.progress != step.end:
+            run.advance(step.t)  # commands come last in their moment
+    commands = (run.event(index)[1].do for index in run.applied[begin.commands : step.end.commands])
+    found = {"commands": list(dict.fromkeys(commands)), "calls": calls.found, "more_calls": calls.more}
+    return step.untraced() | found
+
+
+def _step_to(run: Run, t: float, events: int) -> None:
+    """Step until so many events are played, or none is left at time t."""
+    while run.events < events and (due := run.simulation.sim.next_time()) is not None and due <= t:
+        run.step_event()
+
+
+class _Calls:
+    """Traces the rules of a run, once it has played `since` events."""
+
+    def __init__(self, run: Run, files: Files, since: int) -> None:
+        self.found: list[dict[str, Any]] = []
+        self.more = 0
+        self.simulation = run.simulation.interpreted()
+        self.sim = sim = self.simulation.sim
+        self._files, self._since = files, since
+        self._outputs: list[Output] = []
+        # What comes over the link between a client and its router has no slot that would tell its sender.
+        self._access_senders = {seq: v for _, seq, v, j, _, _ in sim.frames_in_flight if j < NONE}
+        watch_outputs(sim, files, self._outputs.append)
+        sim.timers[:] = [self._watched(rule, rule, "timer") for rule in sim.timers]
+        spec = run.protocol
+        requests = {m.type for m in spec.requests}
+        for kind, message in enumerate(spec.message_types):
+            cause = "command" if message in requests else "message"
+            cause = "returned" if kind >= len(spec.messages) else cause
+            sim.handlers[kind] = self._watched(sim.handlers[kind], spec.handler(kind), cause)
+            sim.fused[sim.handlers[kind]] = None
+
+    def _watched(self, handler: Callable[..., None], rule: object, cause: str) -> Callable[..., None]:
+        def handle(st: Any, net: Any, v: int, *received: Any) -> None:
+            self._outputs.clear()
+            counts = self.sim.events >= self._since
+            if not counts or len(self.found) >= MOST_CALLS:
+                self.more += counts
+                handler(st, net, v, *received)
+                return
+            call = {"node": self._id(v), "cause": cause, "sender": None, "message": None}
+            call |= self._received(v, cause, *received) if received else {}
+            state = NodeState(self.sim, v)
+            with recorded(self._files.of_frame) as lines:
+                handler(st, net, v, *received)
+            place = self._files.place_of_rule(rule) if lines else None
+            self.found.append(call | {"rule": _plain(place)} | self._effects(v, lines, state))
+
+        return handle
+
+    def _received(self, v: int, cause: str, j: int, m: Any) -> dict[str, Any]:
+        sim = self.sim
+        sender = sim.peers[v][j] if j >= 0 else self._access_senders.get(sim.cause, NONE)
+        if sender == NONE and cause == "message":
+            cause = "own-message"
+        return {"cause": cause, "sender": self._id(sender), "message": words.message(self.simulation, v, m)}
+
+    def _effects(self, v: int, lines: dict[str, set[int]], state: NodeState) -> dict[str, Any]:
+        texts, outputs, changes = self._files.texts, self._outputs, list(state.changes())
+        return {
+            "lines": [
+                {"file": file, "lines": whole_statements(texts[file], ran)} for file, ran in lines.items()
+            ],
+            "outputs": [
+                {
+                    "how": output.how,
+                    "to": self._id(output.to),
+                    "message": words.message(self.simulation, v, output.message),
+                    "place": _plain(output.place),
+                }
+                for output in outputs[:MOST_LISTED]
+            ],
+            "more_outputs": len(outputs[MOST_LISTED:]),
+            "changes": [words.change(self.simulation, v, change) for change in changes[:MOST_LISTED]],
+            "more_changes": len(changes[MOST_LISTED:]),
+        }
+
+    def _id(self, v: int) -> str | None:
+        ids = self.simulation.network.ids
+        return ids[v] if 0 <= v < len(ids) else None
+
+
+def _plain(place: Place | None) -> dict[str, Any] | None:
+    return None if place is None else place._asdict()

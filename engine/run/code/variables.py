@@ -1,0 +1,55 @@
+"""The entries of a node's state that have changed."""
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from engine.core.declare import Field
+from engine.core.long_row import PLACE, LongRows
+from engine.core.simulator import Simulator
+from engine.core.storage import columns
+
+
+class Change(NamedTuple):
+    """`st.key.field[v]` has another value at these further indices."""
+
+    key: str
+    field: Field
+    indices: tuple[int, ...]
+    old: Any
+    new: Any
+
+
+class NodeState:
+    """A copy of the variables of node v."""
+
+    def __init__(self, sim: Simulator, v: int) -> None:
+        self._sim, self._v = sim, v
+        self._copies = [(key, field, _copy(self._read(key, field))) for key, field in columns(sim.spec)]
+
+    def _read(self, key: str, field: Field) -> Any:
+        return getattr(getattr(self._sim.st, key), field.name)[self._v]
+
+    def changes(self) -> Iterator[Change]:
+        """What differs by now, in the order of the declarations."""
+        for key, field, old in self._copies:
+            for found in _differences(old, self._read(key, field), ()):
+                yield Change(key, field, *found)
+
+
+def _copy(value: Any) -> Any:
+    if isinstance(value, LongRows):
+        return LongRows.from_plain(value.as_plain())
+    return [_copy(x) for x in value] if isinstance(value, list) else value
+
+
+def _differences(old: Any, new: Any, indices: tuple[int, ...]) -> Iterator[tuple[tuple[int, ...], Any, Any]]:
+    if isinstance(old, LongRows) and isinstance(new, LongRows):  # only stored entries can differ
+        slots = {row.first >> PLACE: j for j, row in enumerate(new)}
+        for j, i in sorted((slots[place >> PLACE], place % (1 << PLACE)) for place in new.stored):
+            yield from _differences(old[j][i], new[j][i], (j, i))
+    elif old != new:
+        if isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+            for k, pair in enumerate(zip(old, new, strict=True)):
+                yield from _differences(*pair, (*indices, k))
+        else:
+            yield indices, old, new

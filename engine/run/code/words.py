@@ -1,0 +1,67 @@
+"""Messages and variables as plain data: each value as the code sees it, and what it means."""
+
+from numbers import Integral
+from typing import Any
+
+from engine.core.declare import NONE, Kind, fields
+from engine.run.code.variables import Change
+from engine.run.simulation import Simulation
+
+MOST_ENTRIES, MOST_LETTERS = 32, 200
+"""Of a list, and of a value. A plug-in may store anything."""
+
+
+def message(simulation: Simulation, v: int, m: Any) -> dict[str, Any]:
+    """A message that node v handles or sends, or a `Delivery`."""
+    declared = next((x for x in simulation.spec.messages if x.type is type(m)), None)
+    values = m._asdict()
+    if "size" in values and isinstance(m[-1], list | tuple):
+        values[m._fields[-1]] = m[-1][: m.size]
+    return {
+        "name": type(m).__name__ if declared is None else declared.name,
+        "fields": [
+            {"name": f.name, "value": _value(simulation, v, f.name, f.kind, values[f.name])}
+            for f in fields(m.__class__)
+        ],
+    }
+
+
+def change(simulation: Simulation, v: int, found: Change) -> dict[str, str]:
+    """A change at node v."""
+    field = found.field
+    about = (_meaning(simulation, v, axis, k) for axis, k in zip(field.axes, found.indices, strict=False))
+    return {
+        "name": f"st.{found.key}.{field.name}[v]" + "".join(f"[{k}]" for k in found.indices),
+        "label": ", ".join(filter(None, (field.kind.label, *about))),
+        "old": _value(simulation, v, "", field.kind, found.old),
+        "new": _value(simulation, v, "", field.kind, found.new),
+    }
+
+
+def _value(simulation: Simulation, v: int, name: str, kind: Kind, value: Any) -> str:
+    if isinstance(value, list | tuple):
+        shown = [_value(simulation, v, name, kind, x) for x in value[:MOST_ENTRIES]]
+        return f"[{', '.join(shown + ['…'] * (len(value) > MOST_ENTRIES))}]"
+    if isinstance(value, float):
+        return repr(round(float(value), 9))
+    if not isinstance(value, Integral):
+        return ascii(value)[:MOST_LETTERS]
+    number = int(value)
+    if number.bit_length() > MOST_LETTERS:
+        return f"a number of {number.bit_length()} bits"
+    meaning = _meaning(simulation, v, "channel" if name == "channel" else kind.name, number)
+    return f"{value} ({meaning})" if meaning else str(value)
+
+
+def _meaning(simulation: Simulation, v: int, kind: str, number: int) -> str:
+    """The name of the node, of the neighbour at a slot, or of the channel; empty: the number is none of these."""
+    names = simulation.network.names
+    if kind in ("node", "slot") and number == NONE:
+        return "none"
+    if kind == "slot":
+        known = [names[w] for w in simulation.sim.peers[v]]
+    elif kind == "channel" and not simulation.spec.by_content:
+        known = simulation.topics.names
+    else:
+        known = names if kind == "node" else []
+    return known[number] if 0 <= number < len(known) else ""
