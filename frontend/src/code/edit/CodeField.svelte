@@ -26,7 +26,7 @@
       extensions: [
         python('Your code'),
         EditorView.lineWrapping,
-        EditorView.contentAttributes.of({ 'aria-describedby': 'editor-keys' }),
+        EditorView.contentAttributes.of({ 'aria-describedby': 'editor-keys', tabindex: '0' }),
         editing,
         differenceSlot.of([]),
         EditorView.updateListener.of(

@@ -185,7 +185,6 @@
   }
   .notes > :global(:not([role='status'])),
   .notes > :global([role='status'] > *) {
-    display: block;
     margin-top: 6px;
   }
   .mistake,

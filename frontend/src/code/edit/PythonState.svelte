@@ -20,6 +20,9 @@
 </div>
 
 <style>
+  label {
+    display: block;
+  }
   progress {
     width: 90px;
     margin-left: 6px;

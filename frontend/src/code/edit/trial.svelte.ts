@@ -3,6 +3,7 @@ import { plural } from '../../format'
 import { notices } from '../../notices.svelte'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
+import { session } from '../../run/session.svelte'
 import { sandbox } from '../../sandbox/sandbox.svelte'
 import { asProblem } from '../../wire/api'
 import type { Mistake, NewSession, Output, Printed, Problem, Protocol } from '../../wire/messages.gen'
@@ -60,6 +61,7 @@ class Trial {
   async play(code: ChangedCode, ask: (protocol: Protocol) => NewSession): Promise<boolean> {
     const attempt = ++this.attempts
     this.busy = true
+    notices.clearErrors()
     try {
       const protocol = await this.load(code)
       return protocol !== null && (await sandbox.play(ask(protocol)))
@@ -82,7 +84,17 @@ class Trial {
       await this.readOutput()
       asking = false
     }, POLL_MS)
-    return () => clearInterval(timer)
+    // A mistake that stands at its line needs no notice.
+    const { onError } = session
+    session.onError = async (problem) => {
+      if (run.edited) await this.readOutput()
+      if (!this.mistake || !problem.message.toLowerCase().includes(this.mistake.message.toLowerCase().replace(/\.$/, '')))
+        onError(problem)
+    }
+    return () => {
+      clearInterval(timer)
+      session.onError = onError
+    }
   }
 
   private async readOutput(): Promise<void> {
