@@ -1,9 +1,10 @@
 """Write the TypeScript in frontend/src/wire that follows from Python: messages.gen.ts has the messages, API bodies and
-frame constants, commands.gen.ts and metrics.gen.ts the declarations of all commands and metrics.
+frame constants, commands.gen.ts and metrics.gen.ts the declarations of all commands and metrics. With
+shapes.gen.ts the page checks what comes out of the sandbox.
 
     python -m tools.gen_wire
 
-A test compares both files with what this writes.
+A test compares these files with what this writes.
 """
 
 import json
@@ -112,15 +113,47 @@ def interface(name: str, schema: dict[str, Any], asked: bool) -> str:
     return out + "}\n\n"
 
 
-def messages_ts() -> str:
-    """messages.gen.ts."""
+def definitions() -> tuple[dict[str, Any], set[str]]:
+    """The JSON schema of each model, and the names of those that a browser sends."""
     asked = {m.__name__ for m in get_args(get_args(messages.ClientMessage)[0])}
     asked |= {m.__name__ for m in bodies.Asked.__subclasses__()}
     _, schema = models_json_schema(
         [(m, "validation" if m.__name__ in asked else "serialization") for m in models()]
     )
+    return dict(sorted(schema["$defs"].items())), asked
+
+
+def shape(schema: dict[str, Any]) -> object:
+    """A JSON schema as a `Shape` of frontend/src/sandbox/shape.ts."""
+    if "const" in schema or "enum" in schema:
+        return {"is": schema.get("enum") or [schema["const"]]}
+    for key in ("anyOf", "oneOf", "allOf"):
+        if key in schema:
+            return {"any": [shape(s) for s in schema[key]]}
+    match schema.get("type"):
+        case "array":
+            return {"list": shape(schema["items"])}
+        case "object":
+            more = schema.get("additionalProperties", True)
+            return {"map": shape(more if isinstance(more, dict) else {})}
+    return ts_type(schema)
+
+
+def shapes_ts() -> str:
+    """shapes.gen.ts: the fields of each model."""
+    by_name, _ = definitions()
+    out = HEAD.format(source="the models in backend/") + "export const SHAPES = {\n"
+    for name, schema in by_name.items():
+        fields = {field: shape(inner) for field, inner in schema.get("properties", {}).items()}
+        out += f"  {name}: {json.dumps(fields, ensure_ascii=False)},\n\n"
+    return out + "} as const;\n"
+
+
+def messages_ts() -> str:
+    """messages.gen.ts."""
+    by_name, asked = definitions()
     out = HEAD.format(source="the models in backend/")
-    for name, definition in sorted(schema["$defs"].items()):
+    for name, definition in by_name.items():
         out += interface(name, definition, name in asked)
     for union in ("ClientMessage", "ServerMessage", "Line"):
         names = [m.__name__ for m in get_args(get_args(getattr(messages, union))[0])]
@@ -160,6 +193,7 @@ def generate() -> dict[Path, str]:
     metrics = {metric.name: metric.describe() for metric in METRICS}
     return {
         WIRE / "messages.gen.ts": messages_ts(),
+        WIRE / "shapes.gen.ts": shapes_ts(),
         WIRE / "commands.gen.ts": declarations_ts("engine/commands", "COMMANDS", commands),
         WIRE / "metrics.gen.ts": declarations_ts("engine/run/metrics.py", "METRICS", metrics),
     }

@@ -12,6 +12,7 @@ function frame(wall: number): void {
     running = false
     return
   }
+  requestAnimationFrame(frame) // first, so that an error does not end the loop
   run.tick(wall / 1000)
   const now = session.clock.tick(wall / 1000)
   const speed = run.state?.speed ?? 1
@@ -24,7 +25,6 @@ function frame(wall: number): void {
       reportError(error)
     }
   }
-  requestAnimationFrame(frame)
 }
 
 /** Calls `tick` with the virtual time to draw, in every animation frame, until the returned function is called. */

@@ -6,6 +6,7 @@
  */
 import { untrack } from 'svelte'
 import { notices } from '../notices.svelte'
+import { ui } from '../openPanels.svelte'
 import type { Start } from '../pageServer/engine.svelte'
 import { PageServer, type SocketLike } from '../pageServer/pageServer'
 import { run } from '../run/run.svelte'
@@ -57,6 +58,11 @@ class Sandbox {
       },
       open: (path) => (path.startsWith(`/ws/${EDITED}`) ? this.open(path) : null),
     }
+    // A message can be well-formed and still make no sense to a view.
+    addEventListener('error', ({ error }) => {
+      if (run.edited && error instanceof Error)
+        queueMicrotask(() => this.running?.guard.stop(STOPPED.garbage))
+    })
     diversion.protocols = () =>
       run.edited && this.protocol && !this.known.has(this.protocol.name) ? [this.protocol] : []
   }
@@ -102,6 +108,7 @@ class Sandbox {
       return false
     opening.watched = watched ?? opening.watched
     this.played = this.loaded
+    ui.asking = false
     this.forgetRuns()
     return true
   }

@@ -1,11 +1,57 @@
 /** Reads what the sandbox says. Its ids get the page's prefix, so none of them can name a session of the server. */
 import { EDITED } from '../wire/diversion.svelte'
 import type { ComparedInfo, ComparisonFigures, Created, RunState, ServerMessage } from '../wire/messages.gen'
+import { fits, type Model, type Shape } from './shape'
 
 const MAX_COMPARED = 3
 
+/** Without those for a class: `led` would navigate, and a vote in a poll is stored. */
+const MESSAGES = new Map<ServerMessage['type'], Model>([
+  ['branches', 'Branches'],
+  ['bye', 'Bye'],
+  ['compared', 'Compared'],
+  ['document', 'Document'],
+  ['done', 'Done'],
+  ['error', 'ErrorMessage'],
+  ['event', 'EventMessage'],
+  ['history', 'History'],
+  ['inspect', 'Inspect'],
+  ['log', 'Log'],
+  ['publication', 'Publication'],
+  ['radio-use', 'RadioUse'],
+  ['run', 'RunState'],
+  ['welcome', 'Welcome'],
+  ['world', 'World'],
+])
+
+/** By the path without `/api` and its query. The answer to any other path is refused. */
+const BODIES: [RegExp, Model | Exclude<Shape, string>][] = [
+  [/^\/sessions$/, 'Created'],
+  [/^\/sessions\/[^/]+$/, 'SessionInfo'],
+  [/^\/sessions\/.*\/comparison$/, 'ComparisonFigures'],
+  [/^\/sessions\/.*\/figures$/, 'Figures'],
+  [/^\/sessions\/.*\/link$|^\/moments$/, 'SharedLink'],
+  [/^\/sessions\/.*\/messages$/, 'LayerMessages'],
+  [/^\/sessions\/.*\/origin$/, 'Origin'],
+  [/^\/sessions\/.*\/(report|scenario)$/, { map: 'unknown' }],
+  [/^\/sessions\/.*\/step$/, 'StepTrace'],
+  [/^\/sessions\/.*\/why$/, 'Why'],
+  [/^\/protocols\/.*\/check$/, { list: 'Caution' }],
+  [/^\/protocols\/.*\/demos$/, 'Demos'],
+  [/^\/protocols\/.*\/editable$/, 'Code'],
+  [/^\/protocols\/.*\/source$/, 'ProtocolSource'],
+  [/^\/unlink$/, 'Unlinked'],
+  [/^\/workbench\/check/, 'CheckState'],
+  [/^\/workbench\/code$/, 'Loaded'],
+  [/^\/workbench\/output$/, 'Output'],
+]
+
+function check(value: unknown, shape: Shape | undefined): void {
+  if (!shape || !fits(value, shape)) throw new Error('malformed')
+}
+
 function ownId(id: string): string {
-  if (!/^[\w-]{1,64}$/.test(id)) throw new Error('not an id')
+  if (!/^[\w.-]{1,64}$/.test(id)) throw new Error('not an id')
   return EDITED + id
 }
 
@@ -20,6 +66,9 @@ const alone = (state: RunState): RunState => ({ ...state, viewers: 1 })
 /** A message on the socket of `session`, as the page may take it; null: it is dropped. Throws if it is malformed. */
 export function readMessage(text: string, session: string): ServerMessage | null {
   const message = JSON.parse(text) as ServerMessage
+  const model = MESSAGES.get(message.type)
+  if (!model) return null
+  check(message, model)
   switch (message.type) {
     case 'welcome':
       return {
@@ -33,28 +82,16 @@ export function readMessage(text: string, session: string): ServerMessage | null
       return { ...message, runs: ownRuns(message.runs) }
     case 'run':
       return alone(message)
-    case 'branches':
-    case 'bye':
-    case 'document':
-    case 'done':
-    case 'error':
-    case 'event':
-    case 'history':
-    case 'inspect':
-    case 'log':
-    case 'pong':
-    case 'publication':
-    case 'radio-use':
-    case 'world':
-      return message
     default:
-      return null // those for a class: `led` would navigate, and a vote in a poll is stored
+      return message
   }
 }
 
 /** The body of a response to `path`, as the page may take it. Throws if it is malformed. */
 export function readBody(text: string, path: string, ok: boolean): unknown {
   const body: unknown = JSON.parse(text)
+  const route = path.replace(/^\/api|\?.*/g, '')
+  check(body, ok ? BODIES.find(([pattern]) => pattern.test(route))?.[1] : { fields: { error: 'Problem' } })
   if (ok && path === '/api/sessions') return { ...(body as Created), id: ownId((body as Created).id) }
   if (ok && path.endsWith('/comparison')) {
     const runs = Object.entries((body as ComparisonFigures).runs)

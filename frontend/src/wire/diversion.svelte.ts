@@ -2,7 +2,7 @@
 import type { SocketLike } from '../pageServer/pageServer'
 import type { Protocol } from './messages.gen'
 
-/** The page puts this before every id that comes from the sandbox. A server's ids have no dot. */
+/** The page puts this before every id that comes from the sandbox. No id of a server begins with it. */
 export const EDITED = 'edited.'
 
 export const isEdited = (session: string): boolean => session.startsWith(EDITED)

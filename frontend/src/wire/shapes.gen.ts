@@ -1,0 +1,335 @@
+// Written by tools/gen_wire.py from the models in backend/. Do not edit.
+/* eslint-disable */
+
+export const SHAPES = {
+  Ask: {"type": {"is": ["ask"]}, "question": "string", "about": {"is": ["link", "node", "option"]}, "options": {"list": "string"}},
+
+  Attached: {"t": {"list": "number"}, "node": {"list": "number"}, "broker": {"list": "number"}},
+
+  Branch: {"id": "number", "name": "string", "leaves": "number", "t": "number", "only_there": "Difference", "only_here": "Difference", "expected": "number", "reached": "number"},
+
+  Branches: {"type": {"is": ["branches"]}, "id": "number", "name": "string", "others": {"list": "Branch"}},
+
+  BuiltinNetwork: {"name": "string", "title": "string", "topology": {"map": "unknown"}, "facts": "NetworkFacts"},
+
+  Bye: {"type": {"is": ["bye"]}, "message": "string", "code": "number"},
+
+  CatalogueEntry: {"name": "string", "title": "string", "summary": "string", "nodes": "number", "links": "number", "components": "number", "source": "string", "licence": "string", "range_m": {"any": ["number", "null"]}},
+
+  Caution: {"text": "string", "params": {"list": "string"}},
+
+  Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}},
+
+  CheckAsked: {"promises": {"list": "string"}, "params": {"map": "unknown"}, "cases": "number", "seed": "number", "exercise": {"any": ["ExerciseTask", "null"]}},
+
+  CheckProgress: {"stage": {"is": ["cases", "budget", "shrinking"]}, "done": "number", "total": "number"},
+
+  CheckReport: {"version": {"is": [1]}, "ringcast": "string", "outcome": {"is": ["passed", "failed", "over budget", "error", "timeout"]}, "sentence": "string", "protocol": {"any": ["string", "null"]}, "title": {"any": ["string", "null"]}, "sha256": {"any": ["string", "null"]}, "exercise": {"any": ["string", "null"]}, "seed": "number", "cases": "number", "promises": {"list": "PromiseResult"}, "failure": {"any": ["FailingRun", "null"]}, "messages": {"any": ["MessageCount", "null"]}},
+
+  CheckState: {"progress": "CheckProgress", "report": {"any": ["CheckReport", "null"]}, "open": {"any": ["NewSession", "null"]}, "mistake": {"any": ["Mistake", "null"]}},
+
+  Checked: {"ok": {"is": [true]}, "nodes": "number", "links": "number", "events": "number"},
+
+  Choice: {"value": "string", "title": "string"},
+
+  ClosePoll: {"type": {"is": ["close-poll"]}, "forget": "boolean"},
+
+  Code: {"file": "string", "text": "string"},
+
+  CodePlace: {"file": "string", "function": "string", "line": "number"},
+
+  Command: {"type": {"is": ["command"]}, "ref": "number", "event": {"map": "unknown"}},
+
+  Compare: {"type": {"is": ["compare"]}, "ref": "number", "runs": {"list": {"map": "unknown"}}},
+
+  Compared: {"type": {"is": ["compared"]}, "runs": {"list": "ComparedInfo"}},
+
+  ComparedInfo: {"id": "string", "variant": {"map": "unknown"}, "problem": "string"},
+
+  ComparisonFigures: {"runs": {"map": "Figures"}},
+
+  CompletionLine: {"t": "number", "node": "number", "kind": {"is": ["completion"]}, "publication": "string", "expected": "number", "seconds": "number", "messages": "number", "duplicates": "number", "final": "boolean"},
+
+  Created: {"id": "string", "token": "string", "ws": "string", "note": {"any": ["string", "null"]}},
+
+  DeclaredField: {"name": "string", "axes": {"list": "string"}, "kind": "string", "label": "string", "unit": "string", "lo": "number", "hi": {"any": ["number", "string"]}, "corruptible": "boolean"},
+
+  DeclaredLayer: {"name": "string", "title": "string", "summary": "string", "fields": {"list": "DeclaredField"}},
+
+  DeclaredMessage: {"name": "string", "shape": {"is": ["publication", "subscription", "structure", "local"]}, "doc": "string", "over": "string", "fields": {"list": "string"}},
+
+  Delete: {"type": {"is": ["delete"]}, "branch": "number"},
+
+  Delivered: {"t": "number", "hops": "number"},
+
+  DeliveryLine: {"t": "number", "node": "number", "kind": {"is": ["delivery"]}, "publication": "string"},
+
+  Demo: {"look_for": "string", "from_s": "number", "scenario": {"map": "unknown"}},
+
+  Demos: {"show": {"any": ["Demo", "null"]}, "break_it": {"any": ["Demo", "null"]}, "promises": {"list": "PromiseCase"}, "settle_s": "number"},
+
+  Difference: {"events": {"list": {"map": "unknown"}}, "more": "number"},
+
+  Document: {"type": {"is": ["document"]}, "common": "number", "events": {"list": {"map": "unknown"}}},
+
+  Done: {"type": {"is": ["done"]}, "ref": "number", "index": "number"},
+
+  Drawing: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}},
+
+  ErrorBody: {"error": "Problem", "preview": {"any": ["FilePreview", "null"]}},
+
+  ErrorMessage: {"type": {"is": ["error"]}, "ref": {"any": ["number", "null"]}, "path": "string", "value": "string", "allowed": "string", "message": "string"},
+
+  EventMessage: {"type": {"is": ["event"]}, "index": {"any": ["number", "null"]}, "event": {"map": "unknown"}, "by": {"is": ["owner", "scenario", "event", "workload"]}},
+
+  Example: {"name": "string", "title": "string", "summary": "string", "is_sweep": "boolean"},
+
+  Exercise: {"name": "string", "title": "string", "summary": "string", "rules": "string", "text": {"list": "string"}, "hints": {"list": {"list": "string"}}, "start": "string", "from_s": "number", "task": "ExerciseTask"},
+
+  ExerciseTask: {"name": "string", "promises": {"list": "Promise"}, "settle_s": "number", "deliver_s": "number", "cases": "number", "trees": "boolean", "params": {"map": "unknown"}, "budget": "number", "scenario": {"map": "unknown"}},
+
+  ExerciseTitle: {"name": "string", "title": "string", "summary": "string", "rules": "string"},
+
+  Fact: {"label": "string", "value": "string", "wrong": "boolean", "help": "string"},
+
+  FailingRun: {"kind": "string", "scenario": {"map": "unknown"}, "from_s": "number", "until_s": "number", "link": "string"},
+
+  FieldValue: {"name": "string", "value": "string"},
+
+  Figures: {"t": "number", "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "duplicates": "number", "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "healings": {"list": "HealingFigures"}},
+
+  FileLines: {"file": "string", "lines": {"list": "number"}},
+
+  FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}},
+
+  Flooded: {"publication": "number", "reason": "string"},
+
+  Follow: {"type": {"is": ["follow"]}, "value": "boolean"},
+
+  Fork: {"type": {"is": ["fork"]}, "ref": "number"},
+
+  FragmentBody: {"fragment": "string"},
+
+  HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "pending": "number", "expected": "number", "delivered": "number"},
+
+  Health: {"ok": {"is": [true]}, "version": "string", "sessions": "number", "viewers": "number", "uptime_s": "number", "lan_url": {"any": ["string", "null"]}, "page_file": "boolean", "docs": "boolean"},
+
+  Hello: {"type": {"is": ["hello"]}, "v": "number", "token": {"any": ["string", "null"]}},
+
+  History: {"type": {"is": ["history"]}, "t": {"list": "number"}, "wrong": {"list": {"list": "number"}}, "since": {"list": {"any": ["number", "null"]}}, "publications": "Reached", "attached": "Attached", "log": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}},
+
+  Hunt: {"t": "number", "state": {"is": ["open", "found", "given up"]}, "guesses": "number", "latest": {"list": "string"}, "close": "boolean"},
+
+  Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage"},
+
+  Job: {"id": "string", "name": "string", "state": {"is": ["queued", "running", "done", "failed", "cancelled"]}, "made": "string", "runs": "number", "points": "number", "done": "number", "failed": "number", "per_s": {"any": ["number", "null"]}, "left_s": {"any": ["number", "null"]}, "doing": {"any": ["string", "null"]}, "queue_place": {"any": ["number", "null"]}, "reason": {"any": ["string", "null"]}, "summary_version": "number", "yours": "boolean", "engine": "string", "outdated": "boolean"},
+
+  LayerFacts: {"name": "string", "title": "string", "wrong": "number", "facts": {"list": "Fact"}},
+
+  LayerLine: {"t": "number", "node": "number", "kind": {"is": ["layer"]}, "layer": "string", "wrong": "number", "seconds": {"any": ["number", "null"]}},
+
+  LayerMessages: {"t": "number", "until": "number", "hops": {"list": "MessageHop"}},
+
+  Lead: {"type": {"is": ["lead"]}, "session": "string"},
+
+  Led: {"type": {"is": ["led"]}, "session": "string"},
+
+  Lesson: {"name": "string", "title": "string", "summary": "string", "rules": "string", "scenarios": {"list": {"map": "unknown"}}, "steps": {"list": "LessonStep"}, "challenge": {"any": ["Challenge", "null"]}},
+
+  LessonCode: {"file": "string", "function": "string", "first": "number", "last": "number", "ran": {"list": "number"}},
+
+  LessonStep: {"title": "string", "run": "number", "start": "number", "end": "number", "point": {"list": "string"}, "before": {"list": "string"}, "after": {"list": "string"}, "prediction": {"any": ["Prediction", "null"]}, "code": {"list": "SourceLine"}, "source": {"any": ["LessonCode", "null"]}},
+
+  LessonTitle: {"name": "string", "title": "string", "summary": "string", "rules": "string"},
+
+  Loaded: {"mistake": {"any": ["Mistake", "null"]}, "printed": {"list": "Printed"}, "protocol": {"any": ["Protocol", "null"]}},
+
+  Log: {"type": {"is": ["log"]}, "lines": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}},
+
+  Look: {"type": {"is": ["look"]}, "box": {"any": [{"list": "number"}, "null"]}},
+
+  Looked: {"type": {"is": ["looked"]}, "box": {"any": [{"list": "number"}, "null"]}},
+
+  LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
+
+  MessageCount: {"sent": "number", "budget": "number"},
+
+  MessageHop: {"message": "string", "sender": "string", "receiver": {"any": ["string", "null"]}, "start": "number", "end": {"any": ["number", "null"]}, "outcome": "string", "parent": {"any": ["number", "null"]}},
+
+  MessageValue: {"name": "string", "fields": {"list": "FieldValue"}},
+
+  Mistake: {"line": "number", "message": "string", "remedy": "string"},
+
+  MomentAsked: {"fragment": "string", "question": "string"},
+
+  MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "nodes": {"any": [{"list": "string"}, "null"]}},
+
+  NetworkFacts: {"nodes": "number", "links": "number", "components": {"list": "number"}, "degree": "number", "max_degree": "number", "diameter": "number"},
+
+  NetworkFormat: {"name": "string", "title": "string", "writable": "boolean", "extensions": {"list": "string"}, "has_columns": "boolean", "moves": "boolean"},
+
+  NewSession: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}},
+
+  Origin: {"t": "number", "text": "string", "messages": {"list": "OriginMessage"}},
+
+  OriginMessage: {"name": "string", "sender": "string", "receiver": "string", "sent": "number", "received": "number"},
+
+  Outlook: {"state": {"is": ["promised", "unpromised", "lossy", "overdue"]}, "reason": "string", "damage": {"list": {"is": ["links", "memory", "messages"]}}},
+
+  Output: {"mistake": {"any": ["Mistake", "null"]}, "printed": {"list": "Printed"}},
+
+  Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}},
+
+  Pause: {"type": {"is": ["pause"]}},
+
+  Ping: {"type": {"is": ["ping"]}, "ref": "number"},
+
+  Play: {"type": {"is": ["play"]}},
+
+  Point: {"type": {"is": ["point"]}, "x": {"any": ["number", "null"]}, "y": {"any": ["number", "null"]}},
+
+  Pointed: {"type": {"is": ["pointed"]}, "x": {"any": ["number", "null"]}, "y": {"any": ["number", "null"]}},
+
+  Poll: {"id": "string", "asked": "Ask", "votes": "number", "result": {"any": [{"list": "Tally"}, "null"]}},
+
+  Polled: {"type": {"is": ["polled"]}, "poll": {"any": ["Poll", "null"]}},
+
+  Pong: {"type": {"is": ["pong"]}, "ref": "number"},
+
+  Prediction: {"question": "string", "options": {"list": "string"}, "right": "number"},
+
+  Printed: {"line": "number", "text": "string"},
+
+  Problem: {"path": "string", "value": "string", "allowed": "string", "message": "string"},
+
+  Promise: {},
+
+  PromiseCase: {"promise": "string", "title": "string", "meaning": "string", "counterexample": {"any": ["Demo", "null"]}},
+
+  PromiseResult: {"promise": "string", "title": "string", "state": {"is": ["ok", "failed", "not promised", "not tested"]}, "cases": "number", "deliveries": "number", "reason": "string"},
+
+  Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "compiled": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "by_content": "boolean", "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
+
+  ProtocolAsked: {"params": {"map": "unknown"}},
+
+  ProtocolSource: {"files": {"list": "SourceFile"}, "note": "string"},
+
+  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean"},
+
+  PublicationLine: {"t": "number", "node": "number", "kind": {"is": ["publication"]}, "publication": "string", "channel": "string", "expected": "number"},
+
+  RadioAsked: {"radio": {"map": "unknown"}},
+
+  RadioSummary: {"summary": "string", "range_m": {"any": ["number", "null"]}},
+
+  RadioUse: {"type": {"is": ["radio-use"]}, "t": "number", "total": "Usage", "busiest": "string", "most_energy_j": "number", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j"]}, "null"]}, "values": {"list": "number"}},
+
+  Reached: {"first": "number", "t": {"list": "number"}, "expected": {"list": "number"}, "reached": {"list": "number"}, "on_its_way": {"list": "number"}, "kept": {"list": "number"}},
+
+  ReceiveLine: {"t": "number", "node": "number", "kind": {"is": ["receive"]}, "message": "string", "sender": "number"},
+
+  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}},
+
+  Redo: {"type": {"is": ["redo"]}, "ref": "number"},
+
+  Rename: {"type": {"is": ["rename"]}, "branch": "number", "name": "string"},
+
+  Reset: {"type": {"is": ["reset"]}},
+
+  Result: {"state": {"is": ["open", "solved", "refused", "other run"]}, "value": "number", "text": "string", "reason": "string"},
+
+  Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number"},
+
+  RuleCall: {"node": "string", "cause": {"is": ["message", "timer", "command", "own-message", "returned"]}, "sender": {"any": ["string", "null"]}, "message": {"any": ["MessageValue", "null"]}, "rule": {"any": ["CodePlace", "null"]}, "lines": {"list": "FileLines"}, "outputs": {"list": "RuleOutput"}, "more_outputs": "number", "changes": {"list": "VariableChange"}, "more_changes": "number"},
+
+  RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
+
+  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
+
+  Seek: {"type": {"is": ["seek"]}, "t": {"any": ["number", "null"]}},
+
+  Select: {"type": {"is": ["select"]}, "node": {"any": ["string", "null"]}, "channel": {"any": ["string", "null"]}},
+
+  SendLine: {"t": "number", "node": "number", "kind": {"is": ["send"]}, "message": "string", "to": "number", "over": "string", "fields": {"map": "unknown"}},
+
+  SessionInfo: {"id": "string", "name": "string", "protocol": "string", "nodes": "number", "t": "number", "digest": "string", "viewers": "number", "playing": "boolean", "parked": "boolean"},
+
+  SharedLink: {"fragment": "string", "length": "number", "url_path": "string", "digest": "string", "end_s": "number", "engine": "string", "short": "boolean"},
+
+  SharedMoment: {"t": "number", "from_s": "number", "question": "string"},
+
+  ShortLink: {"hash": "string", "path": "string", "kept_until": "string"},
+
+  Show: {"type": {"is": ["show"]}, "messages": {"list": "string"}, "losses": "boolean", "totals": "boolean", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j"]}, "null"]}},
+
+  SourceFile: {"file": "string", "text": "string", "layers": {"list": "string"}},
+
+  SourceLine: {"text": "string", "ran": "boolean"},
+
+  Speed: {"type": {"is": ["speed"]}, "value": "number"},
+
+  Step: {"type": {"is": ["step"]}, "what": {"is": ["event", "round", "second"]}, "back": "boolean"},
+
+  StepTrace: {"t": "number", "events": "number", "commands": {"list": "string"}, "calls": {"list": "RuleCall"}, "more_calls": "number"},
+
+  StoredLink: {"fragment": "string", "kept_until": "string"},
+
+  SweepDifference: {"point_a": "number", "point_b": "number", "metric": "string", "n": "number", "mean": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}},
+
+  SweepDots: {"run": {"list": "number"}, "point": {"list": "number"}, "seed": {"list": "number"}, "value": {"list": "number"}, "of": "number"},
+
+  SweepEstimate: {"runs": "number", "points": "number", "seconds": {"any": ["number", "null"]}, "disk_mb": "number", "method": "string", "workers": "number", "metrics": {"list": "string"}, "measurable": {"list": "string"}, "warnings": {"list": "string"}},
+
+  SweepFailure: {"run": "number", "point": "number", "seed": "number", "error": "string"},
+
+  SweepGone: {"id": "string"},
+
+  SweepNetwork: {"facts": "NetworkFacts", "depth": {"any": ["number", "null"]}, "picture": {"any": ["SweepPicture", "null"]}},
+
+  SweepPicture: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "parent": {"any": [{"list": "number"}, "null"]}, "roots": {"list": "number"}},
+
+  SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}},
+
+  SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "document": {"map": "unknown"}},
+
+  SweepSpread: {"n": "number", "mean": {"any": ["number", "null"]}, "sd": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}, "min": {"any": ["number", "null"]}, "max": {"any": ["number", "null"]}, "q": {"any": [{"list": "number"}, "null"]}, "median_run": {"any": ["number", "null"]}, "worst_run": {"any": ["number", "null"]}, "unhealed": {"any": ["number", "null"]}},
+
+  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
+
+  SweepValues: {"problems": {"list": {"any": ["string", "null"]}}},
+
+  Switch: {"type": {"is": ["switch"]}, "ref": "number", "branch": "number"},
+
+  Table: {"title": "string", "columns": {"list": "string"}, "rows": {"list": "Row"}, "note": "string"},
+
+  Tally: {"answer": {"list": "string"}, "votes": "number"},
+
+  Travel: {"overlay": "number", "underlay": "number", "access": "number"},
+
+  Undo: {"type": {"is": ["undo"]}, "ref": "number"},
+
+  Unlinked: {"scenario": {"map": "unknown"}, "engine": "string", "digest": {"any": ["string", "null"]}, "end_s": {"any": ["number", "null"]}, "note": {"any": ["string", "null"]}},
+
+  Until: {"type": {"is": ["until"]}, "what": {"is": ["layer", "receive", "miss", "time"]}, "name": "string", "t": "number"},
+
+  UploadedNetwork: {"topology": {"map": "unknown"}, "facts": "NetworkFacts", "format": "string", "preview": "FilePreview", "notes": {"list": "string"}, "needs_range": "boolean", "drawing": "Drawing", "weak_links": {"any": ["number", "null"]}, "workload": {"map": "unknown"}, "mobility": {"any": [{"map": "unknown"}, "null"]}},
+
+  Usage: {"bytes": "number", "publication_bytes": "number", "upkeep_bytes": "number", "air_time_s": "number", "receiving_s": "number", "listening_s": "number", "energy_j": "number", "listening_j": "number"},
+
+  VariableChange: {"name": "string", "label": "string", "old": "string", "new": "string"},
+
+  Vote: {"type": {"is": ["vote"]}, "poll": "string", "voter": "string", "answer": {"list": "string"}},
+
+  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "protocol": "Protocol", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}},
+
+  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}},
+
+  WhyEntry: {"node": "string", "t": "number", "key": "number", "columns": {"list": "string"}, "cells": {"list": "string"}, "wrong": "boolean"},
+
+  WhyHop: {"message": "string", "sender": "string", "receiver": {"any": ["string", "null"]}, "start": "number", "end": {"any": ["number", "null"]}, "outcome": "string", "parent": {"any": ["number", "null"]}, "positions": {"any": [{"list": "number"}, "null"]}, "entry": {"any": ["WhyEntry", "null"]}, "rule": {"any": ["CodePlace", "null"]}},
+
+  WhyRow: {"node": "string", "state": {"is": ["on-its-way", "arrived", "kept", "missed"]}, "t": {"any": ["number", "null"]}, "way": {"list": "number"}, "kind": "string", "title": "string", "text": "string", "about": {"list": "string"}, "entry": {"any": ["WhyEntry", "null"]}},
+
+  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}},
+
+} as const;
