@@ -115,17 +115,17 @@
         return true
       case 'q':
       case 'Q':
-        if (inPage) return false
+        if (inPage || run.edited) return false
         ui.code = ui.code ? null : WATCH_CODE
         return true
       case 'a':
       case 'A':
-        if (inPage || embedding || !session.owner) return false
+        if (inPage || run.edited || embedding || !session.owner) return false
         ui.asking = !ui.asking
         return true
       case 'w':
       case 'W':
-        if (inPage || embedding) return false
+        if (inPage || embedding || (run.edited && !sweepPage.sweep)) return false
         if (sweepPage.sweep) sweepPage.leave()
         else sweepPage.open(null)
         return true

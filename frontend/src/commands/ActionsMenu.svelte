@@ -114,7 +114,10 @@
     <button class="item" disabled={run.hunting} onclick={() => (hiding = true)}>
       <Icon name="search" />{COMMANDS.plant.title}…
     </button>
-    {#if !inPage && !embedding}<button class="item" onclick={() => then(() => (ui.asking = true))}>
+    {#if !inPage && !embedding && !run.edited}<button
+        class="item"
+        onclick={() => then(() => (ui.asking = true))}
+      >
         <Icon name="present" />Ask the hall…
       </button>{/if}
   </div>

@@ -68,9 +68,10 @@
     {const [text, rate] = $derived(inWords(worth))}
     <p class="worth">{text}<b>{rate}</b>.</p>
   {/if}
-  <button class="outline" onclick={() => void ask()} disabled={runs.length < 2 || !run.scenario}>
-    Is it always so?
-  </button>
+  {#if !run.edited}
+    <button class="outline" onclick={() => void ask()} disabled={runs.length < 2 || !run.scenario}>
+      Is it always so?
+    </button>{/if}
 </section>
 
 <style>

@@ -40,7 +40,7 @@
 
   // Look at the run from time to time, as long as the student acts. The first answer may take a second.
   $effect(() => {
-    if (hasEnded || restarts || !run.live || (!shown && !session.diverged)) return
+    if (hasEnded || restarts || !run.live || run.edited || (!shown && !session.diverged)) return
     const id = run.session
     let timer = 0
     async function look(): Promise<void> {
@@ -121,7 +121,7 @@
       >
         <Icon name="play" />Run it
       </button>{/if}
-    {#if isSolved && !shown}<button class="outline" onclick={() => void share()}>
+    {#if isSolved && !shown && !run.edited}<button class="outline" onclick={() => void share()}>
         Share the result
       </button>{/if}
     {#if result}<button class={isRefused ? 'solid' : 'outline'} onclick={() => void again(false)}>

@@ -44,7 +44,7 @@
         <Icon name="traffic" />Automatic traffic
       </button>{/if}
     <button class="item" onclick={() => show('mobility')}><Icon name="move" />Movement of the nodes</button>
-    {#if !inPage}
+    {#if !inPage && !run.edited}
       <button class="item" onclick={() => sweepPage.open(null)}>
         <Icon name="sweep" />Sweep: repeat with other settings
       </button>

@@ -222,7 +222,10 @@
       <button
         class="ghost desk sweep"
         aria-pressed={sweepPage.sweep !== null}
-        title="Repeat this run with other settings (W)"
+        disabled={run.edited && !sweepPage.sweep}
+        title={run.edited
+          ? 'Edited code runs in this browser only. To sweep it, download it and start the server with --plugin'
+          : 'Repeat this run with other settings (W)'}
         onclick={() => (sweepPage.sweep && !sweepPage.sweep.id ? sweepPage.leave() : sweepPage.open(null))}
       >
         <Icon name="sweep" />Sweep

@@ -105,7 +105,7 @@ class Draft {
   async load(): Promise<void> {
     try {
       ;[this.protocols, this.scenario.schema, this.networks] = await Promise.all([
-        api.protocols(),
+        api.serverProtocols(),
         api.schema('scenario'),
         api.networks(),
       ])

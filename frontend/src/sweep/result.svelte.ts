@@ -129,7 +129,7 @@ export class Result {
   private async load(): Promise<void> {
     try {
       const [protocols, schema, job, document] = await Promise.all([
-        api.protocols(),
+        api.serverProtocols(),
         api.schema('scenario'),
         sweepsApi.job(this.id),
         sweepsApi.document(this.id),
