@@ -12,6 +12,7 @@ from starlette.exceptions import HTTPException
 from backend.errors import ErrorBody, Problem, Refusal
 from backend.file_formats import RefusedFile
 from engine.core.errors import ScenarioError, shown
+from engine.documents import code
 from engine.documents.wording import path_of
 from engine.registry import plugin_mistake
 
@@ -43,6 +44,10 @@ def refusals(*codes: int) -> dict[int | str, dict[str, Any]]:
 
 def first_problem(problems: list[Any], whole: str = "body") -> Problem:
     """The first of pydantic's errors; where several alternatives were tried, the deepest."""
+    for problem in problems:
+        if problem["type"] == "extra_forbidden" and code.holds_code(problem["loc"], problem["input"]):
+            path, value = str(problem["loc"][-1]), shown(problem["input"])
+            return Problem(path=path, value=value, allowed=code.REMEDY, message=code.NEVER_RUN)
     first = (
         max(problems, key=lambda p: len(p["loc"]))
         if len({p["loc"][:1] for p in problems}) == 1

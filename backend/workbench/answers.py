@@ -22,6 +22,7 @@ class Mistake(BaseModel):
     line: int
     message: str
     remedy: str
+    detail: str = Field(description="Python's own words, if the message has others")
 
 
 class Printed(BaseModel):

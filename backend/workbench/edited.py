@@ -41,12 +41,14 @@ class Edited:
     def note(self, error: PluginError) -> None:
         """Keep this as the latest mistake."""
         line = error.line if error.file == self.code.file else 1
-        message = error.problem[:MOST_CHARACTERS].encode(errors="replace").decode()
-        self.mistake = Mistake(line=line, message=message, remedy=error.allowed)
+        detail = "" if error.problem == error.plain else error.problem
+        self.mistake = Mistake(
+            line=line, message=_shown(error.plain), remedy=_shown(error.allowed), detail=_shown(detail)
+        )
 
     def output(self) -> Output:
         """What it has raised and printed."""
-        printed = [Printed(line=n, text=text.encode(errors="replace").decode()) for n, text in self._printed]
+        printed = [Printed(line=n, text=text) for n, text in self._printed]
         return Output(mistake=self.mistake, printed=printed)
 
     def forget(self) -> None:
@@ -61,7 +63,13 @@ class Edited:
     def _print(self, *values: object, sep: str | None = " ", **_: Any) -> None:
         text = io.StringIO()
         print(*values, sep=sep, end="", file=text)
-        self._printed.append((sys._getframe(1).f_lineno, text.getvalue()[:MOST_CHARACTERS]))
+        self._printed.append((sys._getframe(1).f_lineno, _shown(text.getvalue())))
 
     def _input(self, prompt: object = "") -> str:
         raise EOFError("nobody can type an answer here")
+
+
+def _shown(text: str) -> str:
+    """Short, and without half characters, which cannot be sent."""
+    short = text if len(text) <= MOST_CHARACTERS else text[: MOST_CHARACTERS - 1] + "…"
+    return short.encode(errors="replace").decode()

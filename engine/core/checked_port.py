@@ -5,6 +5,7 @@ from typing import Any
 
 from engine.core.errors import ProtocolBug
 from engine.core.port import Port
+from engine.core.simulator_state import SimulatorState
 
 LARGEST = (1 << 63) - 1
 MAX_IN_FLIGHT = 1_000  # messages per node; the limit counts 100 more nodes, so small networks have room
@@ -13,7 +14,12 @@ MAX_IN_FLIGHT = 1_000  # messages per node; the limit counts 100 more nodes, so 
 class CheckedPort(Port):
     """A `Port` that checks its arguments. The built-in protocols have tests instead, and stay faster."""
 
-    __slots__ = ()
+    __slots__ = ("_at_once", "_latest", "_timers")
+
+    def __init__(self, sim: SimulatorState) -> None:
+        super().__init__(sim)
+        self._timers = 0  # calls of `after`
+        self._latest, self._at_once = 0.0, 0  # the time of the latest, and the calls at that time
 
     def unicast(self, v: int, j: int, m: Any) -> None:
         self._check_message(v, m)
@@ -36,6 +42,18 @@ class CheckedPort(Port):
 
     def after(self, v: int, delay: float, m: Any) -> None:
         self._check_message(v, m)
+        sim = self._sim
+        most = MAX_IN_FLIGHT * (sim.n + 100)
+        self._timers += 1
+        self._latest, self._at_once = sim.now, self._at_once + 1 if sim.now == self._latest else 1
+        if self._at_once > most:  # a run cannot pause within a moment
+            remedy = "Give net.after a delay above 0, or a condition that ends the repetition"
+            raise ProtocolBug(f"time stands still: {most:,} timers are set at {sim.now:g} s", remedy=remedy)
+        if self._timers % MAX_IN_FLIGHT == 0 and (waiting := len(sim.event_queue)) > most:  # `len` is slow
+            remedy = (
+                "Let a timer's rule set at most one new timer, or repeat a rule with every={rule: period}"
+            )
+            raise ProtocolBug(f"timers multiply: {waiting:,} are waiting", remedy=remedy)
         super().after(v, delay, m)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:

@@ -52,11 +52,14 @@ class ScenarioError(Exception):
 
 
 class PluginError(ScenarioError):
-    """A mistake in a plug-in: `path` is its file and line, `allowed` the remedy."""
+    """A mistake in a plug-in: `path` is its file and line, `allowed` the remedy.
 
-    def __init__(self, file: str, line: int, problem: str, remedy: str) -> None:
+    plain: the problem in a student's words, where `problem` is in Python's.
+    """
+
+    def __init__(self, file: str, line: int, problem: str, remedy: str, plain: str = "") -> None:
         super().__init__(f"{file}:{line}", "", remedy, problem.removesuffix("."))
-        self.file, self.line = file, line
+        self.file, self.line, self.plain = file, line, plain or self.problem
 
     def __str__(self) -> str:
         return f"{self.path}: {self.problem}. {self.allowed}."

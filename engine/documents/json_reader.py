@@ -11,6 +11,7 @@ import math
 from typing import Any
 
 from engine.core.errors import ScenarioError
+from engine.documents.code import refuse_python
 from engine.documents.limits import MAX_DEPTH, MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.documents.wording import path_of
@@ -54,6 +55,7 @@ def parse_json(data: bytes | str, what: str = "scenario", max_size: int = MAX_DO
     try:
         tree = json.loads(text, object_pairs_hook=_object)
     except json.JSONDecodeError as e:
+        refuse_python(text, what)
         line = text.split("\n")[e.lineno - 1]
         around = line[max(0, e.colno - 16) : e.colno + 15].strip()
         raise ScenarioError(

@@ -13,6 +13,7 @@ from pydantic.fields import FieldInfo
 from pydantic_core import ErrorDetails
 
 from engine.core.errors import ScenarioError
+from engine.documents import code
 from engine.documents.json_reader import check_tree
 from engine.documents.wording import Loc, listed, nearest, path_of
 
@@ -52,6 +53,8 @@ def _ranked(
     if kind == "refused":
         # A whole object is no help as "found": the problem says what is wrong with it.
         return 1, ScenarioError(path, value, str(ctx["allowed"]), str(ctx["problem"]))
+    if kind == "extra_forbidden" and code.holds_code((*at, *loc), value):
+        return -1, ScenarioError(path, value, code.REMEDY, code.NEVER_RUN)
     if kind == "extra_forbidden":
         fields = _field_names(spec)
         guess = nearest(loc[-1], fields)

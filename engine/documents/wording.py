@@ -20,13 +20,13 @@ def path_of(loc: Loc) -> str:
     return out or "scenario"
 
 
-def nearest(name: object, known: Iterable[str]) -> str | None:
+def nearest(name: object, known: Iterable[str], cutoff: float = 0.6) -> str | None:
     """The known name a reader most likely meant, or None."""
     if not isinstance(name, str) or len(name) > 200:
         return None
     pool = list(known)
     folded = {k.casefold(): k for k in reversed(pool)}
-    close = get_close_matches(name.casefold(), folded, n=1, cutoff=0.6)
+    close = get_close_matches(name.casefold(), folded, n=1, cutoff=cutoff)
     return folded[close[0]] if close else None
 
 

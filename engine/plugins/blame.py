@@ -4,11 +4,13 @@ import re
 import traceback
 from collections.abc import Callable, Collection, Iterable
 from pathlib import PurePath
+from types import TracebackType
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
 from engine.plugins import places
 from engine.plugins.parts import own_functions
+from engine.plugins.plain_words import in_plain_words
 
 REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (SyntaxError, "Correct the syntax of this line, or of the one before"),
@@ -21,7 +23,11 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (ZeroDivisionError, "State may be 0 at any time: divide by max(1, x)"),
     (RecursionError, "Let the rule end, and go on with net.after(v, 0.0, m)"),
     (TypeError, "Check the arguments and their types. A field of the state needs its node: st.KEY.FIELD[v]"),
-    (SystemExit, "A plug-in only declares: put other code below `if __name__ == '__main__':`"),
+    (
+        SystemExit,
+        "A plug-in only declares, and a rule ends with `return`. Put other code below `if __name__ == '__main__':`",
+    ),
+    (EOFError, "Take input from a parameter: params=(Param(…),)"),
     (ProtocolBug, "Change the rule; docs/your-own-protocol.md says what rules may do"),
     (BaseException, "Rules must not raise, whatever the state and the message: test for this case before"),
 )
@@ -31,10 +37,9 @@ LISTENERS: list[Callable[[PluginError], None]] = []
 
 def while_loading(error: BaseException, path: str) -> PluginError:
     """For an exception from running the file `path`."""
-    place = _innermost(error, {path}) or (PurePath(path).name, 1)
-    if isinstance(error, SyntaxError) and error.filename == path:
-        place = place[0], error.lineno or 1
-    return _explained(error, place)
+    at = _innermost(error, {path})
+    line = error.lineno if isinstance(error, SyntaxError) and error.filename == path else at and at.tb_lineno
+    return _explained(error, (PurePath(path).name, line or 1), at=at)
 
 
 def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
@@ -52,8 +57,9 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
 def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError | None:
     """For an exception that has passed through the code of one of these plug-ins; else None."""
     paths = {f.__code__.co_filename for spec in specs if spec.origin for f in own_functions(spec)}
-    place = _innermost(error, paths)
-    return place and _told(_explained(error, place))
+    if (at := _innermost(error, paths)) is None:
+        return None
+    return _told(_explained(error, (PurePath(at.tb_frame.f_code.co_filename).name, at.tb_lineno or 1), at=at))
 
 
 def _told(mistake: PluginError) -> PluginError:
@@ -62,12 +68,18 @@ def _told(mistake: PluginError) -> PluginError:
     return mistake
 
 
-def _innermost(error: BaseException, paths: Collection[str]) -> tuple[str, int] | None:
-    frames = [frame for frame in traceback.extract_tb(error.__traceback__) if frame.filename in paths]
-    return (PurePath(frames[-1].filename).name, frames[-1].lineno or 1) if frames else None
+def _innermost(error: BaseException, paths: Collection[str]) -> TracebackType | None:
+    found, call = None, error.__traceback__
+    while call is not None:
+        if call.tb_frame.f_code.co_filename in paths:
+            found = call
+        call = call.tb_next
+    return found
 
 
-def _explained(error: BaseException, place: tuple[str, int], remedy: str = "") -> PluginError:
+def _explained(
+    error: BaseException, place: tuple[str, int], remedy: str = "", at: TracebackType | None = None
+) -> PluginError:
     if isinstance(error, ProtocolBug):
         problem = str(error)
     else:
@@ -76,6 +88,7 @@ def _explained(error: BaseException, place: tuple[str, int], remedy: str = "") -
         if isinstance(error, ImportError) and error.path:
             problem = problem.removesuffix(f" ({error.path})")
     usual = next(text for kind, text in REMEDIES if isinstance(error, kind))
-    if declared := isinstance(error, AttributeError) and getattr(error.obj, "_fields", None):
-        usual = f"Use one of the declared names: {', '.join(declared)}"
-    return PluginError(*place, problem, remedy or getattr(error, "remedy", "") or usual)
+    words = in_plain_words(error, at)
+    return PluginError(
+        *place, problem, remedy or getattr(error, "remedy", "") or words.remedy or usual, words.problem
+    )

@@ -24,7 +24,7 @@ def blames_plugin(method: Method) -> Method:
             return method(run, *args, **given)
         except (ScenarioError, OutsideSubset, Interruption, MemoryError):
             raise
-        except Exception as error:
+        except (Exception, SystemExit) as error:
             spec = getattr(run, "protocol", None)
             if spec is not None and spec.origin is not None:
                 run.mistake = blame.while_playing(error, spec)

@@ -9,6 +9,7 @@ A fragment is `s1.` and base64url of raw deflate of canonical JSON, with a check
 All but the first two may be missing. A new field is one more in `_About` and `Shared`.
 Format 1 includes the deflate dictionary below: changing one byte of it breaks every link ever made, so a
 better one means `s2.`. Every alteration of a character, every cut and every bomb is refused with a remedy.
+A fragment that begins with `c1.` has changed code before the run. Only the page reads it.
 """
 
 import base64
@@ -150,6 +151,13 @@ def normal(fragment: str) -> str:
 
 def _body(fragment: str) -> bytes:
     """The deflated bytes, with their checksum verified."""
+    if re.match(r"c\d{1,9}\.", fragment, re.ASCII):
+        allowed = (
+            "open it in the page, download the code there, and run that with --plugin FILE.py if you trust it"
+        )
+        raise ScenarioError(
+            "link", _shortened(fragment), allowed, "this link has code, which only a browser runs"
+        )
     found = re.match(r"s(\d{1,9})\.", fragment, re.ASCII)
     if found is None:
         raise ScenarioError("link", _shortened(fragment), f"a share link: #{PREFIX}…", "not a share link")

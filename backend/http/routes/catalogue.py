@@ -135,13 +135,13 @@ async def protocol_demos(name: Name) -> demos.Demos:
 
 
 @router.get("/protocols/{name}/editable", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
-async def editable(name: Name) -> Code:
+async def editable(server: Server, name: Name) -> Code:
     """A plug-in to start from: a copy of the protocol under a name of its own; for `template`, a short one."""
     if name == "template":
         return Code(**template()._asdict())
     spec = known_protocol(name)
-    if spec.origin is not None:
-        allowed = "a built-in protocol, or the template"
+    if spec.origin is not None and not server.settings.show_plugins:
+        allowed = "a built-in protocol, the template, or a server with RINGCAST_SHOW_PLUGINS=1"
         raise Refusal(403, "protocol", name, allowed, "this server does not show the code of its plug-ins")
     return Code(**(await asyncio.to_thread(copy_of, spec))._asdict())
 

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import Any, NamedTuple, Self
 
 from engine.core.errors import ScenarioError
+from engine.documents.code import refuse_python
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
@@ -135,7 +136,9 @@ class Content:
 
     @cached_property
     def _decoded(self) -> tuple[str, str]:
-        return decoded(self.data, self.name, self.max_size)
+        text, note = decoded(self.data, self.name, self.max_size)
+        refuse_python(text, self.name)
+        return text, note
 
     @property
     def text(self) -> str:

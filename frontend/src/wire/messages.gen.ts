@@ -830,6 +830,8 @@ export interface Mistake {
   line: number;
   message: string;
   remedy: string;
+  /** Python's own words, if the message has others */
+  detail: string;
 }
 
 /** A link to a run, whose end is to be shared as a moment. */

@@ -158,7 +158,7 @@ export const SHAPES = {
 
   MessageValue: {"name": "string", "fields": {"list": "FieldValue"}},
 
-  Mistake: {"line": "number", "message": "string", "remedy": "string"},
+  Mistake: {"line": "number", "message": "string", "remedy": "string", "detail": "string"},
 
   MomentAsked: {"fragment": "string", "question": "string"},
 

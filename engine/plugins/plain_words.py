@@ -1,0 +1,181 @@
+"""Python's commonest errors in a student's words, with a remedy that fits the case."""
+
+import ast
+import builtins
+import inspect
+import linecache
+import re
+import sys
+from itertools import islice
+from types import FrameType, TracebackType
+from typing import Any, NamedTuple
+
+from engine.core.port import Port
+from engine.documents.wording import listed, nearest
+
+
+class Words(NamedTuple):
+    """Where one is empty, there is nothing better than the usual text."""
+
+    problem: str = ""
+    remedy: str = ""
+
+
+NODE = "A field of the state has an entry for each node: write st.KEY.FIELD[v]"
+NUMBER = "'(int|float)'"
+TYPES = (
+    (rf"'list' and {NUMBER}|{NUMBER} and 'list'|can only concatenate list", "this takes a list for a number", NODE),
+    (rf"{NUMBER} (object )?(is not (subscriptable|iterable|a container)|does not support item|has no len)",
+     "this takes a number for a list", "Leave out an index, or count with range(n)"),
+    (r"indices must be integers|object cannot be interpreted as an integer", "this needs a whole number",
+     "Divide with //, and take a number from a message as m.FIELD"),
+    (r"'NoneType'", "this uses None as a value", "Let the function return a value in every case. For no node, write NONE"),
+    (r"object is not callable", "this calls something that is no function", "Write an index in square brackets: x[k]"),
+)  # fmt: skip
+"""Words of a TypeError, the problem and the remedy."""
+SYNTAX = (
+    (r"expected ':'", "a colon is missing", "End the line of an if, else, for, while, def or class with a colon"),
+    (r"Maybe you meant '=='", "this assigns where Python expects a value", "Compare with ==; a single = assigns"),
+    (r"was never closed", "a bracket in this line is never closed", "Close it"),
+    (r"unmatched|does not match opening", "this closing bracket has no partner", "Count the brackets up to here"),
+    (r"unterminated .*string", "a text in quotes does not end", "Close it with the same quotes"),
+    (r"forgot a comma", "a comma is missing here, or an operator", "Put one between the two values"),
+    (r"invalid (non-printable )?character", "this line has a character that Python does not know", "Type it anew"),
+    (r"expected an indented block", "the block that begins above is empty", "Indent this line, or write `pass`"),
+    (r"unexpected indent", "this line is indented more than the one before", "Align the two"),
+    (r"unindent does not match", "this line is aligned with no block above", "Indent by four spaces for each block"),
+    (r"inconsistent use of tabs", "this line mixes tabs and spaces", "Indent by four spaces for each block"),
+    (r"^invalid syntax", "Python cannot read this line", ""),
+)  # fmt: skip
+OTHER_LANGUAGES = {"&&": "and", "||": "or", "++": "+= 1", "else if": "elif", "!": "not"}
+WRONG_CALL = re.compile(
+    r"([\w.]+?)(?:\.__new__|\.__init__)?\(\) (missing|takes|got an unexpected|got multiple)"
+)
+READS_ONLY = (ast.Name, ast.Attribute, ast.Subscript, ast.Constant, ast.BinOp, ast.UnaryOp)
+
+
+def in_plain_words(error: BaseException, at: TracebackType | None) -> Words:
+    """`at`: the innermost call in the plug-in."""
+    if isinstance(error, SyntaxError):
+        return _syntax(error)
+    if at is None:
+        return Words()
+    try:
+        return _at_run_time(error, at)
+    except Exception:  # a plug-in's objects may raise when they are looked at
+        return Words()
+
+
+def _syntax(error: SyntaxError) -> Words:
+    words = _found(SYNTAX, error.msg) or Words(f"Python cannot read this line: {error.msg}")
+    code = (error.text or "").partition("#")[0].replace("!=", "")
+    if error.msg.startswith(("invalid syntax", "expected ':'")):
+        for foreign, own in OTHER_LANGUAGES.items():
+            if foreign in code:
+                return Words(f"Python has no {foreign}", f"Write `{own}`")
+    return words
+
+
+def _found(table: tuple[tuple[str, str, str], ...], text: str) -> Words | None:
+    return next((Words(*words) for pattern, *words in table if re.search(pattern, text)), None)
+
+
+def _at_run_time(error: BaseException, at: TracebackType) -> Words:
+    frame, text = at.tb_frame, str(error)
+    quoted = next(iter(re.findall(r"'([\w.]+)'", text)), "")
+    match error:
+        case UnboundLocalError():
+            return Words(f"{quoted} has no value yet")
+        case NameError():
+            names = [*frame.f_code.co_varnames, *frame.f_globals, *vars(builtins)]
+            guess = nearest(quoted, _public(names), cutoff=0.75)
+            return Words(
+                f"the name {quoted} is not known here", f"Write {guess}, if you mean that" if guess else ""
+            )
+        case ModuleNotFoundError():
+            return Words(f"there is no module {quoted}")
+        case ImportError(name=str(module)):
+            guess = nearest(quoted, _public(dir(sys.modules[module])))
+            return Words(f"{module} has no {quoted}", f"Write {guess}, if you mean that" if guess else "")
+        case AttributeError():
+            return _attribute(error, _failed(at))
+        case IndexError():
+            return _index(_failed(at), at)
+        case KeyError() if at.tb_next is None:
+            return Words(f"there is no entry {text}", "Test for it before: `if key in …`")
+        case ZeroDivisionError():
+            return Words("this divides by 0")
+        case RecursionError():
+            return Words(f"{frame.f_code.co_name} is called again and again, and never returns")
+        case TypeError():
+            call = WRONG_CALL.match(text)
+            return _arguments(call[1], call[2], frame) if call else _found(TYPES, text) or Words()
+    return Words()
+
+
+def _public(names: list[str]) -> list[str]:
+    return [name for name in names if name.isidentifier() and not name.startswith("_")]
+
+
+def _failed(at: TracebackType) -> ast.expr | None:
+    """The expression that has raised, if it stands on one line."""
+    code = at.tb_frame.f_code
+    first, last, begin, end = next(islice(code.co_positions(), at.tb_lasti // 2, None))
+    if first is None or first != last:
+        return None
+    try:
+        return ast.parse(linecache.getline(code.co_filename, first).encode()[begin:end], mode="eval").body
+    except SyntaxError:
+        return None
+
+
+def _attribute(error: AttributeError, failed: ast.expr | None) -> Words:
+    owner = ast.unparse(failed.value) if isinstance(failed, ast.Attribute) else "this"
+    if re.search("can't set attribute|has no setter|read-only", str(error)):
+        return Words(f"the fields of {owner} cannot be changed")
+    if not error.name:
+        return Words()
+    things = Port if isinstance(error.obj, Port) else error.obj
+    known = list(getattr(things, "_fields", ())) or _public(dir(things))
+    problem = f"{owner} has no {error.name}"
+    if isinstance(error.obj, list | int | float):
+        kind = "a list" if isinstance(error.obj, list) else "a number"
+        return Words(
+            f"{owner} is {kind}, which has no {error.name}", "State is numbers in rows: read and assign them"
+        )
+    if guess := nearest(error.name, known):
+        return Words(problem, f"Write {guess}, if you mean that. It has: {listed(known, 12)}")
+    return Words(problem, f"Use one of the declared names: {listed(known, 12)}")
+
+
+def _index(failed: ast.expr | None, at: TracebackType) -> Words:
+    if at.tb_next is not None:
+        called = ast.unparse(failed.func) if isinstance(failed, ast.Call) else "this call"
+        return Words(f"{called} is given a node or an index that does not exist")
+    if isinstance(failed, ast.Subscript):
+        row, index = (_value(part, at.tb_frame) for part in (failed.value, failed.slice))
+        if isinstance(row, list | tuple) and isinstance(index, int):
+            entries = f"its entries are 0 to {len(row) - 1}" if row else "it is empty"
+            return Words(f"{ast.unparse(failed.value)} has no entry {index}: {entries}")
+    return Words("an index lies beyond the end of its list")
+
+
+def _value(expression: ast.expr, frame: FrameType) -> Any:
+    """Its value once more; None if that would call something, or fails."""
+    if not all(isinstance(x, READS_ONLY) for x in ast.walk(expression) if isinstance(x, ast.expr)):
+        return None
+    try:
+        return eval(ast.unparse(expression), frame.f_globals, dict(frame.f_locals))  # noqa: S307  it has just run
+    except Exception:
+        return None
+
+
+def _arguments(qualified: str, how: str, frame: FrameType) -> Words:
+    owner, _, name = qualified.rpartition(".")
+    is_net = bool(owner) and hasattr(Port, name)
+    parameters = inspect.signature(getattr(Port, name) if is_net else frame.f_globals[name]).parameters
+    name, arguments = f"net.{name}" if is_net else name, ", ".join(p for p in parameters if p != "self")
+    wrong = {"missing": "too few arguments", "takes": "too many arguments"}.get(
+        how, "an argument with a wrong name"
+    )
+    return Words(f"{name} is given {wrong}", f"Write {name}({arguments})")

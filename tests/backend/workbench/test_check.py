@@ -1,0 +1,66 @@
+"""The check of edited code, a few cases for each request."""
+
+import pytest
+
+from backend.workbench import checking
+from tests.engine.plugins.support import DELIVER, SOURCE
+
+
+@pytest.fixture(autouse=True)
+def one_case_a_request(monkeypatch):
+    monkeypatch.setattr(checking, "SLICE_S", 0.0)
+
+
+def test_it_tells_its_progress_and_ticks_each_promise(sandbox):
+    sandbox.load(SOURCE)
+    states = sandbox.check(cases=4, promises=["quiet", "reboot"])
+    assert [state["progress"]["done"] for state in states] == [0, 1, 2, 3, 4]
+    last = states[-1]
+    assert {p["promise"] for p in last["report"]["promises"] if p["state"] == "ok"} == {"quiet", "reboot"}
+    assert (last["report"]["outcome"], last["open"], last["mistake"]) == ("passed", None, None)
+
+
+def test_a_mistake_in_psvr_opens_just_before_it_goes_wrong(sandbox):
+    text = sandbox.ask("GET", "protocols/psvr/editable")["text"]
+    sandbox.load(text.replace("in_open(ns, cur if printed else p,", "in_open(ns, cur,"))
+    states = sandbox.check()
+    assert sum(state["progress"]["stage"] == "shrinking" for state in states) > 10
+    report, asked = states[-1]["report"], states[-1]["open"]
+    assert (report["failure"]["kind"], len(asked["scenario"]["topology"]["nodes"])) == ("twice", 3)
+    (published_s,) = (event["t"] for event in asked["scenario"]["events"] if event["do"] == "publish")
+    id = sandbox.ask("POST", "sessions", asked, 201)["id"]
+    sandbox.ask("GET", f"sessions/{id}/figures")
+    session = sandbox.ask("GET", f"sessions/{id}")
+    assert (session["t"], session["playing"]) == (pytest.approx(published_s - 3), False)
+
+
+@pytest.mark.parametrize(
+    ("wrong", "words"),
+    [("st.flood.seen[v][999]", "has no entry 999"), ("while v >= 0: pass", "does not end")],
+)
+def test_a_rule_that_fails_in_a_case_is_named(sandbox, wrong, words):
+    sandbox.load(SOURCE.replace(DELIVER, wrong))
+    mistake = sandbox.check()[-1]["mistake"]
+    assert (mistake["line"], words in mistake["message"]) == (30, True)
+
+
+def test_it_ends_when_it_is_cancelled_or_the_code_changes(sandbox):
+    sandbox.ask("POST", "workbench/check", {}, 409)
+    sandbox.load(SOURCE)
+    for end in (
+        lambda: sandbox.ask("DELETE", "workbench/check", status=204),
+        lambda: sandbox.load(SOURCE + "#"),
+    ):
+        sandbox.ask("POST", "workbench/check", {})
+        sandbox.ask("POST", "workbench/check/next")
+        end()
+        sandbox.ask("POST", "workbench/check/next", status=409)
+
+
+def test_unknown_promises_and_parameters_are_refused(sandbox):
+    sandbox.load(SOURCE)
+    assert (
+        "'quiet'" in sandbox.ask("POST", "workbench/check", {"promises": ["quit"]}, 422)["error"]["allowed"]
+    )
+    sandbox.ask("POST", "workbench/check", {"params": {"rule": 1}})
+    assert sandbox.ask("POST", "workbench/check/next", status=422)["error"]["path"] == "protocol.params.rule"
