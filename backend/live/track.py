@@ -196,8 +196,15 @@ class Track:
         self.broadcast.emit(self.shared.clock(), at_once=True)
         return self.run
 
-    def share(self) -> Run:
-        """The run for a link to this moment. Those who open it need no replay."""
+    def share(self, *, stay: bool = False) -> Run:
+        """The run for a link to this moment. Those who open it need no replay.
+
+        `stay`: after a single step, a copy plays the rest of the moment.
+        """
+        if stay and self.run.before_step is not None:
+            copy = Run(self.run.scenario, trace="none", saved=self.run.kept())
+            copy.advance(copy.now)
+            return copy
         run = self.finish_moment()
         self.keep(key_of(run.scenario, run.now))
         return run

@@ -120,9 +120,15 @@ async def comparison(server: Server, id: Id) -> ComparisonFigures:
 
 
 @router.get("/{id}/link", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
-async def link(server: Server, id: Id) -> SharedLink:
+async def link(
+    server: Server,
+    id: Id,
+    stay: Annotated[
+        bool, Query(description="a run that was stepped into a moment does not finish it")
+    ] = False,
+) -> SharedLink:
     """The run so far as a share link, which replays to this very moment."""
-    return await server.sessions.on(id, lambda session: share_links.make_link(session.share()))
+    return await server.sessions.on(id, lambda session: share_links.make_link(session.share(stay=stay)))
 
 
 @router.get("/{id}/publications/{number}/why", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))

@@ -27,7 +27,7 @@ export function keepRun(): () => void {
     latest = now
     const playing = run.state?.playing ?? false
     try {
-      const { fragment } = await api.link(run.session)
+      const { fragment } = await api.link(run.session, true) // somebody may be stepping by event
       const kept: KeptRun = { fragment, address: location.hash, playing }
       saveText(inTab, KEY, JSON.stringify(kept))
     } catch {

@@ -243,7 +243,8 @@ export const api = {
     // The node goes into the query: a browser drops the id `..` from a path, however it is encoded.
     return json<Origin>(`/api/sessions/${part(id)}/nodes/-/origin?node_id=${part(node)}&${given.join('&')}`)
   },
-  link: (id: string) => json<SharedLink>(`/api/sessions/${part(id)}/link`),
+  link: (id: string, stay = false) =>
+    json<SharedLink>(`/api/sessions/${part(id)}/link${stay ? '?stay=true' : ''}`),
   comparison: (id: string) => json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison`),
   report: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/report`),
   scenario: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/scenario`),
