@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections import deque
 from collections.abc import Callable
+from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from typing import Any
 from weakref import ref
@@ -27,6 +28,8 @@ from engine.scenario.scenario import Scenario
 KEPT = 100
 SAID_S = 1.0
 """For so long the messages of a layer are listed."""
+ANSWERING = ContextVar("answering", default=False)
+"""Whether rules run in a replay that answers a question, and not in a run that somebody sees."""
 
 
 @dataclass(frozen=True)
@@ -151,7 +154,7 @@ class Answers:
             for kept in self._kept:
                 if kept.fits(question):
                     return kept.answer
-            answer = await self._load.build(question.answer)
+            answer = await self._replay(question.answer)
             if all(hop["end"] is not None for hop in answer["hops"]):
                 self._kept.append(Kept(ref(question.publication), question.copy, question.waiting, answer))
             return answer
@@ -159,4 +162,11 @@ class Answers:
     async def find(self, search: Callable[[], dict[str, Any]]) -> dict[str, Any]:
         """The result of one more replay. Raises ScenarioError."""
         async with self._working:
+            return await self._replay(search)
+
+    async def _replay(self, search: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+        token = ANSWERING.set(True)
+        try:
             return await self._load.build(search)
+        finally:
+            ANSWERING.reset(token)

@@ -7,6 +7,7 @@ from collections import deque
 from itertools import count
 from typing import Any
 
+from backend.live.why import ANSWERING
 from backend.workbench.answers import Code, Mistake, Output, Printed
 from engine.core.declare import ProtocolSpec, fields
 from engine.core.errors import PluginError
@@ -61,6 +62,8 @@ class Edited:
             cached.cache_clear()
 
     def _print(self, *values: object, sep: str | None = " ", **_: Any) -> None:
+        if ANSWERING.get():  # the run has printed this already
+            return
         text = io.StringIO()
         print(*values, sep=sep, end="", file=text)
         self._printed.append((sys._getframe(1).f_lineno, _shown(text.getvalue())))

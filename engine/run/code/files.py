@@ -36,7 +36,7 @@ class Files:
         rules = [rule for rule in reversed(spec.rules) if isinstance(rule, FunctionType)]
         used: list[Any] = [*rules, *(layer.state for layer in reversed(spec.layers))]
         used += [*_called(rules), *spec.message_types]
-        for module in (*_homes(spec), *(thing.__module__ for thing in used)):
+        for module in (*_homes(spec), *(str(thing.__module__) for thing in used)):
             if module.startswith(PACKAGES):
                 self._modules[module] = file = file_of_module(module)
                 self.texts[file] = text_of_module(module)
@@ -98,4 +98,4 @@ def _called(rules: list[FunctionType]) -> list[FunctionType]:
 
 
 def _may_be_shown(function: FunctionType, caller: FunctionType) -> bool:
-    return function.__globals__ is caller.__globals__ or function.__module__.startswith(PACKAGES)
+    return function.__globals__ is caller.__globals__ or str(function.__module__).startswith(PACKAGES)

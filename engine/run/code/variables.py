@@ -1,6 +1,7 @@
 """The entries of a node's state that have changed."""
 
 from collections.abc import Iterator
+from copy import deepcopy
 from typing import Any, NamedTuple
 
 from engine.core.declare import Field
@@ -39,7 +40,9 @@ class NodeState:
 def _copy(value: Any) -> Any:
     if isinstance(value, LongRows):
         return LongRows.from_plain(value.as_plain())
-    return [_copy(x) for x in value] if isinstance(value, list) else value
+    if isinstance(value, list):
+        return [_copy(x) for x in value]
+    return deepcopy(value) if isinstance(value, set | dict) else value  # a plug-in may store these
 
 
 def _differences(old: Any, new: Any, indices: tuple[int, ...]) -> Iterator[tuple[tuple[int, ...], Any, Any]]:

@@ -3,7 +3,10 @@
 import pytest
 
 from backend.live import steps
-from engine.registry import register
+from backend.workbench.answers import Code
+from backend.workbench.edited import Edited
+from engine.plugins.starting_point import copy_of
+from engine.registry import BUILT_IN, add, register
 from tests.backend.live.test_past import after, play_to
 from tests.backend.support import kind
 from tests.engine.plugins.support import GRID, SOURCE, written
@@ -98,3 +101,32 @@ def test_a_step_is_replayed_once_and_not_while_time_passes(server, monkeypatch):
         viewer.until(lambda m: kind(m) == "run" and m["playing"])
         assert latest(server, session["id"])["calls"] == []
     assert len(replays) == 1
+
+
+def test_a_link_can_leave_the_run_within_its_moment(server):
+    session = server.create({"scenario": LINE, "play": False})
+    address = f"/api/sessions/{session['id']}/link"
+    with server.viewer(session) as viewer:
+        step(viewer, play_to(viewer, 10.0015)["events"])
+        before = latest(server, session["id"])
+        link = server.http.get(address, params={"stay": True}).json()
+        assert latest(server, session["id"]) == before
+        assert server.http.get(address).json() == link
+        assert latest(server, session["id"])["events"] == before["events"] + 1
+
+
+def test_edited_code_is_marked_like_the_original_and_prints_once(own_server):
+    file, text = copy_of(BUILT_IN["flooding"])
+    edited = Edited(Code(file=file, text=text.replace("m.hops < st.env.n", "print(v) or m.hops < st.env.n")))
+    add([edited.spec])
+    server, calls = own_server(show_plugins=True), []
+    for name in ("flooding", edited.spec.name):
+        session = server.create({"scenario": {**LINE, "protocol": {"name": name}}, "play": False})
+        with server.viewer(session) as viewer:
+            step(viewer, play_to(viewer, 10.0005)["events"])
+            calls += latest(server, session["id"])["calls"]
+    server.http.get(f"/api/sessions/{session['id']}/publications/1/why").raise_for_status()
+    original, own = calls
+    assert own["lines"] == [{"file": file, "lines": original["lines"][0]["lines"]}]
+    assert [printed.text for printed in edited.output().printed] == ["1"]
+    edited.forget()
