@@ -92,6 +92,10 @@ class Sessions(SessionHost[Session]):
             prepare = partial(self.prepared.example, example, start.goal, build)
             run, curves = await self.load.build(prepare)
             return run, replace(start, goal=None, curves=curves), None
+        if (
+            not self.prepared.most_bytes
+        ):  # nothing is kept, so waiting for another session's replay is of no use
+            return await self.load.build(build), start, None
         key = await self.load.build(partial(key_of, scenario, start.goal))
         if (found := self.prepared.shared(key)) is None:
             return await self.load.build(build), start, key

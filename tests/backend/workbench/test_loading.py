@@ -8,6 +8,7 @@ import weakref
 
 import pytest
 
+from backend.live import prepared
 from engine.registry import BUILT_IN, protocol, protocols
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE, ringcast
 
@@ -95,3 +96,9 @@ def test_what_it_prints_is_kept_within_bounds(sandbox, capsys):
 def test_a_file_with_another_name_or_size_is_refused(sandbox, code):
     error = sandbox.ask("POST", "workbench/code", {"file": "mine.py", "text": SOURCE, **code}, 422)["error"]
     assert error["path"] in code
+
+
+def test_the_same_run_again_does_not_wait_for_the_first(sandbox, monkeypatch):
+    monkeypatch.setattr(prepared, "LEASE_S", 1e9)
+    sandbox.load(SOURCE)
+    assert [sandbox.ask("GET", f"sessions/{sandbox.play(GRID)}")["t"] for _ in range(2)] == [3, 3]

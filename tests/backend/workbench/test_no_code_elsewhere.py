@@ -90,7 +90,9 @@ def test_the_command_line_refuses_code(tmp_path, capsys):
 )
 def test_a_sweep_with_code_is_refused(part):
     with pytest.raises(ScenarioError, match="--plugin"):
-        load_sweep({"version": 1, "base": scenario(), "axes": [{"path": "duration_s", "values": [9]}], **part})
+        load_sweep(
+            {"version": 1, "base": scenario(), "axes": [{"path": "duration_s", "values": [9]}], **part}
+        )
 
 
 def test_the_source_of_an_event_is_not_taken_for_code(server):
