@@ -76,6 +76,7 @@
 <style>
   .code-view {
     --code-size: 12px;
+    --ran: color-mix(in srgb, var(--pub-soft) 55%, var(--panel));
     position: relative;
     display: flex;
     flex-direction: column;

@@ -41,6 +41,11 @@ const marked = StateField.define<DecorationSet>({
   },
   provide: (field) => [
     EditorView.decorations.from(field),
+    // CodeMirror would scroll the page, too, to bring a line to the top.
+    EditorView.scrollHandler.of((view, { from }, { y }) => {
+      if (y === 'start') view.scrollDOM.scrollTop = view.lineBlockAt(from).top
+      return y === 'start'
+    }),
     EditorView.theme({
       '.cm-line.cm-ran': { backgroundColor: 'var(--ran)', boxShadow: 'inset 3px 0 var(--pub)' },
     }),
@@ -57,5 +62,5 @@ export function markLines(view: EditorView, lines: readonly number[]): void {
 export function scrollToLine(view: EditorView, line: number): void {
   const { doc } = view.state
   const { from } = doc.line(Math.max(1, Math.min(doc.lines, Math.round(line) || 1)))
-  view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 6 }) })
+  view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start' }) })
 }

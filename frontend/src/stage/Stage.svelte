@@ -35,8 +35,8 @@
   let network = $state<ReturnType<typeof Pictures>>()
   const { compares, inspected } = $derived(comparison)
   const alone = $derived(ui.lesson === null && !ui.asking && !session.poll)
-  /** A phone on its side; beside a lesson or a poll there is room for one column only. */
-  const flat = $derived(media.flat && alone)
+  /** A phone on its side; beside a lesson, a poll or code there is room for one column only. */
+  const flat = $derived(media.flat && alone && !ui.source)
   const built = $derived(
     showsPanel('overlay') && !session.poll ? comparison.runs.flatMap((one) => overlayOf(one) ?? []) : [],
   )
@@ -145,8 +145,9 @@
     {/if}
     <Advice>
       {#if ui.presenting}{#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}<PresentStrip
-          />{/await}{:else if !media.compact}<Legend
-        />{:else if !run.selection && !compares && alone && showsPanel('inspector')}<Words />{/if}
+          />{/await}{:else if !media.compact && !(ui.source && alone && !compares)}<Legend
+        />{:else if !(media.compact && run.selection) && !compares && alone && showsPanel('inspector')}<Words
+        />{/if}
     </Advice>
     {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
       />{/if}
