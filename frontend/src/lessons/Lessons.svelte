@@ -8,28 +8,34 @@
   import Icon from '../ui/Icon.svelte'
   import { opening } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
+  import type { Scenario } from '../run/scenario'
   import { api, asProblem } from '../wire/api'
-  import type { LessonTitle } from '../wire/messages.gen'
+  import type { Exercise, ExerciseTitle, LessonTitle } from '../wire/messages.gen'
   import { solved } from './challenge'
+  import { EXERCISE, allExercises, exerciseOf, solvedExercises } from './exercises.svelte'
   import Lesson from './Lesson.svelte'
   import { OpenLesson, current } from './lesson.svelte.js'
 
   let titles = $state.raw<LessonTitle[]>([])
+  let exercises = $state.raw<ExerciseTitle[]>([])
   let problem = $state('')
 
   const lesson = $derived(current.lesson)
   const number = $derived(titles.findIndex(({ name }) => name === lesson?.lesson.name) + 1)
   const next = $derived(number ? titles[number] : undefined)
 
-  api.lessons().then(
-    (found) => (titles = found),
+  const exercise = $derived(current.exercise)
+  const place = $derived(exercises.findIndex(({ name }) => name === exercise?.name) + 1)
+
+  const listed = Promise.all([api.lessons(), allExercises()]).then(
+    (found) => ([titles, exercises] = found),
     (error: unknown) => (problem = asProblem(error).message),
   )
 
   $effect(() => {
     const asked = ui.lesson
     if (!asked || asked === 'all') {
-      current.lesson = current.asked = null
+      current.lesson = current.exercise = current.asked = null
       ui.pointed = []
     } else if (asked !== current.asked) untrack(() => void open(asked))
   })
@@ -37,10 +43,13 @@
   async function open(asked: LessonAsked): Promise<void> {
     const { name, step, result } = asked
     current.asked = asked
-    current.lesson = null
+    current.lesson = current.exercise = null
     problem = ''
     introduction.end()
     try {
+      await listed
+      const found = exercises.some((one) => one.name === name) && (await exerciseOf(EXERCISE + name))
+      if (found) return await begin(found, asked)
       const opened = new OpenLesson(await api.lesson(name))
       if (result) await opened.challenge(result)
       else await opened.go(step - 1)
@@ -52,6 +61,15 @@
     }
   }
 
+  /** Shows the exercise's network. It waits there until the student runs code. */
+  async function begin(found: Exercise, asked: LessonAsked): Promise<void> {
+    const scenario = found.task.scenario as unknown as Scenario
+    if (!(await opening.replace({ scenario, from_s: found.from_s, play: false }))) return
+    if (current.asked !== asked) return
+    current.exercise = found
+    history.replaceState(null, '', `#lesson.${found.name}`)
+  }
+
   const choose = (name: string): void => void (ui.lesson = { name, step: 1, result: null })
 
   function close(): void {
@@ -61,11 +79,30 @@
   }
 </script>
 
+{#snippet list(entries: LessonTitle[], bestOf: (entry: LessonTitle) => string)}
+  <ol>
+    {#each entries as entry, i (entry.name)}
+      {const best = $derived(bestOf(entry))}
+      <li>
+        <button onclick={() => choose(entry.name)}>
+          <span class="number">{i + 1}</span>
+          <b>{entry.title}</b>
+          <span class="summary">{entry.summary}</span>
+          {#if best}<span class="done"><Icon name="tick" small />{best}</span>{/if}
+        </button>
+      </li>
+    {/each}
+  </ol>
+{/snippet}
+
 <aside class="lessons" aria-label="Lessons">
   <div class="top">
     {#if lesson}
       <button class="link" onclick={() => (ui.lesson = 'all')}>Lesson {number} of {titles.length}</button>
       <span class="name">{lesson.lesson.title}</span>
+    {:else if exercise}
+      <button class="link" onclick={() => (ui.lesson = 'all')}>Exercise {place} of {exercises.length}</button>
+      <span class="name">{exercise.title}</span>
     {:else}<h2>Lessons</h2>{/if}
     <button class="icon" aria-label="Close the lessons" title="Close the lessons" onclick={close}>
       <Icon name="close" small />
@@ -75,24 +112,23 @@
     {#key lesson}
       <Lesson {lesson} next={next?.title} onnext={() => next && choose(next.name)} />
     {/key}
+  {:else if exercise}
+    {const after = $derived(exercises[place])}
+    {#await import('./Exercise.svelte') then { default: Panel }}
+      {#key exercise}<Panel {exercise} next={after?.title} onnext={() => after && choose(after.name)} />{/key}
+    {:catch}
+      <p class="problem" role="alert">The exercise could not be loaded. Reload the page.</p>
+    {/await}
   {:else}
     <div class="list scroll">
       {#if problem}<p class="problem" role="alert">{capitalise(problem)}.</p>{/if}
       {#if ui.lesson !== 'all' && !problem}<p class="mute" role="status">The engine plays the lesson…</p>
       {:else}
-        <ol>
-          {#each titles as { name, title, summary, rules }, i (name)}
-            {const best = $derived(solved({ name, rules }))}
-            <li>
-              <button onclick={() => choose(name)}>
-                <span class="number">{i + 1}</span>
-                <b>{title}</b>
-                <span class="summary">{summary}</span>
-                {#if best}<span class="done"><Icon name="tick" small />{best}</span>{/if}
-              </button>
-            </li>
-          {/each}
-        </ol>
+        {@render list(titles, solved)}
+        {#if exercises.length}
+          <h3>Exercises: write the code</h3>
+          {@render list(exercises, (one) => solvedExercises.best(one))}
+        {/if}
       {/if}
     </div>
   {/if}
@@ -121,6 +157,11 @@
     font-size: var(--t3);
     font-weight: 700;
     color: var(--ink);
+  }
+  h3 {
+    padding: 16px 12px 4px;
+    font-size: var(--t2);
+    font-weight: 700;
   }
   .top .link {
     white-space: nowrap;

@@ -21,7 +21,11 @@ function isResult(value: unknown): value is Pick<Result, 'value' | 'text'> {
 }
 
 /** Keeps a result if it is better than the one before. */
-export function keep(lesson: Rules, { value, text }: Result, lessIsBetter: boolean): void {
+export function keep(
+  lesson: Rules,
+  { value, text }: Pick<Result, 'value' | 'text'>,
+  lessIsBetter: boolean,
+): void {
   const before = ownBest(lesson)
   if (before && !isBetter(value, before.value, lessIsBetter)) return
   saveText(inBrowser, key(lesson), JSON.stringify({ value, text }))

@@ -11,7 +11,7 @@ import { session } from '../run/session.svelte'
 import type { Scenario } from '../run/scenario'
 import { SPEEDS } from '../playback/timeActions'
 import { api, asProblem } from '../wire/api'
-import type { Lesson, LessonStep, Result } from '../wire/messages.gen'
+import type { Exercise, Lesson, LessonStep, Result } from '../wire/messages.gen'
 
 /** How long a step takes to watch, about. */
 const WATCH_S = 7
@@ -118,6 +118,7 @@ export class OpenLesson {
 /** The open lesson stays while an answer or a sweep is shown in its place. */
 class Current {
   lesson = $state.raw<OpenLesson | null>(null)
+  exercise = $state.raw<Exercise | null>(null)
   asked: LessonAsked | null = null
 }
 

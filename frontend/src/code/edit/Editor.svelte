@@ -1,6 +1,6 @@
 <!-- Edits a protocol, and plays the present scenario with it. -->
 <script lang="ts">
-  import { onMount, untrack, type Snippet } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { media } from '../../media.svelte'
   import { ui } from '../../openPanels.svelte'
   import { run } from '../../run/run.svelte'
@@ -11,6 +11,7 @@
   import Warning from '../../ui/Warning.svelte'
   import { api, asProblem } from '../../wire/api'
   import type { Protocol } from '../../wire/messages.gen'
+  import Check from '../check/Check.svelte'
   import CodeField from './CodeField.svelte'
   import { draft } from './draft.svelte'
   import Printed from './Printed.svelte'
@@ -18,8 +19,8 @@
   import StartFrom from './StartFrom.svelte'
   import { trial } from './trial.svelte'
 
-  /** `onleave` goes back to reading. `children` stand below the code. */
-  let { onleave, children }: { onleave: () => void; children?: Snippet } = $props()
+  /** `onleave` goes back to reading. */
+  let { onleave }: { onleave: () => void } = $props()
 
   const RUN_KEYS = /Mac|iPhone|iPad/.test(navigator.userAgent) ? '⌘ Enter' : 'Ctrl Enter'
 
@@ -154,7 +155,7 @@
     {#if trial.busy}<button class="ghost" onclick={() => sandbox.stop()}>Stop</button>{/if}
     <span class="help" id="editor-keys">Esc, then Tab leaves the code</span>
   </div>
-  {@render children?.()}
+  <Check />
 </div>
 
 <style>

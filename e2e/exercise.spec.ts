@@ -1,0 +1,60 @@
+/** An exercise, solved as a student would. */
+import { test } from './fixtures.ts'
+import { expect, live } from './page.ts'
+
+const START_MS = 120_000 // of Python
+
+test('a student fails an exercise, looks at the failing run, and solves it', async ({ page }) => {
+  test.setTimeout(300_000)
+  await page.goto('/')
+  await live(page)
+  await page.getByRole('button', { name: 'Lessons', exact: true }).click()
+  const panel = page.getByRole('complementary', { name: 'Lessons' })
+  await panel.getByRole('button', { name: 'Write flooding' }).click()
+  const code = page.getByTestId('editor').locator('.cm-content')
+  await expect(code).toContainText('Flooding on a network without cycles')
+  await expect(panel).not.toContainText('must pass the news on')
+  await panel.getByRole('button', { name: 'Show a hint' }).click()
+  await expect(panel).toContainText('must pass the news on')
+
+  const check = page.getByRole('region', { name: 'Check' })
+  const start = check.getByRole('button', { name: 'Check' })
+  await start.click()
+  await check.getByRole('button', { name: 'Cancel' }).click()
+  await expect(check.getByRole('progressbar')).toBeHidden()
+  await start.click()
+  await expect(check).toContainText('A promise is broken', { timeout: START_MS })
+  await expect(check).toContainText(/In the network .–., .–.: .* does not get what . publishes on . at 8 s\./)
+  await check.getByRole('button', { name: 'Open the smallest failing run' }).click()
+  await expect(page).toHaveTitle(/Counterexample: missed/)
+
+  await code.click()
+  await page.keyboard.press('ControlOrMeta+End')
+  const passOn = [
+    'def pass_on(st, net, v, j, m):',
+    '    on_pub(st, net, v, j, m)',
+    '    for k in slots(st, v):',
+    '        if k != j:',
+    '            net.unicast(v, k, m)',
+    'FLOOD.on[Pub] = pass_on',
+  ]
+  await page.keyboard.insertText(`${passOn.join('\n')}\n`)
+  await expect(check).toContainText('The code has changed since this check.')
+  await start.click()
+  await expect(check.getByRole('status')).toHaveText('Solved', { timeout: START_MS })
+  // Two publications over six links, and a hello of seven nodes in each of three seconds.
+  await expect(check.getByRole('listitem')).toHaveText([
+    'Nothing fails',
+    'Many publish at once',
+    'Subscribers come and go',
+    '33 of at most 40 messages',
+  ])
+  await panel.getByRole('button', { name: 'Play the scenario' }).click()
+  await expect(page).toHaveTitle(/Exercise: write flooding/)
+
+  await page.reload()
+  await expect(panel).toContainText('Solved with 33 messages.')
+  await expect(page.getByTestId('editor').getByRole('button', { name: 'Reset' })).toBeEnabled()
+  await panel.getByRole('button', { name: 'Exercise 1 of 4' }).click()
+  await expect(panel.getByRole('button', { name: 'Write flooding' })).toContainText('33 messages')
+})

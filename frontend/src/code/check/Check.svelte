@@ -1,0 +1,121 @@
+<!-- Below the editor: the checker's progress, then a tick for each promise, or the smallest run that fails. -->
+<script lang="ts">
+  import { onDestroy } from 'svelte'
+  import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import { draft } from '../edit/draft.svelte'
+  import { isExercise } from '../edit/origins'
+  import { checking } from './checking.svelte'
+  import { inWords } from './result'
+
+  const isOurs = $derived(checking.code?.origin === draft.origin)
+  const result = $derived(isOurs ? checking.result : null)
+  const isStale = $derived(result !== null && checking.code?.text !== draft.text)
+  const share = $derived.by(() => {
+    const { progress } = checking
+    return progress?.stage === 'cases' ? Number(progress.done) / Number(progress.total) || 0 : null
+  })
+  const verdict = $derived.by(() => {
+    if (!result) return ''
+    if (result.passed) return isExercise(draft.origin) ? 'Solved' : 'No case fails'
+    if (result.failure) return `A promise is broken: to deliver when ${result.failure.promise}`
+    return result.messages ? 'Too many messages' : 'It cannot be checked'
+  })
+
+  let panel = $state.raw<HTMLElement>()
+  $effect(() => {
+    if (result) panel?.scrollIntoView({ block: 'nearest' })
+  })
+  onDestroy(() => checking.cancel())
+</script>
+
+<section class="check" aria-label="Check" bind:this={panel}>
+  <div class="row">
+    <button
+      class="outline"
+      disabled={!draft.name}
+      onclick={() => (checking.busy ? checking.cancel() : void checking.start())}
+    >
+      {checking.busy ? 'Cancel' : 'Check'}
+    </button>
+    {#if checking.busy}
+      {#if share === null}<progress aria-label="Checking"></progress>
+      {:else}<progress aria-label="Checking" value={share}></progress>{/if}
+      <span class="help">{inWords(checking.progress)}</span>
+    {:else if !result}<span class="help">Tests the code on many small networks.</span>{/if}
+    <span role="status">
+      {#if isStale}<span class="help">The code has changed since this check.</span>
+      {:else if result}<b class={result.passed ? 'good' : 'bad'}>{verdict}</b>{/if}
+    </span>
+  </div>
+  {#if isOurs && checking.problem}<ErrorMessage problem={checking.problem} />{/if}
+  {#if result}
+    <div class={['result', isStale && 'stale']}>
+      {#if !result.passed}<p>{result.sentence}</p>{/if}
+      {#if result.failure}
+        <button class="link" onclick={() => void checking.openFailure()}>
+          Open the smallest failing run
+        </button>
+      {:else}
+        <ul aria-label="It delivers when">
+          {#each result.kept as title, i (i)}<li><Icon name="tick" small />{title}</li>{/each}
+          {#if result.passed && result.messages}
+            {const { sent, budget } = $derived(result.messages)}
+            <li><Icon name="tick" small />{sent} of at most {budget} messages</li>
+          {/if}
+        </ul>
+      {/if}
+    </div>
+  {/if}
+</section>
+
+<style>
+  .check {
+    flex: none;
+    padding: 6px 12px;
+    border-top: 1px solid var(--line);
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+  }
+  .row button {
+    flex: none;
+  }
+  progress {
+    width: 120px;
+    min-width: 40px;
+    accent-color: var(--ink);
+  }
+  .good,
+  li :global(svg) {
+    color: var(--legit);
+  }
+  .bad {
+    color: var(--wrong-ink);
+  }
+  .result {
+    display: grid;
+    justify-items: start;
+    gap: 4px;
+    padding: 6px 0 2px;
+    overflow-wrap: anywhere;
+  }
+  .stale,
+  .stale li :global(svg) {
+    color: var(--ink-3);
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 14px;
+    margin: 0;
+    padding: 0;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+  }
+</style>

@@ -1,0 +1,83 @@
+/** Checks the draft in the sandbox. The page asks for each few cases, so cancelling is asking no more. */
+import { exerciseOf, solvedExercises } from '../../lessons/exercises.svelte'
+import { run } from '../../run/run.svelte'
+import { session } from '../../run/session.svelte'
+import { sandbox } from '../../sandbox/sandbox.svelte'
+import { ApiError, asProblem, post } from '../../wire/api'
+import type { CheckProgress, CheckState, Problem } from '../../wire/messages.gen'
+import type { ChangedCode } from '../edit/changeLink'
+import { draft } from '../edit/draft.svelte'
+import { under } from '../edit/scenario'
+import { trial } from '../edit/trial.svelte'
+import { readResult, type CheckResult } from './result'
+
+const CHECK = '/api/workbench/check'
+/** The status with which the sandbox says that other code was loaded meanwhile. */
+const OVERTAKEN = 409
+
+class Checking {
+  /** What was checked last. */
+  code = $state.raw<ChangedCode | null>(null)
+  busy = $state(false)
+  /** null: the code is being loaded. */
+  progress = $state.raw<CheckProgress | null>(null)
+  result = $state.raw<CheckResult | null>(null)
+  problem = $state.raw<Problem | null>(null)
+  private attempts = 0
+
+  async start(): Promise<void> {
+    const attempt = ++this.attempts
+    const code = draft.code()
+    Object.assign(this, { code, busy: true, progress: null, result: null, problem: null })
+    try {
+      const exercise = await exerciseOf(code.origin)
+      if (!(await load(code)) || attempt !== this.attempts) return
+      let state = await sandbox.request<CheckState>(CHECK, post({ exercise: exercise?.task }))
+      while (attempt === this.attempts && !state.report) {
+        this.progress = state.progress
+        // oxlint-disable-next-line no-await-in-loop -- each step follows the one before
+        state = await sandbox.request<CheckState>(`${CHECK}/next`, post({}))
+      }
+      if (attempt !== this.attempts || !state.report) return
+      this.result = readResult(state.report)
+      if (exercise && this.result.passed) solvedExercises.note(exercise, this.result.messages?.sent ?? 0)
+    } catch (error) {
+      // The editor says why the sandbox was stopped.
+      const isKnown = sandbox.stopped || (error instanceof ApiError && error.status === OVERTAKEN)
+      if (attempt === this.attempts && !isKnown) this.problem = asProblem(error)
+    } finally {
+      if (attempt === this.attempts) this.busy = false
+    }
+  }
+
+  cancel(): void {
+    this.attempts++
+    this.busy = false
+  }
+
+  /** Opens the smallest failing run with the code as it is now, paused just before it went wrong. */
+  async openFailure(): Promise<void> {
+    const failure = this.result?.failure
+    if (!failure) return
+    const { scenario, from_s } = failure
+    await trial.play(draft.code(), ({ name }) => ({
+      scenario: { ...scenario, protocol: { ...(scenario.protocol as object), name } },
+      from_s,
+      play: false,
+    }))
+  }
+}
+
+/** false: the code has a mistake. An edited run waits meanwhile; one of other code would end, so it begins anew. */
+async function load(code: ChangedCode): Promise<boolean> {
+  const { scenario, protocol: before } = run
+  if (run.edited && scenario && sandbox.code?.text !== code.text)
+    return trial.play(code, (protocol) => ({
+      scenario: { ...under(scenario, before, protocol), compare: [] },
+      play: false,
+    }))
+  if (run.edited && run.state?.playing) session.pause()
+  return (await trial.load(code)) !== null
+}
+
+export const checking = new Checking()

@@ -1,0 +1,44 @@
+/** What the page shows of a report. The checked code could have written that, so each part gets its type here. */
+import { capitalise } from '../../format'
+import type { CheckProgress, CheckReport } from '../../wire/messages.gen'
+
+const MOST_PROMISES = 20
+const LONGEST = 1000
+
+export interface CheckResult {
+  passed: boolean
+  sentence: string
+  /** The promises that hold. */
+  kept: string[]
+  messages: { sent: number; budget: number } | null
+  /** `promise`: the one that it breaks. */
+  failure: { promise: string; scenario: Record<string, unknown>; from_s: number } | null
+}
+
+const text = (value: unknown): string => String(value).slice(0, LONGEST)
+
+/** Throws if it has no promises. */
+export function readResult({ outcome, sentence, promises, messages, failure }: CheckReport): CheckResult {
+  const titles = (state: string): string[] =>
+    promises.slice(0, MOST_PROMISES).flatMap((one) => (one.state === state ? [text(one.title)] : []))
+  return {
+    passed: outcome === 'passed',
+    sentence: text(sentence),
+    kept: titles('ok').map(capitalise),
+    messages: messages ? { sent: Number(messages.sent), budget: Number(messages.budget) } : null,
+    failure: failure
+      ? {
+          promise: titles('failed')[0] ?? '',
+          scenario: { ...failure.scenario },
+          from_s: Number(failure.from_s),
+        }
+      : null,
+  }
+}
+
+export function inWords(progress: CheckProgress | null): string {
+  if (!progress) return 'Loading the code…'
+  if (progress.stage === 'shrinking') return 'A case fails. Making it smaller…'
+  if (progress.stage === 'budget') return 'Counting messages…'
+  return `${progress.done} of ${progress.total} cases pass`
+}
