@@ -19,7 +19,7 @@ it('keeps the result of a lesson without a goal', () => {
 it('shows a result only under the rules that judged it', () => {
   const lesson = { name: 'rule', rules: 'a1' }
   expect(solved(lesson)).toBe('')
-  keep(lesson, { state: 'solved', value: 50, text: '50 sends', reason: '' }, true)
+  keep(lesson, { value: 50, text: '50 sends' }, true)
   expect(solved(lesson)).toBe('50 sends')
   expect(solved({ ...lesson, rules: 'b2' })).toBe('')
 })

@@ -13,7 +13,7 @@
   const isStale = $derived(result !== null && checking.code?.text !== draft.text)
   const share = $derived.by(() => {
     const { progress } = checking
-    return progress?.stage === 'cases' ? Number(progress.done) / Number(progress.total) || 0 : null
+    return progress?.stage === 'cases' ? progress.done / progress.total || 0 : null
   })
   const verdict = $derived.by(() => {
     if (!result) return ''

@@ -1,4 +1,4 @@
-/** What the page shows of a report. The checked code could have written that, so each part gets its type here. */
+/** What the page shows of a report. The checked code could have written that, so its size is limited here. */
 import { capitalise } from '../../format'
 import type { CheckProgress, CheckReport } from '../../wire/messages.gen'
 
@@ -15,9 +15,8 @@ export interface CheckResult {
   failure: { promise: string; scenario: Record<string, unknown>; from_s: number } | null
 }
 
-const text = (value: unknown): string => String(value).slice(0, LONGEST)
+const text = (value: string): string => value.slice(0, LONGEST)
 
-/** Throws if it has no promises. */
 export function readResult({ outcome, sentence, promises, messages, failure }: CheckReport): CheckResult {
   const titles = (state: string): string[] =>
     promises.slice(0, MOST_PROMISES).flatMap((one) => (one.state === state ? [text(one.title)] : []))
@@ -25,12 +24,12 @@ export function readResult({ outcome, sentence, promises, messages, failure }: C
     passed: outcome === 'passed',
     sentence: text(sentence),
     kept: titles('ok').map(capitalise),
-    messages: messages ? { sent: Number(messages.sent), budget: Number(messages.budget) } : null,
+    messages: messages ?? null,
     failure: failure
       ? {
           promise: titles('failed')[0] ?? '',
-          scenario: { ...failure.scenario },
-          from_s: Number(failure.from_s),
+          scenario: failure.scenario,
+          from_s: failure.from_s,
         }
       : null,
   }

@@ -1,0 +1,161 @@
+"""A lecturer's exercise: its file, `ringcast lesson`, grading, and what a server does with it."""
+
+import json
+import subprocess
+import sys
+from hashlib import sha256
+
+import pytest
+
+from backend import lessons
+from backend.lessons.exercise_file import ExerciseFile, read_lesson, without_solution
+from engine.core.errors import ScenarioError
+
+TEXT = (lessons.FOLDER / "exercises" / "01-write-flooding.md").read_text("utf-8")
+START, SOLUTION = (code.text for code in ExerciseFile("x.md", TEXT).code.values())
+
+
+def ringcast(folder, *words):
+    command = [sys.executable, "-m", "backend.cli", *words]
+    return subprocess.run(command, capture_output=True, encoding="utf-8", check=False, cwd=folder)
+
+
+def line_of(words):
+    return TEXT[: TEXT.index(words)].count("\n") + 1
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "place", "problem"),
+    [
+        ("Budget: 40", "Budget: many", "Budget: 40", "wrong value"),
+        ("Budget: 40", "Budgit: 40", "Budget: 40", "unknown word Budgit"),
+        ("Budget: 40", "", "Format", "no Budget"),
+        ("quiet burst", "quiet loud", "Promises:", "wrong value"),
+        ("quiet burst", "quiet link-fails", "Networks:", "link-fails needs cycles"),
+        ("Cases: 48", "Cases: 2", "Cases:", "too few cases"),
+        ("Settle: 8", "Settle: 20", "```json", "a publishes at 10 s, too near the change at 1 s"),
+        ('"do": "publish"', '"do": "subscribe"', "```json", "no publication has a subscriber"),
+        ('"subscribe", "node": "b", "channel": "news"', '"corrupt", "node": "b", "layer": "*"', "```json", "corruption"),
+        ('"subscribe", "node": "b", "channel": "news"', '"fail-node", "nodes": 2', "```json", "cannot follow"),
+        ('"node": "b"', '"node": "z"', "```json", "unknown node"),
+        ("## Hint", "## Clue", "## Hint", "no meaning in an exercise"),
+        ("```python", "```c", "```python", "this block has no meaning"),
+    ],
+)  # fmt: skip
+def test_a_mistake_names_its_line(old, new, place, problem):
+    with pytest.raises(ScenarioError) as caught:
+        read_lesson("mine.md", TEXT.replace(old, new).encode())
+    assert caught.value.path == f"mine.md:{line_of(place)}"
+    assert problem in caught.value.problem
+
+
+def test_a_file_from_windows_is_the_same_exercise():
+    saved = TEXT.replace("\n", "\r\n").encode("utf-16")
+    assert read_lesson("x.md", saved).exercise == ExerciseFile("x.md", TEXT).exercise
+
+
+def test_a_result_counts_only_under_the_same_task():
+    def rules(old, new):
+        return ExerciseFile("x.md", TEXT.replace(old, new)).exercise.rules
+
+    assert rules("", "") == rules("publishes, and", "writes, and") != rules("Budget: 40", "Budget: 39")
+
+
+@pytest.mark.parametrize("path", sorted(lessons.FOLDER.glob("exercises/*.md")), ids=lambda path: path.stem)
+def test_the_page_carries_each_exercise_without_its_solution(path):
+    text = path.read_text("utf-8")
+    packed = ExerciseFile(path.name, without_solution(text))
+    assert (packed.exercise, list(packed.code)) == (ExerciseFile(path.name, text).exercise, ["start"])
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "status", "words"),
+    [
+        ("", "", 0, "The solution passes, with 33 of 40 messages."),
+        ("Budget: 40", "Budget: 32", 2, "the solution fails: Every promise holds, but"),
+        (START, SOLUTION, 2, "the start solves the exercise"),
+        ("if k != j:", "if k != j", 2, f"mine.md:{line_of('if k != j')}: "),
+    ],
+    ids=["right", "budget", "start", "syntax"],
+)
+def test_the_command_runs_start_and_solution(tmp_path, old, new, status, words):
+    (tmp_path / "mine.md").write_text(TEXT.replace(old, new).replace("Cases: 48", "Cases: 6"), "utf-8")
+    done = ringcast(tmp_path, "lesson", "mine.md")
+    assert done.returncode == status, done.stderr
+    assert words in done.stdout + done.stderr
+
+
+def test_a_server_offers_it_without_running_it_or_telling_the_solution(own_server, tmp_path):
+    folder, mark = tmp_path / "course", tmp_path / "ran"
+    folder.mkdir()
+    text = TEXT.replace("FLOOD = ", f"open({str(mark)!r}, 'w').close()\nFLOOD = ")
+    (folder / "1-mine.md").write_text(text, "utf-8")
+    (folder / "2-tour.md").write_bytes((lessons.FOLDER / "04-shortcuts.md").read_bytes())
+    http = own_server(lessons=folder).http
+    assert http.get("/api/exercises").json()[-1]["name"] == "mine"
+    answer = http.get("/api/exercises/mine")
+    assert "def on_pub" in answer.json()["start"]
+    assert "k != j" not in answer.text + http.get("/api/exercises").text
+    assert http.get("/api/lessons").json()[-1]["name"] == "tour"
+    assert [http.get(f"/api/lessons/{name}").status_code for name in ("tour", "mine")] == [200, 404]
+    assert not mark.exists()
+
+
+@pytest.mark.parametrize(
+    ("file", "problem"),
+    [("shortcuts.md", "this name is taken"), ("a b.md", "no address"), ("notes.txt", "there is no lesson")],
+)
+def test_a_wrong_folder_is_refused(tmp_path, file, problem):
+    (tmp_path / file).write_text(TEXT, "utf-8")
+    with pytest.raises(ScenarioError, match=problem):
+        lessons.files(tmp_path)
+
+
+def graded(folder, text, *more):
+    (folder / "answer.py").write_bytes(text.encode())
+    words = ["--exercise", "write-flooding", "--plugin", "answer.py", "--report", "-", *more]
+    done = ringcast(folder, "check", *words)
+    report = json.loads(done.stdout)
+    assert (report["version"], report["exercise"]) == (1, "write-flooding")
+    assert report["sha256"] == sha256(text.encode()).hexdigest()
+    return done.returncode, report
+
+
+def test_the_report_of_a_solution_that_prints(tmp_path):
+    status, report = graded(tmp_path, SOLUTION + "print('hello')\n")
+    assert (status, report["outcome"], report["messages"]) == (0, "passed", {"sent": 33, "budget": 40})
+    assert [one["state"] for one in report["promises"]] == ["ok"] * 3 + ["not tested"] * 9
+
+
+def test_the_report_of_a_failure_has_its_run(tmp_path):
+    status, report = graded(tmp_path, START)
+    assert (status, report["outcome"], report["promises"][0]["state"]) == (1, "failed", "failed")
+    assert report["failure"]["scenario"] == json.loads((tmp_path / "counterexample.json").read_text())
+
+
+@pytest.mark.parametrize(
+    ("text", "timeout", "status", "outcome", "words"),
+    [
+        ("def on_pub(:\n", "300", 2, "error", "answer.py:1: "),
+        ("import os\nos._exit(0)\n", "300", 2, "error", "ended its process"),
+        ("while True:\n    pass\n", "2", 1, "timeout", "did not end within 2 s"),
+    ],
+)
+def test_there_is_a_report_whatever_the_file_does(tmp_path, text, timeout, status, outcome, words):
+    code, report = graded(tmp_path, text, "--timeout", timeout)
+    assert (code, report["outcome"]) == (status, outcome)
+    assert words in report["sentence"]
+    assert {one["state"] for one in report["promises"]} == {"not tested"}
+
+
+def test_a_report_without_an_exercise_has_the_protocols_own_promises(tmp_path):
+    assert ringcast(tmp_path, "check", "shen", "--cases", "1", "--report", "r.json").returncode == 0
+    states = {x["promise"]: x["state"] for x in json.loads((tmp_path / "r.json").read_text())["promises"]}
+    assert [states[p] for p in ("quiet", "reboot", "corruption")] == ["ok", "not tested", "not promised"]
+
+
+def test_an_exercise_from_a_file_takes_no_other_promise(tmp_path):
+    (tmp_path / "mine.md").write_text(TEXT.replace("Budget: 40", "Budget: 20"), "utf-8")
+    words = ["check", "flooding", "--exercise", "mine.md", "--cases", "3"]
+    assert "and the budget is 20." in ringcast(tmp_path, *words).stdout
+    assert "an exercise fixes this" in ringcast(tmp_path, *words, "--promise", "quiet").stderr

@@ -1,0 +1,185 @@
+"""The four exercises, judged on right and wrong answers."""
+
+from dataclasses import replace
+
+import pytest
+
+from backend import lessons
+from engine import registry
+from engine.check.report import check, finished
+from engine.core.promises import Promise
+from engine.plugins import load
+
+FLOOD, ONCE, RULE, LEASES = NAMES = ["write-flooding", "stop-duplicates", "mend-the-rule", "add-leases"]
+NOTE = "st.flood.notes[v][m.publication % 256]"
+COUNT_DOWN = "            if st.routes.behind[v][c][j] > 0:\n                st.routes.behind[v][c][j] -= 1\n"
+LAST = "PROTOCOL = "
+
+
+@pytest.fixture(autouse=True)
+def own_registry():
+    before = registry.protocols()
+    yield
+    registry.PROTOCOLS.clear()
+    registry.PROTOCOLS.update(before)
+
+
+def code(name, part, *edits):
+    """Its start or solution. `edits` are in turn a text and what replaces it."""
+    text = lessons.exercise(name).code[part].text
+    for old, new in zip(edits[::2], edits[1::2], strict=True):
+        assert old in text
+        text = text.replace(old, new)
+    return text
+
+
+def judged(name, text, **changes):
+    (spec,) = registry.add(load.from_source("answer.py", text, registry.BUILT_IN.values()))
+    return finished(check(spec.name, replace(lessons.exercise(name).task, **changes)))
+
+
+def test_the_list():
+    assert [exercise.name for exercise in lessons.exercise_titles()] == NAMES
+
+
+@pytest.mark.parametrize(
+    ("name", "kind", "promise"),
+    [
+        (FLOOD, "missed", "quiet"),
+        (ONCE, "storm of messages", "quiet"),
+        (RULE, "twice", "quiet"),
+        (LEASES, "missed", "corruption"),
+    ],
+)
+def test_the_start_fails_on_a_small_network(name, kind, promise):
+    report = judged(name, code(name, "start"))
+    assert (report.outcome, report.failure.kind) == ("failed", kind)
+    assert [one.promise for one in report.promises if one.state == "failed"] == [promise]
+    assert len(report.failure.scenario["topology"]["nodes"]) <= 3
+
+
+def test_the_start_of_the_leases_fails_only_by_corruption():
+    assert judged(LEASES, code(LEASES, "start"), promises=(Promise.QUIET,), example=None).outcome == "passed"
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_the_solution_passes(name):
+    report, task = judged(name, code(name, "solution")), lessons.exercise(name).task
+    assert report.outcome == "passed", report.sentence
+    assert {one.promise for one in report.promises if one.state == "ok" and one.deliveries} == {
+        *task.promises
+    }
+
+
+def test_every_message_of_every_layer_counts():
+    """Three publications by six nodes, and a hello of each node in each of three seconds."""
+    assert judged(ONCE, code(ONCE, "solution"), cases=1).messages.sent == 3 * 6 + 6 * 3
+
+
+OTHER_SOLUTIONS = {
+    "broadcasts that name where they came from": (
+        FLOOD, "start",
+        "# its number", "\n    sender: int\n    source: int",
+        "net.unicast(v, k, Pub(m.channel, m.publication))",
+        "pass\n    net.broadcast(v, Pub(m.channel, m.publication, v, -1))",
+        "    if is_sub",
+        "    if m.source == v:\n        return\n"
+        "    net.broadcast(v, Pub(m.channel, m.publication, v, m.sender))\n    if is_sub",
+    ),
+    "a list of the latest numbers": (
+        ONCE, "solution",
+        f"if {NOTE} == m.publication", "if m.publication in st.flood.notes[v][1:]",
+        f"{NOTE} = m.publication", "note(st.flood.notes[v], m.publication)",
+        "FLOOD = ", "def note(row, number):\n    row[0] = row[0] % 255 + 1\n    row[row[0]] = number\n\nFLOOD = ",
+    ),
+    "distances along the ring": (
+        RULE, "solution",
+        "not (cur in (ep, p) or in_open(p, cur, ep, length))", "(p - cur) % length > (ep - cur - 1) % length",
+    ),
+    "leases as times": (
+        LEASES, "solution",
+        "    behind: ", '    heard: Annotated[Cube[float], "channel", "slot"]\n    behind: ',
+        COUNT_DOWN,
+        "            if not 0 <= net.now() - st.routes.heard[v][c][j] < 5:\n"
+        "                st.routes.behind[v][c][j] = 0\n",
+        "[j] = 3", "[j] = 1\n    st.routes.heard[v][m.channel][j] = net.now()",
+    ),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("answer", OTHER_SOLUTIONS.values(), ids=OTHER_SOLUTIONS)
+def test_another_solution_passes(answer):
+    report = judged(answer[0], code(*answer))
+    assert report.outcome == "passed", report.sentence
+
+
+OVER = "messages, and the budget is"
+WRONG = {
+    "sends back": ("sent|multiply|die down|twice|times", FLOOD, "solution", "k != j", "True"),
+    "only subscribers pass on": (
+        "does not get", FLOOD, "solution", "k != j", "k != j and is_subscribed(st, v, m.channel)",
+    ),
+    "delivers to all": ("without a subscription", FLOOD, "solution", "is_subscribed(st, v, m.channel)", "True"),
+    "asks the neighbour": (
+        "of another node", FLOOD, "solution", "k != j", "k != j and is_subscribed(st, st.hood.peer[v][k], 0) < 2",
+    ),
+    "remembers one number": ("sent|multiply|die down|twice|times", ONCE, "solution", "m.publication % 256", "0"),
+    "one message for each neighbour": (
+        OVER, ONCE, "solution", "net.broadcast(v, m)",
+        "for k in range(st.hood.degree[v]):\n        if k != j:\n            net.unicast(v, k, m)",
+    ),
+    "a lower hop limit": ("does not get", RULE, "start", "HOP_LIMIT = 10", "HOP_LIMIT = 1"),
+    "only the position reached sends": (
+        "does not get", RULE, "solution", "not (cur in (ep, p) or in_open(p, cur, ep, length))", "p != cur",
+    ),
+    "forgets the whole ring": ("does not get", RULE, "solution", "cur in (ep, p) or ", ""),
+    "renews, but never forgets": (OVER, LEASES, "solution", COUNT_DOWN, ""),
+    "forgets, but never renews": (
+        "does not get", LEASES, "start", "            if is_tree(st, v, j) and is_w",
+        COUNT_DOWN + "            if is_tree(st, v, j) and is_w",
+    ),
+    "sends into every branch": (OVER, LEASES, "start", " and st.routes.behind[v][m.channel][j] > 0", ""),
+    # Declarations that would make the check easier:
+    "promises nothing": (
+        "is corrupted", LEASES, "start", '"my-leases",', '"my-leases", promises=Promises(dict.fromkeys(Promise, "No.")),',
+        LAST, "from ringcast.declare import Promise, Promises\n" + LAST,
+    ),
+    "takes for ever to settle": (
+        "at 8 s", FLOOD, "start", '"my-flood",', '"my-flood", promises=Promises(settle_s=500.0, deliver_s=50.0),',
+        LAST, "from ringcast.declare import Promises\n" + LAST,
+    ),
+    "has no judge": ("twice", RULE, "start", "replace(PUBSUB, ", "replace(PUBSUB, judge=None, "),
+    "calls its publications something else": (
+        OVER, LEASES, "solution", COUNT_DOWN, "",
+        "ROUTES = Layer(", "from ringcast.declare import Message\nROUTES = Layer(",
+        "    state=Routes,",
+        '    state=Routes, messages=(Message(Pub, "P", "local", "p"), Message(Sub, "S", "local", "s")),',
+    ),
+    "declares its routes as inputs": (
+        "st.routes.behind is an Input", LEASES, "start", "Cube, Int,", "Cube, Input as Int,",
+    ),
+    "takes no subscriptions": (
+        "no request to subscribe", FLOOD, "start", "SUBSCRIPTIONS, FLOOD)", "FLOOD,), requests=REQUESTS[2:]",
+        LAST, "from ringcast.declare import REQUESTS\n" + LAST,
+    ),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("answer", WRONG.values(), ids=WRONG)
+def test_a_wrong_answer_is_told_why(answer):
+    words, name, *rest = answer
+    report = judged(name, code(name, *rest))
+    assert report.outcome != "passed"
+    assert any(one in report.sentence for one in words.split("|")), report.sentence
+
+
+def test_a_judge_changes_no_verdict():
+    judge = "FLOOD = Layer('flood', judge=Judge(at_node=lambda st, truth, v: 1), "
+    text = code(FLOOD, "solution", 'FLOOD = Layer("flood", ', f"from ringcast.declare import Judge\n{judge}")
+    assert judged(FLOOD, text, cases=3).outcome == "passed"
+
+
+@pytest.mark.parametrize("name", [RULE, LEASES])
+def test_flooding_is_over_the_budget_even_without_hellos(name):
+    text = code(ONCE, "solution", "(NEIGHBOURHOOD, SUB", "(SUB")
+    assert judged(name, text, cases=1).outcome == "over budget"
