@@ -4,6 +4,8 @@
   import { draft } from '../code/edit/draft.svelte'
   import { trial } from '../code/edit/trial.svelte'
   import { ui } from '../openPanels.svelte'
+  import { run } from '../run/run.svelte'
+  import { opening } from '../shell/open.svelte'
   import Icon from '../ui/Icon.svelte'
   import type { Exercise } from '../wire/messages.gen'
   import { EXERCISE, solvedExercises } from './exercises.svelte'
@@ -31,6 +33,11 @@
       play: true,
     }))
   }
+
+  // Each new run clears the address, but a reload must come back here.
+  $effect(() => {
+    if (run.session && !opening.busy) history.replaceState(null, '', `#lesson.${exercise.name}`)
+  })
 
   edit()
   onDestroy(() => {

@@ -65,9 +65,7 @@
   async function begin(found: Exercise, asked: LessonAsked): Promise<void> {
     const scenario = found.task.scenario as unknown as Scenario
     if (!(await opening.replace({ scenario, from_s: found.from_s, play: false }))) return
-    if (current.asked !== asked) return
-    current.exercise = found
-    history.replaceState(null, '', `#lesson.${found.name}`)
+    if (current.asked === asked) current.exercise = found
   }
 
   const choose = (name: string): void => void (ui.lesson = { name, step: 1, result: null })
