@@ -1,15 +1,13 @@
 """Packs the Python of the page that brings its server along. frontend/bundle/page.ts runs it in Pyodide."""
 
 import asyncio
-import io
 import json
 import py_compile
 import re
+import sys
 import zipfile
 from pathlib import Path
 from tempfile import TemporaryDirectory
-
-from compression import zstd  # type: ignore[import-not-found]  # new in Python 3.14, which Pyodide is
 
 from backend import examples
 from backend.http.in_page import PREPARED, server
@@ -20,22 +18,25 @@ from backend.settings import Settings
 from engine.scenario.scenario import load_scenario
 
 SERVER = Path("/server")
+STDLIB = Path("/stdlib")
 LEFT_OUT = (
     "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/research/", "engine/compiled/",
     "engine/kernels/", "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
     "numpy/fft/",
     "numpy/lib/recfunctions", "numpy/ma/", "numpy/polynomial/", "numpy/random/", "numpy/testing/", "numpy/typing/",
-    "pydantic/mypy", "pydantic/v1/_hypothesis", "pydantic/v1/mypy", "ringcast/_runs", "ringcast/_sweeps",
+    "pydantic/mypy", "ringcast/_runs", "ringcast/_sweeps",
     "starlette/testclient", "_yaml/", "yaml/_yaml", "yaml/cyaml",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
 REPLACED = {
     "numpy/linalg/__init__.py": "eig = eigvals = inv = lstsq = matrix_power = None",
+    "pydantic/v1/__init__.py": "class BaseModel: pass",
     "numpy/_core/_add_newdocs.py": "",
     "numpy/_core/_add_newdocs_scalars.py": "",
 }
-"""A third of numpy solves equations, which no engine does. The other two are documentation."""
+"""A third of numpy solves equations, which no engine does. FastAPI imports pydantic 1 only to refuse its models.
+The other two are documentation."""
 TEMPLATE = "backend/cli/template.txt"
 """The editor starts from it."""
 READ = (
@@ -54,36 +55,57 @@ STDLIB_LEFT_OUT = (
 )  # fmt: skip
 ENCODINGS = re.compile(r"encodings/(?!__init__|aliases|ascii|charmap|cp1252|cp437|idna|latin_1|punycode|utf)")
 """Those that no file in use has."""
-COMPRESSION = {zstd.CompressionParameter.compression_level: 19, zstd.CompressionParameter.window_log: 25}
-"""A quarter less than gzip."""
+DOCUMENTED = ("_pyodide/", "pyodide/")
+"""Pyodide reads its own documentation while it starts."""
 ANSWERS = ("/api/networks", "/api/networks/leipzig", "/api/protocols", "/api/schemas/scenario")
 """What the page asks for first, and what never changes."""
 
 
 async def pack() -> str:
-    """Write /server.zst and /python_stdlib.zip, and return `ANSWERS` with the answers, and the licences, as JSON.
+    """Write /server.zip and /python_stdlib.zip, and return `ANSWERS` with the answers, and the licences, as JSON.
 
-    Both are archives that are compressed as a whole, the second one by page.ts.
+    page.ts compresses each archive as a whole.
     """
     _prepare()
     answers = await _answers()
-    packed = io.BytesIO()
-    with zipfile.ZipFile(packed, "w") as archive:
+    with zipfile.ZipFile("/server.zip", "w") as archive:
         for path in sorted(SERVER.rglob("*"), key=lambda path: (path.suffix, path)):
             name = path.relative_to(SERVER).as_posix()
             if path.is_file() and path.suffix not in (".pyc", ".pyi") and not _left_out(name):
                 _add(archive, path, name)
-    Path("/server.zst").write_bytes(zstd.compress(packed.getvalue(), options=COMPRESSION))
+    _pack_stdlib()
+    return json.dumps({"answers": answers, "licences": _licences()}, ensure_ascii=False)
+
+
+def _pack_stdlib() -> None:
+    """Compile the modules that the server has imported, which would else take half of every start.
+
+    The others stay sources, which are smaller.
+    """
+    files = (getattr(module, "__file__", None) or "" for module in list(sys.modules.values()))
+    imported = {file.partition(".zip/")[2] for file in files}
     with zipfile.ZipFile("/stdlib.zip") as given, zipfile.ZipFile("/python_stdlib.zip", "w") as archive:
         for name in given.namelist():
-            if not name.startswith(STDLIB_LEFT_OUT) and not ENCODINGS.match(name):
+            if name.startswith(STDLIB_LEFT_OUT) or ENCODINGS.match(name):
+                continue
+            if name in imported:
+                level = 0 if name.startswith(DOCUMENTED) else 2
+                archive.write(_compile(Path(given.extract(name, STDLIB)), level), f"{name}c")
+            else:
                 archive.writestr(name, given.read(name))
-    return json.dumps({"answers": answers, "licences": _licences()}, ensure_ascii=False)
+
+
+def _compile(path: Path, level: int) -> str:
+    """The file with the bytecode, until the next call. `level`: 2 drops docstrings and assertions."""
+    mode = py_compile.PycInvalidationMode.UNCHECKED_HASH
+    compiled = py_compile.compile(str(path), "/module.pyc", None, True, level, mode)
+    assert compiled is not None
+    return compiled
 
 
 def _left_out(name: str) -> bool:
     licence = "dist-info/" in name and not name.endswith(("METADATA", "entry_points.txt"))
-    replaced = name.startswith("numpy/linalg/") and name not in REPLACED
+    replaced = name.startswith(("numpy/linalg/", "pydantic/v1/")) and name not in REPLACED
     tests = "tests" in name and not name.startswith(OURS)
     return licence or replaced or tests or (name.startswith(LEFT_OUT) and name != TEMPLATE)
 
@@ -100,10 +122,7 @@ def _add(archive: zipfile.ZipFile, path: Path, name: str) -> None:
     if level:
         source = REPLACED.get(name, path.read_text("utf-8"))
         path.write_text(re.sub(r'\bDoc\(\s*r?""".*?"""\s*\)', 'Doc("")', source, flags=re.DOTALL), "utf-8")
-    compiled = py_compile.compile(
-        str(path), "/module.pyc", None, True, level, py_compile.PycInvalidationMode.UNCHECKED_HASH
-    )
-    assert compiled is not None
+    compiled = _compile(path, level)
     if name.startswith(READ):
         archive.write(path, name)
         archive.write(compiled, f"{Path(name).parent}/__pycache__/{path.stem}.cpython-314.pyc")

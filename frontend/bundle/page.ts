@@ -6,7 +6,8 @@
  */
 import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join, posix, relative, sep } from 'node:path'
-import { gzipSync } from 'node:zlib'
+import { promisify } from 'node:util'
+import { constants, gzipSync, zstdCompress } from 'node:zlib'
 import { loadPyodide } from 'pyodide'
 import { build } from 'vite'
 import type { Rolldown } from 'vite'
@@ -16,6 +17,8 @@ const PYODIDE = join(ROOT, 'node_modules', 'pyodide')
 const LICENCES = join(import.meta.dirname, 'licences')
 /** What a visitor downloads, compressed. */
 const BUDGET_MB = 11
+/** A quarter less than gzip. */
+const ZSTD = { params: { [constants.ZSTD_c_compressionLevel]: 19, [constants.ZSTD_c_windowLog]: 25 } }
 
 const [wheels = '', target = ''] = process.argv.slice(2)
 const sizes: [string, number][] = []
@@ -54,7 +57,8 @@ interface Packed {
 
 /** Runs pack_page.py. */
 async function packPython(): Promise<Packed> {
-  const python = await loadPyodide()
+  // Bytecode keeps its lines, and loses the columns that tracebacks underline.
+  const python = await loadPyodide({ env: { PYTHONNODEBUGRANGES: '1' } })
   for (const wheel of readdirSync(wheels).filter((name) => name.endsWith('.whl')))
     python.unpackArchive(new Uint8Array(readFileSync(join(wheels, wheel))), 'zip', { extractDir: '/server' })
   for (const folder of ['engine', 'backend', 'ringcast'])
@@ -76,12 +80,15 @@ async function packPython(): Promise<Packed> {
   `)) as string
   const read = (name: string): Uint8Array => python.FS.readFile(name) as Uint8Array
   const made = JSON.parse(result) as Pick<Packed, 'answers' | 'licences'>
-  return { stdlib: read('/python_stdlib.zip'), server: read('/server.zst'), ...made }
+  return { stdlib: read('/python_stdlib.zip'), server: read('/server.zip'), ...made }
 }
 
+const { stdlib, server: archive, answers, licences } = await packPython()
+// In another thread, while Vite works. As one piece, which nothing has to pass on meanwhile.
+const compressing = promisify(zstdCompress)(archive, { ...ZSTD, chunkSize: archive.length })
 const page = await bundle('page')
 const worker = await bundle('worker')
-const { stdlib, server, answers, licences } = await packPython()
+const server = await compressing
 /** Of what no package brings its own. */
 const others: [string, string][] = [
   ['Pyodide, with its sources at https://github.com/pyodide/pyodide', join(LICENCES, 'pyodide.txt')],

@@ -16,6 +16,7 @@ declare module 'pyodide' {
   }
 
   export function loadPyodide(options?: {
+    env?: Record<string, string>
     indexURL?: string
     packageBaseUrl?: string
     createPyodideModule?: unknown
