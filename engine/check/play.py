@@ -2,6 +2,7 @@
 
 import traceback
 from collections import Counter
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -35,7 +36,14 @@ class Observed:
     failure: Failure | None = None
 
 
-def play(document: dict[str, Any], *, guarded: bool) -> Observed:
+class Interim(NamedTuple):
+    """A look at a run soon after time `t`. The run is only played on if `is_worth` says so."""
+
+    t: float
+    is_worth: Callable[[Observed], bool]
+
+
+def play(document: dict[str, Any], *, guarded: bool, interim: Interim | None = None) -> Observed:
     """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused."""
     run = Run(load_scenario(document), drawn=False)
     run.sample_s = SAMPLE_S
@@ -44,7 +52,7 @@ def play(document: dict[str, Any], *, guarded: bool) -> Observed:
     if guarded:
         guard.watch_state()
     try:
-        kind, text = Kind.STORM, _advance(run, seen)
+        kind, text = Kind.STORM, _advance(run, seen, interim)
     except TimeStands:
         kind, text = Kind.STORM, "nodes send to themselves without end, and time stands still"
     except NotLocal as error:
@@ -59,13 +67,17 @@ def play(document: dict[str, Any], *, guarded: bool) -> Observed:
         kind, text = Kind.RAISES, f"{_place(error)} raises {type(error).__name__}: {error}"
     if text:
         seen.failure = Failure(kind, f"at {run.now:.1f} s {text}", run.now, round(run.now + 0.01, 2))
+    return _with_verdicts(seen, run)
+
+
+def _with_verdicts(seen: Observed, run: Run) -> Observed:
     seen.verdicts = [
         (t, [x for x, n in zip(run.layers, wrong, strict=True) if n]) for t, wrong in run.samples
     ]
     return seen
 
 
-def _advance(run: Run, seen: Observed) -> str:
+def _advance(run: Run, seen: Observed, interim: Interim | None) -> str:
     """Play second by second. Returns what kind of storm ended the run; empty: none did.
 
     The limits grow with n², which is what it costs if every node floods the network.
@@ -73,6 +85,10 @@ def _advance(run: Run, seen: Observed) -> str:
     copies: Counter[int] = Counter()
     heavy_s = 0
     while run.now < run.scenario.duration_s:
+        if interim is not None and run.now > interim.t:
+            if not interim.is_worth(_with_verdicts(seen, run)):
+                break
+            interim = None
         before, ids = sum(run.simulation.sim.counts), run.network.ids
         budget = 10_000 + 500 * len(ids) ** 2
         done = run.advance(min(run.now + 1, run.scenario.duration_s), budget)

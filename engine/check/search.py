@@ -17,7 +17,7 @@ from engine.check.findings import Findings
 from engine.check.generate import generate
 from engine.check.model import Model
 from engine.check.networks import Dice, size_of, tree
-from engine.check.play import play
+from engine.check.play import Interim, Observed, play
 from engine.check.shrink import shrinking
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
@@ -76,16 +76,33 @@ class Checker:
             on_progress(self.passed.total())
         return None
 
-    def examine(self, case: Case) -> tuple[Failure | None, int]:
-        """Play a case: its gravest failure, and how many deliveries it owed. Raises InvalidCase, ScenarioError."""
+    def examine(self, case: Case, sought: Kind | None = None) -> tuple[Failure | None, int]:
+        """Play a case: its gravest failure, and how many deliveries it owed. Raises InvalidCase, ScenarioError.
+
+        sought: only a failure of this kind is of interest. The case is given up as soon as it cannot have one.
+        """
         model, promised = Model(case), self.spec.promised
+
+        def findings(seen: Observed) -> Findings:
+            judged = seen if self._is_judged else replace(seen, verdicts=[])
+            return Findings(self.spec, {Promise.QUIET, *self.promises}, model, judged)
+
+        interim = None
+        if sought in (Kind.MISSED, Kind.MISJUDGED, Kind.TWICE):
+            # A run that delivers nothing, and that no judge calls wrong, misses all that any run can owe.
+            deadlines = [f.end_s for f in findings(Observed()).failures if sought in (f.kind, Kind.TWICE)]
+            if not deadlines:
+                return None, 0
+            if sought is not Kind.TWICE:  # a second copy may come at any time
+                interim = Interim(
+                    max(deadlines), lambda seen: any(f.kind is sought for f in findings(seen).failures)
+                )
         ends = [max(model.changes) + promised.settle_s, *(p.t for p in model.publications)]
-        seen = play(case.document(self.protocol, max(ends) + promised.deliver_s), guarded=case.guarded)
+        document = case.document(self.protocol, max(ends) + promised.deliver_s)
+        seen = play(document, guarded=case.guarded, interim=interim)
         if seen.failure is not None:
             return seen.failure, 0
-        if not self._is_judged:
-            seen.verdicts.clear()
-        found = Findings(self.spec, {Promise.QUIET, *self.promises}, model, seen)
+        found = findings(seen)
         return min(found.failures, key=lambda f: (f.kind.rank, f.t), default=None), found.owed
 
     def shrink(self, found: Counterexample) -> Counterexample:
@@ -98,7 +115,7 @@ class Checker:
         def still_fails(case: Case) -> bool:
             nonlocal found
             try:
-                failure, _ = self.examine(case)
+                failure, _ = self.examine(case, found.failure.kind)
             except (InvalidCase, ScenarioError):
                 return False
             if failure is None or failure.kind is not found.failure.kind:
