@@ -42,10 +42,11 @@ def router_for(sessions: Sessions) -> Router:
 
     def _state(checking: Checking) -> CheckState:
         failure = checking.report.failure if checking.report else None
+        asked = failure and {"scenario": failure.scenario, "from_s": failure.from_s, "play": False}
         return CheckState(
             progress=checking.progress,
             report=checking.report,
-            open=failure and NewSession(scenario=failure.scenario, from_s=failure.from_s, play=False),
+            open=NewSession.model_validate(asked) if asked else None,
             mistake=workbench.output().mistake if failure and failure.kind == Kind.RAISES else None,
         )
 
