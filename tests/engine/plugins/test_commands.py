@@ -72,3 +72,8 @@ def test_an_installed_package_offers_its_protocols_and_a_broken_one_hinders_noth
     assert "the plug-in broken = missing:PROTOCOL is left out" in done.stderr
     report = json.loads(ringcast(folder, "run", "grid.json", env=env).stdout)
     assert list(report["publications"][0]["delivered"]) == ["8"]
+
+
+def test_the_check_stops_an_endless_loop_at_its_line(folder):
+    done = ringcast(folder, "check", "--plugin", written(folder, DELIVER, "while v >= 0: pass"))
+    assert (done.returncode, "mine.py:30: this loop does not end" in done.stdout) == (1, True), done.stderr
