@@ -138,7 +138,8 @@ def test_the_report_of_a_failure_has_its_run(tmp_path):
     [
         ("def on_pub(:\n", "300", 2, "error", "answer.py:1: "),
         ("import os\nos._exit(0)\n", "300", 2, "error", "ended its process"),
-        ("while True:\n    pass\n", "2", 1, "timeout", "did not end within 2 s"),
+        ("sum(range(10**15))\n", "2", 1, "timeout", "did not end within 2 s"),
+        ("while True:\n    pass\n", "60", 2, "error", ":1: this loop does not end"),
     ],
 )
 def test_there_is_a_report_whatever_the_file_does(tmp_path, text, timeout, status, outcome, words):

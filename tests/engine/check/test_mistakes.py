@@ -103,15 +103,15 @@ def test_a_tree_that_may_not_get_deeper_is_found():
 @pytest.mark.parametrize("mistake", ["any subscriber is next", "one channel a node", "keeps the end point"])
 def test_shrinking_gives_up_only_cases_that_would_not_fail_alike(mistake, mutate, monkeypatch):
     mutate("psvr", *IN_PSVR[mistake])
-    examine, given_up = Checker.examine, []
+    examine, kinds = Checker.examine, set()
 
     def both_ways(checker, case, sought=None):
         quick, whole = examine(checker, case, sought), examine(checker, case)
+        kinds.add(sought)
         if quick != whole:
-            given_up.append(case)
             assert all(failure is None or failure.kind is not sought for failure, _ in (quick, whole))
         return quick
 
     monkeypatch.setattr(Checker, "examine", both_ways)
     smallest("psvr", 7)
-    assert given_up
+    assert kinds & {Kind.MISSED, Kind.MISJUDGED, Kind.TWICE}
