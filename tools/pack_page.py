@@ -37,8 +37,6 @@ REPLACED = {
 }
 """A third of numpy solves equations, which no engine does. FastAPI imports pydantic 1 only to refuse its models.
 The other two are documentation."""
-TEMPLATE = "backend/cli/template.txt"
-"""The editor starts from it."""
 READ = (
     "anyio/__init__", "anyio/abc/__init__", "backend/lessons/", "backend/workbench/", "engine/core/", "engine/layers/",
     "engine/protocols/", "ringcast/",
@@ -107,7 +105,7 @@ def _left_out(name: str) -> bool:
     licence = "dist-info/" in name and not name.endswith(("METADATA", "entry_points.txt"))
     replaced = name.startswith(("numpy/linalg/", "pydantic/v1/")) and name not in REPLACED
     tests = "tests" in name and not name.startswith(OURS)
-    return licence or replaced or tests or (name.startswith(LEFT_OUT) and name != TEMPLATE)
+    return licence or replaced or tests or name.startswith(LEFT_OUT)
 
 
 def _add(archive: zipfile.ZipFile, path: Path, name: str) -> None:

@@ -382,6 +382,7 @@ def test_answers_have_the_fields_the_description_promises(server: Serving) -> No
         "/api/examples/{name}": "psvr-fig5",
         "/api/protocols/{name}/demos": "phoenix",
         "/api/protocols/{name}/source": "psvr",
+        "/api/protocols/{name}/editable": "psvr",
         "/api/lessons/{name}": "shortcuts",
         "/api/exercises/{name}": "add-leases",
         "/api/sessions/{id}/lessons/{name}": "shortcuts",
