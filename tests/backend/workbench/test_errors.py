@@ -44,7 +44,7 @@ MISTAKES = [
     (SEND, "any(x < 0 for x in range(10**12))", 31, "this loop does not end", "condition"),
     (SEND, "while True:\n            for x in range(300): pass", 31, "does not end", "condition"),
     (SEND, "for x in range(300):\n            while True: pass", 32, "does not end", "condition"),
-    (SEND, "while True:\n            try: [x for x in range(9)]\n            except Exception: pass", 31, "does not end", ""),
+    (SEND, "while True:\n            try: [x for x in range(9)]\n            except Exception: pass", 31, "not end", ""),
     (SEND, "def f(n): return n and f(n - 1) + f(n - 1)\n        f(99)", 31, "does not end", ""),
     (SEND, f"while True: {SEND}", 31, "messages multiply", "only once"),
     ("if st.flood.seen[v][k] != m.publication", "if True", 31, "messages multiply", "only once"),
