@@ -38,6 +38,12 @@ class Edited:
             self.spec = specs[-1]
         except PluginError as error:
             self.note(error)
+        self._printed_at_load = tuple(self._printed)
+
+    def start_again(self) -> None:
+        """Forget what its runs have raised and printed."""
+        self.mistake = None
+        self._printed = deque(self._printed_at_load, maxlen=MOST_PRINTED)
 
     def note(self, error: PluginError) -> None:
         """Keep this as the latest mistake."""

@@ -25,7 +25,7 @@ class Workbench:
     async def load(self, code: Code) -> Loaded:
         """Run the file, and register its protocol in place of the earlier one."""
         if self._edited is not None and self._edited.code == code:
-            self._edited.mistake = None
+            self._edited.start_again()
             return _loaded(self._edited)
         new = Edited(code)
         try:

@@ -88,6 +88,7 @@ def test_what_it_prints_is_kept_within_bounds(sandbox, capsys):
     assert [len(x["text"]) for x in printed] == [500] * 200
     sandbox.play(GRID)
     assert sandbox.ask("GET", "workbench/output")["printed"][-1] == {"line": 30, "text": "at-8-?"}
+    assert sandbox.load(text)["printed"] == printed  # without the lines of the earlier run
     assert capsys.readouterr().out == ""
     assert sandbox.load("print(1)\n1 / 0")["printed"] == [{"line": 1, "text": "1"}]
 
