@@ -1,7 +1,7 @@
-<!-- One file to read. Long lines wrap below their own indentation. -->
+<!-- One file to read. -->
 <script lang="ts">
   import { EditorState } from '@codemirror/state'
-  import { Decoration, EditorView } from '@codemirror/view'
+  import { EditorView } from '@codemirror/view'
   import { python, readOnly } from './codemirror'
   import { markLines, scrollToLine } from './lineMarks'
 
@@ -14,23 +14,10 @@
   }
   let { file, text, marked, place }: Props = $props()
 
-  const hanging = EditorView.decorations.compute(['doc'], ({ doc }) =>
-    Decoration.set(
-      Array.from({ length: doc.lines }, (_, k) => {
-        const line = doc.line(k + 1)
-        const indent = Math.min(line.text.length - line.text.trimStart().length, 20) + 2
-        const style = `padding-left: calc(${indent}ch + 8px); text-indent: -${indent}ch`
-        return Decoration.line({ attributes: { style } }).range(line.from)
-      }),
-    ),
-  )
-
   let host = $state.raw<HTMLElement>()
   let view = $state.raw<EditorView>()
 
-  const content = $derived(
-    EditorState.create({ doc: text, extensions: [python(file), readOnly, EditorView.lineWrapping, hanging] }),
-  )
+  const content = $derived(EditorState.create({ doc: text, extensions: [python(file), readOnly] }))
   $effect(() => {
     if (!host) return
     const made = new EditorView({ parent: host })

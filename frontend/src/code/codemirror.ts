@@ -2,7 +2,7 @@
 import { pythonLanguage } from '@codemirror/lang-python'
 import { HighlightStyle, indentUnit, syntaxHighlighting } from '@codemirror/language'
 import { EditorState, type Extension } from '@codemirror/state'
-import { EditorView, highlightSpecialChars, lineNumbers } from '@codemirror/view'
+import { Decoration, EditorView, highlightSpecialChars, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 
 /** Characters that cannot be seen, look like a space or reorder the text around them. */
@@ -43,6 +43,18 @@ function hiddenCharacter(code: number): HTMLElement {
   return Object.assign(document.createElement('span'), properties)
 }
 
+/** Long lines wrap below their own indentation. */
+const hanging = EditorView.decorations.compute(['doc'], ({ doc }) =>
+  Decoration.set(
+    Array.from({ length: doc.lines }, (_, k) => {
+      const line = doc.line(k + 1)
+      const indent = Math.min(line.text.length - line.text.trimStart().length, 20) + 2
+      const style = `padding-left: calc(${indent}ch + var(--margin, 8px)); text-indent: -${indent}ch`
+      return Decoration.line({ attributes: { style } }).range(line.from)
+    }),
+  ),
+)
+
 /** Python with line numbers. `label` names the text for screen readers. */
 export const python = (label: string): Extension => [
   pythonLanguage,
@@ -51,6 +63,8 @@ export const python = (label: string): Extension => [
   lineNumbers(),
   highlightSpecialChars({ specialChars: HIDDEN, render: hiddenCharacter }),
   look,
+  EditorView.lineWrapping,
+  hanging,
   EditorView.contentAttributes.of({ 'aria-label': label }),
 ]
 

@@ -25,7 +25,6 @@
       doc: untrack(() => draft.text),
       extensions: [
         python('Your code'),
-        EditorView.lineWrapping,
         EditorView.contentAttributes.of({ 'aria-describedby': 'editor-keys', tabindex: '0' }),
         editing,
         differenceSlot.of([]),
@@ -46,7 +45,13 @@
     untrack(() => view?.dispatch({ changes, annotations: isolateHistory.of('full') }))
   })
   $effect(() => {
-    view?.dispatch({ effects: differenceSlot.reconfigure(showsDifference ? difference(draft.original) : []) })
+    if (!view) return
+    const atCursor = showsDifference
+      ? []
+      : [EditorView.scrollIntoView(view.state.selection.main.head, { y: 'center' })]
+    view.dispatch({
+      effects: [differenceSlot.reconfigure(showsDifference ? difference(draft.original) : []), ...atCursor],
+    })
   })
   $effect(() => {
     const line = ui.source?.line
@@ -72,6 +77,7 @@
 
 <style>
   .code {
+    --t0: var(--code-size);
     flex: 1;
     min-height: 72px;
     overflow: hidden;

@@ -14,6 +14,7 @@
   import Check from '../check/Check.svelte'
   import CodeField from './CodeField.svelte'
   import { draft } from './draft.svelte'
+  import { sentence } from './extensions'
   import Printed from './Printed.svelte'
   import PythonState from './PythonState.svelte'
   import StartFrom from './StartFrom.svelte'
@@ -131,7 +132,7 @@
         {#if mistake.line}
           <button class="link" onclick={() => field?.goToMistake()}>A mistake in line {mistake.line}</button>
         {/if}
-        <span class={[mistake.line && 'aloud']}>{mistake.message} {mistake.remedy}</span>
+        <span class={[mistake.line && 'aloud']}>{sentence(mistake.message)} {sentence(mistake.remedy)}</span>
       </p>
     {/if}
     {#if trial.problem}<ErrorMessage problem={trial.problem} />{/if}

@@ -10,7 +10,7 @@
   import { HIDDEN, python, readOnly } from '../codemirror'
   import { changedText, checksum, decodeChange } from './changeLink'
   import { draft } from './draft.svelte'
-  import { difference } from './extensions'
+  import { difference, sentence } from './extensions'
   import { originalOf } from './origins'
   import PythonState from './PythonState.svelte'
   import { trial } from './trial.svelte'
@@ -43,7 +43,7 @@
 
   const show = ({ before, after }: Read) =>
     function (parent: HTMLElement): () => void {
-      const extensions = [python('The changed code'), readOnly, EditorView.lineWrapping]
+      const extensions = [python('The changed code'), readOnly]
       const view = new EditorView({
         parent,
         doc: after,
@@ -99,7 +99,11 @@
     {#if tried}
       {#if trial.mistake}
         <div role="alert">
-          <Warning text="Line {trial.mistake.line}: {trial.mistake.message} {trial.mistake.remedy}" />
+          <Warning
+            text="Line {trial.mistake.line}: {sentence(trial.mistake.message)} {sentence(
+              trial.mistake.remedy,
+            )}"
+          />
         </div>
       {/if}
       {#if trial.problem}<ErrorMessage problem={trial.problem} />{/if}

@@ -5,6 +5,7 @@ import { diff, unifiedMergeView } from '@codemirror/merge'
 import { search, searchKeymap } from '@codemirror/search'
 import { ChangeSet, StateEffect, StateField, type Extension } from '@codemirror/state'
 import { Decoration, EditorView, WidgetType, keymap, type DecorationSet } from '@codemirror/view'
+import { capitalise } from '../../format'
 import type { Mistake } from '../../wire/messages.gen'
 
 /** What makes the second text of the first, in small parts, so that places in it keep their meaning. */
@@ -16,6 +17,10 @@ export function changesBetween(a: string, b: string): ChangeSet {
   )
 }
 
+/** A message as a sentence. A name from the code at its start keeps its case. */
+export const sentence = (text: string): string =>
+  text.replace(/^(this|there|the|an?) /, capitalise).replace(/[^.!?…]$/, '$&.')
+
 class MistakeNote extends WidgetType {
   constructor(private readonly mistake: Mistake) {
     super()
@@ -24,8 +29,9 @@ class MistakeNote extends WidgetType {
   toDOM(): HTMLElement {
     const note = Object.assign(document.createElement('div'), { className: 'cm-mistake' })
     note.dataset.testid = 'mistake'
-    note.append(Object.assign(document.createElement('b'), { textContent: this.mistake.message }))
-    note.append(this.mistake.remedy)
+    note.append(Object.assign(document.createElement('b'), { textContent: sentence(this.mistake.message) }))
+    note.append(sentence(this.mistake.remedy))
+    note.append(Object.assign(document.createElement('small'), { textContent: this.mistake.detail }))
     return note
   }
 }
@@ -71,6 +77,7 @@ const editingLook = EditorView.theme({
     overflowWrap: 'anywhere',
   },
   '.cm-mistake b': { display: 'block' },
+  '.cm-mistake small': { display: 'block', color: 'var(--ink-2)', fontFamily: 'var(--mono)' },
   '.cm-panels': {
     backgroundColor: 'var(--sunk)',
     color: 'var(--ink)',
@@ -112,13 +119,15 @@ const sign = (content: string): Record<string, string> => ({
 })
 
 const differenceLook = EditorView.theme({
+  '&.cm-merge-b': { '--margin': '18px' },
+  '&.cm-merge-b .cm-collapsedLines::before, &.cm-merge-b .cm-collapsedLines::after': { content: 'none' },
   '&.cm-merge-b .cm-line, &.cm-merge-b .cm-deletedLine': { position: 'relative', paddingLeft: '18px' },
   '&.cm-merge-b .cm-changedLine': { backgroundColor: 'var(--legit-soft)' },
   '&.cm-merge-b .cm-changedLine::before': sign('+'),
   '&.cm-merge-b .cm-deletedChunk': { backgroundColor: 'var(--pub-soft)', paddingLeft: '0' },
   '&.cm-merge-b .cm-deletedLine::before': sign('−'),
   '&.cm-merge-b .cm-changedText, &.cm-merge-b .cm-deletedChunk .cm-deletedText': {
-    background: 'linear-gradient(var(--ink-2), var(--ink-2)) bottom / 100% 2px no-repeat',
+    background: 'linear-gradient(var(--ink-2), var(--ink-2)) bottom / 100% 1px no-repeat',
   },
   '&.cm-merge-b .cm-collapsedLines': {
     background: 'var(--sunk)',

@@ -88,8 +88,8 @@ class Trial {
     const { onError } = session
     session.onError = async (problem) => {
       if (run.edited) await this.readOutput()
-      if (!this.mistake || !problem.message.toLowerCase().includes(this.mistake.message.toLowerCase().replace(/\.$/, '')))
-        onError(problem)
+      const said = (this.mistake?.detail || this.mistake?.message)?.slice(0, 100)
+      if (!said || !problem.message.includes(said)) onError(problem)
     }
     return () => {
       clearInterval(timer)
