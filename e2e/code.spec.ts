@@ -102,6 +102,16 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await expect(view.getByRole('status')).toHaveText(`Node ${MIDDLE} got PUB from a.`)
   await expect(next).toHaveCount(1)
 
+  // The editor marks the same lines, but not one that is changed.
+  await view.getByRole('button', { name: 'Edit', exact: true }).click()
+  await expect(view.getByRole('textbox', { name: 'Your code' })).toBeVisible()
+  await marks.filter({ hasText: forward }).click()
+  await page.keyboard.press('End')
+  await page.keyboard.type('  # mine')
+  await expect(marks.filter({ hasText: forward })).toHaveCount(0)
+  await expect(marks.filter({ hasText: 'if m.hops < st.env.n:' })).toHaveCount(1)
+  await view.getByRole('button', { name: 'Close the editor' }).click()
+
   await page.keyboard.press('n')
   await until(page, () => window.ringcast.present === null)
   await page.getByRole('button', { name: 'Play' }).click()
@@ -109,10 +119,11 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await expect(marks).toHaveCount(0)
   await until(page, () => window.ringcast.t > 6)
   await page.getByRole('button', { name: 'Pause' }).click()
-  await page.keyboard.press('v')
+  await view.getByRole('button', { name: 'Close the code' }).press('Enter')
   await expect(view).toHaveCount(0)
+  await expect(page.getByRole('button', { name: 'Code', exact: true })).toBeFocused()
 
-  await page.getByRole('button', { name: 'Why?' }).click()
+  await page.getByRole('button', { name: 'Its way' }).click()
   await page.getByRole('button', { name: 'Sent by the rule on_pub', exact: true }).click()
   await expect(marks).toHaveText([forward])
   await expect(marks).toBeInViewport()
@@ -131,7 +142,7 @@ test('the code is that of the compared run that is inspected', async ({ page }) 
 })
 
 test('a lesson marks its function only, and fits with code and map on every screen', async ({ page }) => {
-  await page.goto('/#lesson.leases.2')
+  await page.goto('/#lesson.leases')
   const lesson = page.getByRole('complementary', { name: 'Lessons' })
   await expect(lesson.getByRole('heading', { name: 'The battery is empty' })).toBeVisible({ timeout: 60_000 })
   await lesson.getByRole('button', { name: 'Run it' }).click()

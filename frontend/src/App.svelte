@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, untrack } from 'svelte'
+  import { onMount, tick, untrack } from 'svelte'
   import { comparison } from './compare/comparison.svelte'
   import EmbedBar from './embed/EmbedBar.svelte'
   import { embedding, showsPanel } from './embed/embedding'
@@ -99,7 +99,8 @@
         return true
       case 'i':
       case 'I':
-        document.querySelector<HTMLElement>('#inspector')?.focus()
+        if (codeBeside && !media.compact) ui.source = null
+        void tick().then(() => document.querySelector<HTMLElement>('#inspector')?.focus())
         return true
       case '/':
         ui.finding = introduction.shows('layers') && !ui.presenting

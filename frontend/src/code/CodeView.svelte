@@ -28,7 +28,7 @@
 
 <svelte:window bind:innerWidth={width} bind:innerHeight={height} />
 
-<Resizable below={below || upright}>
+<Resizable below={below || upright} focused={reading.pointed === null}>
   {#if ui.source?.editing && ui.why === null}
     {#await import('./edit/Editor.svelte') then { default: Editor }}
       <Editor onleave={() => (ui.source = {})} />

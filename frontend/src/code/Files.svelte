@@ -6,7 +6,7 @@
   import Icon from '../ui/Icon.svelte'
   import Reader from './Reader.svelte'
   import { reading } from './reading.svelte'
-  import { baseName, lineAbove, rulesOf } from './rules'
+  import { baseName, rulesOf } from './rules'
 
   /** `buttons` end the row above the text. They get the line that was turned to in the protocol's own file, or 0. */
   let { buttons }: { buttons: Snippet<[line: number]> } = $props()
@@ -18,8 +18,7 @@
   const TOP = { line: 1 }
 
   function turnTo(file: string, line: number): void {
-    const text = files.find((one) => one.file === file)?.text
-    if (text !== undefined) place = { file, line: lineAbove(rulesOf(text), line) }
+    if (files.some((one) => one.file === file)) place = { file, line }
   }
 
   const loaded = $derived(files.length > 0)
@@ -28,15 +27,8 @@
     if (loaded && (file || line)) untrack(() => turnTo(file ?? files[0]?.file ?? '', line ?? 1))
   })
   $effect(() => {
-    const [first] = marks
-    if (!loaded || !first) return
-    untrack(() => {
-      // The rule that the event called, not a helper that stands above it.
-      const rule = reading.call?.rule
-      const lines = marks.find(({ file }) => file === rule?.file)?.lines ?? []
-      if (rule) turnTo(rule.file, lines.find((line) => line >= rule.line) ?? rule.line)
-      else turnTo(first.file, reading.pointed?.line ?? first.lines[0] ?? 1)
-    })
+    const { entry } = reading
+    if (loaded && entry) untrack(() => turnTo(entry.file, entry.line))
   })
 </script>
 

@@ -1,9 +1,10 @@
 <!-- The frame of the Code view: beside or below what precedes it, with an edge to drag. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte'
+  import { onMount, type Snippet } from 'svelte'
   import { inBrowser, readText, saveText } from '../storage'
 
-  let { below, children }: { below: boolean; children: Snippet } = $props()
+  /** `focused`: it takes the focus when it opens. */
+  let { below, focused, children }: { below: boolean; focused: boolean; children: Snippet } = $props()
 
   /** Of the parent, in percent. */
   const [LEAST, MOST, STEP] = [20, 85, 5]
@@ -29,6 +30,14 @@
     return Math.round(limited(chosen || 100 * part))
   })
 
+  onMount(() => {
+    const before = document.activeElement
+    if (focused) frame?.focus({ preventScroll: true })
+    return () => {
+      if (before instanceof HTMLElement && document.activeElement === document.body) before.focus()
+    }
+  })
+
   function resize(percent: number): void {
     chosen = limited(percent)
     saveText(inBrowser, key, String(chosen))
@@ -51,6 +60,7 @@
 <section
   class={['code-view', below ? 'under' : 'beside']}
   aria-label="Code"
+  tabindex="-1"
   style:flex-basis={chosen ? `${limited(chosen)}%` : null}
   bind:this={frame}
   bind:offsetWidth={width}
@@ -83,6 +93,7 @@
     min-width: 0;
     min-height: 0;
     background: var(--panel);
+    outline: none;
   }
   /* 110 characters and the line numbers, where the map keeps two fifths. */
   .beside {
@@ -92,6 +103,12 @@
   .under {
     flex: 0 0 58%;
     border-top: 1px solid var(--line);
+  }
+  :global(.learning) .under {
+    flex-basis: 50%;
+  }
+  .under:has(:global(.editor)) {
+    flex-basis: 68%;
   }
   :global(:has(> .code-view.under)) {
     flex-direction: column;

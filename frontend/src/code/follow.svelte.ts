@@ -2,7 +2,6 @@
 import type { EditorView } from '@codemirror/view'
 import { markLines, scrollToLine, unchangedLines } from './lineMarks'
 import { reading } from './reading.svelte'
-import { lineAbove, rulesOf } from './rules'
 
 /** `isCopy`: whether the editor holds a copy of the protocol that is inspected. */
 export function followMarks(editor: () => EditorView | null | undefined, isCopy: () => boolean): void {
@@ -15,6 +14,10 @@ export function followMarks(editor: () => EditorView | null | undefined, isCopy:
     const lines = own && ran ? unchangedLines(own.text, text, ran.lines) : []
     markLines(view, lines)
     // The text does not move away from somebody who types.
-    if (lines[0] && !view.hasFocus) scrollToLine(view, lineAbove(rulesOf(text), lines[0]))
+    if (!own || !ran || view.hasFocus) return
+    const { file, line } = reading.entry ?? {}
+    const later = ran.lines.filter((one) => file !== own.file || one >= (line ?? 0))
+    const [first = lines[0]] = unchangedLines(own.text, text, later)
+    if (first) scrollToLine(view, first)
   })
 }

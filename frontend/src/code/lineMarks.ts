@@ -1,7 +1,8 @@
 /** Marks of lines that ran, in CodeMirror. A mark moves with its line, and goes when the line is changed. */
 import { diff } from '@codemirror/merge'
-import { StateEffect, StateField, Text } from '@codemirror/state'
+import { EditorSelection, StateEffect, StateField, Text } from '@codemirror/state'
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view'
+import { ruleAt, rulesOf } from './rules'
 
 /** Where lines of `before` are in `after`. Those that were changed or removed are left out. */
 export function unchangedLines(before: string, after: string, lines: readonly number[]): number[] {
@@ -42,9 +43,12 @@ const marked = StateField.define<DecorationSet>({
   provide: (field) => [
     EditorView.decorations.from(field),
     // CodeMirror would scroll the page, too, to bring a line to the top.
-    EditorView.scrollHandler.of((view, { from }, { y }) => {
-      if (y === 'start') view.scrollDOM.scrollTop = view.lineBlockAt(from).top
-      return y === 'start'
+    EditorView.scrollHandler.of((view, { from, to }, { y }) => {
+      if (y !== 'start') return false
+      const { scrollDOM } = view
+      const end = view.lineBlockAt(to).bottom + 2 * view.defaultLineHeight
+      scrollDOM.scrollTop = Math.max(view.lineBlockAt(from).top, end - scrollDOM.clientHeight)
+      return true
     }),
     EditorView.theme({
       '.cm-line.cm-ran': { backgroundColor: 'var(--ran)', boxShadow: 'inset 3px 0 var(--pub)' },
@@ -58,9 +62,11 @@ export function markLines(view: EditorView, lines: readonly number[]): void {
   view.dispatch({ effects: setLines.of(lines) })
 }
 
-/** Scrolls a line to the top. */
-export function scrollToLine(view: EditorView, line: number): void {
+/** Scrolls the head of a line's rule to the top, or as near to it as leaves the line in sight. */
+export function scrollToLine(view: EditorView, wanted: number): void {
   const { doc } = view.state
-  const { from } = doc.line(Math.max(1, Math.min(doc.lines, Math.round(line) || 1)))
-  view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start' }) })
+  const line = Math.max(1, Math.min(doc.lines, Math.round(wanted) || 1))
+  const head = ruleAt(rulesOf(doc.toString()), line)?.line ?? line
+  const range = EditorSelection.range(doc.line(head).from, doc.line(line).from)
+  view.dispatch({ effects: EditorView.scrollIntoView(range, { y: 'start' }) })
 }

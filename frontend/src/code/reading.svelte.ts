@@ -52,6 +52,13 @@ class Reading {
   readonly calls = $derived(typeof this.trace === 'string' ? [] : (this.trace?.calls ?? []))
   readonly call = $derived(this.calls[this.answer?.call ?? 0])
   readonly marks = $derived<readonly FileLines[]>(this.pointed ? [this.pointed] : (this.call?.lines ?? []))
+  /** Where to begin reading: in the rule that the event called, not in a helper above it. */
+  readonly entry = $derived.by<{ file: string; line: number } | undefined>(() => {
+    if (this.pointed) return this.pointed
+    const { file, line = 0 } = this.call?.rule ?? { file: this.marks[0]?.file }
+    const first = this.marks.find((one) => one.file === file)?.lines.find((one) => one >= line)
+    return file && first ? { file, line: first } : undefined
+  })
 
   /** Shows another of the calls of this moment. */
   choose(call: number): void {

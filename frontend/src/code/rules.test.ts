@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byRule, lineAbove, linesText, rulesOf } from './rules'
+import { byRule, linesText, rulesOf } from './rules'
 
 const rules = rulesOf(
   'X = 1\ndef a(v):\n    def inner():\n        pass\n\ndef b(\n    v,\n):\n\n\n\n    pass',
@@ -14,10 +14,6 @@ test('rules are the functions at the top level', () => {
     { name: 'a', lines: [3, 4] },
     { name: 'b', lines: [12] },
   ])
-})
-
-test('reading begins at the head of the rule, unless that is far above', () => {
-  expect([4, 7, 12].map((line) => lineAbove(rules, line))).toEqual([2, 6, 8])
 })
 
 test('lines are told as ranges', () => {

@@ -28,12 +28,6 @@ export function linesText(lines: readonly number[]): string {
   return ranges.map(([from, to]) => (from === to ? from : `${from} to ${to}`)).join(', ')
 }
 
-const CONTEXT = 4
-
-/** Where to begin reading for a line: at its `def`, if that is near. */
-export const lineAbove = (rules: readonly Rule[], line: number): number =>
-  Math.max(ruleAt(rules, line)?.line ?? 1, line - CONTEXT)
-
 /** The functions that these lines belong to, each with its own of them. */
 export function byRule(
   rules: readonly Rule[],

@@ -201,7 +201,7 @@
         title="Code: read and change the rules of the protocol (V)"
         onclick={() => ui.toggleSource()}
       >
-        <Icon name="code" /><span class="wide">Code</span>
+        <Icon name="code" />{#if !media.narrow && !session.compared.length}Code{/if}
       </button>{/if}
     {#if !sweepPage.sweep}<button
         class="ghost desk sweep"

@@ -98,89 +98,99 @@
 </script>
 
 <main class={['why', ui.source && 'coding']} data-testid="why">
-  <div class="pictures">
-    {#if why}
-      <WhyMap {why} world={run.world} {row} {hop} onrow={(k) => pick(k, why?.rows[k]?.way.at(-1) ?? null)} />
-      {#if why.ring}<WhyRing {why} length={why.ring} {row} {hop} />{/if}
-    {/if}
-  </div>
-  <section class="answer" aria-live="polite">
-    <button class="ghost back" onclick={onleave}><Icon name="undo" />Back to the run</button>
-    <RunChoice />
-    {#if why}
-      <h1 class="page-title">{question(why)}</h1>
-      <p class="mute">
-        {comparison.titleOf(run)}: {data ? `“${data}”` : `p${publication}`}, published at {momentText(why.t)} by
-        {nameOf(why.node)}{#if fault},
-          {Math.round(why.t - fault.t)} s after {fault.subject}
-          {fault.past}{/if}. Each solid bar is one message; pale ones are shared with a row above.
-      </p>
-      {#if why.rows.some(({ t }) => t === null)}
-        <ul
-          class="missed scroll"
-          aria-label={why.rows.every((r) => r.t !== null || missed(r))
-            ? 'Those that missed it'
-            : 'Those that do not have it'}
-        >
-          {#each why.rows as subscriber, k (subscriber.node)}
-            {#if subscriber.t === null}
-              <li>
-                <button
-                  class={[!missed(subscriber) && 'pending']}
-                  aria-pressed={k === row}
-                  onclick={() => pick(k, subscriber.way.at(-1) ?? null)}
-                >
-                  <GlyphIcon name={missed(subscriber) ? 'wrong' : 'pub'} size={18} />
-                  <span><b>{subscriber.title}</b> {subscriber.text}</span>
-                </button>
-              </li>
-            {/if}
-          {/each}
-        </ul>
+  <div class="story">
+    <div class="pictures">
+      {#if why}
+        <WhyMap
+          {why}
+          world={run.world}
+          {row}
+          {hop}
+          onrow={(k) => pick(k, why?.rows[k]?.way.at(-1) ?? null)}
+        />
+        {#if why.ring}<WhyRing {why} length={why.ring} {row} {hop} />{/if}
       {/if}
-      <div class="seg" role="group" aria-label="What to show">
-        <button aria-pressed={view === 'ways'} onclick={() => (view = 'ways')}>Ways</button>
-        <button aria-pressed={view === 'messages'} onclick={() => (view = 'messages')}>Messages</button>
-      </div>
-      {#if view === 'ways'}<Waterfall {why} {nameOf} {row} {hop} onpick={pick} />
-      {:else}<Messages {run} {why} {nameOf} {hop} onhop={pickHop} />{/if}
-      <div class="hop" data-testid="why-hop">
-        {#if entry}
-          <dl class={[entry.wrong && 'wrong']}>
-            {#each entry.columns as column, k (column)}
-              <div>
-                <dt>{column}</dt>
-                <dd>{entry.cells[k]}</dd>
-              </div>
-            {/each}
-          </dl>
-        {/if}
-        <p>
-          {#if lit}<b>{nameOf(lit.sender)} → {lit.receiver === null ? 'all' : nameOf(lit.receiver)}</b>{/if}
-          {#if entry}
-            In the table of {nameOf(entry.node)}.
-            <Origin
-              session={run.session}
-              node={entry.node}
-              entry={entry.key}
-              channel={why.channel}
-              t={entry.t}
-            />
-          {/if}
-          {#if lit?.rule}
-            {const { file, line, function: rule } = $derived(lit.rule)}
-            <button class="link rule" onclick={() => (ui.source = { file, line })}>
-              Sent by the rule <span class="mono">{rule}</span>
-            </button>
-          {/if}
+    </div>
+    <section class="answer" aria-live="polite">
+      <button class="ghost back" onclick={onleave}><Icon name="undo" />Back to the run</button>
+      <RunChoice />
+      {#if why}
+        <h1 class="page-title">{question(why)}</h1>
+        <p class="mute">
+          {comparison.titleOf(run)}: {data ? `“${data}”` : `p${publication}`}, published at {momentText(
+            why.t,
+          )} by
+          {nameOf(why.node)}{#if fault},
+            {Math.round(why.t - fault.t)} s after {fault.subject}
+            {fault.past}{/if}. Each solid bar is one message; pale ones are shared with a row above.
         </p>
-      </div>
-    {:else if problem}
-      <p role="alert">There is no answer: {problem}.</p>
-    {:else}
-      <p class="mute">Replaying p{publication} …</p>
-    {/if}
-  </section>
+        {#if why.rows.some(({ t }) => t === null)}
+          <ul
+            class="missed scroll"
+            aria-label={why.rows.every((r) => r.t !== null || missed(r))
+              ? 'Those that missed it'
+              : 'Those that do not have it'}
+          >
+            {#each why.rows as subscriber, k (subscriber.node)}
+              {#if subscriber.t === null}
+                <li>
+                  <button
+                    class={[!missed(subscriber) && 'pending']}
+                    aria-pressed={k === row}
+                    onclick={() => pick(k, subscriber.way.at(-1) ?? null)}
+                  >
+                    <GlyphIcon name={missed(subscriber) ? 'wrong' : 'pub'} size={18} />
+                    <span><b>{subscriber.title}</b> {subscriber.text}</span>
+                  </button>
+                </li>
+              {/if}
+            {/each}
+          </ul>
+        {/if}
+        <div class="seg" role="group" aria-label="What to show">
+          <button aria-pressed={view === 'ways'} onclick={() => (view = 'ways')}>Ways</button>
+          <button aria-pressed={view === 'messages'} onclick={() => (view = 'messages')}>Messages</button>
+        </div>
+        {#if view === 'ways'}<Waterfall {why} {nameOf} {row} {hop} onpick={pick} />
+        {:else}<Messages {run} {why} {nameOf} {hop} onhop={pickHop} />{/if}
+        <div class="hop" data-testid="why-hop">
+          {#if entry}
+            <dl class={[entry.wrong && 'wrong']}>
+              {#each entry.columns as column, k (column)}
+                <div>
+                  <dt>{column}</dt>
+                  <dd>{entry.cells[k]}</dd>
+                </div>
+              {/each}
+            </dl>
+          {/if}
+          <p>
+            {#if lit}<b>{nameOf(lit.sender)} → {lit.receiver === null ? 'all' : nameOf(lit.receiver)}</b>{/if}
+            {#if entry}
+              In the table of {nameOf(entry.node)}.
+              <Origin
+                session={run.session}
+                node={entry.node}
+                entry={entry.key}
+                channel={why.channel}
+                t={entry.t}
+              />
+            {/if}
+            {#if lit?.rule}
+              {const { file, line, function: rule } = $derived(lit.rule)}
+              <button class="link rule" onclick={() => (ui.source = { file, line })}>
+                Sent by the rule <span class="mono">{rule}</span>
+              </button>
+            {/if}
+          </p>
+        </div>
+      {:else if problem}
+        <p role="alert">There is no answer: {problem}.</p>
+      {:else}
+        <p class="mute">Replaying p{publication} …</p>
+      {/if}
+    </section>
+  </div>
   {#if ui.source}
     {#await loadCode() then { default: CodeView }}<CodeView />{/await}
   {/if}
@@ -210,16 +220,33 @@
     padding: 14px 28px;
     background: var(--panel);
   }
-  /* The code takes the place of the pictures. */
+  .story {
+    display: contents;
+  }
+  /* Beside the code, the pictures stand above the answer. */
   .why.coding {
     display: flex;
   }
+  .coding .story {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
   .why.coding .pictures {
-    display: none;
+    flex: 0 0 30%;
+    grid-template: minmax(0, 1fr) / repeat(auto-fit, minmax(180px, 1fr));
+    border-right: 0;
+    border-bottom: 1px solid var(--line);
+  }
+  @media (max-width: 640px), (max-height: 799px) {
+    .why.coding .pictures {
+      display: none;
+    }
   }
   .coding .answer {
     flex: 1;
-    min-width: 0;
     overflow: auto;
   }
   .coding .hop {
