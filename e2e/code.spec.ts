@@ -93,7 +93,7 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await expect(view.getByTestId('sent')).toContainText(/PUB to all neighbours .*hops = 2/)
   const next = view.getByTestId('changed').filter({ hasText: 'st.flood.next[v]' })
   await expect(next).toContainText(/from 0\s+→\s+to 1/)
-  await expect(page.locator('main i')).toHaveCount(0)
+  await expect(page.locator('i', { hasText: /^m$/ })).toHaveCount(0)
   await checkInBothThemes(page, 'the Code view')
 
   await page.keyboard.press('.')
@@ -165,6 +165,12 @@ test('a lesson marks its function only, and fits with code and map on every scre
       expect((await boxOf(part)).width).toBeGreaterThan(180)
     }
   }
+
+  // One event on, the lesson's marks no longer belong to the moment shown.
+  await view.getByRole('button', { name: 'Step', exact: true }).click()
+  await expect(view.getByRole('status')).toHaveText(/^(Node |No rule ran)/)
+  await lesson.getByRole('button', { name: 'Show the lines that ran' }).click()
+  await expect(view.getByRole('status')).toContainText('Lines of clean that ran')
   await lesson.getByRole('button', { name: 'Next', exact: true }).click()
   await expect(view).toHaveCount(0)
 })

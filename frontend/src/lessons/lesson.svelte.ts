@@ -18,6 +18,8 @@ const WATCH_S = 7
 const SKIP = 100
 /** Times on the wire are rounded. */
 const NEAR_S = 0.005
+/** Less than lies between two events. */
+const SAME_S = 1e-6
 
 export class OpenLesson {
   readonly lesson: Lesson
@@ -57,7 +59,7 @@ export class OpenLesson {
       return state.playing ? 'running' : 'before'
     })
     this.atEnd = $derived(
-      this.phase === 'after' && !this.left && (run.state?.t ?? 0) <= this.step.end + NEAR_S,
+      this.phase === 'after' && !this.left && Math.abs((run.state?.t ?? 0) - this.step.end) < SAME_S,
     )
   }
 
