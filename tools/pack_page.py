@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import marshal
 import py_compile
 import re
 import sys
@@ -60,17 +61,18 @@ ANSWERS = ("/api/networks", "/api/networks/leipzig", "/api/protocols", "/api/sch
 
 
 async def pack() -> str:
-    """Write /server.zip and /python_stdlib.zip, and return `ANSWERS` with the answers, and the licences, as JSON.
+    """Write /server.marshal and /python_stdlib.zip, and return `ANSWERS` with the answers, and the licences, as JSON.
 
-    page.ts compresses each archive as a whole.
+    The first has the files by name: Python unpacks that four times as fast as a ZIP. page.ts compresses both.
     """
     _prepare()
     answers = await _answers()
-    with zipfile.ZipFile("/server.zip", "w") as archive:
-        for path in sorted(SERVER.rglob("*"), key=lambda path: (path.suffix, path)):
-            name = path.relative_to(SERVER).as_posix()
-            if path.is_file() and path.suffix not in (".pyc", ".pyi") and not _left_out(name):
-                _add(archive, path, name)
+    files: dict[str, bytes] = {}
+    for path in sorted(SERVER.rglob("*"), key=lambda path: (path.suffix, path)):
+        name = path.relative_to(SERVER).as_posix()
+        if path.is_file() and path.suffix not in (".pyc", ".pyi") and not _left_out(name):
+            files |= _packed(path, name)
+    Path("/server.marshal").write_bytes(marshal.dumps(files))
     _pack_stdlib()
     return json.dumps({"answers": answers, "licences": _licences()}, ensure_ascii=False)
 
@@ -88,17 +90,17 @@ def _pack_stdlib() -> None:
                 continue
             if name in imported:
                 level = 0 if name.startswith(DOCUMENTED) else 2
-                archive.write(_compile(Path(given.extract(name, STDLIB)), level), f"{name}c")
+                archive.writestr(f"{name}c", _compile(Path(given.extract(name, STDLIB)), level))
             else:
                 archive.writestr(name, given.read(name))
 
 
-def _compile(path: Path, level: int) -> str:
-    """The file with the bytecode, until the next call. `level`: 2 drops docstrings and assertions."""
+def _compile(path: Path, level: int) -> bytes:
+    """The module's bytecode. `level`: 2 drops docstrings and assertions."""
     mode = py_compile.PycInvalidationMode.UNCHECKED_HASH
     compiled = py_compile.compile(str(path), "/module.pyc", None, True, level, mode)
     assert compiled is not None
-    return compiled
+    return Path(compiled).read_bytes()
 
 
 def _left_out(name: str) -> bool:
@@ -108,24 +110,23 @@ def _left_out(name: str) -> bool:
     return licence or replaced or tests or name.startswith(LEFT_OUT)
 
 
-def _add(archive: zipfile.ZipFile, path: Path, name: str) -> None:
+def _packed(path: Path, name: str) -> dict[str, bytes]:
+    """What the page has of this file, by name."""
     if name.endswith("-linux-gnu.so"):
         raise RuntimeError(f"{name} does not run in a browser: its package has no wheel for browsers")
     if name.startswith("backend/lessons/exercises/"):
         path.write_text(without_solution(path.read_text("utf-8")), "utf-8")
     if path.suffix != ".py":
-        archive.write(path, name)
-        return
+        return {name: path.read_bytes()}
     level = 0 if name.startswith(OURS) else 2
     if level:
         source = REPLACED.get(name, path.read_text("utf-8"))
         path.write_text(re.sub(r'\bDoc\(\s*r?""".*?"""\s*\)', 'Doc("")', source, flags=re.DOTALL), "utf-8")
     compiled = _compile(path, level)
     if name.startswith(READ):
-        archive.write(path, name)
-        archive.write(compiled, f"{Path(name).parent}/__pycache__/{path.stem}.cpython-314.pyc")
-    else:
-        archive.write(compiled, f"{name}c")
+        cached = f"{Path(name).parent}/__pycache__/{path.stem}.cpython-314.pyc"
+        return {name: path.read_bytes(), cached: compiled}
+    return {f"{name}c": compiled}
 
 
 def _prepare() -> None:

@@ -80,7 +80,7 @@ async function packPython(): Promise<Packed> {
   `)) as string
   const read = (name: string): Uint8Array => python.FS.readFile(name) as Uint8Array
   const made = JSON.parse(result) as Pick<Packed, 'answers' | 'licences'>
-  return { stdlib: read('/python_stdlib.zip'), server: read('/server.zip'), ...made }
+  return { stdlib: read('/python_stdlib.zip'), server: read('/server.marshal'), ...made }
 }
 
 const { stdlib, server: archive, answers, licences } = await packPython()

@@ -71,11 +71,16 @@ async function unpack(file: ServerFile, type: string): Promise<Response> {
 }
 
 const UNPACK = `
-import gc, io, os, sys, zipfile
+import gc, marshal, os, sys
 from compression import zstd
 gc.set_threshold(100_000)  # frequent collections only slow the start
 with open('/server.zst', 'rb') as packed:
-    zipfile.ZipFile(io.BytesIO(zstd.decompress(packed.read()))).extractall('/server')
+    files = marshal.loads(zstd.decompress(packed.read()))
+for folder in {os.path.dirname(name) for name in files}:
+    os.makedirs(f'/server/{folder}', exist_ok=True)
+for name in list(files):
+    with open(f'/server/{name}', 'wb', buffering=0) as file:
+        file.write(files.pop(name))
 os.remove('/server.zst')
 sys.path.insert(0, '/server')
 `
