@@ -39,8 +39,7 @@ REPLACED = {
 """A third of numpy solves equations, which no engine does. FastAPI imports pydantic 1 only to refuse its models.
 The other two are documentation."""
 READ = (
-    "anyio/__init__", "anyio/abc/__init__", "backend/lessons/", "backend/workbench/", "engine/core/", "engine/layers/",
-    "engine/protocols/", "ringcast/",
+    "anyio/__init__", "anyio/abc/__init__", "engine/core/", "engine/layers/", "engine/protocols/", "ringcast/",
 )  # fmt: skip
 """Their sources are read while they run."""
 OURS = ("backend/", "engine/", "ringcast/")
