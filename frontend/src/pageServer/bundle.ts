@@ -20,7 +20,7 @@ export interface Bundle {
 /** `base`: the address of the page. */
 export function readBundle(page: Document, base = page.baseURI): Bundle {
   const bundle = JSON.parse(page.getElementById('ringcast-server')?.textContent ?? '') as Bundle
-  const absolute = (url: string): string => new URL(url, base).href
+  const absolute = (url: string): string => (url.startsWith('data:') ? url : new URL(url, base).href)
   for (const file of Object.values(bundle.files)) file.url = absolute(file.url)
   return { ...bundle, worker: absolute(bundle.worker) }
 }

@@ -7,6 +7,7 @@
 import { loadPyodide, version } from 'pyodide'
 import createPyodideModule from 'pyodide/pyodide.asm.mjs'
 import { info } from 'pyodide/pyodide-lock.json'
+import { embedded } from './embedded'
 import type { FromWorker, Reply, ServerFile, ServerFiles, ToWorker } from './messages'
 
 /** `MessageServer` in backend/inside.py. */
@@ -45,7 +46,7 @@ function reply(
 
 /** Downloads a file, and reports how much of it has arrived. */
 async function load({ url }: ServerFile): Promise<Response> {
-  const response = await download(url)
+  const response = embedded(url) ?? (await download(url))
   if (!response.ok) throw new Error(`${url.slice(0, 200)} cannot be loaded (error ${response.status})`)
   // The original goes on: browsers keep what they compile of a WebAssembly only if it comes as it was sent.
   void count(response.clone())

@@ -1,5 +1,6 @@
 /** Gets Python's parts for the sandbox, which has no network of its own. */
 import { readBundle } from '../pageServer/bundle'
+import { embedded } from '../pageServer/embedded'
 import type { ServerFiles } from '../pageServer/messages'
 import { OWN_PAGE } from '../wire/api'
 import { inPage } from '../wire/connection'
@@ -18,7 +19,7 @@ const NOT_BUILT =
 const UNREACHABLE = 'Python could not be downloaded. Check your connection, then try again.'
 
 async function get(url: string): Promise<Response> {
-  const response = await fetch(url).catch(() => null)
+  const response = embedded(url) ?? (await fetch(url).catch(() => null))
   if (response?.ok) return response
   throw new Error(response?.status === 404 && url === OWN_PAGE ? NOT_BUILT : UNREACHABLE)
 }
