@@ -83,6 +83,8 @@ def _pack_stdlib() -> None:
     """
     files = (getattr(module, "__file__", None) or "" for module in list(sys.modules.values()))
     imported = {file.partition(".zip/")[2] for file in files}
+    if "asyncio/__init__.py" not in imported:
+        raise RuntimeError("Pyodide does not import its standard library from a ZIP of sources")
     with zipfile.ZipFile("/stdlib.zip") as given, zipfile.ZipFile("/python_stdlib.zip", "w") as archive:
         for name in given.namelist():
             if name.startswith(STDLIB_LEFT_OUT) or ENCODINGS.match(name):
