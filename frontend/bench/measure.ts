@@ -1,18 +1,30 @@
 /**
  * Times the pictures in a real browser, and weighs what a visitor loads first: `npm run bench:page`.
  *
- * Prints one line per figure with its limit; exits with 1 when one is missed.
+ * Prints one line per figure with its limit; exits with 1 when one is missed. After `--`, the names of some parts
+ * (pictures, start, editor) choose only these. `--before FILE` also starts an earlier ringcast.html, and prints the ratio.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
 import { gzipSync } from 'node:zlib'
-import { chromium, type CDPSession, type Page } from '@playwright/test'
+import { chromium, type Browser, type CDPSession, type Page } from '@playwright/test'
 import { createServer } from 'vite'
 import { ARGUMENTS, findBrowser } from '../../e2e/browser.ts'
 import { Server } from '../../e2e/server.ts'
+import { PAGE_FILE } from '../../e2e/staticHost.ts'
+import { watchCpu, type Cpu } from './cpu.ts'
+import { timeEditor, timeStart, type Timed } from './python.ts'
 import { timeSeeks } from './seek.ts'
 
 const root = resolve(import.meta.dirname, '..')
+const STARTS = 3
+/** The first screen's script may not grow. */
+const FIRST_SCRIPT_KB = 417.955
+const { values: options, positionals } = parseArgs({
+  options: { before: { type: 'string' } },
+  allowPositionals: true,
+})
 let missed = false
 
 function report(what: string, value: number, limit: number, unit: string): void {
@@ -41,14 +53,6 @@ async function frames(page: Page, act: () => Promise<void>): Promise<number[]> {
 
 const median = (values: number[]): number => values.sort((a, b) => a - b)[values.length >> 1] ?? Infinity
 
-/** CPU milliseconds of the browser's processes so far: unlike times between frames, no matter what else is running. */
-async function cpu(session: CDPSession): Promise<{ page: number; compositor: number }> {
-  const { processInfo } = await session.send('SystemInfo.getProcessInfo')
-  const of = (type: string): number =>
-    processInfo.filter((p) => p.type === type).reduce((sum, p) => sum + p.cpuTime * 1000, 0)
-  return { page: of('renderer'), compositor: of('GPU') }
-}
-
 /** Reports the median frame while `act` runs, and what a frame costs. */
 async function time(
   page: Page,
@@ -57,11 +61,11 @@ async function time(
   limit: number,
   act: () => Promise<void>,
 ): Promise<void> {
-  const before = await cpu(session)
+  const cpu = await watchCpu(session)
   const times = await frames(page, act)
-  const after = await cpu(session)
+  const used = await cpu()
   report(what, median(times), limit, 'ms')
-  const each = (key: 'page' | 'compositor'): string => ((after[key] - before[key]) / times.length).toFixed(1)
+  const each = (key: keyof Cpu): string => (used[key] / times.length).toFixed(1)
   process.stdout.write(
     `    CPU a frame: ${each('page')} ms of the page, ${each('compositor')} ms of the compositor\n`,
   )
@@ -104,8 +108,8 @@ async function timeComparison(page: Page, session: CDPSession): Promise<void> {
   }
 }
 
-/** Bytes, compressed, of the scripts that the built page loads before anything else. */
-function initialScript(): number | null {
+/** The scripts that the built page loads before anything else. */
+function initialScripts(): Buffer[] | null {
   const index = join(root, 'dist/index.html')
   if (!existsSync(index)) return null
   const named = [...readFileSync(index, 'utf8').matchAll(/(?:src|href)="[./]*(assets\/[^"]+\.js)"/g)].map(
@@ -114,18 +118,96 @@ function initialScript(): number | null {
   const files = new Set(readdirSync(join(root, 'dist/assets')))
   return named
     .filter((file) => files.has(file.slice('assets/'.length)))
-    .reduce((sum, file) => sum + gzipSync(readFileSync(join(root, 'dist', file)), { level: 9 }).length, 0)
+    .map((file) => readFileSync(join(root, 'dist', file)))
 }
 
-const server = await createServer({
-  root,
-  configFile: false,
-  logLevel: 'error',
-  server: { port: 0, host: '127.0.0.1' },
-})
-await server.listen()
-const address = server.httpServer?.address()
-const base = `http://127.0.0.1:${typeof address === 'object' && address ? address.port : 0}/bench/index.html`
+async function pictures(browser: Browser): Promise<void> {
+  const server = await createServer({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    server: { port: 0, host: '127.0.0.1' },
+  })
+  await server.listen()
+  const address = server.httpServer?.address()
+  const base = `http://127.0.0.1:${typeof address === 'object' && address ? address.port : 0}/bench/index.html`
+  try {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+    const open = async (query: string): Promise<void> => {
+      await page.goto(`${base}?${query}`)
+      await page.waitForFunction(() => window.bench !== undefined)
+      await wait(page, 30)
+    }
+    await open('n=1000&messages=1000')
+    const session = await browser.newBrowserCDPSession()
+    const moving = await page.evaluate(() => window.bench.inFlight())
+    await time(page, session, `1,000 nodes, ${moving} messages in flight, panning`, 17, () => pan(page, 5000))
+    await time(page, session, `1,000 nodes, ${moving} messages in flight, at rest`, 17, () => wait(page, 200))
+    await open('n=66&messages=60&walk')
+    await time(page, session, '66 nodes that move', 17, () => wait(page, 200))
+    await open('n=10000&messages=0')
+    await time(page, session, '10,000 nodes, at rest', 20, () => wait(page, 200))
+    await time(page, session, '10,000 nodes, panning', 50, () => pan(page, 4000))
+    await timeComparison(page, session)
+    await page.close()
+    const seeks = await timeSeeks(browser)
+    report('another moment of ten minutes of 210 nodes', median(seeks), 200, 'ms')
+    note(`${seeks[0]?.toFixed(0)} to ${seeks.at(-1)?.toFixed(0)} ms`)
+  } finally {
+    await server.close()
+  }
+}
+
+const seconds = (ms: number): string => `${(ms / 1000).toFixed(2)} s`
+const inWords = ({ ms, cpu }: Timed): string =>
+  `${seconds(ms)}; CPU: ${seconds(cpu.page)} of the page, ${seconds(cpu.compositor)} of the compositor`
+const note = (text: string): void => void process.stdout.write(`    ${text}\n`)
+const slowest = (times: Timed[]): number => Math.max(...times.map(({ ms }) => ms))
+
+function medians(times: Timed[]): Timed {
+  const of = (key: keyof Cpu): number => median(times.map(({ cpu }) => cpu[key]))
+  return { ms: median(times.map(({ ms }) => ms)), cpu: { page: of('page'), compositor: of('compositor') } }
+}
+
+async function start(browser: Browser): Promise<void> {
+  const [starts, earlier]: [Timed[], Timed[]] = [[], []]
+  for (let i = 0; i < STARTS; i++) {
+    starts.push(await timeStart(browser, PAGE_FILE))
+    if (options.before) earlier.push(await timeStart(browser, options.before))
+  }
+  const now = medians(starts)
+  report('the one file, until it plays', now.ms / 1000, 8, 's')
+  note(`median of ${STARTS}: ${inWords(now)}`)
+  if (!options.before) return
+  const before = medians(earlier)
+  note(`before: ${inWords(before)}`)
+  const ratios = [before.ms / now.ms, before.cpu.page / now.cpu.page].map((ratio) => ratio.toFixed(2))
+  note(`before : now = ${ratios[0]}, in CPU of the page ${ratios[1]}`)
+}
+
+async function editor(browser: Browser): Promise<void> {
+  const { start: python, runs, checks } = await timeEditor(browser)
+  report('Ctrl-Enter to the picture of 12 nodes, slowest', slowest(runs), 1000, 'ms')
+  for (const [i, run] of runs.entries()) note(`change ${i + 1}: ${inWords(run)}`)
+  note(`before that, from Edit until Python is ready: ${inWords(python)}`)
+  report('a mistake in PSVR found and shrunk, slowest', slowest([...checks.values()]) / 1000, 20, 's')
+  for (const [name, check] of checks) note(`${name}: ${inWords(check)}`)
+}
+
+const PARTS = new Map(Object.entries({ pictures, start, editor }))
+
+function refuse(message: string): never {
+  process.stderr.write(`error: ${message}\n`)
+  process.exit(2)
+}
+
+const parts = (positionals.length ? positionals : [...PARTS.keys()]).map(
+  (name) =>
+    PARTS.get(name) ?? refuse(`there is no part "${name}". Choose from: ${[...PARTS.keys()].join(', ')}`),
+)
+if (parts.some((part) => part !== pictures) && !existsSync(PAGE_FILE))
+  refuse('build the one file first: make page')
+if (options.before && !existsSync(options.before)) refuse(`there is no file ${options.before}`)
 const found = await findBrowser()
 const browser = await chromium.launch({
   executablePath: found.executablePath,
@@ -134,35 +216,17 @@ const browser = await chromium.launch({
   ...(found.env ? { env: found.env } : {}),
 })
 try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
-  const open = async (query: string): Promise<void> => {
-    await page.goto(`${base}?${query}`)
-    await page.waitForFunction(() => window.bench !== undefined)
-    await wait(page, 30)
-  }
-  await open('n=1000&messages=1000')
-  const session = await browser.newBrowserCDPSession()
-  const moving = await page.evaluate(() => window.bench.inFlight())
-  await time(page, session, `1,000 nodes, ${moving} messages in flight, panning`, 17, () => pan(page, 5000))
-  await time(page, session, `1,000 nodes, ${moving} messages in flight, at rest`, 17, () => wait(page, 200))
-  await open('n=66&messages=60&walk')
-  await time(page, session, '66 nodes that move', 17, () => wait(page, 200))
-  await open('n=10000&messages=0')
-  await time(page, session, '10,000 nodes, at rest', 20, () => wait(page, 200))
-  await time(page, session, '10,000 nodes, panning', 50, () => pan(page, 4000))
-  await timeComparison(page, session)
-  await page.close()
-  const seeks = await timeSeeks(browser)
-  report('another moment of ten minutes of 210 nodes', median(seeks), 200, 'ms')
-  const [fastest, slowest] = [seeks[0] ?? 0, seeks.at(-1) ?? 0]
-  process.stdout.write(`    ${fastest.toFixed(0)} to ${slowest.toFixed(0)} ms\n`)
+  for (const part of parts) await part(browser)
 } finally {
   await browser.close()
-  await server.close()
 }
-const bytes = initialScript()
-if (bytes === null) process.stdout.write('first script: build first (npm run build)\n')
-else report('first script, gzip', bytes / 1000, 150, 'kB')
+const scripts = initialScripts()
+if (scripts === null) process.stdout.write('first script: build first (npm run build)\n')
+else {
+  const kB = (files: Buffer[]): number => Buffer.concat(files).length / 1000
+  report('first script', kB(scripts), FIRST_SCRIPT_KB, 'kB')
+  report('first script, gzip', kB(scripts.map((script) => gzipSync(script, { level: 9 }))), 150, 'kB')
+}
 process.exitCode = missed ? 1 : 0
 
 declare global {
