@@ -35,6 +35,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "comparison": comparison.tables,
     "example": demo.example,
     "lessons": lessons.overview,
+    "exercises": lessons.exercises,
     "promise-meanings": promises.meanings,
     "promises": promises.overview,
     "report": reference.report,

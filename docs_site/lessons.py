@@ -3,7 +3,7 @@
 from itertools import takewhile
 from pathlib import Path
 
-from backend.lessons import FOLDER
+from backend.lessons import FOLDER, exercise_titles
 from backend.lessons.document import LessonFile
 from backend.lessons.play import Player
 from docs_site import picture
@@ -13,6 +13,14 @@ from docs_site.markup import PROGRAM, card, cards
 def overview() -> str:
     """All lessons in their order, each with a picture of its first run."""
     return cards(_card(number, path) for number, path in enumerate(sorted(FOLDER.glob("*.md")), 1))
+
+
+def exercises() -> str:
+    """A table of the exercises, with the names that `ringcast check --exercise` takes."""
+    rows = (
+        f"| [{x.title}]({PROGRAM}#lesson.{x.name}) | {x.summary} | `{x.name}` |" for x in exercise_titles()
+    )
+    return "\n".join(["| exercise | task | name |", "| --- | --- | --- |", *rows])
 
 
 def _card(number: int, path: Path) -> str:

@@ -51,7 +51,7 @@ def problems(site: Path) -> list[str]:
 
 
 def _program_opens(fragment: str) -> bool:
-    if not fragment or fragment in (f"lesson.{title.name}" for title in lessons.titles()):
+    if not fragment or fragment in (f"lesson.{name}" for name in lessons.files(None)):
         return True
     try:
         share_link.decode(fragment)

@@ -3,8 +3,10 @@
   import { onDestroy } from 'svelte'
   import { draft } from '../code/edit/draft.svelte'
   import { trial } from '../code/edit/trial.svelte'
+  import { media } from '../media.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { opening } from '../shell/open.svelte'
   import Icon from '../ui/Icon.svelte'
   import type { Exercise } from '../wire/messages.gen'
@@ -63,6 +65,13 @@
 </div>
 <div class="foot">
   {#if !ui.source?.editing}<button class="outline" onclick={edit}>Edit</button>{/if}
+  <!-- A small screen has no time line beside a lesson. -->
+  {#if media.compact && run.edited}
+    {const playing = $derived(run.state?.playing)}
+    <button class="outline" onclick={() => (playing ? session.pause() : session.play())}>
+      {playing ? 'Pause' : 'Go on'}
+    </button>
+  {/if}
   <button class="outline" onclick={play}><Icon name="play" />Play the scenario</button>
   {#if best && next}<button class="solid" title={next} onclick={onnext}>Next</button>{/if}
 </div>
@@ -102,6 +111,10 @@
     height: 38px;
   }
   @media (max-width: 1099px) {
+    /* The code needs more room than the text. */
+    :global(.page.learning-below:has([data-testid='editor']):has([aria-label='Exercise'])) {
+      grid-template-rows: 52px minmax(0, 1fr) 216px;
+    }
     .body,
     .foot {
       padding-inline: 16px;

@@ -29,7 +29,7 @@
   onDestroy(() => checking.cancel())
 </script>
 
-<section class="check" aria-label="Check" bind:this={panel}>
+<section class="checker" aria-label="Check" bind:this={panel}>
   <div class="row">
     <button
       class="outline"
@@ -70,7 +70,7 @@
 </section>
 
 <style>
-  .check {
+  .checker {
     flex: none;
     padding: 6px 12px;
     border-top: 1px solid var(--line);
