@@ -7,7 +7,7 @@ from backend.lessons import FOLDER, exercise_titles
 from backend.lessons.document import LessonFile
 from backend.lessons.play import Player
 from docs_site import picture
-from docs_site.markup import PROGRAM, card, cards
+from docs_site.markup import PROGRAM, card, cards, plain, table
 
 
 def overview() -> str:
@@ -18,9 +18,10 @@ def overview() -> str:
 def exercises() -> str:
     """A table of the exercises, with the names that `ringcast check --exercise` takes."""
     rows = (
-        f"| [{x.title}]({PROGRAM}#lesson.{x.name}) | {x.summary} | `{x.name}` |" for x in exercise_titles()
+        (f'<a href="{PROGRAM}#lesson.{x.name}">{plain(x.title)}</a>', plain(x.summary), f"`{x.name}`")
+        for x in exercise_titles()
     )
-    return "\n".join(["| exercise | task | name |", "| --- | --- | --- |", *rows])
+    return table(("exercise", "task", "name"), rows)
 
 
 def _card(number: int, path: Path) -> str:
