@@ -42,6 +42,7 @@
         [['Shift', 'arrows'], 'pan'],
         [['/'], 'find a node by its name'],
         [['V'], 'view the code of the protocol'],
+        [['Ctrl', 'Enter'], 'while editing it: run your code'],
         [['T'], 'present: large type, for a projector'],
         ...(inPage ? [] : IN_CLASS),
         [['Esc'], 'deselect, close, cancel'],

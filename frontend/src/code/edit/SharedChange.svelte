@@ -59,6 +59,13 @@
     draft.adopt(code, before)
     ui.source = { editing: true }
   }
+
+  /** Opens code with a mistake in the editor, beside the first example. */
+  async function mend({ change: { origin, file }, before, after }: Read): Promise<void> {
+    await opening.startExample()
+    draft.adopt({ origin, file, text: after }, before)
+    ui.source = { editing: true }
+  }
 </script>
 
 {#snippet leave()}
@@ -114,6 +121,9 @@
         <button class="solid" disabled={trial.busy} onclick={() => void play(shared)}>
           <Icon name="play" />Run this code
         </button>
+      {/if}
+      {#if tried && trial.mistake}
+        <button class="outline" onclick={() => void mend(shared)}>Open it in the editor</button>
       {/if}
       {@render leave()}
     </div>
