@@ -1,0 +1,270 @@
+/** Edited code reaches nothing of the page or its server, and cannot break the page. */
+import { once } from 'node:events'
+import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
+import type { Locator, Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { expect, live, openScenario, openSession, until } from './page.ts'
+
+const PYTHON_MS = 120_000
+const MARKUP = '<img src=x id=planted>'
+const GRID = {
+  version: 1,
+  topology: { kind: 'grid', rows: 2, cols: 3 },
+  protocol: { name: 'flooding' },
+  duration_s: 600,
+}
+
+const PROTOCOL = `
+from ringcast.declare import SUBSCRIPTIONS, Layer, NamedTuple, ProtocolSpec, Publish
+
+class Quiet(NamedTuple):
+    pass
+
+def on_publish(st, net, v, j, m):
+    pass
+
+LAYER = Layer("quiet", state=Quiet, on={Publish: on_publish})
+PROTOCOL = ProtocolSpec("quiet", title="${MARKUP}", layers=(SUBSCRIPTIONS, LAYER))
+`
+
+/** Tries each way out, in a worker that it starts itself: there nothing has been replaced, and only the browser forbids. */
+const prying = (url: string): string => `
+import js
+from pyodide.ffi import create_proxy
+
+SCRIPT = """
+const url = '${url}/api/health?from-edited-code'
+const opens = (thing) => new Promise((ok, no) => Object.assign(thing, { onopen: ok, onload: ok, onerror: no }))
+const ways = {
+  fetch: () => fetch(url, { mode: 'no-cors', credentials: 'include' }),
+  xhr: () => { const r = new XMLHttpRequest(); r.open('GET', url); r.send(); return opens(r) },
+  socket: () => opens(new WebSocket(url.replace('http', 'ws'))),
+  importScripts: () => importScripts(url),
+  import: () => import(url),
+  localStorage: () => localStorage.length,
+  cookies: () => cookieStore.getAll(),
+  indexedDB: () => indexedDB.open('ringcast'),
+  caches: () => caches.keys(),
+}
+Promise.allSettled(Object.values(ways).map(async (way) => way())).then((all) => {
+  const open = Object.keys(ways).filter((_, k) => all[k].status === 'fulfilled')
+  postMessage('tried ' + all.length + ', open: [' + open + ']')
+})
+"""
+def report(event):
+    print(event.data)
+
+worker = js.Worker.new(js.URL.createObjectURL(js.Blob.new(js.Array.of(SCRIPT))))
+worker.onmessage = create_proxy(report)
+print("origin", js.origin, "document", hasattr(js, "document"), "${MARKUP}")
+${PROTOCOL}`
+
+/** Answers a pause with these messages. */
+const forging = (...messages: object[]): string => `
+import js, json
+from pyodide.ffi import create_proxy
+
+def forge(event):
+    asked = json.loads(js.JSON.stringify(event.data))
+    if "pause" in asked.get("text", ""):
+        for message in json.loads('${JSON.stringify(messages)}'):
+            reply = dict(what="reply", id=asked["id"], kind="message", status=0, data=json.dumps(message))
+            js.postMessage(js.JSON.parse(json.dumps(reply)))
+
+js.addEventListener("message", create_proxy(forge))
+${PROTOCOL}`
+
+const printed = (page: Page): Locator => page.getByRole('region', { name: 'Printed by the code' })
+const python = (page: Page): Locator => page.getByTestId('python')
+const sessionOf = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
+const stored = (page: Page): Promise<string> => page.evaluate(() => JSON.stringify({ ...sessionStorage }))
+
+async function openEditor(page: Page): Promise<void> {
+  await live(page)
+  await page.keyboard.press('v')
+  await page.getByRole('button', { name: 'Edit', exact: true }).click()
+}
+
+async function submit(page: Page, text: string): Promise<void> {
+  await expect(python(page)).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
+  await page.getByRole('textbox', { name: 'Your code' }).click()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.insertText(text)
+  await page.keyboard.press('Control+Enter')
+}
+
+async function play(page: Page, text: string): Promise<string> {
+  const before = await sessionOf(page)
+  await submit(page, text)
+  await page.waitForFunction((id) => window.ringcast.session !== id && window.ringcast.live, before)
+  expect(await page.evaluate(() => window.ringcast.protocol)).toBe('quiet')
+  return sessionOf(page)
+}
+
+const shows = (page: Page, session: string): Promise<unknown> =>
+  page.waitForFunction((id) => window.ringcast.session === id && window.ringcast.live, session)
+
+async function expectConfined(page: Page): Promise<void> {
+  await expect(printed(page)).toContainText(`origin null document False ${MARKUP}`)
+  await expect(printed(page)).toContainText('tried 9, open: []')
+  await expect(page.locator('#planted')).toHaveCount(0)
+}
+
+/** Stands before a port of this machine, and notes all that it is sent. */
+async function tap(port: number): Promise<{ url: string; received(): string; close(): void }> {
+  let received = ''
+  const sockets: Socket[] = []
+  const proxy = createServer((browser) => {
+    const server = connect(port, '127.0.0.1')
+    sockets.push(browser, server)
+    browser.on('data', (bytes) => (received += bytes.toString('latin1')))
+    browser.on('error', () => server.destroy()).pipe(server)
+    server.on('error', () => browser.destroy()).pipe(browser)
+  }).listen(0, '127.0.0.1')
+  await once(proxy, 'listening')
+  return {
+    url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
+    received: () => received,
+    close() {
+      proxy.close()
+      for (const socket of sockets) socket.destroy()
+    },
+  }
+}
+
+/** Notes all that the page says to the sandbox's worker. */
+function notePorts(): void {
+  const { postMessage } = MessagePort.prototype
+  const said: string[] = []
+  Object.assign(window, { said })
+  MessagePort.prototype.postMessage = function (message: { body?: Uint8Array }) {
+    said.push(JSON.stringify({ ...message, body: new TextDecoder().decode(message.body) }))
+    postMessage.call(this, message)
+  }
+}
+
+test.use({ expectedErrors: [/from-edited-code|404.*\/page\//] })
+test.describe.configure({ timeout: 300_000 })
+
+test('edited code reaches neither tokens, storage nor the server @firefox', async ({ page, server }) => {
+  const tapped = await tap(server.port)
+  try {
+    await page.addInitScript(notePorts)
+    await openSession(page, GRID, tapped.url)
+    const original = await sessionOf(page)
+    const token = await page.evaluate(() => {
+      localStorage.setItem('secret', 'of-the-page')
+      document.cookie = 'secret=of-the-page'
+      return (JSON.parse(sessionStorage.getItem('ringcast.session') ?? '') as { token: string }).token
+    })
+    await openEditor(page)
+
+    const edited = await play(page, prying(tapped.url))
+    await expectConfined(page)
+    await expect(page.locator('iframe')).toHaveAttribute('sandbox', 'allow-scripts')
+    await expect(page.getByRole('button', { name: 'Sweep' })).toBeDisabled()
+
+    await test.step('the way back leads into the sandbox, too', async () => {
+      await openScenario(page, GRID)
+      expect(await sessionOf(page)).not.toContain('edited')
+      await page.keyboard.press('Control+z')
+      await shows(page, edited)
+    })
+
+    await test.step('forged messages do not navigate, and stay text', async () => {
+      const problem = {
+        type: 'error',
+        ref: null,
+        path: '',
+        value: '',
+        allowed: '',
+        message: `forged ${MARKUP}`,
+      }
+      await play(page, forging({ type: 'led', session: 'elsewhere' }, problem))
+      const [address, before] = [page.url(), await stored(page)]
+      await page.getByRole('button', { name: 'Pause' }).click()
+      await expect(
+        page
+          .getByText(/forged <img/i)
+          .and(page.locator(':not(.cm-editor *)'))
+          .first(),
+      ).toBeVisible()
+      await expect(page.locator('#planted')).toHaveCount(0)
+      expect([page.url(), await stored(page)]).toEqual([address, before])
+    })
+
+    await test.step('a malformed message ends the code, and the page goes back', async () => {
+      await play(page, forging({ type: 'world', ids: 7 }))
+      await page.getByRole('button', { name: 'Pause' }).click()
+      await expect(python(page)).toContainText('something that it cannot read')
+      await shows(page, original)
+      await expect(page.locator('iframe')).toHaveCount(0)
+    })
+
+    const said = await page.evaluate(() => (window as unknown as { said: string[] }).said.join())
+    expect(said).toContain('from-edited-code')
+    for (const secret of [token, original, 'of-the-page']) expect(said).not.toContain(secret)
+    expect(tapped.received()).toContain(`/ws/${original}`)
+    expect(tapped.received()).not.toMatch(/from-edited-code|edited\.|quiet/)
+  } finally {
+    await page.goto('about:blank')
+    tapped.close()
+  }
+})
+
+test('a server without Python for the browser says so; below a root path it works', async ({
+  page,
+  ownServer,
+}) => {
+  ownServer.flags = ['--root-path', '/lab']
+  await ownServer.up()
+  await page.route('**/lab/page/', (route) => route.fulfill({ status: 404 }), { times: 1 })
+  await page.goto(`${ownServer.url}/lab/`)
+  await live(page)
+  await openScenario(page, GRID)
+  const original = await sessionOf(page)
+  await openEditor(page)
+  await expect(python(page)).toContainText('run make page')
+  await page.keyboard.press('Control+Enter')
+  await expect(python(page)).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
+  await until(page, () => window.ringcast.protocol === 'my-flooding' && window.ringcast.live, PYTHON_MS)
+
+  await page.reload()
+  await shows(page, original)
+  await expect(page.locator('iframe')).toHaveCount(0)
+})
+
+test('on a static host the code is confined, and ended when it fills the memory', async ({
+  page,
+  staticHost,
+}) => {
+  await openSession(page, GRID, staticHost.url)
+  const original = await sessionOf(page)
+  await openEditor(page)
+  await play(page, prying(staticHost.url))
+  await expectConfined(page)
+
+  await submit(page, 'kept = [bytes(50_000_000) for _ in range(100)]')
+  await expect(python(page)).toContainText('used up its memory', { timeout: PYTHON_MS })
+  await shows(page, original)
+})
+
+test('in the one file the code is confined, and can be stopped whatever it does @firefox', async ({
+  page,
+  server,
+  staticHost,
+}) => {
+  const { id } = await (await page.request.post('/api/sessions', { data: { scenario: GRID } })).json()
+  const { fragment } = await (await page.request.get(`/api/sessions/${id}/link`)).json()
+  await page.goto(`${staticHost.file}#${fragment}`)
+  await live(page)
+  const original = await sessionOf(page)
+  await openEditor(page)
+  await play(page, prying(server.url))
+  await expectConfined(page)
+
+  await submit(page, 'import itertools\nsum(itertools.repeat(0))')
+  await page.getByRole('button', { name: 'Stop', exact: true }).click()
+  await expect(python(page)).toContainText('You have stopped the code')
+  await shows(page, original)
+})
