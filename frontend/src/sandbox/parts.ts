@@ -13,7 +13,7 @@ export interface Parts {
   contents: Record<string, Blob>
 }
 
-const NOT_BUILT =
+export const NOT_BUILT =
   'This server does not have Python for the browser yet. ./run builds it in the background, in about a minute. ' +
   'If the server was started in another way, run make page. Then try again.'
 const UNREACHABLE = 'Python could not be downloaded. Check your connection, then try again.'

@@ -19,7 +19,7 @@ import { CLOSE } from '../wire/messages.gen'
 import type { Code, Created, ErrorBody, Loaded, NewSession, Protocol } from '../wire/messages.gen'
 import { openFrame } from './frame'
 import { Guard, STOPPED } from './guard'
-import { loadParts, type Parts } from './parts'
+import { NOT_BUILT, loadParts, type Parts } from './parts'
 import { inSandbox, isForSandbox } from './routing'
 import { readBody, readMessage } from './untrusted'
 
@@ -84,7 +84,15 @@ class Sandbox {
 
   /** Loads the code as a plug-in. Raises ApiError. */
   async load(file: string, text: string): Promise<Loaded> {
-    const loaded = await this.request<Loaded>('/api/workbench/code', post({ file, text }))
+    const loaded = await this.request<Loaded>('/api/workbench/code', post({ file, text })).catch(
+      (error: unknown) => {
+        // After an update, a server offers the parts of its earlier version until it has built them anew.
+        if (!(error instanceof ApiError && [404, 405].includes(error.status))) throw error
+        this.parts = null
+        this.running?.guard.stop(NOT_BUILT)
+        throw failure(NOT_BUILT)
+      },
+    )
     if (!loaded.protocol) return loaded
     if (text !== this.loaded?.text) this.forgetRuns()
     this.protocol = loaded.protocol
