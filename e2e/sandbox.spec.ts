@@ -225,7 +225,7 @@ test('a server without Python for the browser says so; below a root path it work
   const original = await sessionOf(page)
   await openEditor(page)
   await expect(python(page)).toContainText('run make page')
-  await page.keyboard.press('Control+Enter')
+  await page.getByRole('button', { name: 'Run', exact: true }).click()
   await expect(python(page)).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
   await until(page, () => window.ringcast.protocol === 'my-flooding' && window.ringcast.live, PYTHON_MS)
 
