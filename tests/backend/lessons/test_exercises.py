@@ -7,6 +7,7 @@ import pytest
 from backend import lessons
 from engine import registry
 from engine.check.report import check, finished
+from engine.check.search import Checker
 from engine.core.promises import Promise
 from engine.plugins import load
 
@@ -33,9 +34,12 @@ def code(name, part, *edits):
     return text
 
 
+def registered(text):
+    return registry.add(load.from_source("answer.py", text, registry.BUILT_IN.values()))[0].name
+
+
 def judged(name, text, **changes):
-    (spec,) = registry.add(load.from_source("answer.py", text, registry.BUILT_IN.values()))
-    return finished(check(spec.name, replace(lessons.exercise(name).task, **changes)))
+    return finished(check(registered(text), replace(lessons.exercise(name).task, **changes)))
 
 
 def test_the_list():
@@ -56,6 +60,13 @@ def test_the_start_fails_on_a_small_network(name, kind, promise):
     assert (report.outcome, report.failure.kind) == ("failed", kind)
     assert [one.promise for one in report.promises if one.state == "failed"] == [promise]
     assert len(report.failure.scenario["topology"]["nodes"]) <= 3
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_the_scenario_shows_the_problem(name):
+    task = lessons.exercise(name).task
+    checker = Checker(registered(code(name, "start")), task.promises, task.params, task.times)
+    assert checker.examine(task.example)[0] is not None
 
 
 def test_the_start_of_the_leases_fails_only_by_corruption():
@@ -126,11 +137,20 @@ WRONG = {
     "remembers one number": ("sent|multiply|die down|twice|times", ONCE, "solution", "m.publication % 256", "0"),
     "one message for each neighbour": (
         OVER, ONCE, "solution", "net.broadcast(v, m)",
-        "for k in range(st.hood.degree[v]):\n        if k != j:\n            net.unicast(v, k, m)",
+        "for k in range(st.hood.degree[v]):\n        net.unicast(v, k, m)",
     ),
     "a lower hop limit": ("does not get", RULE, "start", "HOP_LIMIT = 10", "HOP_LIMIT = 1"),
     "only the position reached sends": (
         "does not get", RULE, "solution", "not (cur in (ep, p) or in_open(p, cur, ep, length))", "p != cur",
+    ),
+    "drops duplicates when they arrive": (
+        OVER, RULE, "start",
+        "import NONE, Publish", "import NONE, Annotated, Layer, NamedTuple, Publish, Table",
+        "HOP_LIMIT = ", 'class Seen(NamedTuple):\n    got: Annotated[Table[int], "256"]\n\nHOP_LIMIT = ',
+        "m.channel & 1:",
+        "m.channel & 1 and st.seen.got[v][m.publication % 256] != m.publication:\n"
+        "        st.seen.got[v][m.publication % 256] = m.publication",
+        "LAYER),", 'Layer("seen", state=Seen), LAYER),',
     ),
     "forgets the whole ring": ("does not get", RULE, "solution", "cur in (ep, p) or ", ""),
     "renews, but never forgets": (OVER, LEASES, "solution", COUNT_DOWN, ""),

@@ -76,6 +76,7 @@
     border-top: 1px solid var(--line);
   }
   .row {
+    justify-content: start;
     display: flex;
     align-items: center;
     gap: 10px;
