@@ -59,7 +59,7 @@ def test_each_promise_that_is_not_made_links_to_a_run_that_breaks_it(site):
 
 def test_every_lesson_and_figure_is_listed(site: Path) -> None:
     linked = re.findall(r'#lesson\.([\w-]+)"', (site / "lessons.html").read_text("utf-8"))
-    assert linked == [title.name for title in lessons.titles()]
+    assert linked == [title.name for title in (*lessons.titles(), *lessons.exercise_titles())]
     assert set(re.findall(r"\n## (.+)", "".join(figures.pages().values()))) == set(FIGURES)
 
 
