@@ -100,7 +100,7 @@
       />
     {/if}
     {#if hidden}<Warning
-        text="The code has invisible characters, which can hide what it does. They are shown as U+…."
+        text="The code has invisible characters, which can hide what it does. Each is shown as its number, such as U+202E."
       />{/if}
     <div class="code" {@attach show(shared)}></div>
     {#if tried}
@@ -145,6 +145,10 @@
     padding: 20px max(14px, calc(50% - 440px));
     background: var(--paper);
     overflow: auto;
+  }
+  /* There is no run yet for the time line. */
+  :global(#app .page:has([data-testid='shared-change']) > :is(footer, nav)) {
+    display: none;
   }
   p {
     color: var(--ink-2);
