@@ -232,6 +232,7 @@ test('a server without Python for the browser says so; below a root path it work
   await page.reload()
   await shows(page, original)
   await expect(page.locator('iframe')).toHaveCount(0)
+  await page.goto('about:blank') // before its server stops
 })
 
 test('on a static host the code is confined, and ended when it fills the memory', async ({
