@@ -1,0 +1,246 @@
+/** Editing a protocol: its runs, mistakes, drafts, file and link. */
+import { execFile } from 'node:child_process'
+import { readFile } from 'node:fs/promises'
+import { resolve } from 'node:path'
+import { promisify } from 'node:util'
+import type { Locator, Page } from '@playwright/test'
+import { checkInBothThemes } from './axe.ts'
+import { test } from './fixtures.ts'
+import { clickNode, expect, live, menuItem, newRun, openSession, until } from './page.ts'
+
+const ROOT = resolve(import.meta.dirname, '..')
+const PYTHON_MS = 90_000
+const GRID = {
+  version: 1,
+  name: 'Grid',
+  topology: { kind: 'grid', rows: 3, cols: 4 },
+  radio: { kind: 'ideal', delay_s: 0.05 },
+  protocol: { name: 'psvr', params: { lease_s: 5 } },
+  events: [
+    { t: 0, do: 'subscribe', node: '11', channel: 'a' },
+    { t: 30, do: 'publish', node: '0', channel: 'a' },
+  ],
+  duration_s: 600,
+}
+const RULE = /^def on_pub\(.*\n(?: +""".*"""\n)?/m
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
+const code = (page: Page): Locator => page.getByRole('textbox', { name: 'Your code' })
+const startFrom = (page: Page): Locator => page.getByRole('combobox', { name: 'Start from' })
+
+async function openEditor(page: Page): Promise<void> {
+  await live(page)
+  await page.keyboard.press('v')
+  await button(page, 'Edit').click()
+  await expect(code(page)).toBeVisible()
+}
+
+async function write(page: Page, text: string): Promise<void> {
+  await code(page).click()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.insertText(text)
+}
+
+/** PSVR's copy, and a function that puts a statement at the top of its rule for publications. */
+async function psvr(
+  page: Page,
+): Promise<{ text: string; line: number; adding: (statement: string) => string }> {
+  const { text } = (await (await page.request.get('/api/protocols/psvr/editable')).json()) as { text: string }
+  const adding = (statement: string): string => text.replace(RULE, `$&    ${statement}\n`)
+  return { text, adding, line: adding('HERE').split('\n').indexOf('    HERE') + 1 }
+}
+
+async function download(page: Page, name: string | RegExp, folder: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()])
+  const path = resolve(folder, file.suggestedFilename())
+  await file.saveAs(path)
+  return path
+}
+
+test('a change is run, mended, compared, downloaded and shared', async ({ page, context }, info) => {
+  test.setTimeout(300_000) // Python starts twice
+  page.setDefaultTimeout(30_000)
+  await openSession(page, GRID)
+  const { adding, line } = await psvr(page)
+  const changed = adding('if v == 11: return print("<b>lost</b> at", v)  # secret \u202e')
+  await openEditor(page)
+  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
+  const sent: string[] = []
+  context.on('request', (request) => sent.push(`${request.url().split('#')[0]} ${request.postData()}`))
+
+  for (const [statement, says] of [
+    ['if v = 5: pass', /Compare with ==/],
+    ['print(hops)', /hops/],
+    ['while True: pass', /loop/i],
+  ] as const)
+    await test.step(`"${statement}" stands at its line`, async () => {
+      await write(page, adding(statement))
+      await page.keyboard.press('Control+Enter')
+      await expect(page.getByTestId('mistake')).toContainText(says, { timeout: 30_000 })
+      await expect(page.locator('.cm-mistakeLine')).toHaveText(statement)
+      await expect(button(page, `A mistake in line ${line}`)).toBeVisible()
+    })
+  await checkInBothThemes(page, 'the editor')
+
+  await test.step('the same scenario plays, beside the original', async () => {
+    await write(page, changed)
+    await newRun(page, () => page.keyboard.press('Meta+Enter'))
+    await expect(page.getByTestId('mistake')).toBeHidden()
+    await expect(page.getByLabel('Printed by the code')).toContainText(`line ${line}<b>lost</b> at 11`)
+    expect(await page.evaluate(() => [window.ringcast.protocol, ...window.ringcast.commands])).toEqual([
+      'my-psvr',
+      'subscribe',
+      'publish',
+    ])
+    await clickNode(page, '2')
+    await menuItem(page, 'Switch off')
+    await until(page, () => window.ringcast.commands.includes('fail-node'))
+    await newRun(page, () => button(page, 'Compare with the original').click())
+    expect(await page.evaluate(() => window.ringcast.commands)).toEqual(['subscribe', 'publish', 'fail-node'])
+    await expect(page.getByTestId('comparison').getByRole('heading')).toHaveText(['My PSVR', 'PSVR'])
+    await until(page, () => window.ringcast.t > 31)
+    await button(page, 'Pause').click()
+    await until(page, () => !window.ringcast.playing)
+  })
+
+  await button(page, 'Share').click()
+  const link = await page.getByTestId('share-url').inputValue()
+  expect(link).toMatch(/\/#c1\.[\w-]{1,450}\.s1\.[\w-]+$/)
+
+  await test.step('the command line gives the digest of the page', async () => {
+    await button(page, 'Cite').click()
+    const cited = await page.getByTestId('bibtex').inputValue()
+    const [, digest, end_s = ''] = /Digest (\w+) .*until ([\d.]+) -\{\}-plugin my-psvr\.py/.exec(cited) ?? []
+    expect(digest).toBe(await page.evaluate(() => window.ringcast.digest))
+    const scenario = await download(page, 'Scenario', info.outputDir)
+    await page.keyboard.press('Escape')
+    const plugin = await download(page, 'Download my-psvr.py', info.outputDir)
+    const flags = ['--until', end_s, '--plugin', plugin, '--report', resolve(info.outputDir, 'report.json')]
+    const { stdout } = await promisify(execFile)(
+      '.venv/bin/python',
+      ['-m', 'backend.cli', 'run', scenario, ...flags],
+      { cwd: ROOT },
+    )
+    expect(stdout).toContain('<b>lost</b> at 11')
+    expect(JSON.parse(await readFile(resolve(info.outputDir, 'report.json'), 'utf8'))).toMatchObject({
+      digest,
+    })
+  })
+
+  await test.step('on a phone the link shows its change, and runs only on request', async () => {
+    await write(page, '# my own draft')
+    await page.goto('about:blank')
+    await page.setViewportSize({ width: 390, height: 844 })
+    await page.goto(link)
+    const shared = page.getByTestId('shared-change')
+    await expect(shared.locator('.cm-changedLine')).toHaveText(/if v == 11: .* # secret U\+202E$/)
+    await expect(shared).toContainText('invisible characters')
+    await checkInBothThemes(page, 'a link with a change')
+    expect(page.frames()).toHaveLength(1)
+    await button(page, 'Run this code').click()
+    await until(page, () => window.ringcast.verified === true, PYTHON_MS)
+    await expect(page.getByLabel('Printed by the code')).toContainText('lost')
+    await expect(startFrom(page)).toHaveValue(/^link\./)
+    await newRun(page, () =>
+      page.getByTestId('editor').getByRole('button', { name: 'Run', exact: true }).click(),
+    )
+    await startFrom(page).selectOption('psvr')
+    await button(page, 'Difference').click()
+    await expect(code(page)).toHaveText('# my own draft')
+  })
+  const payload = link.split('#c1.')[1]?.slice(0, 30) ?? ''
+  expect(
+    sent.filter(
+      (request) => /^http/.test(request) && (request.includes('secret') || request.includes(payload)),
+    ),
+  ).toEqual([])
+
+  await test.step('a newer original is noticed, and a cut link is refused', async () => {
+    let newer = `# newer\n${adding('')}`.replace('    \n', '')
+    await page.route('**/psvr/editable', (route) =>
+      route.fulfill({ json: { file: 'my-psvr.py', text: newer } }),
+    )
+    await page.goto(link)
+    await expect(page.getByText(/another version of the original\. It fits/)).toBeVisible()
+    newer = 'pass\n'
+    await page.reload()
+    await expect(page.getByText('Ask for a link with the whole file')).toBeVisible()
+    await expect(page.locator('.cm-changedLine')).toContainText('if v == 11')
+    await expect(button(page, 'Run this code')).toBeHidden()
+    await page.goto(link.slice(0, -5))
+    await expect(page.getByRole('alert')).toContainText('cut or altered')
+  })
+})
+
+test.describe('without Python', () => {
+  // Its download never ends, which spares the test its start.
+  test.beforeEach(({ context }) => context.route('**/page/', () => undefined))
+
+  test('drafts survive a reload, a second tab, a reset and a newer original', async ({ page, context }) => {
+    await openSession(page, GRID)
+    await openEditor(page)
+    await expect(page.getByTestId('python')).toContainText('Loading Python')
+    await write(page, '# of PSVR')
+    await startFrom(page).selectOption('template')
+    await expect(code(page)).toContainText('passes each publication')
+
+    await test.step('keys go into the code, and Tab can leave it', async () => {
+      await code(page).click()
+      await page.keyboard.press('ControlOrMeta+Home')
+      await page.keyboard.type('# v t ? w\n')
+      await page.keyboard.press('Tab')
+      await expect(code(page)).toBeFocused()
+      await page.keyboard.press('Shift+Tab')
+      await page.keyboard.press('Escape')
+      await page.keyboard.press('Tab')
+      await expect(button(page, 'Run')).toBeFocused()
+      await page.keyboard.press('Shift+Tab')
+      await expect(code(page)).toBeFocused()
+      await page.keyboard.press('Shift+Tab')
+      await expect(button(page, 'Close the editor')).toBeFocused()
+      expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
+    })
+
+    const { text } = (await (await page.request.get('/api/protocols/template/editable')).json()) as {
+      text: string
+    }
+    await page.route('**/template/editable', (route) =>
+      route.fulfill({ json: { file: 'my-flood.py', text: `${text}# newer\n` } }),
+    )
+    await page.reload()
+    await openEditor(page)
+    await button(page, 'Difference').click()
+    await expect(page.locator('.cm-deletedLine')).toHaveText('# newer')
+    await button(page, 'Apply my change to the new original').click()
+    await expect(page.locator('.cm-deletedLine')).toHaveCount(0)
+    await expect(page.locator('.cm-changedLine')).toHaveText('# v t ? w')
+    await button(page, 'Reset').click()
+    await expect(code(page)).not.toContainText('# v t ? w')
+    await button(page, 'Undo the reset').click()
+    await expect(code(page)).toContainText('# v t ? w')
+    await button(page, 'Difference').click()
+
+    const other = await context.newPage()
+    await openSession(other, GRID)
+    await openEditor(other)
+    await expect(code(other)).toHaveText('# of PSVR')
+    await startFrom(page).selectOption({ label: 'PSVR (edited)' })
+    await write(other, '# from the other tab')
+    await expect(code(page)).toHaveText('# from the other tab')
+
+    await page.evaluate(() => {
+      for (let size = 1 << 22; size >= 1; size >>= 1)
+        try {
+          localStorage.setItem(`filling ${size}`, 'x'.repeat(size))
+        } catch {
+          // try half as much
+        }
+    })
+    await write(page, `# ${'long '.repeat(30)}`)
+    await expect(page.getByRole('alert')).toContainText('This draft is not saved')
+    await startFrom(page).selectOption('template')
+    await expect(code(page)).toContainText('# v t ? w')
+    await startFrom(page).selectOption('psvr')
+    await expect(code(page)).toContainText('long long')
+  })
+})
