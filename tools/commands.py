@@ -115,7 +115,8 @@ def _background() -> int:
     """Build what the server can start without. A step that fails says so, and the others are still done."""
     os.nice(19)
     code = 0
-    for build in (docs.build, static_page.build, install.prepare_spark):
+    # The page comes first: the editor needs its Python.
+    for build in (static_page.build, docs.build, install.prepare_spark):
         try:
             build()
         except Stop as stop:

@@ -89,6 +89,16 @@ def test_an_old_python_is_told_so(tmp_path: Path) -> None:
     assert done.stderr.count("\n") == 1
 
 
+def test_the_editors_python_is_built_before_the_documentation(monkeypatch: pytest.MonkeyPatch) -> None:
+    built: list[str] = []
+    monkeypatch.setattr("os.nice", Mock())
+    monkeypatch.setattr("tools.docs.build", lambda: built.append("docs"))
+    monkeypatch.setattr("tools.static_page.build", lambda: built.append("page"))
+    monkeypatch.setattr("tools.install.prepare_spark", lambda: built.append("spark"))
+    assert _background() == 0
+    assert built == ["page", "docs", "spark"]
+
+
 def test_a_failure_in_the_background_is_told_and_the_rest_is_built(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
