@@ -93,7 +93,7 @@
       </b>
       <span class="sub">
         {#if replaying !== null}
-          the shared run up to {clock(replaying, 2)}
+          the run up to {clock(replaying, 2)}
         {:else if watch.phase === 'unjudged'}
           {typeof run.delivery === 'string' ? run.delivery : 'recent deliveries to subscribers in reach'}
         {:else if watch.phase === 'growing'}
