@@ -11,6 +11,7 @@ import os
 import signal
 import sys
 from collections.abc import Callable, Sequence
+from contextlib import redirect_stdout
 from typing import NoReturn
 
 from backend.address import add_address
@@ -145,8 +146,9 @@ def main(argv: Sequence[str] | None = None) -> int:
         if argv[:1] and argv[0] in SPARK_COMMANDS:
             _start_spark_command(argv)
         args = parser().parse_args(argv)
-        for file in () if "loads_plugins" in args else getattr(args, "plugin", ()):
-            register(file)
+        with redirect_stdout(sys.stderr):  # what a plug-in prints is no part of the command's result
+            for file in () if "loads_plugins" in args else getattr(args, "plugin", ()):
+                register(file)
         run: Callable[[argparse.Namespace], int] = args.run
         code = run(args)
         sys.stdout.flush()

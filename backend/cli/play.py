@@ -8,7 +8,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, redirect_stdout
 from typing import Any, NamedTuple
 
 from backend.cli.documents import COLUMNS_HELP, column_names, list_formats
@@ -214,7 +214,7 @@ def needs_layout(scenario: Scenario) -> bool:
 
 def start_run(scenario: Scenario, trace: str, engine: str, option: str) -> Run:
     """A run that nobody watches. Raises ScenarioError, which names the engine's `option`."""
-    with CompilationNotice() as notice:
+    with CompilationNotice() as notice, redirect_stdout(sys.stderr):
         try:
             return Run(
                 scenario, trace=trace, engine=engine, compiling=notice.begin, drawn=needs_layout(scenario)
@@ -262,9 +262,10 @@ def _play(run: Run, until: float | None, write_trace: Callable[[list[Record]], N
     """Play to the end. Shows progress if that takes long."""
     end = run.scenario.duration_s if until is None else until
     start = time.monotonic()
-    while not run.advance(end, EVENTS_PER_SLICE[run.engine]):
-        write_trace(run.drain())
-        if time.monotonic() - start > SILENT_S:
-            show_progress(f"{run.now:,.1f} of {end:,.1f} s ({run.now / end:.0%}), {run.events:,} events ")
+    with redirect_stdout(sys.stderr):  # a plug-in's rules may print
+        while not run.advance(end, EVENTS_PER_SLICE[run.engine]):
+            write_trace(run.drain())
+            if time.monotonic() - start > SILENT_S:
+                show_progress(f"{run.now:,.1f} of {end:,.1f} s ({run.now / end:.0%}), {run.events:,} events ")
     write_trace(run.drain())
     clear_progress()

@@ -45,6 +45,14 @@ def test_only_the_flag_loads_a_file(folder):
     assert "needs the plug-in my-flood.py" in ringcast(folder, "unlink", link).stderr
 
 
+def test_what_a_plug_in_prints_stays_out_of_the_report_and_the_link(folder):
+    source = SOURCE.replace(DELIVER, f'{DELIVER}; print("arrived")') + 'print("loaded")\n'
+    (folder / "mine.py").write_text(source)
+    run, link = (ringcast(folder, name, "grid.json", "--plugin", "mine.py") for name in ("run", "link"))
+    assert json.loads(run.stdout)["digest"] == decode(link.stdout).digest
+    assert run.stderr.split() == link.stderr.split() == ["loaded", "arrived"]
+
+
 def test_a_mistake_is_one_line_and_not_ours(folder):
     done = ringcast(folder, "run", "grid.json", "--plugin", written(folder, DELIVER, "print(hops)"))
     expected = "mine.py:30: NameError: name 'hops' is not defined. Define or import that name, or correct its spelling."
