@@ -97,9 +97,9 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await checkInBothThemes(page, 'the Code view')
 
   await page.keyboard.press('.')
-  await expect(view.getByRole('status')).toHaveText(/^Node (?!<i>m<\/i> got PUB from a)/)
+  await expect(view.getByTestId('step').getByRole('status')).toHaveText(/^Node (?!<i>m<\/i> got PUB from a)/)
   await view.getByRole('button', { name: 'One event back' }).click()
-  await expect(view.getByRole('status')).toHaveText(`Node ${MIDDLE} got PUB from a.`)
+  await expect(view.getByTestId('step').getByRole('status')).toHaveText(`Node ${MIDDLE} got PUB from a.`)
   await expect(next).toHaveCount(1)
 
   // The editor marks the same lines, but not one that is changed.
@@ -115,7 +115,7 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await page.keyboard.press('n')
   await until(page, () => window.ringcast.present === null)
   await page.getByRole('button', { name: 'Play' }).click()
-  await expect(view.getByRole('status')).toHaveText('Step to see which lines run.')
+  await expect(view.getByTestId('step').getByRole('status')).toHaveText('Step to see which lines run.')
   await expect(marks).toHaveCount(0)
   await until(page, () => window.ringcast.t > 6)
   await page.getByRole('button', { name: 'Pause' }).click()
@@ -148,7 +148,9 @@ test('a lesson marks its function only, and fits with code and map on every scre
   await lesson.getByRole('button', { name: 'Run it' }).click()
   await speed(page, 100)
   const [view, marks] = [viewOf(page), marksOf(page)]
-  await expect(view.getByRole('status')).toContainText('Lines of clean that ran', { timeout: 60_000 })
+  await expect(view.getByTestId('step').getByRole('status')).toContainText('Lines of clean that ran', {
+    timeout: 60_000,
+  })
   await expect(marks.first()).toBeInViewport()
   const clean = linesOf('engine/protocols/psvr.py', 'clean')
   for (const line of await marks.allTextContents()) expect(clean).toContain(line.trim())
@@ -168,9 +170,9 @@ test('a lesson marks its function only, and fits with code and map on every scre
 
   // One event on, the lesson's marks no longer belong to the moment shown.
   await view.getByRole('button', { name: 'Step', exact: true }).click()
-  await expect(view.getByRole('status')).toHaveText(/^(Node |No rule ran)/)
+  await expect(view.getByTestId('step').getByRole('status')).toHaveText(/^(Node |No rule ran)/)
   await lesson.getByRole('button', { name: 'Show the lines that ran' }).click()
-  await expect(view.getByRole('status')).toContainText('Lines of clean that ran')
+  await expect(view.getByTestId('step').getByRole('status')).toContainText('Lines of clean that ran')
   await lesson.getByRole('button', { name: 'Next', exact: true }).click()
   await expect(view).toHaveCount(0)
 })

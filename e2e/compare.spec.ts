@@ -123,7 +123,7 @@ test('each compared run tells why, and what its nodes know', async ({ page }) =>
   await page.getByRole('button', { name: 'Compare', exact: true }).click()
   await page.getByRole('button', { name: /^Flooding/ }).click()
   for (const [title, hop] of [
-    ['Flooding', /→ [A-Q]\s*$/],
+    ['Flooding', /→ [A-Q]\s*Sent by the rule on_pub(lish)?\s*$/],
     ['PSVR', /In the table of/],
   ] as const) {
     await page.getByRole('region', { name: title, exact: true }).getByRole('button', { name: 'Why?' }).click()
