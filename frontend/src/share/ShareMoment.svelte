@@ -1,6 +1,6 @@
 <!-- A link to the moment shown, and below it the other ways to share a run, one at a time. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onDestroy, onMount } from 'svelte'
   import EmbedCode from '../embed/EmbedCode.svelte'
   import { momentText } from '../format'
   import { ui, WATCH_CODE } from '../openPanels.svelte'
@@ -9,7 +9,7 @@
   import { run } from '../run/run.svelte'
   import { publicPath } from '../rootPath'
   import { LONG_LINK, watchPath } from '../shell/url'
-  import { api, asProblem, publicOrigin } from '../wire/api'
+  import { api, asProblem, patiently, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Problem, SharedLink, ShortLink } from '../wire/messages.gen'
   import Cite from './Cite.svelte'
@@ -51,10 +51,16 @@
     }
   }
 
+  let isOpen = true
+  onDestroy(() => (isOpen = false))
+
   onMount(() => {
     void attempt(async () => {
       origin = await publicOrigin()
-      whole = await api.link(run.session)
+      whole = await patiently(
+        () => api.link(run.session),
+        () => isOpen,
+      )
       await ask()
       hasFile = inPage ? location.protocol !== 'file:' : (await api.health()).page_file
     })

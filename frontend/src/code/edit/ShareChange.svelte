@@ -1,5 +1,6 @@
 <!-- The link to an edited run. It holds the code, so no server gets it. -->
 <script lang="ts">
+  import { onDestroy } from 'svelte'
   import { momentText } from '../../format'
   import { ui } from '../../openPanels.svelte'
   import { publicPath } from '../../rootPath'
@@ -13,7 +14,7 @@
   import CopyField from '../../ui/CopyField.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Warning from '../../ui/Warning.svelte'
-  import { api, asProblem, post, publicOrigin } from '../../wire/api'
+  import { api, asProblem, patiently, post, publicOrigin } from '../../wire/api'
   import { inPage, pageAddress } from '../../wire/connection'
   import type { SharedLink } from '../../wire/messages.gen'
   import { encodeChange } from './changeLink'
@@ -25,12 +26,17 @@
 
   let wholeFile = $state(false)
   let way = $state<string | null>(null)
+  let isOpen = true
+  onDestroy(() => (isOpen = false))
 
   async function prepare() {
     if (!sandbox.code) throw new Error('the code has been stopped. Run it again')
     const code = { ...sandbox.code, origin: trial.code?.origin ?? draft.origin }
     const address = inPage ? pageAddress() : (await publicOrigin()) + publicPath('/')
-    const { fragment } = await api.link(run.session)
+    const { fragment } = await patiently(
+      () => api.link(run.session),
+      () => isOpen,
+    )
     const moment = await sandbox.request<SharedLink>('/api/moments', post({ fragment, question: '' }))
     const original = await originalOf(code.origin).catch(() => null)
     const short = await encodeChange(code, original?.text ?? null, moment.fragment)
