@@ -4,7 +4,7 @@ import ast
 import inspect
 import textwrap
 from collections import deque
-from collections.abc import Iterator, MutableMapping, MutableSet
+from collections.abc import Iterator
 from pathlib import PurePath
 from types import FunctionType, ModuleType
 from typing import Any
@@ -13,54 +13,61 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError
 from engine.core.source import reachable
 from engine.plugins.parts import is_foreign
+from engine.plugins.scope import Scope, Shared, is_container
 
 RANDOM = "Use net.uniform(v), a number from 0 to 1 that follows from the seed"
 CLOCK = "Use net.now(), the virtual time"
 STATE = "Keep it in the layer's state, which each node has for itself"
+SHARED = "is shared by all nodes and all runs"
 MODULES = dict.fromkeys(("random", "secrets", "uuid", "numpy.random"), RANDOM) | {
     "time": CLOCK,
     "datetime": CLOCK,
 }
-CONTAINERS = (list, bytearray, deque, MutableMapping, MutableSet)
 CHANGES = {
     "add", "append", "appendleft", "clear", "discard", "extend", "insert", "pop", "popitem", "popleft", "remove",
-    "setdefault", "update",
+    "setdefault", "update", "difference_update", "extendleft", "fill", "intersection_update", "reverse", "rotate",
+    "sort", "symmetric_difference_update",
 }  # fmt: skip
 
 
 def check_determinism(spec: ProtocolSpec) -> None:
     """Raises PluginError for the first such line in a rule. It reads the source, and so finds only the plain ways."""
-    for f in filter(is_foreign, reachable(spec.rules)):
+    ahead: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(spec.rules))
+    done: dict[tuple[Any, ...], Shared] = {}  # it keeps the values alive, so their ids stay theirs
+    while ahead:
+        f, given = ahead.popleft()
+        key = (f, *((name, id(value)) for name, value in given.items()))
+        if key in done or not is_foreign(f):
+            continue
+        done[key] = given
         try:
-            lines, first = inspect.getsourcelines(f)
+            lines, first = inspect.getsourcelines(f.__code__)
             tree = ast.parse(textwrap.dedent("".join(lines)))
         except (OSError, SyntaxError):  # typed at a prompt, or a lambda within a longer statement
             continue
-        for line, problem, remedy in _faults(tree, f):
+        scope = Scope(f, tree, given)
+        for line, problem, remedy in _faults(tree, f, scope):
             raise PluginError(PurePath(f.__code__.co_filename).name, first + line - 1, problem, remedy)
+        ahead += scope.calls()
 
 
-def _faults(tree: ast.AST, f: FunctionType) -> Iterator[tuple[int, str, str]]:
-    def value_of(node: ast.AST) -> Any:
-        """What a global name is, also within a module."""
-        if isinstance(node, ast.Name) and node.id not in f.__code__.co_varnames:
-            return f.__globals__.get(node.id)
-        if isinstance(node, ast.Attribute) and isinstance(owner := value_of(node.value), ModuleType):
-            return getattr(owner, node.attr, None)
-        return None
-
+def _faults(tree: ast.AST, f: FunctionType, scope: Scope) -> Iterator[tuple[int, str, str]]:
     for node in ast.walk(tree):
         if isinstance(node, ast.Global):
-            yield node.lineno, f"{node.names[0]} is shared by all nodes and all runs", STATE
+            yield node.lineno, f"{node.names[0]} {SHARED}", STATE
+        elif isinstance(node, ast.Nonlocal):
+            yield from (
+                (node.lineno, f"{x} {SHARED}", STATE) for x in node.names if x in f.__code__.co_freevars
+            )
         elif isinstance(node, ast.Import | ast.ImportFrom):
             names = [getattr(node, "module", "") or alias.name for alias in node.names]
             yield from (
                 (node.lineno, f"{x} differs from run to run", MODULES[x]) for x in names if x in MODULES
             )
-        elif isinstance(node, ast.Name | ast.Attribute) and (remedy := _remedy(value_of(node))):
+        elif isinstance(node, ast.Name | ast.Attribute) and (remedy := _remedy(scope.value_of(node))):
             yield node.lineno, f"{ast.unparse(node)} differs from run to run", remedy
-        if (changed := _changed(node)) is not None and isinstance(value_of(changed), CONTAINERS):
-            yield changed.lineno, f"{ast.unparse(changed)} is shared by all nodes and all runs", STATE
+        if (changed := _changed(node, scope)) is not None:
+            yield changed.lineno, f"{ast.unparse(changed)} {SHARED}", STATE
 
 
 def _remedy(value: Any) -> str:
@@ -72,14 +79,22 @@ def _remedy(value: Any) -> str:
     return next(found, "")
 
 
-def _changed(node: ast.AST) -> ast.expr | None:
-    """The container that this changes, by an assignment to an entry or by a method."""
-    if isinstance(node, ast.Subscript) and not isinstance(node.ctx, ast.Load):
-        target = node.value
-    elif isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and node.func.attr in CHANGES:
-        target = node.func.value
-    else:
-        return None
-    while isinstance(target, ast.Subscript):
+def _changed(node: ast.AST, scope: Scope) -> ast.expr | None:
+    """The shared thing that this changes, by an assignment or by a call."""
+    target: ast.expr
+    match node:
+        case ast.Attribute(value=owner, ctx=ast.Store() | ast.Del()):
+            return node if scope.value_of(owner) is not None else None
+        case ast.Call(func=ast.Name(id="setattr" | "delattr" | "next"), args=[owner, *_]):
+            return owner if scope.value_of(owner) is not None else None
+        case ast.Subscript(ctx=ast.Store() | ast.Del()):
+            target = node.value
+        case ast.AugAssign(target=ast.Name()):
+            target = node.target
+        case ast.Call(func=ast.Attribute(value=owner, attr=method)) if method in CHANGES:
+            target = owner
+        case _:
+            return None
+    while isinstance(target, ast.Subscript) and not is_container(scope.value_of(target)):
         target = target.value
-    return target
+    return target if is_container(scope.value_of(target)) else None

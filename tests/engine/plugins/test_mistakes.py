@@ -104,6 +104,16 @@ def test_it_names_file_line_and_remedy(tmp_path, right, wrong, line, words):
         ("SEEN = set()", "SEEN.add(k)", "layer's state"),
         ("SEEN = [[0]]", "SEEN[0][0] += 1", "layer's state"),
         ("COUNT = 0", "global COUNT", "layer's state"),
+        ("class Box: seen = set()", "Box.seen.add(k)", "layer's state"),
+        ("class Box: seen = {}", "Box.seen[v, k] = 1", "layer's state"),
+        ("class Box: count = 0", "Box.count += 1", "layer's state"),
+        ("class Box: count = 0", "setattr(Box, 'count', k)", "layer's state"),
+        ("class Box: seen = []\nBOX = Box()", "BOX.seen.append(k)", "layer's state"),
+        ("on_pub.seen = set()", "on_pub.seen.add(k)", "layer's state"),
+        ("", "on_pub.last = k", "layer's state"),
+        ("SEEN = set()", "mine = SEEN; mine |= {k}", "layer's state"),
+        ("SEEN = ([], [])", "SEEN[0].append(k)", "layer's state"),
+        ("from itertools import count; COUNT = count()", "next(COUNT)", "layer's state"),
     ],
 )
 def test_a_rule_that_would_differ_from_run_to_run_is_refused(tmp_path, first, statement, remedy):
@@ -111,6 +121,39 @@ def test_a_rule_that_would_differ_from_run_to_run_is_refused(tmp_path, first, st
     file.write_text(f"{file.read_text()}{first}\n")
     error = failure(file)
     assert (error.path, remedy in error.allowed) == ("mine.py:30", True)
+
+
+@pytest.mark.parametrize(
+    "helper",
+    [
+        "def note(k, seen=set()):\n    seen.add(k)  # here",
+        "def note(k, *, seen={}):\n    seen[k] = 1  # here",
+        "def make():\n    seen = []\n    def note(k):\n        seen.append(k)  # here\n    return note\nnote = make()",
+        "def make(n):\n    def note(k):\n        nonlocal n  # here\n        n += k\n    return note\nnote = make(0)",
+        "class Box:\n    seen = []\n    def note(self, k):\n        self.seen.append(k)  # here\nnote = Box().note",
+        "SEEN = []\ndef put(row, k):\n    row.append(k)  # here\ndef note(k):\n    put(SEEN, k)",
+    ],
+)
+def test_shared_state_in_a_helper_is_refused(tmp_path, helper):
+    file = written(tmp_path, DELIVER, "note(k)")
+    file.write_text(f"{file.read_text()}{helper}\n")
+    error = failure(file)
+    assert "is shared by all nodes" in error.problem
+    assert file.read_text().splitlines()[int(error.path.split(":")[1]) - 1].endswith("# here")
+
+
+@pytest.mark.parametrize(
+    "helper",
+    [
+        "class Box:\n    sizes = [1]\ndef note(k, more=[2]):\n    k = Box.sizes[0]\n    k += more[0]",
+        "ROW = [0]\ndef note(k, row=ROW):\n    row = list(row)\n    row[0] = k\n    copy = ROW[:]\n    copy.pop()",
+        "def note(k):\n    n, seen = 0, []\n    def add():\n        nonlocal n\n        seen.append(n)\n    add()",
+    ],
+)
+def test_constants_and_what_lasts_one_call_are_no_mistake(tmp_path, helper):
+    file = written(tmp_path, DELIVER, "note(k)")
+    file.write_text(f"{file.read_text()}{helper}\n")
+    assert [spec.name for spec in register(file)] == ["my-flood"]
 
 
 def test_a_table_that_rules_only_read_is_no_mistake(tmp_path):

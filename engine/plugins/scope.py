@@ -1,0 +1,85 @@
+"""What the names in a function stand for, where that outlives a call: globals, closures and default arguments."""
+
+import ast
+import inspect
+from collections import Counter
+from collections.abc import Iterator, Mapping, MutableSet
+from contextlib import suppress
+from types import FunctionType, MethodType, ModuleType
+from typing import Any, TypeAlias
+
+from engine.plugins.parts import is_foreign
+
+Shared: TypeAlias = dict[str, Any]
+"""Values that all nodes share, by name."""
+
+
+def is_container(value: Any) -> bool:
+    """Whether its entries can be changed."""
+    return isinstance(value, MutableSet) or hasattr(type(value), "__setitem__")
+
+
+class Scope:
+    """The shared values in the source `tree` of a function. `given`: those that its caller passes."""
+
+    def __init__(self, f: FunctionType, tree: ast.AST, given: Shared) -> None:
+        self._nodes = nodes = list(ast.walk(tree))
+        in_place = {node.target for node in nodes if isinstance(node, ast.AugAssign)}
+        written = (x for x in nodes if isinstance(x, ast.Name) and isinstance(x.ctx, ast.Store))
+        bindings = Counter(x.id for x in written if x not in in_place)
+        bindings.update(x.arg for x in nodes if isinstance(x, ast.arg))
+        self._values = {name: value for name, value in f.__globals__.items() if name not in bindings}
+        for name, cell in zip(f.__code__.co_freevars, f.__closure__ or (), strict=True):
+            with suppress(ValueError):  # an empty cell
+                self._values[name] = None if name in bindings else cell.cell_contents
+        parameters = inspect.signature(f, follow_wrapped=False).parameters.values()
+        passed = {p.name: p.default for p in parameters if p.default is not p.empty} | given
+        # A name that is bound twice may hold a copy.
+        self._values |= {name: value for name, value in passed.items() if bindings[name] == 1}
+        for node in nodes:
+            match node:
+                case ast.Assign(targets=[ast.Name(id=name)], value=value) if bindings[name] == 1:
+                    self._values[name] = self.value_of(value)
+
+    def value_of(self, node: ast.AST) -> Any:
+        """The shared value of an expression; None: it has none, or the source does not tell."""
+        match node:
+            case ast.Name(id=name):
+                return self._values.get(name)
+            case ast.Attribute(value=inner, attr=name) if (owner := self.value_of(inner)) is not None:
+                if isinstance(owner, ModuleType | type | FunctionType):
+                    return getattr(owner, name, None)
+                value = inspect.getattr_static(owner, name, None)  # runs no property
+                if inspect.ismemberdescriptor(value) or isinstance(owner, tuple):
+                    return getattr(owner, name, None)
+                return MethodType(value, owner) if isinstance(value, FunctionType) else value
+            case ast.Subscript(value=inner, slice=index) if not isinstance(index, ast.Slice):
+                return _entry_of(self.value_of(inner))
+        return None
+
+    def calls(self) -> Iterator[tuple[FunctionType, Shared]]:
+        """The functions and methods that it calls, each with the shared values that it passes."""
+        for node in self._nodes:
+            if isinstance(node, ast.Call):
+                called, values = self.value_of(node.func), list(map(self.value_of, node.args))
+                if isinstance(called, MethodType):
+                    values, called = [called.__self__, *values], called.__func__
+                if isinstance(called, FunctionType):
+                    given = dict(
+                        zip(called.__code__.co_varnames[: called.__code__.co_argcount], values, strict=False)
+                    )
+                    given |= {x.arg: self.value_of(x.value) for x in node.keywords if x.arg}
+                    yield called, {name: x for name, x in given.items() if _can_change(x)}
+
+
+def _can_change(value: Any) -> bool:
+    kind = value if isinstance(value, type | FunctionType) else type(value)
+    return is_container(value) or is_foreign(kind)
+
+
+def _entry_of(table: Any) -> Any:
+    """An entry that can change, which stands for all entries; None: there is none."""
+    entries = (
+        table.values() if isinstance(table, Mapping) else table if isinstance(table, list | tuple) else ()
+    )
+    return next(filter(_can_change, entries), None)
