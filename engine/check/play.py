@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from engine.check.domains import stray_value
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard, NotLocal, PluginGuard, TimeStands
 from engine.core.errors import PluginError, ScenarioError
@@ -29,11 +30,15 @@ class Delivery(NamedTuple):
 
 @dataclass
 class Observed:
-    """What a run did. `verdicts` has, by time, the layers that their judges call wrong."""
+    """What a run did. `verdicts` has, by time, the layers that their judges call wrong.
+
+    stray: a sentence about the first value that was seen outside its domain.
+    """
 
     deliveries: list[Delivery] = field(default_factory=list)
     verdicts: list[tuple[float, list[str]]] = field(default_factory=list)
     failure: Failure | None = None
+    stray: str = ""
 
 
 class Interim(NamedTuple):
@@ -43,8 +48,13 @@ class Interim(NamedTuple):
     is_worth: Callable[[Observed], bool]
 
 
-def play(document: dict[str, Any], *, guarded: bool, interim: Interim | None = None) -> Observed:
-    """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused."""
+def play(
+    document: dict[str, Any], *, guarded: bool, interim: Interim | None = None, domains: bool = False
+) -> Observed:
+    """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused.
+
+    domains: whether to look for values outside their domains, once a second.
+    """
     run = Run(load_scenario(document), drawn=False)
     run.sample_s = SAMPLE_S
     sim = run.simulation.interpreted().sim
@@ -52,7 +62,7 @@ def play(document: dict[str, Any], *, guarded: bool, interim: Interim | None = N
     if guarded:
         guard.watch_state()
     try:
-        kind, text = Kind.STORM, _advance(run, seen, interim)
+        kind, text = Kind.STORM, _advance(run, seen, interim, domains=domains)
     except TimeStands:
         kind, text = Kind.STORM, "nodes send to themselves without end, and time stands still"
     except NotLocal as error:
@@ -77,7 +87,7 @@ def _with_verdicts(seen: Observed, run: Run) -> Observed:
     return seen
 
 
-def _advance(run: Run, seen: Observed, interim: Interim | None) -> str:
+def _advance(run: Run, seen: Observed, interim: Interim | None, *, domains: bool) -> str:
     """Play second by second. Returns what kind of storm ended the run; empty: none did.
 
     The limits grow with n², which is what it costs if every node floods the network.
@@ -92,6 +102,8 @@ def _advance(run: Run, seen: Observed, interim: Interim | None) -> str:
         before, ids = sum(run.simulation.sim.counts), run.network.ids
         budget = 10_000 + 500 * len(ids) ** 2
         done = run.advance(min(run.now + 1, run.scenario.duration_s), budget)
+        if domains and not seen.stray:
+            seen.stray = stray_value(run.simulation.interpreted().sim)
         sent, pairs = sum(run.simulation.sim.counts) - before, len(ids) ** 2
         for record in run.drain():
             if record[0] == DELIVER:

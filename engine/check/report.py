@@ -90,13 +90,17 @@ def check(name: str, task: Task) -> Steps:
         if found := checker.search([number], task.seed):
             suspect = checker.promises[number % len(checker.promises)]
             break
-    if found is None and task.example is not None:
+        if checker.stray:
+            break
+    if found is None and not checker.stray and task.example is not None:
         yield CheckProgress(stage="budget", done=task.cases, total=task.cases)
         if failure := checker.examine(task.example)[0]:
             found = Counterexample(checker.protocol, task.example, failure)
         elif task.budget is not None:
             sent = budget.messages(task.example, checker.protocol, spec.promised.deliver_s)
             count = MessageCount(sent=sent, budget=task.budget)
+    if found is None and checker.stray:
+        return unchecked(task, "error", checker.stray, text, spec)
     report = unchecked(task, "passed", "", text, spec)
     report.messages = count
     if found is not None:

@@ -29,6 +29,7 @@ class Checker:
 
     `passed` counts the cases by the promise that they are about, `deliveries` those that they owed.
     With `times`, the protocol's own promises and judges do not count. With `trees`, no network has a cycle.
+    With `times` and the promise of corruption, `stray` tells of the first value that was outside its domain.
     """
 
     def __init__(
@@ -49,6 +50,7 @@ class Checker:
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
         self.protocol = {"name": name, **({"params": dict(params)} if params else {})}
+        self.stray = ""
         self.passed: Counter[Promise] = Counter()
         self.deliveries: Counter[Promise] = Counter()
 
@@ -99,7 +101,9 @@ class Checker:
                 )
         ends = [max(model.changes) + promised.settle_s, *(p.t for p in model.publications)]
         document = case.document(self.protocol, max(ends) + promised.deliver_s)
-        seen = play(document, guarded=case.guarded, interim=interim)
+        domains = not self._is_judged and Promise.CORRUPTION in self.promises and sought is None
+        seen = play(document, guarded=case.guarded, interim=interim, domains=domains)
+        self.stray = self.stray or seen.stray
         if seen.failure is not None:
             return seen.failure, 0
         found = findings(seen)

@@ -5,7 +5,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from engine.check.case import Case
-from engine.core.declare import ProtocolSpec, fields
+from engine.check.domains import spared
+from engine.core.declare import ProtocolSpec
 from engine.core.promises import Promise, Promises
 
 SERVICES = ("subscribe", "unsubscribe", "publish")
@@ -37,14 +38,4 @@ class Task:
             return ""
         if missing := [service for service in SERVICES if service not in spec.services]:
             return f"The protocol takes no request to {missing[0]}. Put the layer SUBSCRIPTIONS below yours."
-        if Promise.CORRUPTION in self.promises and (spared := _own_inputs(spec)):
-            return f"{spared[0]} is an Input, which no fault corrupts. Declare it as ordinary state."
-        return ""
-
-
-def _own_inputs(spec: ProtocolSpec) -> list[str]:
-    """The inputs that the protocol's file declares, but for the application's subscriptions."""
-    wants = spec.overlays.get("subscriptions", {}).get("wants")
-    own = (layer for layer in spec.layers if not layer.state.__module__.startswith("engine."))
-    inputs = ((f"{x.key}.{f.name}", f) for x in own for f in fields(x.state) if f.kind.name == "input")
-    return [f"st.{name}" for name, f in inputs if name != wants or f.axes]
+        return spared(spec) if Promise.CORRUPTION in self.promises else ""

@@ -115,6 +115,13 @@ OTHER_SOLUTIONS = {
         "                st.routes.behind[v][c][j] = 0\n",
         "[j] = 3", "[j] = 1\n    st.routes.heard[v][m.channel][j] = net.now()",
     ),
+    "time stamps that may lie in the future": (
+        LEASES, "solution", COUNT_DOWN, "",
+        "Cube[int]", "Cube[float]", ', Int("wanted behind it", 0, 3)', "", "[j] = 3", "[j] = net.now()",
+        "is_wanted(st, v,", "is_wanted(st, net, v,",
+        "st.routes.behind[v][c][k] > 0", "0 <= net.now() - st.routes.behind[v][c][k] < 6",
+        "st.routes.behind[v][m.channel][j] > 0", "0 <= net.now() - st.routes.behind[v][m.channel][j] < 6",
+    ),
 }  # fmt: skip
 
 
@@ -177,6 +184,31 @@ WRONG = {
     ),
     "declares its routes as inputs": (
         "st.routes.behind is an Input", LEASES, "start", "Cube, Int,", "Cube, Input as Int,",
+    ),
+    "declares inputs under another name": (
+        "st.routes.behind is an Input", LEASES, "start", "Cube, Int,", "Cube, Input, Int,",
+        'Int("wanted behind it", 0, 3)', 'Input(name="int")',
+    ),
+    "draws its own faults": (
+        "st.routes.behind has a kind of its own", LEASES, "start", 'Int("wanted behind it", 0, 3)', "Zero()",
+        "class Routes",
+        "from engine.core.declare import Kind\nclass Zero(Kind):\n    def draw(self, *_):\n        return 0\n"
+        "class Routes",
+    ),
+    "narrows its times": (
+        "st.routes.behind sets `latest`", LEASES, "start", 'Int("wanted behind it", 0, 3)', "Seconds(latest=0.0)",
+        "class Routes", "from engine.core.declare import Seconds\nclass Routes",
+    ),
+    "narrows its domain": (
+        "st.routes.behind holds 1, but is declared as a whole number from 0 to 0", LEASES, "solution",
+        COUNT_DOWN, "", '", 0, 3)', '", 0, 0)', "[j] = 3", "[j] = 1",
+    ),
+    "writes between the declared values": (
+        "holds 0.5, but", LEASES, "solution", COUNT_DOWN, "", "[j] = 3", "[j] = 0.5", "] > 0", "] == 0.5",
+    ),
+    "writes times that no fault writes": (
+        "holds -1.0, but is declared as a time from 0 to 1,000", LEASES, "solution", COUNT_DOWN, "",
+        "Cube[int]", "Cube[float]", ', Int("wanted behind it", 0, 3)', "", "[j] = 3", "[j] = -1.0", "] > 0", "] < 0",
     ),
     "takes no subscriptions": (
         "no request to subscribe", FLOOD, "start", "SUBSCRIPTIONS, FLOOD)", "FLOOD,), requests=REQUESTS[2:]",

@@ -1,0 +1,67 @@
+"""Find what keeps corruption from writing the values that a protocol's own variables can hold."""
+
+from collections.abc import Iterator
+from numbers import Integral, Real
+from typing import Any
+
+from engine.core.declare import NONE, Field, Input, Kind, ProtocolSpec, Seconds, Slot, fields
+from engine.core.long_row import LongRow, LongRows
+from engine.core.simulator import Simulator
+
+
+def spared(spec: ProtocolSpec) -> str:
+    """A sentence about a declaration that hides a variable from corruption; empty: there is none."""
+    wants = spec.overlays.get("subscriptions", {}).get("wants")
+    for key, f in _own_fields(spec):
+        name = f"{key}.{f.name}"
+        if isinstance(f.kind, Input):
+            if name != wants or f.axes:
+                return f"st.{name} is an Input, which no fault corrupts. Declare it as ordinary state."
+        elif type(f.kind) not in (Kind, Slot, Seconds):
+            return (
+                f"st.{name} has a kind of its own, which decides what a fault writes. Declare it as an Int."
+            )
+        elif isinstance(f.kind, Seconds) and f.kind.latest != Seconds.latest:
+            return f"st.{name} sets `latest`, which decides what a fault writes. Leave it out."
+    return ""
+
+
+def stray_value(sim: Simulator) -> str:
+    """A sentence about a variable that holds a value outside its declared domain; empty: none does."""
+    for key, f in _own_fields(sim.spec):
+        if isinstance(f.kind, Input):
+            continue
+        number = Real if isinstance(f.kind, Seconds) else Integral
+        for v, part in enumerate(getattr(getattr(sim.st, key), f.name)):
+            low, high = _bounds(f.kind, sim, v)
+            for value in _entries(part, len(f.axes)):
+                if not (isinstance(value, number) and low <= value <= high):  # type: ignore[operator]
+                    domain = f"{'a time' if number is Real else 'a whole number'} from {low:,} to {high:,}"
+                    return (
+                        f"st.{key}.{f.name} holds {value!r:.40}, but is declared as {domain}. A fault writes only "
+                        "declared values, so declare every value that the rules write, or write no others."
+                    )
+    return ""
+
+
+def _own_fields(spec: ProtocolSpec) -> list[tuple[str, Field]]:
+    """The variables that the protocol's file declares, each with the key of its layer."""
+    own = (layer for layer in spec.layers if not layer.state.__module__.startswith("engine."))
+    return [(layer.key, f) for layer in own for f in fields(layer.state)]
+
+
+def _bounds(kind: Kind, sim: Simulator, v: int) -> tuple[int, int]:
+    """The least and the most that corruption writes at node v."""
+    if isinstance(kind, Seconds):
+        return 0, int(kind.latest)
+    if isinstance(kind, Slot):
+        return NONE, len(sim.peers[v]) - 1
+    return kind.lo, kind.top(sim.st.env)
+
+
+def _entries(part: Any, axes: int) -> Iterator[Any]:
+    if axes and isinstance(part, list | LongRow | LongRows):
+        for k in range(len(part)):
+            yield from _entries(part[k], axes - 1)
+    else:
+        yield part
