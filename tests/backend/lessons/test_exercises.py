@@ -131,6 +131,19 @@ def test_another_solution_passes(answer):
     assert report.outcome == "passed", report.sentence
 
 
+def test_the_start_of_the_rule_lets_a_right_answer_cross_a_deep_network():
+    """Case 152 of seed 5 needs more than ten hops."""
+    right = "(p == cur or in_open(p, cur, ep, length)) and in_open(ns, p,"
+    task, text = lessons.exercise(RULE).task, code(RULE, "start", "in_open(ns, cur,", right)
+    assert Checker(registered(text), task.promises, task.params, task.times).search([151, 152], 5) is None
+
+
+def test_the_start_of_the_rule_makes_no_storm_in_its_scenario():
+    task = lessons.exercise(RULE).task
+    checker = Checker(registered(code(RULE, "start")), task.promises, task.params, task.times)
+    assert checker.examine(task.example)[0].kind == "twice"
+
+
 OVER = "messages, and the budget is"
 WRONG = {
     "sends back": ("sent|multiply|die down|twice|times", FLOOD, "solution", "k != j", "True"),
@@ -146,14 +159,14 @@ WRONG = {
         OVER, ONCE, "solution", "net.broadcast(v, m)",
         "for k in range(st.hood.degree[v]):\n        net.unicast(v, k, m)",
     ),
-    "a lower hop limit": ("does not get", RULE, "start", "HOP_LIMIT = 10", "HOP_LIMIT = 1"),
+    "a lower hop limit": ("does not get", RULE, "start", "m.hops < st.ring.length[v]", "m.hops < 2"),
     "only the position reached sends": (
         "does not get", RULE, "solution", "not (cur in (ep, p) or in_open(p, cur, ep, length))", "p != cur",
     ),
     "drops duplicates when they arrive": (
         OVER, RULE, "start",
         "import NONE, Publish", "import NONE, Annotated, Layer, NamedTuple, Publish, Table",
-        "HOP_LIMIT = ", 'class Seen(NamedTuple):\n    got: Annotated[Table[int], "256"]\n\nHOP_LIMIT = ',
+        "def on_publish", 'class Seen(NamedTuple):\n    got: Annotated[Table[int], "256"]\n\ndef on_publish',
         "m.channel & 1:",
         "m.channel & 1 and st.seen.got[v][m.publication % 256] != m.publication:\n"
         "        st.seen.got[v][m.publication % 256] = m.publication",
