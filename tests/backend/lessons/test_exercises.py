@@ -132,10 +132,10 @@ def test_another_solution_passes(answer):
 
 
 def test_the_start_of_the_rule_lets_a_right_answer_cross_a_deep_network():
-    """Case 152 of seed 5 needs more than ten hops."""
+    """This case needs more than ten hops."""
     right = "(p == cur or in_open(p, cur, ep, length)) and in_open(ns, p,"
     task, text = lessons.exercise(RULE).task, code(RULE, "start", "in_open(ns, cur,", right)
-    assert Checker(registered(text), task.promises, task.params, task.times).search([151, 152], 5) is None
+    assert Checker(registered(text), task.promises, task.params, task.times).search([91], 5) is None
 
 
 def test_the_start_of_the_rule_makes_no_storm_in_its_scenario():
