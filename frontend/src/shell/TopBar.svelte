@@ -12,7 +12,6 @@
   import { session } from '../run/session.svelte'
   import type { Schema } from '../wire/schema'
   import { sweepPage } from '../sweep/page.svelte'
-  import { theme } from '../theme.svelte'
   import { ui } from '../openPanels.svelte'
   import type { Setup } from '../openPanels.svelte'
   import Conditions from '../setup/Conditions.svelte'
@@ -239,14 +238,6 @@
       >
         <Icon name="present" />
       </button>{/if}
-    <button
-      class="icon theme"
-      aria-label={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
-      title={theme.name === 'dark' ? 'Light theme' : 'Dark theme'}
-      onclick={() => theme.toggle()}
-    >
-      <Icon name={theme.name === 'dark' ? 'sun' : 'moon'} />
-    </button>
     <Help />
     {#if !sweepPage.sweep}<Share />{/if}
   {/if}
@@ -333,9 +324,7 @@
       display: none;
     }
   }
-  /* Help has the theme too. */
   @media (max-width: 1320px), (max-height: 499px) {
-    .theme,
     .brand:not(.alone) .name {
       display: none;
     }
