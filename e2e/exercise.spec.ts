@@ -27,6 +27,19 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await expect(check).toContainText(/In the network .–., .–.: .* does not get what . publishes on . at 8 s\./)
   await check.getByRole('button', { name: 'Open the smallest failing run' }).click()
   await expect(page).toHaveTitle(/Counterexample: missed/)
+  const stage = page.getByRole('region', { name: 'Run', exact: true })
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await expect(stage).toContainText(/reached \d of \d/, { timeout: START_MS })
+  await expect(stage).toContainText('have no judge')
+  await expect(stage).not.toContainText(/all correct/i)
+  for (const [width, height] of [
+    [1024, 768],
+    [1440, 900],
+  ] as const) {
+    await page.setViewportSize({ width, height })
+    await expect(stage.getByRole('button', { name: 'Why?' })).toBeInViewport({ timeout: START_MS })
+    await expect(page.locator('footer').getByText(/^\d\d:\d\d\.\d+$/)).toBeInViewport()
+  }
 
   await code.click()
   await page.keyboard.press('ControlOrMeta+End')

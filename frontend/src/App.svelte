@@ -246,9 +246,9 @@
       {#if inspects}<Inspector />{/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
     </main>
-    {#if introduction.shows('layers') && !ui.presenting && !(learning && media.compact)}
+    {#if introduction.shows('layers') && !ui.presenting && (!(learning && media.compact) || ui.source?.editing)}
       {#if showsPanel('timeline')}<Timeline />{/if}
-      {#if (media.phone || media.flat) && showsPanel('inspector')}<Tabs />{/if}
+      {#if (media.phone || media.flat) && !learning && showsPanel('inspector')}<Tabs />{/if}
     {/if}
   {/if}
   {#if ui.keys}

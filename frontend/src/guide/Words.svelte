@@ -10,7 +10,7 @@
   import Term from './Term.svelte'
 
   const summary = $derived(run.summary)
-  const kind = $derived(kindOf(run.protocol, summary?.clients ?? 0))
+  const kind = $derived(kindOf(run.protocol, Boolean(summary?.clients || run.scenario?.clients)))
   const latest = $derived(run.publications.at(-1))
   const sentences = $derived(
     summary

@@ -50,7 +50,7 @@ function pageAt({ protocol, layers }: Variant, { events, samples }: Case, { t, c
   const watch = replayStopwatch(curves, events, t, { name: (id) => id, indexOf: () => -1 }).read()
   const model = { world: worldOf(ids, []), state, curves, flights: createFlights(1), columns: [], frame: 0 }
   const summary = summarise(model, protocol.layers, [], watch)
-  const sentences = stateSentences(summary, kindOf(protocol, summary.clients), outlook)
+  const sentences = stateSentences(summary, kindOf(protocol, summary.clients > 0), outlook)
   return {
     word: watch.phase === 'unjudged' ? '' : stateWord(summary, outlook),
     text: sentences.flatMap(({ text, more }) => [text, more ?? '']).join(' '),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Outlook } from '../wire/messages.gen'
-import { routingSentences, stateSentences } from './sentences'
+import { routingSentences, stateSentences, stateWord } from './sentences'
 import type { Summary } from '../run/measures/summary'
 
 const healed: Summary = {
@@ -48,6 +48,11 @@ describe('what helps publications along', () => {
 
 describe('the state of the network', () => {
   it('is one sentence when nothing is wrong', () => expect(said({})).toEqual(['209 routers, all correct.']))
+  it('claims nothing about layers without a judge', () => {
+    const stopwatch = { ...healed.stopwatch, phase: 'legitimate' as const }
+    expect(said({ judgedUpTo: 'Tree' })).toEqual(['209 routers. The layers above Tree have no judge.'])
+    expect(stateWord({ ...healed, stopwatch, judgedUpTo: 'Tree' }, null)).toBe('Tree correct')
+  })
 
   it('tells who has lost its place from who needs a number', () => {
     expect(said({ wrong: 209, lost: 1, learning: 208 })).toEqual([

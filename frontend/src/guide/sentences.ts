@@ -28,7 +28,7 @@ export interface Kind {
   routes: boolean
 }
 
-export function kindOf(protocol: Pick<Protocol, 'overlays' | 'services'> | null, clients: number): Kind {
+export function kindOf(protocol: Pick<Protocol, 'overlays' | 'services'> | null, clients: boolean): Kind {
   const builds = (overlay: string): boolean => protocol?.overlays[overlay] !== undefined
   const routes = protocol?.services.includes('subscribe') ?? false
   return {
@@ -41,10 +41,13 @@ export function kindOf(protocol: Pick<Protocol, 'overlays' | 'services'> | null,
 }
 
 /** The stopwatch's word while nodes stand and layers are judged. Only a promise makes it "Healing" or "Updating". */
-export function stateWord({ stopwatch, lost, checked }: Summary, outlook: Outlook | null): string {
+export function stateWord(
+  { stopwatch, lost, checked, judgedUpTo }: Summary,
+  outlook: Outlook | null,
+): string {
   const { phase, cause } = stopwatch
   const [state, fault] = [outlook?.state, cause?.effect === 'fault']
-  if (phase === 'legitimate') return 'All correct'
+  if (phase === 'legitimate') return `${judgedUpTo ?? 'All'} correct`
   if (state === 'overdue') return 'Still wrong'
   if (phase === 'growing') return state === 'unpromised' && checked && !lost ? 'Still wrong' : 'Starting'
   if (state === 'promised') return fault ? 'Healing' : 'Updating'
@@ -86,7 +89,11 @@ function verb(k: number, word: string): string {
 }
 
 function allCorrect(s: Summary, kind: Kind, outlook: Outlook | null): Sentence {
-  const sentence: Sentence = { glyph: 'ok', text: `${plural(s.alive, kind.node)}, all correct.` }
+  const verdict = s.judgedUpTo ? `. The layers above ${s.judgedUpTo} have no judge` : ', all correct'
+  const sentence: Sentence = {
+    glyph: s.judgedUpTo ? 'unchecked' : 'ok',
+    text: `${plural(s.alive, kind.node)}${verdict}.`,
+  }
   return outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
     ? { ...sentence, more: 'It has healed, although this protocol does not promise that.' }
     : sentence

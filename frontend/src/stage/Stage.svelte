@@ -35,6 +35,8 @@
   let network = $state<ReturnType<typeof Pictures>>()
   const { compares, inspected } = $derived(comparison)
   const alone = $derived(ui.lesson === null && !ui.asking && !session.poll)
+  /** A lesson has its own words. An exercise needs those of the run. */
+  const worded = $derived(!compares && (alone || (ui.source?.editing && !ui.asking && !session.poll)))
   /** A phone on its side; beside a lesson, a poll or code there is room for one column only. */
   const flat = $derived(media.flat && alone && !ui.source)
   const built = $derived(
@@ -145,9 +147,8 @@
     {/if}
     <Advice>
       {#if ui.presenting}{#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}<PresentStrip
-          />{/await}{:else if !media.compact && !(ui.source && alone && !compares)}<Legend
-        />{:else if !(media.compact && run.selection) && !compares && alone && showsPanel('inspector')}<Words
-        />{/if}
+          />{/await}{:else if !media.compact && !(ui.source && worded)}<Legend
+        />{:else if !(media.compact && run.selection) && worded && showsPanel('inspector')}<Words />{/if}
     </Advice>
     {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
       />{/if}

@@ -17,6 +17,7 @@
 
   const summary = $derived(run.summary)
   const watch = $derived(summary?.stopwatch)
+  const good = $derived(watch?.phase === 'legitimate' && !summary?.judgedUpTo)
   const replaying = $derived(run.state?.replaying ?? null)
   const warnings = $derived(
     (run.state?.warnings ?? []).map((text) => warningText(text, run.protocol?.params ?? [])),
@@ -76,7 +77,7 @@
     if (!watch) return ''
     const cause = watch.cause ? `${watch.cause.subject} ${watch.cause.past}` : ''
     if (watch.phase === 'legitimate')
-      return `All correct ${durationText((watch.stop ?? 0) - watch.start)} after ${cause || 'the start'}.`
+      return `${word} ${durationText((watch.stop ?? 0) - watch.start)} after ${cause || 'the start'}.`
     if (watch.phase === 'unjudged') return `${word}.`
     return word === 'Starting'
       ? 'The network is starting.'
@@ -88,8 +89,8 @@
   {#if summary && watch}
     <div class="big"><span bind:this={value}>0.0</span><i bind:this={unit}>s</i></div>
     <div class="say">
-      <b class={[watch.phase === 'legitimate' && 'good']}>
-        {#if watch.phase === 'legitimate'}<Term term="legitimate" {word} />{:else}{word}{/if}
+      <b class={[good && 'good']}>
+        {#if good}<Term term="legitimate" {word} />{:else}{word}{/if}
       </b>
       <span class="sub">
         {#if replaying !== null}

@@ -42,6 +42,8 @@ export interface Summary {
     /** Ticked only when all layers below are right, too. */
     sign: 'ok' | 'bad' | 'learning' | 'unchecked'
   } & LayerState)[]
+  /** Where the top layer has no judge: the title of the highest that has one. */
+  judgedUpTo?: string | undefined
   /** Connected parts, largest first. */
   parts: Part[]
   ringLength: number
@@ -95,6 +97,7 @@ export function summarise(
   const joined = roots.reduce((sum, under) => sum + agreeing(under, world.root), 0)
   const wrongIn = (layer: number): number => layers[layer]?.wrong ?? 0
   const titles = new Map(declared.map(({ name, title }) => [name, title]))
+  const top = curves.layers.at(-1) ?? ''
   return {
     t: state.t,
     alive,
@@ -121,6 +124,7 @@ export function summarise(
             ? 'unchecked'
             : 'ok',
     })),
+    judgedUpTo: top === declared.at(-1)?.name ? undefined : titles.get(top),
     parts,
     ringLength,
     stopwatch,
