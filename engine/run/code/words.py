@@ -50,7 +50,7 @@ def _value(simulation: Simulation, v: int, name: str, kind: Kind, value: Any) ->
     if number.bit_length() > MOST_LETTERS:
         return f"a number of {number.bit_length()} bits"
     meaning = _meaning(simulation, v, "channel" if name == "channel" else kind.name, number)
-    return f"{value} ({meaning})" if meaning else str(value)
+    return f"{value} ({meaning})" if meaning not in ("", str(value)) else str(value)
 
 
 def _meaning(simulation: Simulation, v: int, kind: str, number: int) -> str:

@@ -9,6 +9,7 @@
   import Icon from '../ui/Icon.svelte'
   import CallFacts from './CallFacts.svelte'
   import { callText } from './calls'
+  import { trial } from './edit/trial.svelte'
   import { reading } from './reading.svelte'
 
   const { call, calls, trace, pointed } = $derived(reading)
@@ -19,6 +20,8 @@
   const sentence = $derived.by(() => {
     if (pointed) return pointed.caption
     if (call) return callText(call, name)
+    if (typeof trace === 'string' && run.edited && trial.mistake?.line)
+      return `The run stopped at a mistake in line ${trial.mistake.line}.`
     if (typeof trace === 'string') return `What ran is not known: ${trace}.`
     if (trace) return 'No rule ran at this moment.'
     if (!run.state?.playing) return ''
