@@ -363,3 +363,11 @@ def test_steps_agree_with_the_run_itself(name, radio):
 
 def indices(variable):
     return map(int, re.findall(r"\[(\d+)\]", variable))
+
+
+def test_a_name_that_equals_the_number_is_not_repeated():
+    run = played({**LINE, "protocol": {"name": "single-tree"}}, 5.0)
+    fields = [f for _ in range(30) for out in next_call(run)["outputs"] for f in out["message"]["fields"]]
+    roots = {f["value"] for f in fields if f["name"] == "root"}
+    assert roots
+    assert roots <= {"0", "1", "2"}
