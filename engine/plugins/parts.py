@@ -10,7 +10,7 @@ from typing import Any
 from engine.core.declare import ProtocolSpec, fields
 from engine.core.source import names, reachable
 
-NOT_PLUGINS = {"engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
+NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
 
 
 def is_foreign(thing: Any) -> bool:
