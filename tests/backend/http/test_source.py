@@ -36,7 +36,7 @@ def test_the_source_is_that_of_the_protocol_and_its_layers(server):
 
 
 @pytest.mark.parametrize("shown", [False, True])
-def test_the_operator_decides_about_a_plug_in(own_server, tmp_path, shown):
+def test_the_operator_decides_about_a_plug_in(own_server, own_registry, tmp_path, shown):
     register(written(tmp_path))
     server = own_server(show_plugins=shown)
     id = server.create({"scenario": GRID, "from_s": 1, "play": False})["id"]
@@ -115,7 +115,7 @@ def test_a_link_can_leave_the_run_within_its_moment(server):
         assert latest(server, session["id"])["events"] == before["events"] + 1
 
 
-def test_edited_code_is_marked_like_the_original_and_prints_once(own_server):
+def test_edited_code_is_marked_like_the_original_and_prints_once(own_server, own_registry):
     file, text = copy_of(BUILT_IN["flooding"])
     edited = Edited(Code(file=file, text=text.replace("m.hops < st.env.n", "print(v) or m.hops < st.env.n")))
     add([edited.spec])
