@@ -33,7 +33,7 @@ describe('what comes out of the sandbox', () => {
   })
 
   it('has the shape that its route declares', () => {
-    const output = { mistake: { line: 3, message: '<b>', remedy: '' }, printed: [] }
+    const output = { mistake: { line: 3, message: '<b>', remedy: '', detail: '' }, printed: [] }
     expect(body(output, '/api/workbench/output')).toEqual(output)
     expect(() => body({ ...output, printed: [{ line: '3', text: '' }] }, '/api/workbench/output')).toThrow(
       'malformed',
