@@ -203,7 +203,7 @@ def test_answers_and_replays_are_bounded(monkeypatch):
         traced(run)
 
 
-def test_a_plug_in_is_traced_in_the_text_that_was_loaded(tmp_path):
+def test_a_plug_in_is_traced_in_the_text_that_was_loaded(own_registry, tmp_path):
     file = written(tmp_path)
     (spec,) = register(file)
     text = file.read_text("utf-8")
@@ -219,7 +219,7 @@ def test_a_plug_in_is_traced_in_the_text_that_was_loaded(tmp_path):
     assert "mine.py" not in json.dumps(hidden)
 
 
-def test_without_timers_a_step_goes_to_the_next_command(tmp_path):
+def test_without_timers_a_step_goes_to_the_next_command(own_registry, tmp_path):
     register(written(tmp_path))
     run = played({**GRID, "events": [{**GRID["events"][2], "t": 100}], "duration_s": 200}, 0.0)
     assert (run.step_event(), run.now, run.events) == (True, 60.0, 0)
