@@ -116,12 +116,12 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
     await page.keyboard.press('Escape')
     const plugin = await download(page, 'Download my-psvr.py', info.outputDir)
     const flags = ['--until', end_s, '--plugin', plugin, '--report', resolve(info.outputDir, 'report.json')]
-    const { stdout } = await promisify(execFile)(
+    const { stderr } = await promisify(execFile)(
       '.venv/bin/python',
       ['-m', 'backend.cli', 'run', scenario, ...flags],
       { cwd: ROOT },
     )
-    expect(stdout).toContain('<b>lost</b> at 11')
+    expect(stderr).toContain('<b>lost</b> at 11')
     expect(JSON.parse(await readFile(resolve(info.outputDir, 'report.json'), 'utf8'))).toMatchObject({
       digest,
     })
