@@ -16,13 +16,7 @@ NOTE = "st.flood.notes[v][m.publication % 256]"
 COUNT_DOWN = "            if st.routes.behind[v][c][j] > 0:\n                st.routes.behind[v][c][j] -= 1\n"
 LAST = "PROTOCOL = "
 
-
-@pytest.fixture(autouse=True)
-def own_registry():
-    before = registry.protocols()
-    yield
-    registry.PROTOCOLS.clear()
-    registry.PROTOCOLS.update(before)
+pytestmark = pytest.mark.usefixtures("own_registry")
 
 
 def code(name, part, *edits):
