@@ -1,7 +1,7 @@
 """Plays chunks on Spark and brings their rows to the driver.
 
 Spark hands over the results of a job only when all its tasks have ended. So the chunks go in many small jobs, the waves.
-Several run at a time, with two chunks for each slot among them: a slow task holds up its own wave, and no slot. Spark takes
+Several run at a time, with two chunks for each slot among them: a slow task delays only its own wave. Spark takes
 one result for each task, however many attempts it has started.
 """
 

@@ -11,7 +11,7 @@ from backend.http.services import Server
 
 HEADER = "ringcast-sweep-key"
 GUESS_RATE, GUESS_BURST = 0.1, 10
-"""Wrong keys from one browser: a second on average, and at once."""
+"""The rate limit for wrong keys from one browser: tries per second, and the burst."""
 ABOUT = "the key for sweeps, if the server has one"
 REFUSED: dict[int | str, dict[str, Any]] = {
     403: {

@@ -1,4 +1,4 @@
-"""Queues expensive requests, so that a whole class puts no more work ahead of other addresses than one script can."""
+"""Queues expensive requests. A class behind one address delays other addresses no more than one script does."""
 
 import asyncio
 import heapq
