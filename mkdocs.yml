@@ -11,7 +11,6 @@ nav:
       - Overview: README.md
       - tour.md
       - install.md
-      - platforms.md
       - One file, no server: no-server.md
       - glossary.md
       - sources.md
