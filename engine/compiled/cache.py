@@ -1,11 +1,12 @@
 """The cache of compiled code on disk: one folder for each stack or kernel.
 
 numba checks only the file of the function that it compiles, not those of the functions it calls. So the name of the folder
-is a hash of all that the code reaches (`fingerprint`), and numba looks at nothing else. Whoever compiles holds the folder's
-lock; other processes wait and then load the result.
+is a hash of all that the code reaches (`fingerprint`), and nothing else decides whether it is current. A process that
+compiles holds the folder's lock; other processes wait and then load the result.
+
+The cache only saves time. Whatever is missing or damaged is made again, and a run goes on if nothing can be written.
 """
 
-import importlib.util
 import os
 import shutil
 import stat
@@ -15,17 +16,15 @@ from collections.abc import Callable, Iterable
 from contextlib import ExitStack, suppress
 from contextvars import ContextVar
 from pathlib import Path
-from threading import Lock
 from types import ModuleType
 from typing import Any
 
 import numba
 from filelock import FileLock
-from numba.core import caching
 from numba.extending import register_jitable
 from platformdirs import user_cache_path
 
-from engine.compiled import inlining
+from engine.compiled import inlining, machine_code
 from engine.compiled.fingerprint import fingerprint
 from engine.documents.locations import local_path
 
@@ -42,7 +41,6 @@ checks_indices = ContextVar("checks_indices", default=BOUNDS)
 used: set[Path] = set()
 """The folders that this process has asked for."""
 _callable: dict[int, Callable[..., Any]] = {}
-_configuring = Lock()  # numba's settings are global
 
 
 def home() -> Path:
@@ -54,7 +52,9 @@ def home() -> Path:
         with tempfile.TemporaryFile(dir=base):
             return base
     except OSError:
-        return _temporary()
+        with suppress(OSError):
+            return _temporary()
+        return base  # nothing is writable, but what is there may still be readable
 
 
 def _temporary() -> Path:
@@ -73,15 +73,18 @@ def folder(*roots: object) -> Path:
     """The folder for the code that is compiled from these functions and values."""
     place = home() / fingerprint(BOUNDS, *roots)
     used.add(place)
-    try:
-        place.mkdir(parents=True)
-    except FileExistsError:
-        with suppress(OSError):
-            os.utime(place)
-    else:
-        (place / MARK).write_text(place.name)
-        _clear(place)
+    _prepare(place)
     return place
+
+
+def _prepare(place: Path) -> None:
+    """Make and mark the folder, or note that it was used. A failure is reported when a file is written."""
+    with suppress(OSError):
+        if not _is_marked(place):
+            place.mkdir(parents=True, exist_ok=True)
+            (place / MARK).write_text(place.name)
+            _clear(place)
+        os.utime(place)
 
 
 def _clear(keep: Path) -> None:
@@ -106,20 +109,25 @@ def _last_used(place: Path) -> float:
 
 
 def load(name: str, text: str, place: Path, scope: dict[str, Any]) -> ModuleType:
-    """Load a generated module from a file in the cache, where numba finds its source; `scope`: its first global names."""
-    path = place / f"{name}.py"
-    if not path.exists() or path.read_text("utf-8") != text:
-        part = path.with_suffix(f".{os.getpid()}")
-        part.write_text(text, "utf-8")
-        part.replace(path)
-    spec = importlib.util.spec_from_file_location(f"ringcast_{place.name}_{name}", path)
-    assert spec is not None
-    assert spec.loader is not None
-    module = importlib.util.module_from_spec(spec)
-    vars(module).update(scope)
+    """Run a generated module; `scope`: its first global names.
+
+    Its file in the cache is only for reading, in tracebacks and numba's messages, so damage there has no effect.
+    """
+    path, content = place / f"{name}.py", text.encode()
+    if not _contains(path, content):
+        machine_code.write(path, content)
+    module = ModuleType(f"ringcast_{place.name}_{name}")
+    vars(module).update(scope, __file__=str(path))
     sys.modules[module.__name__] = module  # numba finds classes by module
-    spec.loader.exec_module(module)
+    exec(compile(text, path, "exec", dont_inherit=True), vars(module))
     return module
+
+
+def _contains(path: Path, content: bytes) -> bool:
+    try:
+        return path.read_bytes() == content
+    except OSError:
+        return False
 
 
 def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None:
@@ -130,30 +138,6 @@ def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None
             register_jitable(_nrt=False, **options)(f)
 
 
-# In numba 0.61 the class is private.
-_NumbaLocator: Any = getattr(caching, "UserProvidedCacheLocator", None) or caching._UserProvidedCacheLocator
-
-
-class Locator(_NumbaLocator):
-    """Makes numba keep code in the folder itself, whatever the path, time and comments of the source file."""
-
-    def __init__(self, function: Any, file: str) -> None:
-        super().__init__(function, file)
-        self.place = str(numba.config.CACHE_DIR)
-
-    def get_cache_path(self) -> str:
-        """The folder."""
-        return self.place
-
-    def get_source_stamp(self) -> str:
-        """The same for all: the folder's name tells the version."""
-        return ""
-
-    def get_disambiguator(self) -> str:
-        """Takes the place of the line number in the names of files."""
-        return "0"
-
-
 def compiled(
     function: Callable[..., Any], place: Path | None = None, *, checked: bool = False, **options: Any
 ) -> Any:
@@ -162,33 +146,18 @@ def compiled(
     place: its folder, if it is generated. checked: whether it checks every index, also without BOUNDS.
     """
     checked, place = checked or BOUNDS, place or folder(function, checked, options)
-    settings = vars(numba.config)  # numba 0.61 ignores the locator, and compiles again if a source has moved
-    ours = {"CACHE_DIR": str(place), "CACHE_LOCATOR_CLASSES": f"{__name__}.Locator"}
-    with _configuring:
-        theirs = {name: settings.get(name) for name in ours}
-        settings.update(ours)
-        try:
-            dispatcher = numba.njit(nogil=True, cache=True, boundscheck=checked, **options)(function)
-        finally:
-            settings.update(theirs)
-    disk_cache, compile_all = (
-        getattr(dispatcher, "_cache", dispatcher),
-        inlining.outermost(dispatcher).compile,
-    )
-
-    def load(signature: Any, target: Any) -> Any:
-        # Skips the registration of everything that numba can compile, which takes 0.25 s and is needed only to compile.
-        with disk_cache._guard_against_spurious_io_errors():
-            return disk_cache._load_overload(signature, target)
+    dispatcher = numba.njit(nogil=True, boundscheck=checked, **options)(function)
+    dispatcher._cache = machine_code.MachineCode(function, place)
+    compile_all = inlining.outermost(dispatcher).compile
 
     def compile_(signature: Any) -> Any:
+        if place in used:
+            _prepare(place)  # the cache may have been deleted since
         with ExitStack() as held:
             with suppress(OSError, NotImplementedError):  # without locks, two processes may do the same work
                 held.enter_context(FileLock(place / LOCK))
             held.callback(checks_indices.reset, checks_indices.set(checked))
             return compile_all(signature)
 
-    if hasattr(disk_cache, "_guard_against_spurious_io_errors") and hasattr(disk_cache, "_load_overload"):
-        disk_cache.load_overload = load  # else this numba has other internals, and loads in its own way
     dispatcher.compile = compile_
     return dispatcher

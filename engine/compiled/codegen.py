@@ -21,7 +21,7 @@ import numba
 from numba.core.errors import NumbaError
 from numba.extending import overload_method
 
-from engine.compiled import cache, event_loop, frames_in_flight, kernel, subset, underlay
+from engine.compiled import cache, event_loop, frames_in_flight, kernel, machine_code, subset, underlay
 from engine.compiled.memory import (
     Reference,
     at,
@@ -86,8 +86,8 @@ class Stack:
 
     @property
     def cold(self) -> bool:
-        """Whether the cache holds no machine code yet."""
-        return not any(self.place.glob("**/*.nbc"))
+        """Whether neither this process nor the cache holds its machine code."""
+        return not (self.advance.ready or machine_code.is_in(self.place))
 
 
 _stacks: dict[tuple[str, tuple[str, ...], bool], Stack] = {}

@@ -21,7 +21,9 @@ from engine.core.source import names
 
 LIBRARIES = ("numba", "llvmlite", "numpy", "builtins", "math", "typing")
 """Their versions stand for their content."""
-GENERATORS = tuple(f"engine.compiled.{name}" for name in ("cache", "codegen", "inlining", "memory"))
+GENERATORS = tuple(
+    f"engine.compiled.{name}" for name in ("cache", "codegen", "inlining", "machine_code", "memory")
+)
 """These modules shape all compiled code."""
 _TEXTS = {
     f"engine.{package}.{path.stem}": path.read_bytes()  # at the start: later edits concern later processes

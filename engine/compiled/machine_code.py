@@ -1,0 +1,102 @@
+"""The files of machine code in a folder of the cache: one for each function, signature and processor.
+
+This replaces numba's own disk cache, which loads whatever a file contains and raises an error when it cannot write. A
+flipped bit in machine code can crash the process or silently change a result, so each file here begins with a checksum. A
+file that does not match its checksum is deleted, and the function is compiled again. There is no index to be damaged: the
+name of a file is a hash of what it was compiled for.
+"""
+
+import pickle
+import uuid
+import warnings
+from collections.abc import Callable
+from contextlib import suppress
+from hashlib import blake2b
+from pathlib import Path
+from typing import Any
+
+from numba.core.caching import NullCache
+from numba.core.compiler import CompileResult
+from numba.core.serialize import dumps
+
+SUFFIX = ".nbc"
+CHECKSUM_BYTES = 16
+
+
+class MachineCode(NullCache):
+    """What numba asks for the compiled versions of `function` before it compiles one."""
+
+    def __init__(self, function: Callable[..., Any], place: Path) -> None:
+        self.function, self.place = function, place
+
+    @property
+    def cache_path(self) -> str:
+        """The folder."""
+        return str(self.place)
+
+    def load_overload(self, signature: Any, context: Any) -> Any:
+        """The compiled function, or None if it has to be compiled.
+
+        Unlike numba's cache, this does not register everything that numba can compile, which takes 0.25 s.
+        """
+        content = _verified(self._file(signature, context.codegen()))
+        if content is None:
+            return None
+        try:
+            compiled_for, parts = pickle.loads(content)  # noqa: S301 (the cache holds code in any case)
+            return CompileResult._rebuild(context, *parts) if compiled_for == signature else None
+        except Exception:  # the file is intact, but refers to something that this process lacks
+            return None
+
+    def save_overload(self, signature: Any, result: Any) -> None:
+        """Keep a compiled function, unless it contains addresses that are valid only in this process."""
+        if not (result.lifted or result.library.has_dynamic_globals):
+            path, content = self._file(signature, result.codegen), dumps((signature, result._reduce()))
+            write(path, _checksum(path, content) + content)
+
+    def _file(self, signature: Any, codegen: Any) -> Path:
+        code = self.function.__code__
+        key = ascii((self.function.__module__, code.co_code, str(signature), codegen.magic_tuple()))
+        return (
+            self.place
+            / f"{code.co_name.strip('<>')}.{blake2b(key.encode(), digest_size=8).hexdigest()}{SUFFIX}"
+        )
+
+
+def is_in(place: Path) -> bool:
+    """Whether this folder holds machine code, all of which is intact."""
+    intact = [_verified(path) is not None for path in place.glob(f"*{SUFFIX}")]
+    return bool(intact) and all(intact)
+
+
+def write(path: Path, content: bytes) -> None:
+    """Replace a file of the cache in one step. If that fails, only warn: everything works without the cache."""
+    part = path.with_name(f"{uuid.uuid4().hex[:16]}.part")
+    try:
+        part.write_bytes(content)
+        part.replace(path)
+    except OSError as error:
+        with suppress(OSError):
+            part.unlink()
+        warnings.warn(
+            f"the compile cache cannot write {path} ({error.strerror}), so the next start may have to compile again. "
+            "Free some disk space, delete that folder, or set RINGCAST_CACHE to another folder",
+            stacklevel=1,
+        )
+
+
+def _verified(path: Path) -> bytes | None:
+    """The content of a file after its checksum; None if the file is missing or damaged."""
+    try:
+        data = path.read_bytes()
+        if data[:CHECKSUM_BYTES] == _checksum(path, content := data[CHECKSUM_BYTES:]):
+            return content
+        path.unlink()
+    except OSError:
+        pass
+    return None
+
+
+def _checksum(path: Path, content: bytes) -> bytes:
+    """It covers the names of the file and its folder, so that a file in the place of another counts as damaged."""
+    return blake2b(ascii(path.parts[-2:]).encode() + content, digest_size=CHECKSUM_BYTES).digest()

@@ -1,0 +1,140 @@
+"""Whatever happens to the files of the compile cache, the result is right and the cache repairs itself."""
+
+import errno
+import os
+import resource
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import pytest
+
+from engine.compiled import cache, machine_code
+
+SOURCE = "def triple(x):\n    return 3 * x\n"
+
+
+def flipped(data, at):
+    return data[:at] + bytes([data[at] ^ 1]) + data[at + 1 :]
+
+
+DAMAGE = {
+    "empty": lambda data: b"",
+    "cut": lambda data: data[: len(data) // 2],
+    "zeros": lambda data: bytes(len(data)),
+    "garbage": lambda data: b"\xff\xfe\x80garbage" * 50,
+    "longer": lambda data: data + b"\n)",
+    "flipped": lambda data: data and flipped(data, len(data) // 3),
+}
+
+
+@pytest.fixture(autouse=True)
+def home(tmp_path, monkeypatch):
+    monkeypatch.setenv("RINGCAST_CACHE", str(tmp_path / "cache"))
+    monkeypatch.setattr(cache, "used", set())
+    return tmp_path / "cache"
+
+
+def fresh():
+    """The function as a new process gets it."""
+    place = cache.folder(SOURCE)
+    return cache.compiled(cache.load("made", SOURCE, place, {}).triple, place, _nrt=False)
+
+
+def had_to_compile(x=7):
+    function = fresh()
+    assert function(x) == 3 * x
+    return bool(function.stats.cache_misses)
+
+
+@pytest.mark.parametrize("damage", [*DAMAGE, "missing"])
+def test_every_damaged_file_is_made_again(damage):
+    assert had_to_compile()
+    place = cache.folder(SOURCE)
+    for path in list(place.iterdir()):
+        if damage == "missing":
+            path.unlink()
+        else:
+            path.write_bytes(DAMAGE[damage](path.read_bytes()))
+    assert [had_to_compile(), had_to_compile()] == [True, False]
+    assert (place / "made.py").read_text() == SOURCE
+    assert (place / cache.MARK).read_text() == place.name
+
+
+def test_no_flipped_bit_passes_for_machine_code():
+    had_to_compile()
+    place = cache.folder(SOURCE)
+    (path,) = place.glob("*.nbc")
+    data = path.read_bytes()
+    assert machine_code.is_in(place)
+    for at in (*range(0, len(data), 97), len(data) - 1):
+        path.write_bytes(flipped(data, at))
+        assert not machine_code.is_in(place)
+
+
+def test_the_code_of_another_signature_is_not_loaded():
+    assert [had_to_compile(7), had_to_compile(0.5)] == [True, True]
+    first, second = cache.folder(SOURCE).glob("*.nbc")
+    shutil.copy(first, second)
+    assert sorted([had_to_compile(7), had_to_compile(0.5)]) == [False, True]
+
+
+def test_the_cache_may_be_deleted_while_a_process_runs(home):
+    function = fresh()
+    shutil.rmtree(home)
+    assert function(2) == 6
+    assert not had_to_compile()
+
+
+@pytest.mark.parametrize("code", [errno.ENOSPC, errno.EROFS, errno.EDQUOT, errno.EACCES])
+def test_a_disk_that_refuses_everything_gives_a_warning(monkeypatch, home, code):
+    def refuse(*args, **options):
+        raise OSError(code, os.strerror(code))
+
+    with monkeypatch.context() as disk:
+        for name in ("mkdir", "write_bytes", "write_text"):
+            disk.setattr(Path, name, refuse)
+        disk.setattr(tempfile, "gettempdir", refuse)
+        with pytest.warns(UserWarning, match=f"compile cache cannot write {home}.*{os.strerror(code)}"):
+            assert had_to_compile()
+    assert [had_to_compile(), had_to_compile()] == [True, False]
+
+
+def test_a_folder_in_the_place_of_a_file_is_named():
+    had_to_compile()
+    (path,) = cache.folder(SOURCE).glob("*.nbc")
+    path.unlink()
+    path.mkdir()
+    with pytest.warns(UserWarning, match=path.name):
+        assert had_to_compile()
+    assert not list(path.parent.glob("*.part"))
+
+
+def test_a_file_in_the_place_of_a_folder_is_named():
+    place = cache.folder(SOURCE)
+    shutil.rmtree(place)
+    place.write_text("")
+    with pytest.warns(UserWarning, match=place.name):
+        assert had_to_compile()
+
+
+@pytest.mark.slow
+def test_a_plugin_is_not_blamed_for_a_full_disk(tmp_path):
+    def ringcast(*words, **options):
+        command = [sys.executable, "-B", "-m", "backend.cli", *words]
+        env = os.environ | {"PYTHONPATH": str(Path(cache.__file__).parents[2])}
+        return subprocess.run(
+            command, cwd=tmp_path, env=env, capture_output=True, text=True, check=False, **options
+        )
+
+    ringcast("new", "my-flood")
+    done = ringcast(
+        *("run", "-", "--engine", "compiled", "--plugin", "my-flood.py"),
+        input='{"version":1,"topology":{"kind":"line","n":3},"protocol":{"name":"my-flood"},"duration_s":5}',
+        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (1_000, 1_000)),
+    )
+    assert done.returncode == 0, done.stderr
+    assert "compile cache cannot write" in done.stderr
+    assert "my-flood.py" not in done.stderr
