@@ -21,11 +21,11 @@ const VIEWS: Record<string, (page: Page) => Promise<void>> = {
   messages: (page) => showView(page, 'Messages'),
   'node and its menu': async (page) => clickNode(page, await clickable(page)),
   'why a publication was late': async (page) => {
-    await page.getByRole('button', { name: 'Its way' }).click()
+    await page.getByRole('button', { name: 'Its route' }).click()
     await expect(page.getByTestId('origin')).toContainText(/(told|set) this/)
   },
   'its messages': async (page) => {
-    await page.getByRole('button', { name: 'Its way' }).click()
+    await page.getByRole('button', { name: 'Its route' }).click()
     await page.getByRole('button', { name: 'Messages', exact: true }).click()
     await expect(page.getByTestId('diagram')).toBeVisible()
   },
@@ -126,7 +126,7 @@ test.describe('for newcomers', () => {
   test('the introduction is as good', async ({ page }) => {
     await page.goto('/')
     await live(page)
-    await expect(page.getByRole('button', { name: 'Switch this one off.' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Switch this router off.' })).toBeVisible()
     expect(await violations(page)).toEqual([])
   })
 })

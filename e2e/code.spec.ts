@@ -123,7 +123,7 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await expect(view).toHaveCount(0)
   await expect(page.getByRole('button', { name: 'Code', exact: true })).toBeFocused()
 
-  await page.getByRole('button', { name: 'Its way' }).click()
+  await page.getByRole('button', { name: 'Its route' }).click()
   await page.getByRole('button', { name: 'Sent by the rule on_pub', exact: true }).click()
   await expect(marks).toHaveText([forward])
   await expect(marks).toBeInViewport()

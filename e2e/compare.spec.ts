@@ -200,7 +200,7 @@ test('the second run has its own ring, events, messages and inspector', async ({
   await showView(page, 'Events')
   await expect(page.getByTestId('log')).toContainText('Ring')
   await page.getByTestId('log').getByRole('button', { name: /p1/ }).click()
-  await page.getByRole('button', { name: 'Its way, and why' }).click()
+  await page.getByRole('button', { name: 'Explain its route' }).click()
   await expect(page.getByTestId('why')).toContainText('PSVR: p1')
   await page.getByRole('button', { name: 'Back to the run' }).click()
   await expect(inspector.getByRole('button', { name: 'PSVR', pressed: true })).toBeVisible()
@@ -258,7 +258,7 @@ test.describe(() => {
   test('the inspector stays on its run when the server restarts', async ({ page, ownServer }) => {
     await ownServer.up()
     await openSession(page, FOUR_TRACKS, ownServer.url)
-    await page.getByRole('button', { name: 'Compare no longer with PSVR' }).click()
+    await page.getByRole('button', { name: 'Stop comparing with PSVR' }).click()
     await expect(page.getByTestId('compared')).toHaveCount(3)
     await page.getByRole('button', { name: 'Shen', exact: true }).click()
     await ownServer.restart()

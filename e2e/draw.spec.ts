@@ -169,7 +169,7 @@ test('a network is drawn by keys alone, outlasts Escape and a reload, and gets n
   await expect(text(page)).toHaveValue('a b a-c-d-d')
   await tabTo(text(page))
   await press('End', 'Backspace', 'Backspace')
-  await expect(editor(page)).toContainText('It has 2 parts.')
+  await expect(editor(page)).toContainText('The network has 2 partitions.')
   await tabTo(button(page, 'Play'))
   await newRun(page, () => press('Enter'))
   await until(page, () => window.ringcast.t > 2)

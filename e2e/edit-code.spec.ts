@@ -78,7 +78,7 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
       await page.keyboard.press('Control+Enter')
       await expect(page.getByTestId('mistake')).toContainText(says, { timeout: 30_000 })
       await expect(page.locator('.cm-mistakeLine')).toHaveText(statement)
-      await expect(button(page, `A mistake in line ${line}`)).toBeVisible()
+      await expect(button(page, `Error in line ${line}`)).toBeVisible()
     })
   await checkInBothThemes(page, 'the editor')
 
@@ -161,14 +161,16 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
       route.fulfill({ json: { file: 'my-psvr.py', text: newer } }),
     )
     await page.goto(link)
-    await expect(page.getByText(/another version of the original\. It fits/)).toBeVisible()
+    await expect(
+      page.getByText(/another version of the original\. It applies to this version too/),
+    ).toBeVisible()
     newer = 'pass\n'
     await page.reload()
     await expect(page.getByText('Ask for a link with the whole file')).toBeVisible()
     await expect(page.locator('.cm-changedLine')).toContainText('if v == 11')
     await expect(button(page, 'Run this code')).toBeHidden()
     await page.goto(link.slice(0, -5))
-    await expect(page.getByRole('alert')).toContainText('cut or altered')
+    await expect(page.getByRole('alert')).toContainText('cut off or altered')
   })
 })
 

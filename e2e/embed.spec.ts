@@ -18,12 +18,12 @@ test('the code shows the same moment in a slide, with the chosen panels', async 
   await until(page, () => !window.ringcast.playing)
   await page.getByRole('button', { name: 'Share' }).click()
   await page.getByRole('button', { name: 'Embed' }).click()
-  await page.getByLabel('Play at once').uncheck()
+  await page.getByLabel('Start automatically').uncheck()
   await page.getByRole('combobox', { name: 'Theme' }).selectOption('Dark')
   const pinned = await page.getByTestId('embed-code').inputValue()
   const version = /page\/[\d.]+html/
   expect(pinned).toMatch(version)
-  await page.getByRole('checkbox', { name: 'Time line' }).check()
+  await page.getByRole('checkbox', { name: 'Timeline' }).check()
   const onServer = (await page.getByTestId('embed-code').inputValue()).replace(version, '')
   const digest = await page.evaluate(() => window.ringcast.digest)
 

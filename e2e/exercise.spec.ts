@@ -23,14 +23,14 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await check.getByRole('button', { name: 'Cancel' }).click()
   await expect(check.getByRole('progressbar')).toBeHidden()
   await start.click()
-  await expect(check).toContainText('A promise is broken', { timeout: START_MS })
+  await expect(check).toContainText('Broken promise: delivery when', { timeout: START_MS })
   await expect(check).toContainText(/In the network .–., .–.: .* does not get what . publishes on . at 8 s\./)
   await check.getByRole('button', { name: 'Open the smallest failing run' }).click()
   await expect(page).toHaveTitle(/Counterexample: missed/)
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(stage).toContainText(/reached \d of \d/, { timeout: START_MS })
-  await expect(stage).toContainText('have no judge')
+  await expect(stage).toContainText('are not checked')
   await expect(stage).not.toContainText(/all correct/i)
   for (const [width, height] of [
     [1024, 768],
@@ -62,7 +62,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
     'Subscribers come and go',
     '33 of at most 40 messages',
   ])
-  await panel.getByRole('button', { name: 'Play the scenario' }).click()
+  await panel.getByRole('button', { name: 'Run the scenario' }).click()
   await expect(page).toHaveTitle(/Exercise: write flooding/)
 
   await page.reload()

@@ -9,7 +9,7 @@ test('a comparison has figures, and a sweep that tells whether it is always so',
   await expect(figures.getByRole('columnheader')).toHaveText(['PSVR', 'Flooding'])
   await until(page, () => window.ringcast.t > 5)
   // PSVR has a ring to keep up, and flooding only neighbours.
-  const upkeep = figures.getByRole('row', { name: /^Upkeep per second/ }).getByRole('cell')
+  const upkeep = figures.getByRole('row', { name: /^Control overhead per second/ }).getByRole('cell')
   await expect(upkeep.nth(1).locator('b')).toHaveText(/^\d+/)
   await expect(upkeep.nth(0).locator('b')).toHaveCount(0)
 

@@ -45,7 +45,7 @@ test('a wrong file is answered with what is wrong, and the run is untouched', as
     await expect(panel).toContainText(`${name} cannot be opened`)
     await expect(panel.getByRole('alert')).toContainText(says)
     await expect(panel.getByRole('alert')).toContainText('Allowed')
-    await expect(panel).toContainText('Your current run goes on')
+    await expect(panel).toContainText('Your current run continues')
     await page.waitForFunction((t) => window.ringcast.t > t, before.t)
     expect(await page.evaluate(() => window.ringcast.session)).toBe(before.session)
   }
@@ -97,9 +97,11 @@ test('a map with qualities loses what was measured, one click away', async ({ pa
   const buffer = Buffer.from(JSON.stringify({ nodes: ['a', 'b', 'c', 'offline'], links }))
   await page.getByTestId('file').setInputFiles({ name: 'map.json', mimeType: 'text/plain', buffer })
   const panel = page.getByRole('dialog', { name: 'Choose a network' })
-  await expect(panel).toContainText('1 link delivers less than half in a direction')
-  await panel.getByRole('checkbox', { name: 'Only the largest part, 3 nodes' }).check()
-  await panel.getByRole('checkbox', { name: /Lose what was measured/ }).check()
+  await expect(panel).toContainText(
+    '1 link delivers less than half of the messages in at least one direction',
+  )
+  await panel.getByRole('checkbox', { name: 'Only the largest partition, 3 nodes' }).check()
+  await panel.getByRole('checkbox', { name: /Use measured link loss/ }).check()
   await panel.getByRole('button', { name: 'Start' }).click()
   await page.waitForFunction((id) => window.ringcast.live && window.ringcast.session !== id, before)
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('measured')

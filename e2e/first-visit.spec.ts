@@ -99,7 +99,7 @@ test.describe('the first minute', () => {
     await page.goto('/')
     await live(page)
     expect(await page.evaluate(() => window.ringcast.phase)).toBe('legitimate')
-    const call = page.getByRole('button', { name: 'Switch this one off.' })
+    const call = page.getByRole('button', { name: 'Switch this router off.' })
     await expect(call).toBeVisible()
     await expect(page.getByTestId('stopwatch')).toBeHidden()
     const speeds = page.getByRole('combobox', { name: 'Speed' })
@@ -113,7 +113,7 @@ test.describe('the first minute', () => {
     await legitimate(page)
     await expect(message).toContainText('The router is off')
     await message.getByRole('button', { name: 'Send a report' }).click()
-    await expect(message).toContainText('It reached 14 of 14 subscribers. It took another way')
+    await expect(message).toContainText('It reached 14 of 14 subscribers. It took another route')
 
     const { router, before, after } = await aroundTheFault(page)
     expect(before.nodes).toContain(router)
@@ -150,7 +150,7 @@ test.describe('the first minute', () => {
     await live(page)
     await page.getByRole('button', { name: 'Skip introduction' }).click()
     await expect(page.getByRole('combobox', { name: 'Speed' })).toBeVisible()
-    await expect(page.getByRole('button', { name: 'Switch this one off.' })).toBeHidden()
+    await expect(page.getByRole('button', { name: 'Switch this router off.' })).toBeHidden()
   })
 
   test('whoever wants to sees the network grow from nothing', async ({ page }) => {
@@ -201,7 +201,7 @@ test('pause stops time, and a step moves it on', async ({ page }) => {
   await until(page, () => !window.ringcast.playing)
   const paused = await page.evaluate(() => window.ringcast.t)
   await page.getByRole('button', { name: 'Jump to' }).click()
-  await page.getByRole('button', { name: 'One round on' }).click()
+  await page.getByRole('button', { name: 'One round forward' }).click()
   await page.waitForFunction((t) => window.ringcast.t > t + 0.2, paused)
   expect(await page.evaluate(() => window.ringcast.playing)).toBe(false)
 })

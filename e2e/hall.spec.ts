@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { clickNode, expect, grown, live, newRun, node, openMesh, until, watcherOf } from './page.ts'
 
-const poll = (page: Page): Locator => page.getByRole('complementary', { name: 'Question to the hall' })
+const poll = (page: Page): Locator => page.getByRole('complementary', { name: 'Question for the audience' })
 
 test('the hall chooses a link, and the presenter cuts it', async ({ page }) => {
   await openMesh(page)
@@ -37,7 +37,7 @@ test('the class comes along into a lesson, and predicts', async ({ page }) => {
   await expect(page.getByText('1 follow your map')).toBeVisible()
   await page.getByRole('button', { name: 'Lessons', exact: true }).click()
   await newRun(page, () => page.getByRole('button', { name: 'Healing from garbage' }).click())
-  await page.getByRole('button', { name: 'Ask the hall' }).click()
+  await page.getByRole('button', { name: 'Ask the audience' }).click()
   await student.getByRole('button', { name: 'about 15 seconds' }).click()
   await expect(poll(page)).toContainText('1 of 1 have answered')
   await page.getByRole('button', { name: 'Show the answers' }).click()

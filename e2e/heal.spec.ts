@@ -64,7 +64,7 @@ test('a cut network is judged part by part', async ({ page }) => {
   await grown(page)
   await page.getByRole('button', { name: 'Act', exact: true }).click()
   await page.getByRole('button', { name: 'Cut into two parts' }).click()
-  const parts = page.getByRole('list', { name: 'Parts of the network' })
+  const parts = page.getByRole('list', { name: 'Partitions of the network' })
   await expect(parts.getByRole('listitem').first()).toBeVisible()
   await page.getByRole('button', { name: 'Act', exact: true }).click()
   await page.getByRole('button', { name: 'Restore everything that failed' }).click()

@@ -53,7 +53,7 @@ test.describe('lessons', () => {
       const judged = panel.getByTestId('challenge')
       await judged.getByRole('button', { name: 'Show a solution' }).click()
       await expect(judged).toHaveAttribute('data-state', 'solved', { timeout: 90_000 })
-      await expect(judged).toContainText(`That is one way: ${challenge?.best.text}`)
+      await expect(judged).toContainText(`That is one solution: ${challenge?.best.text}`)
     })
 
   test('a student solves a challenge, and shares the result', async ({ page, context }) => {

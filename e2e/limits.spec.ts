@@ -48,7 +48,7 @@ test('the page asks once for the key for sweeps', async ({ page, ownServer }) =>
   const dialog = page.getByRole('dialog', { name: 'Sweeps on this server need a key' })
   await dialog.getByLabel('Key').fill('a-guess')
   await page.keyboard.press('Enter')
-  await expect(dialog).toContainText('not the right one')
+  await expect(dialog).toContainText('That key is wrong')
   await dialog.getByLabel('Key').fill(key)
   await page.keyboard.press('Enter')
   await page.waitForURL(/\/sweep\/\w+/)

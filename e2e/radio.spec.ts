@@ -31,7 +31,7 @@ test('a radio that needs metres says so where it was chosen, and the run is unto
   await panel.getByRole('button', { name: 'Start a new run' }).click()
   await expect(panel.getByRole('alert')).toContainText('no positions in metres')
   await expect(panel.getByRole('alert')).toContainText('Allowed: unit-disk or ideal here')
-  await expect(panel).toContainText('Your current run goes on')
+  await expect(panel).toContainText('Your current run continues')
   expect(await page.evaluate(() => window.ringcast.session)).toBe(before)
 })
 

@@ -35,7 +35,7 @@ test('what only the server can know is refused where it was asked for', async ({
   await panel.getByRole('button', { name: 'Start a new run' }).click()
   await expect(panel.getByRole('alert')).toContainText('nobody')
   await expect(panel.getByRole('alert')).toContainText('Allowed')
-  await expect(panel).toContainText('Your current run goes on')
+  await expect(panel).toContainText('Your current run continues')
   expect(await page.evaluate(() => window.ringcast.session)).toBe(before)
 })
 

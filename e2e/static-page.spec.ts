@@ -95,7 +95,7 @@ test.describe('a start that fails', () => {
     const obstacle = page.getByTestId('obstacle')
     await expect(obstacle).toContainText('The engine has stopped', { timeout: 60_000 })
     await page.unroute(/server\.bin/)
-    await obstacle.getByRole('button', { name: 'Load the page again' }).click()
+    await obstacle.getByRole('button', { name: 'Reload the page' }).click()
     await live(page)
   })
 })

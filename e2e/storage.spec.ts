@@ -43,7 +43,7 @@ test('a student votes, makes a copy and goes back to watching', async ({ page })
   const student = await watcherOf(page)
   const errors: Error[] = []
   student.on('pageerror', (error) => errors.push(error))
-  const name = 'Question to the hall'
+  const name = 'Question for the audience'
   await page.keyboard.press('a')
   await page.getByRole('complementary', { name }).getByRole('textbox').fill('Which link?')
   await page.keyboard.press('Enter')

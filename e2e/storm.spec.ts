@@ -55,7 +55,7 @@ test('a burst of losses passes', async ({ page }) => {
   await page.getByRole('button', { name: 'Act', exact: true }).click()
   const menu = page.getByRole('dialog', { name: 'Act on the network' })
   await menu.getByLabel('Share of messages lost, in per cent').fill('60')
-  await menu.getByLabel(/^For how long/).fill('2')
+  await menu.getByLabel(/^Duration in seconds/).fill('2')
   await menu.getByRole('button', { name: 'Set' }).click()
   await until(page, () => (window.ringcast.dropped['loss'] ?? 0) > 0)
   await showView(page, 'Events')
@@ -81,7 +81,7 @@ test('traffic comes by itself, the share it reaches is shown, and falls when eve
   await page.getByRole('button', { name: 'Act', exact: true }).click()
   const menu = page.getByRole('dialog', { name: 'Act on the network' })
   await menu.getByLabel('Share of messages lost, in per cent').fill('100')
-  await menu.getByLabel(/^For how long/).fill('')
+  await menu.getByLabel(/^Duration in seconds/).fill('')
   await menu.getByRole('button', { name: 'Set' }).click()
   await until(page, () => window.ringcast.commands.includes('set-loss'))
   const share = (): Promise<number> =>

@@ -23,7 +23,7 @@ test('another protocol: its layers, its facts, its token, and nothing it does no
   await page.getByRole('button', { name: /^PSVR/ }).click()
   const protocols = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
   await protocols.getByLabel('Protocol', { exact: true }).selectOption('token-ring')
-  await expect(protocols).toContainText('that Token ring does not know')
+  await expect(protocols).toContainText('that Token ring does not support')
   await protocols.getByRole('button', { name: 'Start a new run' }).click()
   await fresh(before)
 

@@ -26,7 +26,7 @@ test('why one subscriber missed a publication, and the way to another', async ({
 
   const answer = page.getByTestId('why')
   await expect(answer.getByRole('heading')).toHaveText('Why did 1 of 2 miss it?')
-  await expect(answer.getByLabel('Those that missed it')).toContainText(
+  await expect(answer.getByLabel('Subscribers that missed it')).toContainText(
     '2 sent it to 3. The link had failed.',
   )
   await expect(page.getByTestId('lit-hop')).toHaveCount(1)
@@ -86,7 +86,7 @@ test.describe('on a phone', () => {
     await speed(page, 10)
     await until(page, () => window.ringcast.t > 23, 60_000)
     await page.getByRole('button', { name: 'Why?' }).tap()
-    await expect(page.getByLabel('Those that missed it')).toContainText(
+    await expect(page.getByLabel('Subscribers that missed it')).toContainText(
       '2 sent it to 3. The link had failed.',
     )
     await page.getByRole('button', { name: 'Messages', exact: true }).tap()

@@ -187,7 +187,7 @@
 {#snippet unloaded()}
   <p class="unloaded" role="alert">
     This part of the page could not be loaded. <button class="link" onclick={() => location.reload()}>
-      Load the page again
+      Reload the page
     </button>
   </p>
 {/snippet}

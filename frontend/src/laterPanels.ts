@@ -10,5 +10,5 @@ export const loadLessons = () => import('./lessons/Lessons.svelte')
 /** Sweeps need a server. A page without one does not contain them. */
 export const loadSweep =
   import.meta.env.MODE === 'page'
-    ? () => Promise.reject(new Error('there are no sweeps in this page'))
+    ? () => Promise.reject(new Error('sweeps need a Ringcast server'))
     : () => import('./sweep/panels/Sweep.svelte')

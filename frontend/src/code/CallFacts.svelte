@@ -21,7 +21,7 @@
   {#if call}
     <dl>
       {#if call.message?.fields.length}
-        <dt>Got</dt>
+        <dt>Received</dt>
         <dd data-testid="got">{call.message.name} <code>{fieldsText(call.message)}</code></dd>
       {/if}
       <dt>Changed</dt>

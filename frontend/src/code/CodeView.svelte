@@ -33,7 +33,7 @@
     {#await import('./edit/Editor.svelte') then { default: Editor }}
       <Editor onleave={() => (ui.source = {})} />
     {:catch}
-      <p class="unloaded" role="alert">The editor could not be loaded. Load the page again.</p>
+      <p class="unloaded" role="alert">The editor could not be loaded. Reload the page.</p>
     {/await}
   {:else}
     <Files>

@@ -21,8 +21,8 @@
     if (pointed) return pointed.caption
     if (call) return callText(call, name)
     if (typeof trace === 'string' && run.edited && trial.mistake?.line)
-      return `The run stopped at a mistake in line ${trial.mistake.line}.`
-    if (typeof trace === 'string') return `What ran is not known: ${trace}.`
+      return `The run stopped at an error in line ${trial.mistake.line}.`
+    if (typeof trace === 'string') return `The lines that ran cannot be shown: ${trace}.`
     if (trace) return 'No rule ran at this moment.'
     if (!run.state?.playing) return ''
     return session.owner ? 'Step to see which lines run.' : 'Lines are marked when the presenter steps.'
@@ -51,7 +51,7 @@
       </button>
       <button
         class="outline on"
-        title="One event on (.)"
+        title="One event forward (.)"
         disabled={disabled || run.state?.ended}
         onclick={() => session.step('event')}
       >

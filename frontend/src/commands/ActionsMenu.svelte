@@ -93,7 +93,7 @@
         />{/await}{/if}
     <div class="row loss"><GlyphIcon name="loss" /><LossField ondone={() => (open = false)} /></div>
     {#if losesTooLittle()}<button class="item" onclick={() => then(loseAsMeasured)}>
-        <GlyphIcon name="loss" />Lose what was measured, in a new run
+        <GlyphIcon name="loss" />Use measured link loss, in a new run
       </button>{/if}
     <button class="item" onclick={() => then(cutInTwo)}>
       <GlyphIcon name={COMMANDS.partition.symbol} />{COMMANDS.partition.title}
@@ -101,7 +101,7 @@
     {#if walking}<button class="item" onclick={() => then(() => act({ do: walking }))}>
         <GlyphIcon name={COMMANDS[walking].symbol} />{COMMANDS[walking].title}
       </button>{:else}<button class="item" onclick={() => then(() => (ui.setup = 'mobility'))}>
-        <GlyphIcon name="move" />Let nodes walk…
+        <GlyphIcon name="move" />Make nodes mobile…
       </button>{/if}
     <hr />
     <button class="item" onclick={() => then(() => ui.place({ do: 'add-node', node: null }))}>
@@ -118,7 +118,7 @@
         class="item"
         onclick={() => then(() => (ui.asking = true))}
       >
-        <Icon name="present" />Ask the hall…
+        <Icon name="present" />Ask the audience…
       </button>{/if}
   </div>
 </Popover>

@@ -54,7 +54,7 @@
       bind:value={percent}
     /> %
   </label>
-  <label title="Empty: from now on">
+  <label title="Leave empty for no time limit">
     for
     <input
       class="input"
@@ -62,7 +62,7 @@
       min="0"
       step="any"
       placeholder="ever"
-      aria-label="For how long, in seconds; empty: for ever"
+      aria-label="Duration in seconds; leave empty for no time limit"
       bind:value={lasts}
     /> s
   </label>

@@ -58,7 +58,7 @@
 
 <form class="storm" bind:this={form} onsubmit={submit(start)}>
   {#if problem}<ErrorMessage {problem} />{/if}
-  <div class="seg" role="group" aria-label="How strong">
+  <div class="seg" role="group" aria-label="Intensity">
     {#each INTENSITIES as [name, title] (name)}
       <button type="button" aria-pressed={intensity === name} onclick={() => choose(name)}>{title}</button>
     {/each}

@@ -26,7 +26,7 @@ export interface Action {
 export async function act(event: ScenarioEvent): Promise<boolean> {
   const replaying = run.state?.replaying ?? null
   if (replaying !== null && !run.looksBack)
-    notices.show(`This happens at ${momentText(replaying)}`, 'The run is being replayed up to there.')
+    notices.show(`This happens at ${momentText(replaying)}`, 'The run is being replayed up to that time.')
   const outcome = await session.command(event)
   if (outcome.ok) notices.clearErrors()
   else notices.showError(`Not possible: ${COMMANDS[event.do].title.toLowerCase()}`, outcome.problem)
@@ -161,7 +161,7 @@ async function actAll(events: ScenarioEvent[]): Promise<void> {
 
 export async function subscribeSome(k: number, channel = run.defaultChannel()): Promise<void> {
   const free = everyAlive().filter((v) => v !== run.world.root && !subscribes(v, channel))
-  if (!free.length) notices.show('Every node that is up subscribes already')
+  if (!free.length) notices.show('Every working node is already subscribed')
   await actAll(
     sample(free, k).map((v) => ({ do: 'subscribe', node: run.world.ids[v] ?? '', ...run.topic(channel) })),
   )
@@ -171,7 +171,7 @@ export async function publishSome(channel = run.defaultChannel()): Promise<void>
   const up = everyAlive()
   const others = up.filter((v) => !subscribes(v, channel))
   const node = run.world.ids[sample(others.length ? others : up, 1)[0] ?? -1]
-  if (node === undefined) return notices.show('No node is up')
+  if (node === undefined) return notices.show('No node is working')
   await act({ do: 'publish', node, ...run.topic(channel) })
 }
 

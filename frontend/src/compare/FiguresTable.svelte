@@ -31,7 +31,7 @@
   }
 </script>
 
-<section class="figures" data-testid="figures" aria-label="Figures">
+<section class="figures" data-testid="figures" aria-label="Metrics">
   {#if finding}<h2>{withoutBreaks(finding)}</h2>{/if}
   {#if totals}<p class="worth">{totals}</p>{/if}
   <div class="scroll">
@@ -60,7 +60,7 @@
     </table>
   </div>
   {#if biased}
-    <p class="help">* Too good to compare: this run misses more than a tenth of the subscribers.</p>
+    <p class="help">* Not comparable: this run misses more than a tenth of the subscribers.</p>
   {/if}
   {#if pending}<p class="help"><i>In italics:</i> not final yet.</p>{/if}
   {#each notesOf(runs) as note, i (i)}<p class="help">{note}</p>{/each}

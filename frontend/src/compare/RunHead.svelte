@@ -40,7 +40,7 @@
     <div class="title">
       <h2 class={[of === comparison.inspected && !ui.presenting && 'inspected']}>{title}</h2>
       {#if of !== run && session.owner && comparison.runs.length > 2}
-        <button class="icon" aria-label="Compare no longer with {title}" onclick={remove}>
+        <button class="icon" aria-label="Stop comparing with {title}" onclick={remove}>
           <Icon name="close" small />
         </button>
       {/if}

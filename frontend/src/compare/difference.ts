@@ -27,7 +27,8 @@ export function firstDifference(runs: readonly Observed[], until = Infinity): Di
 export function sameSoFar(runs: readonly Observed[]): string {
   const ended = Math.min(...runs.map(({ publications }) => publications.reached.length))
   const what = [
-    ended && `in how many got the first ${ended > 1 ? plural(ended, 'publication') : 'publication'}`,
+    ended &&
+      `in how many subscribers got the first ${ended > 1 ? plural(ended, 'publication') : 'publication'}`,
     runs.every((run) => judged([run]).length && changes(run).length) && 'in correctness after the start-up',
   ].filter(Boolean)
   return what.length ? `No difference yet ${what.join(', or ')}.` : 'Nothing to compare yet.'

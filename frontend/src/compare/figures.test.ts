@@ -134,7 +134,7 @@ describe('in words', () => {
   test('who sends the fewest bytes, in all and at the busiest node', () => {
     const against = (change: object): string =>
       totalsOf([{ title: 'PSVR', figures: { ...FIGURES, ...change } }, flooding])
-    const fewest = 'With upkeep, Flooding has sent the fewest bytes'
+    const fewest = 'Including control overhead, Flooding has sent the fewest bytes'
     expect(against({})).toBe(`${fewest}, in all and at the busiest node.`)
     expect(against({ most_bytes: 900 })).toBe(`${fewest}, but PSVR puts the least load on its busiest node.`)
     expect(against({ most_bytes: 4_101 })).toBe(`${fewest}.`)
@@ -208,7 +208,7 @@ describe('in words', () => {
     const worth = worthFrom([psvr, flooding])
     expect(worth?.rate).toBeCloseTo((1801 - 209) / (209 - 38))
     expect(worth && inWords(worth).join('')).toBe(
-      'Counted in messages, PSVR is worth its upkeep from about 10 publications a second',
+      'Counted in messages, PSVR is worth its control overhead above about 10 publications a second',
     )
     const cheap = { title: 'Cheap', figures: { ...FIGURES, upkeep_per_s: 100 } }
     expect(worthFrom([cheap, flooding])).toBeNull()

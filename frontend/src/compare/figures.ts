@@ -60,7 +60,7 @@ const MEASURED: readonly Measured[] = [
   {
     key: 'reached',
     label: 'Subscribers reached',
-    help: 'Of those in reach when something was published.',
+    help: 'The share of the subscribers that were reachable at the time of publication.',
     better: 'more',
     value: reached,
     state: ofPublications,
@@ -69,7 +69,7 @@ const MEASURED: readonly Measured[] = [
   {
     key: 'publication',
     label: 'Messages per publication',
-    help: 'Of all nodes together, on average.',
+    help: 'The average number of messages that all nodes together send for one publication.',
     better: 'less',
     value: (f) => f.messages_per_publication,
     state: ofPublications,
@@ -79,7 +79,7 @@ const MEASURED: readonly Measured[] = [
   {
     key: 'last',
     label: 'Last delivery after',
-    help: 'From publishing to the last subscriber, on average.',
+    help: 'The average time until a publication reaches its last subscriber.',
     better: 'less',
     value: (f) => f.last_delivery_s,
     state: ofPublications,
@@ -89,7 +89,7 @@ const MEASURED: readonly Measured[] = [
   {
     key: 'duplicates',
     label: 'Delivered twice',
-    help: 'Deliveries to somebody who had the publication already.',
+    help: 'Deliveries to a subscriber that already had the publication.',
     better: 'less',
     value: (f) => (f.pending && f.pending === f.publications ? null : f.duplicates),
     state: ofPublications,
@@ -97,8 +97,8 @@ const MEASURED: readonly Measured[] = [
   },
   {
     key: 'upkeep',
-    label: 'Upkeep per second',
-    help: 'All messages but publications, of all nodes together, since the start.',
+    label: 'Control overhead per second',
+    help: 'All messages except publications, from all nodes, since the start.',
     better: 'less',
     value: (f) => f.upkeep_per_s,
     text: number,
@@ -106,15 +106,15 @@ const MEASURED: readonly Measured[] = [
   {
     key: 'subscription',
     label: 'Messages per subscription',
-    help: 'Part of the upkeep: an equal share of all messages about subscriptions, for each minute that it lasts.',
+    help: 'The control messages about subscriptions, per subscription and per minute that it lasts.',
     better: 'less',
     value: (f) => f.messages_per_subscription,
     text: (x) => `${number(x)}/min`,
   },
   {
     key: 'bytes',
-    label: 'Bytes in all',
-    help: 'Publications and upkeep that all nodes have sent since the start.',
+    label: 'Total bytes',
+    help: 'Publications and control messages that all nodes have sent since the start.',
     better: 'less',
     value: (f) => f.bytes,
     state: ofPublications,
@@ -144,7 +144,7 @@ const MEASURED: readonly Measured[] = [
   {
     key: 'energy',
     label: 'Energy, without listening',
-    help: 'Of all nodes together, to send and receive with the currents of a CC2420.',
+    help: 'The energy that all nodes use to send and receive, assuming a CC2420 radio.',
     better: 'less',
     value: (f) => f.energy_j,
     state: ofPublications,
@@ -204,7 +204,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
       {
         key: `healed ${t}`,
         label: cause ? `Healed after ${eventTitle(cause, name)}${others}` : 'Ready after the start',
-        help: 'Until everything that nodes know was correct.',
+        help: 'The time until the state of every node was correct.',
         better: 'less',
         state: (f) => healingState(after(t, f), shortest),
         value: (f) => timeToHeal(after(t, f)),
@@ -219,7 +219,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
       {
         key: `meanwhile ${t}`,
         label: 'Delivered meanwhile',
-        help: 'Of what was published until then.',
+        help: 'Deliveries of the publications that were sent before the state was correct.',
         better: 'more',
         state: (f) => (after(t, f)?.final && !after(t, f)?.pending ? 'final' : 'pending'),
         value: (f) => reached(after(t, f) ?? { delivered: 0, expected: 0 }),
@@ -280,7 +280,7 @@ export function findingOf(runs: readonly ComparedFigures[]): string {
   const whom = values.every((v) => v === 1)
     ? 'every connected subscriber'
     : values.some(Boolean)
-      ? 'about as many'
+      ? 'about equally many subscribers'
       : 'nobody'
   return `${all} reach ${whom}.${savingOf(runs)}`
 }
@@ -299,7 +299,7 @@ export function totalsOf(runs: readonly ComparedFigures[]): string {
     const best = finalRow(key, runs)?.filter((cell) => cell.best) ?? []
     return best.length === 1 ? best[0] : undefined
   })
-  const fewest = `With upkeep, ${total?.title} has sent the fewest bytes`
+  const fewest = `Including control overhead, ${total?.title} has sent the fewest bytes`
   if (!busiest) return total ? `${fewest}.` : ''
   if (busiest.title === total?.title) return `${fewest}, in all and at the busiest node.`
   const spares = `${busiest.title} puts the least load on its busiest node.`
@@ -334,13 +334,13 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
       .filter(({ figures }) => figures.kept)
       .map(
         ({ title, figures }) =>
-          `${title} keeps ${count(figures.kept)} for later, so there is no verdict yet.`,
+          `${title} keeps ${count(figures.kept)} for later delivery, so the result is not final.`,
       ),
   ]
 }
 
 export const inWords = ({ title, rate }: { title: string; rate: number }): [string, string] => [
-  `Counted in messages, ${title} is worth its upkeep from about `,
+  `Counted in messages, ${title} is worth its control overhead above about `,
   rate < 1
     ? `${count(Math.ceil(rate * 60))} publications a minute`
     : `${plural(Math.ceil(rate), 'publication')} a second`,

@@ -42,7 +42,8 @@
       {editor.mistake.message}
       {#if wrong}<button class="link" onclick={show}>Show where</button>{/if}
     {:else}
-      A chain is <code>a-b-c</code>, a lone node <code>d</code>. Quote names such as <code>"n-1"</code>.
+      Write a chain as <code>a-b-c</code>, a single node as <code>d</code>. Quote names such as
+      <code>"n-1"</code>.
     {/if}
   </p>
 </div>

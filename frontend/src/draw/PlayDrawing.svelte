@@ -103,7 +103,9 @@
 </div>
 <div class="end">
   {#if refused?.scenario === scenario}<ErrorMessage problem={refused.problem} />{/if}
-  {#if parts > 1}<Warning text="It has {count(parts)} parts. No message gets from one to another." />{/if}
+  {#if parts > 1}<Warning
+      text="The network has {count(parts)} partitions. Messages cannot pass between them."
+    />{/if}
   <p data-testid="drawing-facts">
     {plural(names.length, 'node')}, {plural(editor.drawing.links.length, 'link')}
     <span class="mute">

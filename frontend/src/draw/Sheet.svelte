@@ -224,7 +224,7 @@
     {/each}
   </svg>
   {#if !shown.nodes.length && !drag?.far}
-    <p class="empty"><b>Click or tap for a node.</b> Drag from a node for a link.</p>
+    <p class="empty"><b>Click or tap to add a node.</b> Drag from a node to add a link.</p>
   {/if}
   {#if editor.renaming}
     <NameField {editor} at={onScreen(editor.renaming.node)} {width} ondone={() => void focus()} />

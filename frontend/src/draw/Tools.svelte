@@ -36,7 +36,7 @@
     title="A drag moves a node instead of linking it"
     onclick={() => {
       editor.moving = !editor.moving
-      editor.said = editor.moving ? 'Drag a node to move it.' : 'Drag from a node for a link.'
+      editor.said = editor.moving ? 'Drag a node to move it.' : 'Drag from a node to add a link.'
     }}
   >
     <Icon name="move" />Move

@@ -18,7 +18,7 @@ export interface Drawing {
 export type Item = string | Link
 
 export const EMPTY: Drawing = { nodes: [], links: [] }
-export const TOO_MANY = `A drawing has at most ${MOST_NODES} nodes. Open a file for a larger network.`
+export const TOO_MANY = `A drawing can have at most ${MOST_NODES} nodes. Open a file for a larger network.`
 
 export const nodeNamed = ({ nodes }: Drawing, name: string): DrawnNode | undefined =>
   nodes.find((node) => node.name === name)
@@ -38,9 +38,9 @@ export const neighboursOf = (links: readonly Link[], name: string): string[] =>
 export function nameProblem(name: string): string {
   if (/^[\s\p{Cf}]*$/u.test(name)) return 'A name cannot be empty.'
   if (name === '*') return 'The name * stands for all nodes. Choose another.'
-  if (Array.from(name).length > LONGEST_NAME) return `A name has at most ${LONGEST_NAME} characters.`
+  if (Array.from(name).length > LONGEST_NAME) return `A name can have at most ${LONGEST_NAME} characters.`
   if (/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/u.test(name))
-    return 'A name has only characters that can be printed.'
+    return 'A name can contain only printable characters.'
   return ''
 }
 

@@ -163,7 +163,7 @@ export class Editor {
   }
 
   private draw(drawing: Drawing, said: string, selected: Item | null, step: string | null = null): void {
-    const replaced = this.mistake && drawing !== EMPTY ? ' Undo brings back the text with the mistake.' : ''
+    const replaced = this.mistake && drawing !== EMPTY ? ' Undo brings back the text with the error.' : ''
     this.write({ drawing, text: toText(drawing) }, step)
     this.said = said + replaced
     this.chosen = selected

@@ -55,10 +55,10 @@ describe('the text of a drawing', () => {
     ['a-b b-b', 'b-b', 'b cannot be linked to itself'],
     ['a->b', '->', 'both ways'],
     ['a-"n-1 b', '"n-1 b', 'a quote at both ends'],
-    ['a"b"', '"b"', 'a dash or a blank'],
+    ['a"b"', '"b"', 'a dash or a space'],
     ['a-""', '""', 'cannot be empty'],
     ['a-*', '*', 'all nodes'],
-    ['a-b\u202ec', 'b\u202ec', 'can be printed'],
+    ['a-b\u202ec', 'b\u202ec', 'only printable characters'],
     ['x'.repeat(65), 'x'.repeat(65), 'at most 64'],
     [Array.from({ length: 101 }, (_, k) => k).join('-'), '100', 'at most 100 nodes'],
   ])('finds the mistake in %j', (text, place, words) => {

@@ -62,7 +62,7 @@ export function parse(text: string): Graph | Mistake {
       continue
     }
     if (nameProblem(name)) return mistake(nameProblem(name))
-    if (last?.to === from) return mistake(`Put a dash or a blank between ${last.name} and ${name}.`)
+    if (last?.to === from) return mistake(`Put a dash or a space between ${last.name} and ${name}.`)
     if (names.add(name).size > MOST_NODES) return mistake(TOO_MANY)
     if (last && unfinished) {
       if (last.name === name) return { message: `${name} cannot be linked to itself.`, from: last.from, to }

@@ -25,7 +25,7 @@
   {#each Object.entries(PANELS) as [panel, title] (panel)}
     <label><input type="checkbox" value={panel} bind:group={chosen.panels} />{title}</label>
   {/each}
-  <label><input type="checkbox" bind:checked={chosen.play} />Play at once</label>
+  <label><input type="checkbox" bind:checked={chosen.play} />Start automatically</label>
 </div>
 <select class="input" aria-label="Theme" bind:value={chosen.theme}>
   <option value={null}>Light or dark, as the reader prefers</option>
@@ -36,8 +36,8 @@
   {const src = $derived((pinned ?? address) + rest)}
   <CopyField url={code(src)} label="Code to embed" testid="embed-code" />
   <p class="help">
-    {#if pinned}It plays in the reader's browser, and stays with version {whole.engine} after an update.
-    {:else}It plays on this server. After an update it says that it was made with version {whole.engine}.{/if}
+    {#if pinned}It runs in the reader's browser, and stays with version {whole.engine} after an update.
+    {:else}It runs on this server. After an update it says that it was made with version {whole.engine}.{/if}
     <a href={src} target="_blank">Preview</a>
   </p>
 {/await}

@@ -5,8 +5,8 @@ export type ThemeName = 'light' | 'dark'
 /** What can be shown beside the map, with its title. */
 export const PANELS = {
   overlay: 'Ring or other overlay',
-  timeline: 'Time line',
-  inspector: 'Words and events',
+  timeline: 'Timeline',
+  inspector: 'Status and events',
 }
 export type Panel = keyof typeof PANELS
 

@@ -47,7 +47,7 @@
     style:top={media.phone ? null : `${at.y}px`}
     onclick={switchOff}
   >
-    Switch {media.phone ? 'the marked' : 'this'} one off.
+    Switch {media.phone ? 'the marked' : 'this'} router off.
   </button>
 {/if}
 

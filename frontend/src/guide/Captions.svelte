@@ -18,7 +18,7 @@
     {
       healing: [
         'The router is off, and nobody is told.',
-        'Its neighbours learn of it only from its silence. While a network heals, a report can miss somebody or flood it.',
+        'Its neighbours notice only its silence. While the network heals, a report can miss subscribers or flood the network.',
       ],
       detour: ['A report after the healing.', detourText(introduction.before, introduction.after)],
       layers: [
@@ -27,7 +27,7 @@
       ],
       overlay: [
         'Messages follow this ring.',
-        'Every router has numbers on it. When one fails, others get new numbers: that was the wave.',
+        'Every router has numbers on it. When a router fails, others are renumbered. That was the wave you saw.',
       ],
     }[chapter],
   )

@@ -39,7 +39,7 @@
         {#if more}<span class="rest">{more}</span>{/if}
         {#if latest && run.offers('publish') && i === sentences.length - 1}
           <button class="link" onclick={() => (ui.why = latest.number)}>
-            {outcomeOf(latest).missed ? 'Why?' : 'Its way'}
+            {outcomeOf(latest).missed ? 'Why?' : 'Its route'}
           </button>
         {/if}
       </div>
@@ -47,7 +47,7 @@
   {/each}
 </ul>
 {#if parts.length}
-  <ul class="parts" aria-label="Parts of the network">
+  <ul class="parts" aria-label="Partitions of the network">
     {#each parts.slice(0, 3) as part, p (p)}
       <li>
         <GlyphIcon name={part.since === null ? 'bad' : 'ok'} size={12} />

@@ -14,14 +14,14 @@ const before = report([0, 1, 2, 3])
 it('counts a new link once, whichever way it is used', () => {
   const after = report([0, 1, 4, 1, 4, 3])
   expect(detourOf(before, after)?.left.join(' ')).toBe('1,2 2,3')
-  expect(detourText(before, after)).toContain('1 of 1 subscriber. It took another way, over 2 new links')
+  expect(detourText(before, after)).toContain('1 of 1 subscriber. It took another route, over 2 new links')
 })
 
 it('claims no other way where there is none', () => {
-  expect(detourText(before, before)).toContain('the same way')
+  expect(detourText(before, before)).toContain('the same route')
   const cutOff = report([0, 1], { out_of_reach: ['t', 'u'] })
   expect(detourText(before, cutOff)).toBe(
-    'It reached 1 of 3 subscribers: no way leads to the rest. The links that it left out are dotted.',
+    'It reached 1 of 3 subscribers: there is no route to the rest. The links that it no longer used are dotted.',
   )
 })
 

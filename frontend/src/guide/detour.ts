@@ -22,13 +22,13 @@ export function detourText(before: Report | null, after: Report | null): string 
   const all = expected.length + out_of_reach.length
   const reached =
     got === expected.length && got < all
-      ? `It reached ${got} of ${plural(all, 'subscriber')}: no way leads to the rest.`
+      ? `It reached ${got} of ${plural(all, 'subscriber')}: there is no route to the rest.`
       : `It reached ${got} of ${plural(all, 'subscriber')}.`
   const detour = detourOf(before, after)
   if (!detour) return reached
   if (detour.taken.length)
-    return `${reached} It took another way, over ${plural(detour.taken.length, 'new link')}, marked in blue. The old way is dotted.`
+    return `${reached} It took another route, over ${plural(detour.taken.length, 'new link')}, marked in blue. The old route is dotted.`
   return detour.left.length
-    ? `${reached} The links that it left out are dotted.`
-    : `${reached} It took the same way: that router was not on it.`
+    ? `${reached} The links that it no longer used are dotted.`
+    : `${reached} It took the same route: that router was not on it.`
 }

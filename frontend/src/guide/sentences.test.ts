@@ -35,7 +35,7 @@ describe('what helps publications along', () => {
     routingSentences({ outlook: promised, flooded: null, travel: {}, ...state }, 5).map(({ text }) => text)
 
   it('is the assumed routing, once links have changed under far messages', () => {
-    expect(help({ travel })).toEqual(['Routing is assumed, so detours are instant.'])
+    expect(help({ travel })).toEqual(['Routing is idealised, so detours are instant.'])
     expect(help({ travel, outlook: { ...promised, damage: ['memory'] } })).toEqual([])
     expect(help({})).toEqual([])
   })
@@ -50,7 +50,7 @@ describe('the state of the network', () => {
   it('is one sentence when nothing is wrong', () => expect(said({})).toEqual(['209 routers, all correct.']))
   it('claims nothing about layers without a judge', () => {
     const stopwatch = { ...healed.stopwatch, phase: 'legitimate' as const }
-    expect(said({ judgedUpTo: 'Tree' })).toEqual(['209 routers. The layers above Tree have no judge.'])
+    expect(said({ judgedUpTo: 'Tree' })).toEqual(['209 routers. The layers above Tree are not checked.'])
     expect(stateWord({ ...healed, stopwatch, judgedUpTo: 'Tree' }, null)).toBe('Tree correct')
   })
 
@@ -61,7 +61,7 @@ describe('the state of the network', () => {
     ])
     expect(said({ wrong: 61, learned: 148, learning: 61 })).toEqual([
       '148 routers have their new number',
-      '61 still use an old one.',
+      '61 still use an old number.',
     ])
   })
 
@@ -87,6 +87,6 @@ describe('the state of the network', () => {
 
   it('names the parts of a split network', () => {
     const parts = [healed.parts[0]!, { size: 3, wrong: 0, since: 1 }]
-    expect(said({ parts })).toEqual(['209 routers, all correct.', 'The network is in 2 parts.'])
+    expect(said({ parts })).toEqual(['209 routers, all correct.', 'The network has 2 partitions.'])
   })
 })

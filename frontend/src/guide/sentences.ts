@@ -89,7 +89,7 @@ function verb(k: number, word: string): string {
 }
 
 function allCorrect(s: Summary, kind: Kind, outlook: Outlook | null): Sentence {
-  const verdict = s.judgedUpTo ? `. The layers above ${s.judgedUpTo} have no judge` : ', all correct'
+  const verdict = s.judgedUpTo ? `. The layers above ${s.judgedUpTo} are not checked` : ', all correct'
   const sentence: Sentence = {
     glyph: s.judgedUpTo ? 'unchecked' : 'ok',
     text: `${plural(s.alive, kind.node)}${verdict}.`,
@@ -105,7 +105,7 @@ function lookingForPlace(s: Summary, kind: Kind): Sentence {
       glyph: 'wrong',
       text: `${count(s.joined)} of ${plural(s.alive, kind.node)} ${verb(s.joined, 'have')} found the root.`,
     }
-  const what = kind.neighbours && !kind.tree ? 'neighbours' : 'place'
+  const what = kind.neighbours && !kind.tree ? 'neighbours' : 'position'
   return {
     glyph: 'wrong',
     text: `${plural(s.lost, kind.node)} still ${verb(s.lost, 'look')} for ${s.lost === 1 ? 'its' : 'their'} ${what}.`,
@@ -119,12 +119,12 @@ function lostPlace(s: Summary, kind: Kind, outdated: boolean): Sentence {
     return {
       glyph: 'wrong',
       text: `${who(s.lost, kind, 'have')} not noticed yet.`,
-      more: 'Neighbours notice a change by whom they hear, and that takes time.',
+      more: 'Nodes detect a change by listening to their neighbours, which takes time.',
     }
   return {
     glyph: 'wrong',
     text: `${who(s.lost, kind, 'have')} a wrong view of the network.`,
-    more: kind.tree ? 'Of who is a neighbour, or of the ways to the root.' : inLayers(wrong),
+    more: kind.tree ? 'The neighbours or the routes to the root are wrong.' : inLayers(wrong),
   }
 }
 
@@ -156,7 +156,7 @@ function numbers(s: Summary, kind: Kind, outdated: boolean): Sentence[] {
       },
       {
         glyph: 'learning',
-        text: `${rest} still ${verb(s.learning, 'use')} ${outdated ? 'an old' : 'a wrong'} one.`,
+        text: `${rest} still ${verb(s.learning, 'use')} ${outdated ? 'an old' : 'a wrong'} number.`,
         more: kind.routes ? 'Until all agree, a message can miss some subscribers.' : '',
       },
     ]
@@ -170,7 +170,7 @@ function apart({ parts }: Summary, rooted: boolean): Sentence[] {
   return [
     {
       glyph: 'dead',
-      text: `The network is in ${count(parts.length)} parts.`,
+      text: `The network has ${count(parts.length)} partitions.`,
       more: `${rooted ? 'Each has its own root: ' : ''}${sizes.join(', ')}${parts.length > 3 ? ' …' : ''} nodes.`,
     },
   ]
@@ -187,7 +187,7 @@ export function routingSentences(
   if (outlook?.damage.includes('links') && Object.values(travel).some(({ underlay }) => underlay > 0))
     found.push({
       glyph: 'forwards',
-      text: 'Routing is assumed, so detours are instant.',
+      text: 'Routing is idealised, so detours are instant.',
       more: 'A real network needs time and messages to find them.',
     })
   if (flooded && flooded.publication === latest)

@@ -51,7 +51,7 @@
   </label>
   {#if about === 'option'}
     <label class="field">
-      <span class="label">2 to {MOST_OPTIONS} choices, one a line</span><textarea
+      <span class="label">2 to {MOST_OPTIONS} choices, one per line</span><textarea
         class="input"
         rows="5"
         bind:value={lines}></textarea>

@@ -36,9 +36,9 @@
   }
 </script>
 
-<aside aria-label="Question to the hall">
+<aside aria-label="Question for the audience">
   <div class="row">
-    <h2 class="headline"><Inline text={poll?.asked.question ?? 'Ask the hall'} /></h2>
+    <h2 class="headline"><Inline text={poll?.asked.question ?? 'Ask the audience'} /></h2>
     {#if session.owner}<button class="icon" aria-label="Close the question" onclick={close}>
         <Icon name="close" small />
       </button>{/if}
@@ -54,7 +54,7 @@
       <p role="status"><b>{count(poll.votes)}</b> of {count(Math.max(watchers, poll.votes))} have answered</p>
     {:else}{#key poll.id}<Ballot {poll} />{/key}{/if}
     {#if session.owner && !watchers}<p class="help">
-        Nobody watches yet. The key Q shows a QR code to join.
+        Nobody is watching yet. Press Q to show a QR code for joining.
       </p>{/if}
   </div>
   {#if session.owner && poll}

@@ -20,7 +20,7 @@
   const answer = $derived.by(() => {
     const [a, b] = (plant?.where ?? []).map((id) => run.name(id))
     if (plant?.fault === 'one-way-link') return `${a} still heard ${b}, but ${b} no longer heard ${a}.`
-    return plant?.fault === 'silent-node' ? `${a} had failed.` : `${a} had nonsense in its routing table.`
+    return plant?.fault === 'silent-node' ? `${a} had failed.` : `${a} had a corrupted routing table.`
   })
 
   $effect(() => {
@@ -44,7 +44,7 @@
         {#if session.owner}
           What changed after <button class="link" onclick={() => session.seek(hunt.t)}>
             {momentText(hunt.t)}
-          </button>? Publish, and look into nodes.
+          </button>? Publish, and inspect the nodes.
         {:else if !session.poll}Make your own copy to look for it.{/if}
       {/if}
     </p>

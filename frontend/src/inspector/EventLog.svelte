@@ -115,7 +115,7 @@
             {#if open}
               {const number = $derived(Number(/^p(\d+)$/.exec(entry.key)?.[1]))}
               {#if number}
-                <button class="link" onclick={() => (ui.why = number)}>Its way, and why</button>
+                <button class="link" onclick={() => (ui.why = number)}>Explain its route</button>
               {/if}
               <ol>
                 {#each entry.lines.slice(-MOST_SHOWN) as line (line)}
@@ -130,7 +130,7 @@
       {:else}
         <li class="mute">
           Nothing to show{onlyNode ? ' about this node' : ''} yet.
-          {#if earlier}What happened before you came is marked on the time line.{/if}
+          {#if earlier}Events from before you joined are marked on the timeline.{/if}
         </li>
       {/each}
     </ol>

@@ -70,9 +70,9 @@
     <LossField {shown} link={k} />
     {#if (quality[0] || quality[1]) && losesTooLittle()}
       <p class="help">
-        This run loses nothing of what was measured.
+        This run ignores the measured loss.
         <button class="link" disabled={opening.busy} onclick={() => void loseAsMeasured()}>
-          Lose it in a new run
+          Use it in a new run
         </button>
       </p>
     {/if}

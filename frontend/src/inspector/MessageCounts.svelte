@@ -41,7 +41,7 @@
               <button
                 class={['pub', run.shownPublication === p.number && 'on']}
                 aria-pressed={run.shownPublication === p.number}
-                title="Show its path"
+                title="Show its route"
                 onclick={() => (run.shownPublication = run.shownPublication === p.number ? null : p.number)}
               >
                 <GlyphIcon name="pub" size={13} />

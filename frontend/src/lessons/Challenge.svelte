@@ -102,7 +102,7 @@
   <div role="status">
     {#if result && isSolved}
       <p class="solved">
-        {#if shown}That is one way: {result.text}.
+        {#if shown}That is one solution: {result.text}.
         {:else if isBetter(result.value, toBeat.value, challenge.less_is_better)}Solved with {result.text}:
           better than {lesson.toBeat ? 'the shared run' : "the lesson's solution"}!
         {:else}Solved with {result.text}.{/if}

@@ -52,8 +52,8 @@
   <h2 class="headline">{exercise.title}</h2>
   <Prose paragraphs={exercise.text} />
   <p class="help">
-    <i>Check</i>, below the code, judges it. The budget is {exercise.task.budget} messages in this scenario, of
-    all layers, from the first publication on.
+    <i>Check</i>, below the editor, tests your code. In this scenario, all layers together may send at most {exercise
+      .task.budget} messages from the first publication on.
   </p>
   {#each exercise.hints.slice(0, hints) as hint, i (i)}
     <div class="hint"><Prose paragraphs={hint} /></div>
@@ -69,10 +69,10 @@
   {#if media.compact && run.edited}
     {const playing = $derived(run.state?.playing)}
     <button class="outline" onclick={() => (playing ? session.pause() : session.play())}>
-      {playing ? 'Pause' : 'Go on'}
+      {playing ? 'Pause' : 'Continue'}
     </button>
   {/if}
-  <button class="outline" onclick={play}><Icon name="play" />Play the scenario</button>
+  <button class="outline" onclick={play}><Icon name="play" />Run the scenario</button>
   {#if best && next}<button class="solid" title={next} onclick={onnext}>Next</button>{/if}
 </div>
 

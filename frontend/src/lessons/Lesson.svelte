@@ -98,7 +98,7 @@
     </fieldset>
     {#if phase === 'before' && (run.state?.viewers ?? 0) > 1}
       <button class="outline" onclick={() => run.send({ type: 'ask', about: 'option', question, options })}>
-        Ask the hall
+        Ask the audience
       </button>
     {/if}
   {/if}
@@ -109,7 +109,7 @@
     {/if}
   {/if}
   {#if lesson.left}
-    <p class="left">You have gone your own way. The lesson waits.</p>
+    <p class="left">The lesson is paused while you explore.</p>
   {/if}
 </div>
 <div class="foot">

@@ -120,7 +120,7 @@
   {:else}
     <div class="list scroll">
       {#if problem}<p class="problem" role="alert">{capitalise(problem)}.</p>{/if}
-      {#if ui.lesson !== 'all' && !problem}<p class="mute" role="status">The engine plays the lesson…</p>
+      {#if ui.lesson !== 'all' && !problem}<p class="mute" role="status">Simulating the lesson…</p>
       {:else}
         {@render list(titles, solved)}
         {#if exercises.length}

@@ -82,7 +82,7 @@ export class OpenLesson {
     try {
       if (!(await opening.replace({ scenario, from_s: this.step.start, play: solution }))) return
     } catch (error) {
-      notices.showError('The lesson cannot go on', asProblem(error))
+      notices.showError('The lesson cannot continue', asProblem(error))
       return
     }
     this.scenario = this.step.run

@@ -27,7 +27,7 @@
     const [there] = titles(only_there)
     if (there) return there
     const [here] = titles(only_here)
-    return here ? `Without “${here}”` : `As it went on from ${momentText(leaves)}`
+    return here ? `Without “${here}”` : `Continued from ${momentText(leaves)}`
   }
 
   function inWords(difference: Difference): string {
@@ -85,8 +85,8 @@
                 </label>
               {/if}
               <dl>
-                <dt>Parts at</dt>
-                <dd>{momentText(branch.leaves)}, and goes to {momentText(branch.t)}</dd>
+                <dt>Splits at</dt>
+                <dd>{momentText(branch.leaves)}, and ends at {momentText(branch.t)}</dd>
                 <dt>Only there</dt>
                 <dd>{inWords(branch.only_there)}</dd>
                 <dt>Only here</dt>
@@ -98,7 +98,7 @@
               </dl>
               {#if session.owner}
                 <div class="row">
-                  <button class="solid" onclick={() => void switchTo(branch)}>Go on with this branch</button>
+                  <button class="solid" onclick={() => void switchTo(branch)}>Switch to this branch</button>
                   <button class="ghost" onclick={() => session.deleteBranch(branch.id)}>Delete</button>
                 </div>
               {/if}

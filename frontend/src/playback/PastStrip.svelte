@@ -23,7 +23,7 @@
     {/if}
     <button
       class="ghost"
-      title="What the run was until now stays as a branch (B)"
+      title="The rest of the current run is kept as a branch (B)"
       onclick={() => void fork()}
     >
       <Icon name="fork" />Continue from here

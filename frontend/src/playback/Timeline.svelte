@@ -46,7 +46,7 @@
         ? 'Only the person who started this run can do that'
         : !run.live
           ? 'The server does not answer'
-          : 'This run has reached its longest time',
+          : 'This run has reached its time limit',
   )
   const slow = $derived(
     run.state !== null &&
@@ -144,7 +144,7 @@
   const speed = $derived(run.state?.speed ?? 1)
 </script>
 
-<footer class="timeline" aria-label="Time line">
+<footer class="timeline" aria-label="Timeline">
   {#if run.looksBack}
     <PastStrip />
   {:else}
@@ -175,7 +175,7 @@
       {#if !disabled}<span class="desk"><JumpMenu /></span>{/if}
       {#if run.state?.until && (playing || run.state.until.what !== 'time')}
         <span class="help" role="status">
-          {playing ? 'Plays until' : 'Paused:'}
+          {playing ? 'Runs until' : 'Paused:'}
           {untilText(run.state.until)}
         </span>
       {/if}
@@ -192,7 +192,7 @@
         <button
           class="ghost desk"
           {disabled}
-          title="Back to where you undid it (Shift U)"
+          title="Redo what you undid (Shift U)"
           onclick={() => void redo()}
         >
           <Icon name="redo" />Redo
@@ -259,7 +259,7 @@
           class="lab"
           style:top="{geometry.delivery.top}px"
           style:height="{geometry.delivery.height}px"
-          title="Share of subscribers that got the publications of the last minute. What is on its way or kept does not count yet"
+          title="Share of subscribers that got the publications of the last minute. Publications in transit or kept for later do not count yet"
           data-testid="delivery"
         >
           <GlyphIcon name="delivered" size={15} />

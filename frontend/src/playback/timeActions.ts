@@ -29,7 +29,7 @@ function faster(step: number): void {
 const NAMES: Record<Target, string> = {
   fault: 'fault',
   publication: 'publication',
-  miss: 'message that missed somebody',
+  miss: 'missed delivery',
 }
 
 function jump(target: Target, way: -1 | 1): void {
@@ -51,8 +51,8 @@ export async function undo(): Promise<void> {
   else await go('undo', 'Nothing was undone')
 }
 
-export const redo = (): Promise<void> => go('redo', 'Nothing was done again')
-export const fork = (): Promise<void> => go('fork', 'The run cannot go on from here')
+export const redo = (): Promise<void> => go('redo', 'Nothing was redone')
+export const fork = (): Promise<void> => go('fork', 'The run cannot continue from here')
 
 export function replaySlowly(): void {
   session.speed(SLOW)
@@ -70,7 +70,7 @@ export const TIME_ACTIONS: readonly TimeAction[] = [
   { title: 'slower', keys: ['['], run: () => faster(-1) },
   { title: 'faster', keys: [']'], run: () => faster(1) },
   { title: '10 seconds back', keys: ['J'], run: () => session.skip(-10) },
-  { title: '10 seconds on', keys: ['L'], run: () => session.skip(10) },
+  { title: '10 seconds forward', keys: ['L'], run: () => session.skip(10) },
   { title: 'back to now', keys: ['N'], run: () => session.seek(null) },
   { title: 'continue from here', keys: ['B'], run: fork },
   { title: 'undo', keys: ['U', 'Ctrl+Z'], run: undo },
@@ -85,9 +85,14 @@ export const TIME_ACTIONS: readonly TimeAction[] = [
   { title: 'next fault', keys: ['1'], run: () => jump('fault', 1), group: 'on' },
   { title: 'next publication', keys: ['2'], run: () => jump('publication', 1), group: 'on' },
   { title: 'next missed delivery', keys: ['3'], run: () => jump('miss', 1), group: 'on' },
-  { title: 'one second on', keys: ['Shift+L'], run: () => session.step('second'), group: 'on' },
-  { title: 'one round on: every timer fires', keys: [','], run: () => session.step('round'), group: 'on' },
-  { title: 'one event on', keys: ['.'], run: () => session.step('event'), group: 'on' },
+  { title: 'one second forward', keys: ['Shift+L'], run: () => session.step('second'), group: 'on' },
+  {
+    title: 'one round forward: every timer fires',
+    keys: [','],
+    run: () => session.step('round'),
+    group: 'on',
+  },
+  { title: 'one event forward', keys: ['.'], run: () => session.step('event'), group: 'on' },
 ]
 
 /** What a run can play until. */
@@ -103,7 +108,7 @@ export function untilChoices(): Until[] {
 
 export function untilText({ what, name, t }: Pick<Until, 'what' | 'name' | 't'>): string {
   if (what === 'time') return momentText(t ?? 0)
-  if (what === 'miss') return 'a message misses somebody'
+  if (what === 'miss') return 'a delivery is missed'
   if (what === 'receive') return `${run.name(name ?? '')} gets a message`
   return `${run.summary?.layers.find((layer) => layer.name === name)?.title ?? name} breaks`
 }

@@ -14,13 +14,13 @@
   <dd>{quantityText(usage.bytes, 'B')}</dd>
   <dt class="part">for publications</dt>
   <dd>{quantityText(usage.publication_bytes, 'B')}</dd>
-  <dt class="part">for upkeep</dt>
+  <dt class="part">for control overhead</dt>
   <dd>{quantityText(usage.upkeep_bytes, 'B')}</dd>
   <dt title="How long the radio has been sending">{TINTS.air_time_s.title}</dt>
   <dd>{quantityText(usage.air_time_s, 's')}</dd>
-  <dt title="With the currents of a CC2420">{TINTS.energy_j.title}</dt>
+  <dt title="Assuming a CC2420 radio">{TINTS.energy_j.title}</dt>
   <dd>{quantityText(usage.energy_j, 'J')}</dd>
-  <dt title="For the rest of the time, since these radios never sleep">Energy to listen</dt>
+  <dt title="These radios never sleep: they listen for the rest of the time">Energy to listen</dt>
   <dd>{quantityText(usage.listening_j, 'J')}</dd>
   {@render children?.()}
 </dl>

@@ -98,7 +98,7 @@
   {#if recorded}
     <FileDrop
       id="movements"
-      formats="BonnMotion (.movements), ns-2 (setdest), Cooja’s plugin Mobility, or a table of time, id, x, y"
+      formats="BonnMotion (.movements), ns-2 (setdest), Cooja’s Mobility plugin, or a table of time, id, x, y"
       onfile={(chosen) => void file.read(chosen)}
     />
     {#if file.problem}<ErrorMessage problem={file.problem} />{/if}
@@ -125,7 +125,7 @@
   {:else if fields.length}
     {#if elsewhere}
       <p class="help">
-        The links of this network are given, so its nodes cannot move. The new run has a random network
+        The links of this network are fixed, so its nodes cannot move. The new run has a random network
         instead.
       </p>
     {/if}

@@ -51,7 +51,7 @@
         to settle first.
       </p>
       {#if !broken.length && break_it}
-        <p>The checker knows no lasting weakness. <i>Break it</i> shows what can go wrong all the same.</p>
+        <p>The checker has found no lasting weakness. <i>Break it</i> shows what can still go wrong.</p>
       {/if}
     {/if}
     {#if protocol.services.length && broken.length}

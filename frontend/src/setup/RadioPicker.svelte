@@ -95,7 +95,7 @@
   function start(): void {
     if (invalid) return
     const text = taken.length
-      ? `${plural(taken.length, 'parameter')} of ${run.protocol?.title ?? ''} changed with it.`
+      ? `${plural(taken.length, 'parameter')} of ${run.protocol?.title ?? ''} changed to suit the radio.`
       : ''
     void startRun?.start({ radio, protocol }, { title: `New run on ${radioName(radio, models)}`, text })
   }
@@ -145,7 +145,7 @@
     {/if}
     {#if along.length}
       <fieldset>
-        <legend>{run.protocol?.title} changes with it</legend>
+        <legend>{run.protocol?.title} is adjusted to this radio</legend>
         <ul class="along">
           {#each along as { param, from, to } (param.name)}
             <li>

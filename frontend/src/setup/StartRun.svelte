@@ -77,12 +77,12 @@
   {/if}
   {#if events.length < all.length}
     <p class="help">
-      Left out: {plural(all.length - events.length, 'action')} that {protocol?.title} does not know.
+      Left out: {plural(all.length - events.length, 'action')} that {protocol?.title} does not support.
     </p>
   {/if}
   {#if problem}
     <ErrorMessage {problem} />
-    <p class="mute">Your current run goes on.</p>
+    <p class="mute">Your current run continues.</p>
   {/if}
   <div class="row">
     <button class="solid" disabled={disabled || opening.busy}>Start a new run</button>
@@ -91,7 +91,7 @@
         type="button"
         class="outline"
         disabled={disabled || session.compared.length > 2}
-        title="Play it beside the present run"
+        title="Run it beside the current run"
         onclick={() => void compare(variant)}
       >
         Compare

@@ -16,7 +16,10 @@ export const losesTooLittle = (): boolean =>
 export async function loseAsMeasured(): Promise<void> {
   if (!run.scenario) return
   try {
-    await opening.begin(await asMeasured(run.scenario), { title: 'Links lose what was measured', text: '' })
+    await opening.begin(await asMeasured(run.scenario), {
+      title: 'New run with measured link loss',
+      text: '',
+    })
   } catch (error) {
     notices.showError('The run could not be started', asProblem(error))
   }

@@ -36,7 +36,7 @@
       <path d={asPath(rows)} fill="#000" shape-rendering="crispEdges" />
     </svg>
   {:else}
-    <p class="instead">This address is too long for a QR code.</p>
+    <p class="instead">This URL is too long for a QR code.</p>
   {/if}
   {#if !obstacle}<p class="mono">{address}</p>{/if}
 {/snippet}

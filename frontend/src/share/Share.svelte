@@ -21,7 +21,7 @@
   {:then { default: ShareMoment }}
     <WhenOpen><ShareMoment /></WhenOpen>
   {:catch}
-    <p role="alert">This part of the page could not be loaded. Load the page again.</p>
+    <p role="alert">This part of the page could not be loaded. Reload the page.</p>
   {/await}
 </Popover>
 

@@ -115,8 +115,8 @@
     />
     <Unreachable {address} />
     <p class="help">
-      {#if !address}Put it behind the address of any <i>ringcast.html</i>.{/if}
-      It opens three seconds earlier and plays. Anybody can go on from there.
+      {#if !address}Append it to the URL of any <i>ringcast.html</i>.{/if}
+      The run starts three seconds before this moment. Anybody can continue it.
       {#if inPage}{:else if short}
         This server keeps it until {short.kept_until}, and longer each time somebody opens it.
       {:else}

@@ -37,7 +37,8 @@
       download={NAME}
     >
       Take it with you
-    </a>{/if}: one file with the whole program, which opens by a double click and needs no server.
+    </a>{/if}: a standalone HTML file with the whole playground. It opens with a double click and needs no
+  server.
   <span role="status">{loading ? 'Downloading…' : ''}</span>
 </p>
 {#if problem}<ErrorMessage {problem} />{/if}

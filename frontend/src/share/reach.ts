@@ -11,7 +11,7 @@ export function whyUnreachable(address: string, inPage: boolean): string | null 
   const { hostname } = new URL(address)
   if (!isLoopback(hostname)) return null
   const remedy = inPage
-    ? 'Open this page by an address that others can reach, and share from there.'
+    ? 'Open this page at a URL that others can reach, and share from there.'
     : 'To share on your network, start the server with “./run --class” or “ringcast serve --class”.'
   return `Only this computer can open ${hostname}. ${remedy}`
 }

@@ -11,13 +11,13 @@
 </script>
 
 <h2>See, break and measure publish/subscribe protocols</h2>
-<p>Every node runs the real protocol. Nothing on the page is drawn ahead.</p>
+<p>Every node runs the real protocol. Nothing that you see is pre-recorded.</p>
 <h3>Please cite</h3>
 <p>{CITATION}</p>
 <p class="mute">
   Ringcast {session.engine}. Free software under the Apache License 2.0; the source comes with it.
 </p>
-<h3>Words</h3>
+<h3>Terms</h3>
 {#each Object.entries(TERMS) as [term, { title }] (term)}
   <details>
     <summary>{title}</summary>

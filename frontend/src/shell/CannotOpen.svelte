@@ -16,18 +16,18 @@
   <div class="obstacle" data-testid="obstacle">
     <h2>The engine has stopped</h2>
     <p>
-      This page brings its own engine, which needs a recent Firefox, Chrome, Edge or Safari and some memory.
-      Load the page again to continue your run.
+      The simulation runs in your browser, and needs a recent Firefox, Chrome, Edge or Safari and enough free
+      memory. Reload the page to continue your run.
     </p>
     <details>
       <summary>Details</summary>
       <p class="mute">{failure}</p>
     </details>
     <div class="buttons">
-      <button class="solid" onclick={() => location.reload()}>Load the page again</button>
+      <button class="solid" onclick={() => location.reload()}>Reload the page</button>
       {#if location.pathname === OWN_PAGE}
         <button class="outline" onclick={() => location.assign(publicPath(`/${location.hash}`))}>
-          Play it on the server
+          Run it on the server
         </button>
       {/if}
     </div>
@@ -37,7 +37,7 @@
   {#await import('../code/edit/SharedChange.svelte') then { default: SharedChange }}
     {#key obstacle}<SharedChange fragment={obstacle.fragment} />{/key}
   {:catch}
-    <p class="obstacle" role="alert">This part of the page could not be loaded. Load the page again.</p>
+    <p class="obstacle" role="alert">This part of the page could not be loaded. Reload the page.</p>
   {/await}
 {:else if obstacle}
   <div class="obstacle" data-testid="obstacle">

@@ -11,8 +11,8 @@
   <p><a href={page ? home.replace(/index\.html$/, '') + page : home} target="_blank">{label}</a></p>
 {:else if !page}
   <p>
-    This copy of the page has no documentation. The installed program shows it at <code>/docs/</code>, and its
-    source code has it in the folder <code>docs</code>.
+    This copy of the playground has no documentation. The installed program shows it at <code>/docs/</code>,
+    and its source code has it in the folder <code>docs</code>.
   </p>
 {/if}
 

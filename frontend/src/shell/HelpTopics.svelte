@@ -17,7 +17,7 @@
 
 {#if sweepPage.sweep}<DocsLink page="sweeps.html" label="How to sweep" />
 {:else if session.compared.length}<DocsLink page="side-by-side.html" label="How to compare runs" />
-{:else}<DocsLink page="tour.html" label="A tour of the page" />{/if}
+{:else}<DocsLink page="tour.html" label="A tour of the playground" />{/if}
 <DocsLink page="systems/index.html" label="All protocols" />
 <DocsLink page="glossary.html" label="Glossary" />
 <div class="buttons">

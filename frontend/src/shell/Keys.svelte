@@ -17,12 +17,12 @@
     ])
   const IN_CLASS: [string[], string][] = [
     [['Q'], 'a QR code to watch live'],
-    [['A'], 'ask the hall a question'],
+    [['A'], 'ask the audience a question'],
   ]
   const SWEEP: [string, [string[], string][]] = [
     'Sweep',
     [
-      [['W'], 'many runs of this scenario; back to the run'],
+      [['W'], 'open a sweep of this scenario, or return to the run'],
       [['←', '→'], 'on the chart: to the next value along x'],
       [['↑', '↓'], 'to the next seed, by its value'],
       [['Page ↑', 'Page ↓'], 'to the next series'],
@@ -36,7 +36,7 @@
         [['←', '↑', '→', '↓'], 'to the next node in that direction (first focus the picture with Tab)'],
         [
           ['Enter'],
-          'menu of the selected node; while moving one: puts it beside the selected node; while linking one: links them',
+          'open the menu of the selected node; when moving or linking a node, use the selected node as the target',
         ],
         [['+', '−', '0'], 'zoom in, out, show everything'],
         [['Shift', 'arrows'], 'pan'],
@@ -52,7 +52,7 @@
     ['Selected link', keysOf('link')],
     ['Time', [...timeKeys(undefined), [['?'], 'this list']]],
     ['Back to', timeKeys('back')],
-    ['On to', timeKeys('on')],
+    ['Forward to', timeKeys('on')],
     ...(inPage ? [] : [SWEEP]),
   ])
   let box = $state.raw<HTMLElement>()

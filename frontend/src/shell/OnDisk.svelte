@@ -9,14 +9,14 @@
   $effect(() => {
     const t = session.setBack
     if (t === null) return
-    const text = 'The server had stopped without warning. All commands are there.'
+    const text = 'The server stopped unexpectedly. None of your actions were lost.'
     untrack(() => notices.show(`The run was set back to ${momentText(t)}`, text))
   })
 </script>
 
 {#if run.live && run.state?.saved === false}
   <p role="alert" data-testid="unsaved">
-    <b>This run is not being saved.</b> The server’s disk is full. You can go on, and keep a copy by
+    <b>This run is not being saved.</b> The server’s disk is full. You can continue, and keep a copy with
     <i>Share</i>.
   </p>
 {/if}

@@ -256,7 +256,7 @@ class Opening {
       const created = await api.create({ link: fragment })
       clearAddress()
       this.openCreated(created, { kind: 'none' })
-      notices.show('This copy is yours', 'The run you watched goes on by itself.')
+      notices.show('This copy is yours', 'The run that you watched continues separately.')
     } catch (error) {
       notices.showError('The run could not be copied', asProblem(error))
     } finally {
@@ -303,7 +303,7 @@ class Opening {
     await this.start()
     if (this.obstacle) return
     if (code === CLOSE.ENDED) notices.show('Your earlier run was ended', message)
-    else notices.show('Your earlier run has expired', 'Here is a new one.')
+    else notices.show('Your earlier run has expired', 'A new run has started.')
   }
 }
 

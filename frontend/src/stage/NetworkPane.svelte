@@ -184,7 +184,7 @@
     if (!summary) return ''
     return (
       `${count(world.n)} nodes, ${count(summary.alive)} up; ${count(summary.links)} links; ${summary.subscribers} subscribe; ` +
-      (run.hunting ? 'a fault is hidden. ' : `${summary.wrong} nodes have something wrong. `) +
+      (run.hunting ? 'a fault is hidden. ' : `${summary.wrong} nodes have incorrect state. `) +
       'Arrow keys move between nodes, Enter opens the menu, ? lists the keys.'
     )
   })

@@ -81,7 +81,7 @@
     if (watch.phase === 'unjudged') return `${word}.`
     return word === 'Starting'
       ? 'The network is starting.'
-      : `${word} since ${cause || (watch.start ? 'something turned wrong' : 'the start')}.`
+      : `${word} since ${cause || (watch.start ? 'something went wrong' : 'the start')}.`
   })
 </script>
 
@@ -102,7 +102,9 @@
             {stillWrong}
           {:else}
             {count(summary.joined)} of {count(summary.alive)}
-            {summary.parts.length > 1 ? `connected within ${count(summary.parts.length)} parts` : 'connected'}
+            {summary.parts.length > 1
+              ? `connected within ${count(summary.parts.length)} partitions`
+              : 'connected'}
           {/if}
         {:else if watch.cause}
           {watch.phase === 'legitimate' ? 'after' : 'since'} <span>{watch.cause.subject}</span>
@@ -111,9 +113,9 @@
               'more change',
             )}{/if}
         {:else if watch.phase === 'legitimate'}
-          after {watch.start ? 'something turned wrong' : 'the start'}
+          after {watch.start ? 'something went wrong' : 'the start'}
         {:else}
-          since something turned wrong
+          since something went wrong
         {/if}
       </span>
     </div>

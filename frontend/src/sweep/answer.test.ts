@@ -74,7 +74,7 @@ function read(headline: string, loss: string, all: string): string {
   const clause =
     clauses.length > 1 ? clauses.find((c) => c.match(/\d(\.\d)?(?! protocols)/g)?.includes(loss)) : clauses[0]
   if (clause === undefined) return 'not mentioned'
-  if (clause.includes('do not tell yet')) return ''
+  if (clause.includes('not yet clear')) return ''
   const names = /all \d protocols/i.test(clause) ? all : (clause.match(/\b[P-S]\b/g) ?? []).join('')
   return /\btie\b/.test(clause) === names.length > 1 ? names : 'a tie as a win, or a win as a tie'
 }
@@ -107,7 +107,7 @@ describe('which is best?', () => {
     ] // prettier-ignore
     expect(findingOf(shown(table, 'delivery_ratio', true, ['PSVR', 'PSVR 2', 'RingPS', 'Flooding']))).toEqual(
       {
-        headline: 'The intervals do not tell yet which protocol is best in delivery ratio',
+        headline: 'It is not yet clear which protocol is best in delivery ratio',
         details: [
           'PSVR 2 and Flooding may be best at loss 0.2.',
           'Higher loss lowers delivery ratio with PSVR and RingPS.',
@@ -135,7 +135,7 @@ it('how do two axes change it? names the effect of each', () => {
   ] // prettier-ignore
   expect(findingOf({ ...shown(table, 'messages'), compared: null })).toMatchObject({
     headline:
-      'Messages: higher loss raises them with every protocol; the intervals do not tell yet whether the protocol matters',
+      'Messages: higher loss raises them with every protocol; it is not yet clear whether the protocol matters',
     open: true,
   })
 })

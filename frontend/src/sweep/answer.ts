@@ -14,7 +14,7 @@ export interface Answer {
 
 export const answer = (headline: string, open = false): Answer => ({ headline, details: [], open })
 
-export const NOT_YET = 'the intervals do not tell yet'
+export const NOT_YET = 'it is not yet clear'
 
 /** "At" a value, but "on" a network. */
 const AMID: Record<string, string> = { topology: 'on', radio: 'with', protocol: 'with' }

@@ -128,8 +128,8 @@ describe('the document', () => {
       ['{', 'not JSON'],
       ['[]', 'an object'],
       ['{}', 'base is missing'],
-      ['{"base": {}, "axes": [{"path": "x"}]}', 'axes is a list'],
-      ['{"base": {}, "axes": [{"zip": []}]}', 'axes is a list'],
+      ['{"base": {}, "axes": [{"path": "x"}]}', 'axes must be a list'],
+      ['{"base": {}, "axes": [{"zip": []}]}', 'axes must be a list'],
     ] as const)
       expect(() => readSweep(text)).toThrow(reason)
   })

@@ -31,7 +31,7 @@ function readList(path: string, text: string, limits: NumberRange): Read {
   if (odd !== undefined)
     return { wrong: `“${odd}” is not a number; write 8, 16, 30 or 8…30 step 2, or 1…1000 in 4 values, log` }
   const twice = values.find((v, i) => values.indexOf(v) !== i)
-  if (twice !== undefined) return { wrong: `${formatNumber(twice)} is there twice` }
+  if (twice !== undefined) return { wrong: `${formatNumber(twice)} is listed twice` }
   const wrong = values.map((v) => rangeError(v, limits)).find(Boolean)
   return wrong ? { wrong } : { axis: { path, values } }
 }
@@ -48,21 +48,21 @@ function readRange(
     return { wrong: `the range is empty: ${formatNumber(from)} is more than ${formatNumber(to)}` }
   const times = how?.toLowerCase() === 'times'
   const log = times || (kind !== undefined && kind.toLowerCase() !== 'linear')
-  if (log && from <= 0) return { wrong: 'a logarithmic range starts above 0' }
+  if (log && from <= 0) return { wrong: 'a logarithmic range must start above 0' }
   if (by !== undefined) {
     const step = numberOf(by)
     if (times)
       return step > 1
         ? checkLength({ path, from, to, step, scale: 'log' })
-        : { wrong: 'a factor is more than 1' }
+        : { wrong: 'the factor must be more than 1' }
     if (log)
-      return { wrong: 'a logarithmic range has a factor or a number of values: 10…1000 in 5 values, log' }
-    if (!(step > 0)) return { wrong: 'a step is more than 0' }
+      return { wrong: 'a logarithmic range needs a factor or a number of values: 10…1000 in 5 values, log' }
+    if (!(step > 0)) return { wrong: 'the step must be more than 0' }
     if (limits.integer && !Number.isInteger(step)) return { wrong: 'whole numbers need a whole step' }
     return checkLength({ path, from, to, step })
   }
   const count = many === undefined ? defaultCount(from, to, limits, log) : Number(many)
-  if (count < 1 || (count < 2 && to > from)) return { wrong: 'a range has two values or more' }
+  if (count < 1 || (count < 2 && to > from)) return { wrong: 'a range needs two values or more' }
   if (limits.integer) return { axis: { path, values: integers(from, to, count, log) } }
   return checkLength({ path, from, to, count, ...(log ? { scale: 'log' as const } : {}) })
 }

@@ -57,7 +57,7 @@ describe('networks to choose from', () => {
       note: '75 nodes',
     })
     expect(found.find((o) => o.label === 'IoT-LAB Lille')?.value).toMatchObject({ range_m: 2 })
-    expect(found.find((o) => o.label === 'Munich mesh')?.note).toBe('1,684 nodes, 15 parts')
+    expect(found.find((o) => o.label === 'Munich mesh')?.note).toBe('1,684 nodes, 15 partitions')
   })
 
   it('have the own one as it is, in the place of its kind', () => {

@@ -58,7 +58,7 @@ export function networkOptions(
   })
   const there = networks.map((entry): Option => {
     const { name, title, nodes, components, range_m } = entry
-    const parts = components > 1 ? `, ${count(components)} parts` : ''
+    const parts = components > 1 ? `, ${count(components)} partitions` : ''
     const value = { kind: 'builtin', name, ...(range_m === null ? {} : { range_m }) }
     return { value, label: title, note: `${plural(nodes, 'node')}${parts}` }
   })

@@ -141,13 +141,13 @@ export function readSweep(text: string): SweepDocument {
 
 export function asSweep(value: unknown): SweepDocument {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw new Error('a sweep document is an object with base, axes, repetitions, …')
+    throw new Error('a sweep document must be an object with base, axes, repetitions, …')
   const given = value as Partial<SweepDocument>
   if (typeof given.base !== 'object' || given.base === null)
     throw new Error('base is missing: the scenario document that is varied')
   const axes: unknown = given.axes ?? []
   if (!Array.isArray(axes) || !axes.every(isAxis))
-    throw new Error('axes is a list of {"path": …, "values": […]}, ranges, and {"zip": […]}')
+    throw new Error('axes must be a list of {"path": …, "values": […]}, ranges, and {"zip": […]}')
   return {
     ...given,
     version: 1,

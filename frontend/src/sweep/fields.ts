@@ -120,8 +120,8 @@ function asVary(field: SchemaField, path: string, group: string, given: unknown)
 }
 
 const NETWORKS_HELP =
-  'Whole networks: those that ship with Ringcast, and generated ones of this size, a new one for every seed. Nodes that the scenario names must be in each.'
-const RADIOS_HELP = 'Whole radios. The protocol keeps its timers, so choose them for the slowest.'
+  'Built-in networks, and networks of this size that are generated anew for every seed. Each network must contain the nodes that the scenario names.'
+const RADIOS_HELP = 'Complete radio models. The protocol keeps its timers, so set them for the slowest radio.'
 
 /** A part of the document with fields of its own, which are also on the list. */
 function compositeField(path: string, title: string, options: Option[], help: string): SweepField {
@@ -149,7 +149,7 @@ function protocolField(base: Scenario, protocols: readonly Protocol[]): SweepFie
       return { value, label: title, usual: kindOf(protocol) === kind }
     }),
     base: own,
-    help: 'Each on the same networks, with the same faults.',
+    help: 'Every protocol runs on the same networks, with the same faults.',
   }
 }
 

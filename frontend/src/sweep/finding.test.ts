@@ -78,7 +78,7 @@ describe('a comparison', () => {
 
   it('tells where the series are furthest apart, in per cent', () =>
     expect(find(apart).split(' | ')).toEqual([
-      'Hops per delivery: at mean degree 8 the intervals do not tell yet; PSVR is best at mean degree 30',
+      'Hops per delivery: at mean degree 8 it is not yet clear; PSVR is best at mean degree 30',
       'At mean degree 30, PSVR has 50 % fewer hops per delivery than Shen.',
       'Higher mean degree lowers hops per delivery with every protocol.',
     ]))
@@ -94,7 +94,7 @@ describe('a comparison', () => {
 
   it('leaves out what reaches too few subscribers', () => {
     const few = apart.map((c) => ({ ...c, biased: c.xi === 2 }))
-    expect(find(few)).toMatch(/do not tell yet; too few subscribers are reached to tell at mean degree 30/)
+    expect(find(few)).toMatch(/not yet clear; too few subscribers are reached to tell at mean degree 30/)
     expect(find(few.map((c) => ({ ...c, biased: true })))).toBe(
       'Hops per delivery: too few subscribers are reached to tell',
     )
@@ -134,12 +134,12 @@ describe('a comparison', () => {
     )
     expect(find(apart, hops, networks, radios)).toMatch(/With CC2420, Grid has/)
     const alike = [0, 1, 2].map((s) => cell(0, s, 6, 1))
-    expect(find(alike, hops, networks, null)).toContain('do not tell yet which network is best')
+    expect(find(alike, hops, networks, null)).toContain('not yet clear which network is best')
   })
 
   it('claims nothing that the intervals do not', () => {
     expect(find([cell(0, 0, 6, 0.5), cell(0, 1, 6.2, 0.5)])).toMatch(
-      /^The intervals do not tell yet which protocol is best in hops per delivery/,
+      /^It is not yet clear which protocol is best in hops per delivery/,
     )
     expect(find([cell(0, 0, 6, 0, 1), cell(0, 1, 9, 0, 1)])).toContain('too few runs')
   })
@@ -160,7 +160,7 @@ describe('a comparison', () => {
     const wide = [cell(0, 0, 6, 2), cell(0, 1, 8, 2)]
     expect(find(wide, hops, protocol, degree, [pair(1.5, 2.5)])).toContain('25 % fewer')
     const narrow = [cell(0, 0, 6, 0.1), cell(0, 1, 8, 0.1)]
-    expect(find(narrow, hops, protocol, degree, [pair(-1, 5)])).toContain('do not tell yet')
+    expect(find(narrow, hops, protocol, degree, [pair(-1, 5)])).toContain('not yet clear')
   })
 
   it('of next to nothing says how much it is', () =>
@@ -222,7 +222,7 @@ describe('a single line', () => {
 
   it('that may have changed by much is not said to be the same', () =>
     expect(find([cell(0, 0, 2.78, 0.93), cell(1, 0, 1.94, 0.14)], hops, null)).toBe(
-      'The intervals do not tell yet how hops per delivery change as mean degree grows from 8 to 16',
+      'It is not yet clear how hops per delivery change as mean degree grows from 8 to 16',
     ))
 
   it('a single point says how much its runs differ', () =>

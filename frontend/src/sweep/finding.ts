@@ -139,15 +139,15 @@ export function caption(parts: {
   const how: Record<string, string> = {
     lines: 'Band: 95 % CI of the mean.',
     box: 'Box: middle half and median; whiskers: 5 and 95 %.',
-    histogram: 'How many runs came to what.',
-    ecdf: 'Share of runs that came to no more.',
+    histogram: 'How the values of the runs are distributed.',
+    ecdf: 'Share of runs at or below each value.',
     heat: 'Colour: the mean.',
   }
   const first = [parts.base, ...parts.held].filter(Boolean).join(', ')
   const end = parts.dots ? 'Each dot is a run you can open.' : ''
   const why = parts.unhealed
     ? 'runs that did not heal are left out'
-    : 'fewer than 90 % of the subscribers are reached, mostly near ones'
+    : 'fewer than 90 % of the subscribers are reached, mostly nearby subscribers'
   const bias = parts.biased ? `Hollow marks and *: ${why}, so the value looks better than it is.` : ''
   return [first && `${capitalise(first)}.`, how[parts.chart], end, bias].filter(Boolean).join(' ')
 }

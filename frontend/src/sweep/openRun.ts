@@ -20,7 +20,7 @@ export async function openRun(result: Result, run: SweepRun): Promise<void> {
     run.worst_s === null
       ? ''
       : `${capitalise(run.worst_why ?? 'its worst moment')} at ${clock(run.worst_s, 2)}.`
-  const warning = `Engine ${run.engine} measured this dot. This engine may play the run differently. Run the sweep again for dots that match.`
+  const warning = `Engine ${run.engine} measured this dot. This engine may simulate the run differently. Run the sweep again to get matching results.`
   try {
     await opening.beginAt(asScenario(run.document), Math.max(0, (run.worst_s ?? 0) - BEFORE_S), run.digest, {
       title: `Seed ${run.seed}${run.values ? ` of ${pointName(run.values, result.dims)}` : ''}`,

@@ -67,7 +67,7 @@
   aria-label="{plural(
     hops.length,
     'message',
-  )}. Left and right go through them in time, up to what caused one, down to what it caused."
+  )}. The left and right keys move through them in time. Up goes to the cause of a message, and down to its effect."
   data-testid="diagram"
   onkeydown={key}
 >

@@ -74,7 +74,7 @@
       lit && rule
         ? `Line ${rule.line} sent ${lit.message} from ${nameOf(lit.sender)} to ${lit.receiver === null ? 'all neighbours' : nameOf(lit.receiver)}.`
         : lit
-          ? 'No rule that can be shown sent this hop.'
+          ? 'The rule that sent this hop cannot be shown.'
           : 'Choose a hop to see the rule that sent it.'
     reading.pointed = {
       file: rule?.file ?? '',
@@ -122,14 +122,14 @@
           )} by
           {nameOf(why.node)}{#if fault},
             {Math.round(why.t - fault.t)} s after {fault.subject}
-            {fault.past}{/if}. Each solid bar is one message; pale ones are shared with a row above.
+            {fault.past}{/if}. Each solid bar is one message; pale bars are shared with a row above.
         </p>
         {#if why.rows.some(({ t }) => t === null)}
           <ul
             class="missed scroll"
             aria-label={why.rows.every((r) => r.t !== null || missed(r))
-              ? 'Those that missed it'
-              : 'Those that do not have it'}
+              ? 'Subscribers that missed it'
+              : 'Subscribers that do not have it'}
           >
             {#each why.rows as subscriber, k (subscriber.node)}
               {#if subscriber.t === null}
@@ -148,7 +148,7 @@
           </ul>
         {/if}
         <div class="seg" role="group" aria-label="What to show">
-          <button aria-pressed={view === 'ways'} onclick={() => (view = 'ways')}>Ways</button>
+          <button aria-pressed={view === 'ways'} onclick={() => (view = 'ways')}>Routes</button>
           <button aria-pressed={view === 'messages'} onclick={() => (view = 'messages')}>Messages</button>
         </div>
         {#if view === 'ways'}<Waterfall {why} {nameOf} {row} {hop} onpick={pick} />

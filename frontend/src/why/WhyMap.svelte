@@ -68,7 +68,7 @@
 
 <div class="map" bind:clientWidth={width} bind:clientHeight={height}>
   {#if width > 2 * PAD && height > 2 * PAD}
-    <svg {width} {height} role="img" aria-label="The ways of the publication through the network">
+    <svg {width} {height} role="img" aria-label="The routes of the publication through the network">
       <path class="link" d={links} />
       <path class="used" d={line(used)} />
       <path class={['way', chosen && missed(chosen) && 'lost']} d={line(way)} />

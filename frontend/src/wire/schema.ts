@@ -93,7 +93,7 @@ const SPELLED: Record<string, string> = {
 /** Titles of names that are not words. */
 const NAMED: Record<string, { title: string; unit: string }> = {
   n: { title: 'Nodes', unit: '' },
-  Z: { title: 'Zones a side', unit: '' },
+  Z: { title: 'Zones per side', unit: '' },
   mac: { title: 'Medium access', unit: '' },
   cols: { title: 'Columns', unit: '' },
   t: { title: 'Time', unit: 's' },
@@ -196,14 +196,14 @@ export function checkField(field: SchemaField, value: unknown): string | null {
   if (field.kind === 'range' && Array.isArray(value)) {
     const [least, most] = value as number[]
     const wrong = checkNumber(field, least) ?? checkNumber(field, most)
-    return wrong ?? (least! > most! ? 'the smaller number comes first' : null)
+    return wrong ?? (least! > most! ? 'put the smaller number first' : null)
   }
   return checkNumber(field, value)
 }
 
 function checkChosen(value: Exclude<Chosen, number>): string | null {
-  if (typeof value === 'string') return value.endsWith('*') ? null : 'ids, or their beginning, such as b*'
-  if (!('share' in value)) return value.length ? null : 'ids, or their beginning, such as b*'
+  if (typeof value === 'string') return value.endsWith('*') ? null : 'ids, or a prefix such as b*'
+  if (!('share' in value)) return value.length ? null : 'ids, or a prefix such as b*'
   return value.share > 0 && value.share <= 1 ? null : 'allowed: above 0 to 100 %'
 }
 

@@ -8,7 +8,7 @@ import { HEIGHT, widthOfNames } from './nodes'
 export const BROKERS: Overlay = {
   title: 'Brokers over time',
   caption:
-    'Each client’s row has the colour of its broker. Dots are publications that it did not get at once: filled when it has them.',
+    'Each client’s row has the colour of its broker. Dots are delayed publications, and are filled once they arrive.',
   whole: true,
   suits: ({ clients }) => clients > 0,
   draw,

@@ -13,7 +13,7 @@ const DOT = 13
 export const CHORD: Overlay = {
   title: 'Chord circle',
   caption:
-    'Peers stand clockwise by the hash of their number. Each knows the next one, and fingers that lead farther ahead (pale).',
+    'Peers are ordered clockwise by the hash of their number. Each knows its successor and some peers farther ahead (pale fingers).',
   ends: 'peers',
   draw,
 }

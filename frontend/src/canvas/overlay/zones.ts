@@ -20,7 +20,7 @@ export interface Zone {
 export const ZONES: Overlay = {
   title: 'Zones',
   caption:
-    'A blue row knows a subscription, a publication passes a pink column. They always cross, and there the event turns to the subscriber.',
+    'A subscription is stored along a blue row. A publication follows a pink column, and turns to the subscriber where they cross.',
   ends: 'peers',
   draw,
 }

@@ -18,8 +18,8 @@
   const verdict = $derived.by(() => {
     if (!result) return ''
     if (result.passed) return isExercise(draft.origin) ? 'Solved' : 'No case fails'
-    if (result.failure) return `A promise is broken: to deliver when ${result.failure.promise}`
-    return result.messages ? 'Too many messages' : 'It cannot be checked'
+    if (result.failure) return `Broken promise: delivery when ${result.failure.promise}`
+    return result.messages ? 'Too many messages' : 'The code cannot be checked'
   })
 
   let panel = $state.raw<HTMLElement>()

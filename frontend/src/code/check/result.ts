@@ -37,7 +37,7 @@ export function readResult({ outcome, sentence, promises, messages, failure }: C
 
 export function inWords(progress: CheckProgress | null): string {
   if (!progress) return 'Loading the code…'
-  if (progress.stage === 'shrinking') return 'A case fails. Making it smaller…'
+  if (progress.stage === 'shrinking') return 'A case fails. Simplifying it…'
   if (progress.stage === 'budget') return 'Counting messages…'
   return `${progress.done} of ${progress.total} cases pass`
 }

@@ -94,7 +94,7 @@
     <button
       class="icon"
       aria-label="Close the editor"
-      title="Back to reading. Your draft stays"
+      title="Close the editor. Your draft is kept"
       onclick={onleave}
     >
       <Icon name="close" small />
@@ -130,7 +130,7 @@
     {#if mistake}
       <p role="alert" class="mistake">
         {#if mistake.line}
-          <button class="link" onclick={() => field?.goToMistake()}>A mistake in line {mistake.line}</button>
+          <button class="link" onclick={() => field?.goToMistake()}>Error in line {mistake.line}</button>
         {/if}
         <span class={[mistake.line && 'aloud']}>{sentence(mistake.message)} {sentence(mistake.remedy)}</span>
       </p>
@@ -154,7 +154,7 @@
       </button>
     {/if}
     {#if trial.busy}<button class="ghost" onclick={() => sandbox.stop()}>Stop</button>{/if}
-    <span class="help" id="editor-keys">Esc, then Tab leaves the code</span>
+    <span class="help" id="editor-keys">Esc, then Tab leaves the editor</span>
   </div>
   <Check />
 </div>

@@ -19,7 +19,7 @@
   import type { SharedLink } from '../../wire/messages.gen'
   import { encodeChange } from './changeLink'
   import { draft } from './draft.svelte'
-  import { originalOf } from './origins'
+  import { patchBase } from './origins'
   import { trial } from './trial.svelte'
 
   const WAYS = { picture: 'Picture', cite: 'Cite' }
@@ -38,8 +38,7 @@
       () => isOpen,
     )
     const moment = await sandbox.request<SharedLink>('/api/moments', post({ fragment, question: '' }))
-    const original = await originalOf(code.origin).catch(() => null)
-    const short = await encodeChange(code, original?.text ?? null, moment.fragment)
+    const short = await encodeChange(code, await patchBase(code.origin), moment.fragment)
     return { code, address, moment, short, whole: await encodeChange(code, null, moment.fragment) }
   }
   const prepared = prepare()
@@ -57,8 +56,8 @@
       <Warning text="The link has the code of this run. To share what you have edited since, run it first." />
     {/if}
     <p class="help">
-      {#if !address}Put it behind the address of any <i>ringcast.html</i>.{/if}
-      Whoever opens it sees the difference, and chooses to run it. No server gets the code.
+      {#if !address}Append it to the URL of any <i>ringcast.html</i>.{/if}
+      Recipients see your changes and decide whether to run them. The code is not sent to any server.
       {#if url.length > LONG_LINK}Some apps cut off links this long.{/if}
     </p>
     {#if short !== whole}
@@ -66,7 +65,7 @@
         <input type="checkbox" bind:checked={wholeFile} />
         <span>
           Include the whole file <span class="help">
-            Longer, but opens even if an update changes the same lines.
+            The link is longer, but also opens in earlier versions of Ringcast.
           </span>
         </span>
       </label>

@@ -6,12 +6,12 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import Warning from '../../ui/Warning.svelte'
-  import { ApiError, asProblem } from '../../wire/api'
+  import { asProblem } from '../../wire/api'
   import { HIDDEN, python, readOnly } from '../codemirror'
-  import { changedText, checksum, decodeChange } from './changeLink'
+  import { decodeChange } from './changeLink'
   import { draft } from './draft.svelte'
   import { difference, sentence } from './extensions'
-  import { originalOf } from './origins'
+  import { restore } from './origins'
   import PythonState from './PythonState.svelte'
   import { trial } from './trial.svelte'
 
@@ -20,22 +20,15 @@
 
   async function read(link: string) {
     const change = await decodeChange(link)
-    const original = await originalOf(change.origin).then(
-      ({ text }) => text,
-      (error: unknown) => {
-        if (error instanceof ApiError && error.status >= 400 && error.status < 500 && error.status !== 429)
-          return ''
-        throw error
-      },
-    )
-    const text = changedText(change, original)
+    const { original, base, text, isExact } = await restore(change)
     const patch = 'patch' in change ? change.patch : []
     const side = (k: 1 | 2): string => patch.map((hunk) => hunk[0] + hunk[k] + hunk[3]).join('…\n')
     return {
       change,
       fits: text !== null,
-      isOther: 'base' in change && change.base !== checksum(original),
-      before: text === null ? side(1) : original,
+      isExact,
+      original,
+      before: text === null ? side(1) : base,
       after: text ?? side(2),
     }
   }
@@ -52,18 +45,18 @@
       return () => view.destroy()
     }
 
-  async function play({ change: { origin, file, run }, before, after }: Read): Promise<void> {
+  async function play({ change: { origin, file, run }, original, before, after }: Read): Promise<void> {
     tried = true
     const code = { origin, file, text: after }
     if (!(await trial.play(code, () => ({ link: run, play: true })))) return
-    draft.adopt(code, before)
+    draft.adopt(code, original, before)
     ui.source = { editing: true }
   }
 
   /** Opens code with a mistake in the editor, beside the first example. */
-  async function mend({ change: { origin, file }, before, after }: Read): Promise<void> {
+  async function mend({ change: { origin, file }, original, before, after }: Read): Promise<void> {
     await opening.startExample()
-    draft.adopt({ origin, file, text: after }, before)
+    draft.adopt({ origin, file, text: after }, original, before)
     ui.source = { editing: true }
   }
 </script>
@@ -77,9 +70,9 @@
     <p class="mute">Reading the link…</p>
   {:then shared}
     {const hidden = $derived(shared.after.match(HIDDEN)?.length ?? 0)}
-    <h2 class="page-title">This link has changed code</h2>
+    <h2 class="page-title">This link contains edited code</h2>
     <p>
-      {#if !shared.fits}The change to <b class="mono">{shared.change.file}</b> cannot be run here. You can make
+      {#if !shared.fits}The change to <b class="mono">{shared.change.file}</b> cannot be run here. You can apply
         it by hand.
       {:else}
         <b class="mono">{shared.change.file}</b>
@@ -89,15 +82,20 @@
             ? 'differs from its original in these lines.'
             : 'has no original here.'}
         It runs only if you choose to: in your browser, without access to the network or to your data. Your own
-        drafts stay.
+        drafts are kept.
       {/if}
     </p>
-    {#if shared.isOther}
+    {#if !shared.isExact}
       <Warning
         text="The change was made for another version of the original. {shared.fits
-          ? 'It fits this one, but the run may differ.'
+          ? 'It applies to this version too, but the run may differ.'
           : 'Ask for a link with the whole file.'}"
       />
+    {:else if shared.before !== shared.original}
+      <p data-testid="earlier-original">
+        The original has been updated since this link was made. The code shown here is exactly what its author
+        shared.
+      </p>
     {/if}
     {#if hidden}<Warning
         text="The code has invisible characters, which can hide what it does. Each is shown as its number, such as U+202E."

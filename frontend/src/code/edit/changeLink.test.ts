@@ -54,7 +54,7 @@ test('each cut and each altered character is refused', async () => {
   for (let k = 3; k < fragment.length; k++) {
     const altered = fragment.slice(0, k) + (fragment[k] === 'A' ? 'B' : 'A') + fragment.slice(k + 1)
     for (const bad of [fragment.slice(0, k), altered])
-      await expect(decodeChange(bad)).rejects.toThrow('cut or altered')
+      await expect(decodeChange(bad)).rejects.toThrow('cut off or altered')
   }
   await expect(decodeChange('c2.abc')).rejects.toThrow('a newer Ringcast')
 })
@@ -66,7 +66,7 @@ test.each([
   { t: '', f: 'x\u202e.py' },
   { t: '', o: '..' },
   { p: [['a']], h: 1 },
-])('%j is refused', (packet) => expect(decodeChange(linkOf(packet))).rejects.toThrow('cut or altered'))
+])('%j is refused', (packet) => expect(decodeChange(linkOf(packet))).rejects.toThrow('cut off or altered'))
 
 test('too much code is refused: when it is packed, unpacked or patched', async () => {
   const long = 'x'.repeat(MAX_TEXT + 1)

@@ -5,6 +5,8 @@
  *
  *     {"o": origin, "f": file name, "t": the whole text}
  *     {"o": origin, "f": file name, "p": a patch, "h": CRC-32 of the original that it was made for}
+ *
+ * backend/originals keeps every version of the built-in originals, and origins.ts fetches the one that a patch needs.
  */
 import { applyPatch, makePatch, type Hunk } from './patch'
 
@@ -36,7 +38,7 @@ export class LinkError extends Error {
   override name = 'LinkError'
 }
 
-const damaged = (): LinkError => new LinkError('The link was cut or altered. Ask for it again')
+const damaged = (): LinkError => new LinkError('The link was cut off or altered. Ask for it again')
 const tooBig = (): LinkError =>
   new LinkError(
     `A link holds at most ${MAX_TEXT.toLocaleString('en')} characters of code. Send the file instead`,

@@ -52,7 +52,7 @@ class Trial {
               : other,
           )
       const left = (scenario.events?.length ?? 0) - (next.events?.length ?? 0)
-      if (left) notices.show(`Left out: ${plural(left, 'action')} that ${protocol.title} does not know`)
+      if (left) notices.show(`Left out: ${plural(left, 'action')} that ${protocol.title} does not support`)
       return { scenario: { ...next }, from_s: startOf(next, published), play: true }
     })
   }

@@ -12,7 +12,7 @@ const TEXT: Record<Reason, string> = {
   filtered: 'overheard and ignored',
   fading: 'too weak to be heard',
   collision: 'lost in a collision',
-  busy: 'given up: channel busy',
+  busy: 'dropped: channel busy',
 }
 
 export const lossReasons: readonly { reason: Reason; glyph: Loss; text: string }[] = DROP_REASONS.map(

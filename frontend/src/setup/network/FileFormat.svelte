@@ -72,7 +72,7 @@
         value={reading.choice.format}
         onchange={(e) => choose(e.currentTarget.value)}
       >
-        <option value="">{recognised ? `Recognised: ${recognised.title}` : 'Recognise it'}</option>
+        <option value="">{recognised ? `Detected: ${recognised.title}` : 'Detect the format'}</option>
         {#each groups.filter(({ members }) => members.length) as { label, members } (label)}
           <optgroup {label}>
             {#each members as { name, title } (name)}<option value={name}>{title}</option>{/each}

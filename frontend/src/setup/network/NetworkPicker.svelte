@@ -91,7 +91,7 @@
 </script>
 
 <DrawChoices />
-<div class="tabs" role="group" aria-label="Where from">
+<div class="tabs" role="group" aria-label="Source of the network">
   {#each SECTIONS as [name, title] (name)}
     <button
       class="chip"
@@ -214,7 +214,7 @@
       {#await api.formats() then formats}
         {#if upload.reading}<FileFormat reading={upload.reading} {formats} />{/if}
       {/await}
-      {#if upload.problem}<p class="mute">Your current run goes on.</p>{/if}
+      {#if upload.problem}<p class="mute">Your current run continues.</p>{/if}
     </div>
   {/if}
   {#if upload.network}
@@ -232,7 +232,7 @@
 {#if problem}
   <div class="answer">
     <b>Not started</b><ErrorMessage {problem} />
-    <p class="mute">Your current run goes on.</p>
+    <p class="mute">Your current run continues.</p>
   </div>
 {/if}
 

@@ -77,7 +77,7 @@
   <p data-testid="network-facts">
     {plural(nodes, 'node')}, {plural(links.length / 2, 'link')}, mean degree {degree}{#if !again}, {network
         .facts.diameter} hops across{/if}.
-    {#if parts.length > 1}It has {count(parts.length)} parts; each grows a tree and a ring of its own.{/if}
+    {#if parts.length > 1}It has {count(parts.length)} partitions; each builds its own tree and ring.{/if}
     {#if network.mobility}
       Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
     {/if}
@@ -93,17 +93,17 @@
   {#if parts.length > 1 && !network.mobility}
     <label class="check">
       <input type="checkbox" bind:checked={largestOnly} />
-      <span>Only the largest part, {plural(largest.length, 'node')}</span>
+      <span>Only the largest partition, {plural(largest.length, 'node')}</span>
     </label>
   {/if}
   {#if network.weak_links !== null}
     <label class="check">
       <input type="checkbox" bind:checked={measured} />
       <span>
-        Lose what was measured
+        Use measured link loss
         <span class="help">
-          {plural(network.weak_links, 'link')} deliver{network.weak_links === 1 ? 's' : ''} less than half in a
-          direction.
+          {plural(network.weak_links, 'link')} deliver{network.weak_links === 1 ? 's' : ''} less than half of the
+          messages in at least one direction.
         </span>
       </span>
     </label>

@@ -71,7 +71,11 @@ export async function asPng(svg: string, scale = 2): Promise<Blob> {
     canvas.height = image.height * scale
     canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
     return await new Promise((done, fail) => {
-      canvas.toBlob((blob) => (blob ? done(blob) : fail(new Error('this browser makes no PNG'))), 'image/png')
+      canvas.toBlob(
+        (blob) =>
+          blob ? done(blob) : fail(new Error('this browser cannot create a PNG; export an SVG instead')),
+        'image/png',
+      )
     })
   } finally {
     URL.revokeObjectURL(url)

@@ -131,7 +131,7 @@ export function specOf(given: Given): ChartSpec {
       break
     case 'ecdf':
       spec.x = { ...outcome, log: view.logX }
-      spec.y = { ...PERCENT, label: 'runs that came to no more (%)', extent: [0, 100] }
+      spec.y = { ...PERCENT, label: 'cumulative share of runs (%)', extent: [0, 100] }
       spec.steps = complete(cells, dots) ? climbed(dots) : cells.flatMap((c) => stepsOf(c, unit))
       spec.dots = view.dots ? onTheCurve(dots) : []
       break

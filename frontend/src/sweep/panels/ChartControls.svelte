@@ -35,7 +35,7 @@
   </label>
 {/snippet}
 
-<div class="controls" role="group" aria-label="How to look at it">
+<div class="controls" role="group" aria-label="Chart options">
   <div class="kinds" role="group" aria-label="Kind of chart">
     {#each kinds as [kind, title] (kind)}
       <button class="chip" aria-pressed={view.chart === kind} onclick={() => chart(kind)}>{title}</button>

@@ -120,7 +120,7 @@
       <h1 class="page-title">{capitalise(result.job.doing)}</h1>
       <p>The chart appears with the first runs.</p>
     {:else}
-      <h1 class="page-title">The first runs are being played</h1>
+      <h1 class="page-title">Simulating the first runs</h1>
       <p>The chart grows as they finish.</p>
     {/if}
   </div>
@@ -138,7 +138,8 @@
     {#if refused}<ErrorMessage problem={refused} />{/if}
   {/if}
   <p class="caption">
-    {under}{thinned}{#if result.summary?.truncated}{' '}Only the first points are drawn; the export has all.{/if}
+    {under}{thinned}{#if result.summary?.truncated}{' '}Only the first points are drawn; the export has them
+      all.{/if}
   </p>
   <ChartControls {result} {view} />
   <Chart {result} {spec} title={finding.headline} caption="{under} Engine {result.job?.engine}." />

@@ -109,13 +109,13 @@
         />
       </div>
       {#if draft.scenario.random && draft.scenario.namesLinks}
-        <p class="help">All seeds play on the network of the run, because its events name links.</p>
+        <p class="help">All seeds use the network of the run, because its events name links.</p>
       {:else if draft.scenario.random}
         <label class="same">
           <input type="checkbox" bind:checked={draft.scenario.sameNetwork} />the same network for all seeds
         </label>
       {/if}
-      {#if draft.has('duration_s')}<p class="help">How long a run lasts varies.</p>{:else}
+      {#if draft.has('duration_s')}<p class="help">The duration of a run is varied.</p>{:else}
         <NumberField
           id="sweep-duration"
           label="A run lasts"
@@ -123,7 +123,7 @@
           {...DURATION}
           help={draft.scenario.late
             ? `too short for ${plural(draft.scenario.late, 'event')} of the run`
-            : 'of virtual time'}
+            : 'of simulated time'}
           bind:value={draft.scenario.duration}
         />
       {/if}

@@ -23,7 +23,7 @@
 >
   <form onsubmit={submit}>
     <h2 id="key-title" class="heading">Sweeps on this server need a key</h2>
-    <p class="mute">Ask whoever runs the server. This browser remembers it.</p>
+    <p class="mute">Ask the server’s administrator for the key. This browser will remember it.</p>
     <input
       class="input"
       type="password"
@@ -32,10 +32,10 @@
       autocomplete="off"
       required
       pattern={'\\s*[!-~]{1,200}\\s*'}
-      title="Letters, digits and signs, without spaces or accents"
+      title="Letters, digits and punctuation, without spaces or accents"
       bind:value={key}
     />
-    {#if wrong}<p role="alert"><b>That key is not the right one.</b></p>{/if}
+    {#if wrong}<p role="alert"><b>That key is wrong. Check it and try again.</b></p>{/if}
     <div class="buttons">
       <button class="solid">Continue</button>
       <button class="outline" type="button" onclick={() => dialog?.close()}>Cancel</button>

@@ -15,7 +15,7 @@
   <div role="note" data-testid="other-engine">
     <p>
       <b>These results are from engine {result.job.engine}.</b>
-      This server has another version, which may give other results. Run the sweep again to get them. The old ones
+      This server has another version, which may give other results. Run the sweep again to get them. The old results
       are kept.
     </p>
     <button class="outline" onclick={() => void again()}>Run again</button>

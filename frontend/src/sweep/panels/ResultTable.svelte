@@ -59,7 +59,7 @@
     class={['table scroll', blocks.length > 1 && 'divided']}
     tabindex="0"
     role="region"
-    aria-label="The figures"
+    aria-label="Table of results"
     bind:offsetWidth={width}
   >
     {#each blocks as block, k (k)}

@@ -39,7 +39,7 @@
     if (!network || network.facts.nodes < 2) return ''
     const { components, diameter } = network.facts
     if (components.length > 1)
-      return `${count(components.length)} parts, the largest ${plural(diameter, 'hop')} across`
+      return `${count(components.length)} partitions, the largest ${plural(diameter, 'hop')} across`
     if (network.depth === null) return `Network ${plural(diameter, 'hop')} across`
     return `Tree ${plural(network.depth, 'hop')} deep, network ${count(diameter)} across`
   })
@@ -52,7 +52,7 @@
         class="picture"
         role="img"
         aria-label={picture?.parent
-          ? 'The network: the tree it comes to in bold, its root a square'
+          ? 'The network, with its final tree in bold and the root as a square'
           : 'The network'}
       >
         <NetworkPicture network={picture} />

@@ -161,7 +161,7 @@
     {/if}
     {#if !active}<button
         class="outline"
-        title="The same with {count(result.moreSeeds)} seeds, as a new sweep"
+        title="Repeat with {count(result.moreSeeds)} seeds, as a new sweep"
         onclick={() => void result.addSeeds()}
       >
         Add seeds
