@@ -36,7 +36,7 @@ test('a subscriber walks out of reach and gets what it missed', async ({ page })
 })
 
 test('everybody who walks can be stopped, to watch the protocol settle', async ({ page }) => {
-  await openExample(page, 'PSVR on walking nodes')
+  await openExample(page, 'PSVR on mobile nodes')
   await until(page, () => window.ringcast.t > 5)
   await expect(page.getByTestId('stopwatch')).not.toContainText('Starting')
   await page.getByRole('button', { name: 'Act', exact: true }).click()

@@ -11,8 +11,8 @@ def _overwrite(t: float, node: str, layer: str, field: str, value: int) -> Part:
 BREAK_IT = dict([
     written(
         "psvr", "Old entries mislead",
-        "The link between a and c fails at 34 s, and the ring gets new numbers. Routing entries still name the old ones, "
-        "and g misses publications until they are mended.",
+        "The link between a and c fails at 34 s, and the ring gets new numbers. Routing entries still name the old "
+        "numbers, and g misses publications until the entries are corrected.",
         LOOP, [*subscribe(1, "g"), *publish(31, "h", 3, 16), cut(34, "a", "c")],
         from_s=30, delay_s=0.2, root="r",
     ),
@@ -38,8 +38,8 @@ BREAK_IT = dict([
     ),
     written(
         "flooding", "Too little memory",
-        "Here nodes remember only one publication, and g and h publish at once. Nodes take old copies for new ones, and r "
-        "gets duplicates.",
+        "Here nodes remember only one publication, and g and h publish at once. Nodes mistake old copies for new "
+        "publications, and r gets duplicates.",
         LOOP, [*subscribe(1, "r"), *publish(14, "g", 12, 3), *publish(14, "h", 12, 3)],
         from_s=10, memory=1,
     ),
@@ -51,8 +51,8 @@ BREAK_IT = dict([
         from_s=20, delay_s=0.3,
     ),
     written(
-        "sb", "The way back fails",
-        "The link between r0-0 and r0-1 fails at 24 s. The publisher knows no other way, and r0-2 misses publications "
+        "sb", "The reverse path fails",
+        "The link between r0-0 and r0-1 fails at 24 s. The publisher knows no other route, and r0-2 misses publications "
         "until its next SUB has flooded the network.",
         LATTICE, [*subscribe(12, "r0-2"), *publish(22, "r0-0", 3, 10), cut(24, "r0-0", "r0-1")],
         from_s=20, delay_s=0.3,
@@ -73,7 +73,7 @@ BREAK_IT = dict([
     written(
         "rb", "The rendezvous fails",
         "r0-0, the rendezvous of “news”, fails at 54 s. The next node on the ring takes over without its subscriptions, "
-        "and r1-2 misses publications until it renews its own.",
+        "and r1-2 misses publications until it renews its subscription.",
         LATTICE, [*subscribe(42, "r1-2"), *publish(52, "r2-2", 3, 12), {"t": 54, "do": "fail-node", "node": "r0-0"}],
         from_s=50, delay_s=0.15,
     ),

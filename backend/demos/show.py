@@ -13,14 +13,14 @@ SHOW = dict([
     ),
     written(
         "psvr2", "PSVR 2 heals",
-        "The link between a and c fails at 34 s. The next publication of h gets stuck at a, which floods it. Those after "
-        "it reach g on the new ring, over f and e.",
+        "The link between a and c fails at 34 s. The next publication of h gets stuck at a, which floods it. Later "
+        "publications reach g on the new ring, via f and e.",
         LOOP, [*subscribe(1, "g"), *publish(31, "h", 5), cut(34, "a", "c")],
         from_s=30, delay_s=0.2, root="r",
     ),
     written(
         "ringps", "One walk around the ring",
-        "The publication of a is one message that walks around the ring and never splits. It goes on behind the last "
+        "The publication of a is one message that walks around the ring and never splits. It continues past the last "
         "subscriber.",
         FIG_4, [*subscribe(12, "n2 n5 n16"), *publish(36, "a", 10)],
         from_s=34, root="X", shortcuts="non-tree", lease_s=10, forget_s=30,
@@ -32,15 +32,15 @@ SHOW = dict([
         from_s=20, root="r",
     ),
     written(
-        "single-tree", "The long way over the root",
-        "e and f are neighbours, but their link is not in the tree. So each publication of e takes six messages, over the "
+        "single-tree", "The long route via the root",
+        "e and f are neighbours, but their link is not in the tree. So each publication of e takes six messages, via the "
         "root r.",
         LOOP, [*subscribe(1, "f"), *publish(27, "e")],
         from_s=25, root="r",
     ),
     written(
         "source-trees", "Each publisher has its tree",
-        "e and a take turns to publish for f and b. Each uses its own shortest paths: e goes over f, and a over r.",
+        "e and a take turns to publish for f and b. Each uses its own shortest paths: e sends via f, and a via r.",
         LOOP, [*subscribe(1, "f b"), *publish(27, "e", 10), *publish(32, "a", 10)],
         from_s=25,
     ),
@@ -52,20 +52,20 @@ SHOW = dict([
     ),
     written(
         "hash", "One broker for a topic",
-        "Both SUBs go to r2-1, the router that the hash of “news” names. The publications of r0-0 go there too, and from "
+        "Both SUBs go to r2-1, the router selected by the hash of “news”. The publications of r0-0 go there too, and from "
         "there to the subscribers.",
         LATTICE, [*subscribe(12, "r0-2 r1-2"), *publish(17, "r0-0")],
         from_s=10,
     ),
     written(
         "sb", "A subscription floods",
-        "The SUB of r2-2 reaches all nine routers. The publications of r0-0 take the way of that SUB backwards: four "
+        "The SUB of r2-2 reaches all nine routers. The publications of r0-0 follow the path of that SUB backwards, in four "
         "messages.",
         LATTICE, [*subscribe(12, "r2-2"), *publish(16, "r0-0")],
         from_s=10,
     ),
     written(
-        "sf", "Said once",
+        "sf", "A subscription is sent once",
         "The SUB of h goes over each link of the tree, and is never sent again. The publications of g follow it back.",
         LOOP, [*subscribe(22, "h"), *publish(27, "g")],
         from_s=20, root="r",
@@ -91,21 +91,21 @@ SHOW = dict([
         from_s=40, delay_s=0.15,
     ),
     written(
-        "simple-routing", "Brokers that stand",
+        "simple-routing", "Static brokers",
         "The SUBs of s1 and s2 reach all four brokers. Each publication of p goes along the row once, and is copied only "
-        "where the ways part.",
+        "where the routes split.",
         ROW, [*subscribe(12, "s1"), *subscribe(14, "s2"), *publish(17, "p")],
         from_s=10, delay_s=0.25, brokers="b*",
     ),
     written(
-        "phoenix", "A subscriber walks",
+        "phoenix", "A mobile subscriber",
         "s walks away from b1, and comes back at the other end of the row. b1 keeps the publications until the new broker "
-        "reports s: some arrive late, but all arrive.",
+        "reports that s is there. Some arrive late, but all arrive.",
         WALKING_CLIENT, [*subscribe(8, "s"), *publish(16, "p", 3, 12)],
         from_s=14, delay_s=0.1, brokers="b*",
     ),
     written(
-        "mft", "A broker walks",
+        "mft", "A mobile broker",
         "b4 leaves with its subscriber s, and comes back at the other end of the row. Publications wait meanwhile, and "
         "then all arrive.",
         WALKING_BROKER, [*subscribe(8, "s"), *publish(16, "p", 4, 10)],
