@@ -57,6 +57,8 @@ async function download(page: Page, name: string | RegExp, folder: string): Prom
   return path
 }
 
+test.use({ expectedErrors: [/404.*\/api\/originals\//] })
+
 test('a change is run, mended, compared, downloaded and shared', async ({ page, context }, info) => {
   test.setTimeout(300_000) // Python starts twice
   page.setDefaultTimeout(30_000)
@@ -156,6 +158,8 @@ test('a change is run, mended, compared, downloaded and shared', async ({ page, 
   ).toEqual([])
 
   await test.step('a newer original is noticed, and a cut link is refused', async () => {
+    // As if the link's original were not kept. released-link.spec.ts has the other case.
+    await page.route('**/api/originals/**', (route) => route.fulfill({ status: 404, json: {} }))
     let newer = `# newer\n${adding('')}`.replace('    \n', '')
     await page.route('**/psvr/editable', (route) =>
       route.fulfill({ json: { file: 'my-psvr.py', text: newer } }),

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 
 from fastapi import Path, Query, Request
 
-from backend import demos, examples, file_formats, networks
+from backend import demos, examples, file_formats, networks, originals
 from backend.errors import Refusal
 from backend.http import json_schemas
 from backend.http.addresses import http_url, lan_host
@@ -144,6 +144,15 @@ async def editable(server: Server, name: Name) -> Code:
         allowed = "a built-in protocol, the template, or a server with RINGCAST_SHOW_PLUGINS=1"
         raise Refusal(403, "protocol", name, allowed, "this server does not show the code of its plug-ins")
     return Code(**(await asyncio.to_thread(copy_of, spec))._asdict())
+
+
+@router.get("/originals/{name}/{checksum}", Where.SERVER, Cost.FREE, responses=refusals(404))
+async def original(
+    name: Annotated[str, Path(max_length=120, description="a protocol, `template` or `exercise:NAME`")],
+    checksum: Annotated[int, Path(ge=0, lt=2**32, description="the CRC-32 of the text")],
+) -> str:
+    """The text that the patch in a `c1.` link was made for, in this or an earlier version of Ringcast."""
+    return await asyncio.to_thread(originals.read, name, checksum)
 
 
 def known_protocol(name: str) -> ProtocolSpec:

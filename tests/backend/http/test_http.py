@@ -372,6 +372,7 @@ def test_answers_have_the_fields_the_description_promises(server: Serving) -> No
         "number": 1,
         "node": "d",
         "layer": "neighbourhood",
+        "checksum": 0xBFBDF5A0,
     }
     queries = {
         "/api/sessions/{id}/nodes/{node}/origin": "?layer=neighbourhood&fact=Neighbours",
@@ -383,6 +384,7 @@ def test_answers_have_the_fields_the_description_promises(server: Serving) -> No
         "/api/protocols/{name}/demos": "phoenix",
         "/api/protocols/{name}/source": "psvr",
         "/api/protocols/{name}/editable": "psvr",
+        "/api/originals/{name}/{checksum}": "psvr",
         "/api/lessons/{name}": "shortcuts",
         "/api/exercises/{name}": "add-leases",
         "/api/sessions/{id}/lessons/{name}": "shortcuts",

@@ -79,13 +79,13 @@ class Draft {
     this.restore()
   }
 
-  /** Opens the code of a link as a draft of its own. */
-  adopt({ origin, file, text }: ChangedCode, original: string): void {
+  /** Opens the code of a link as a draft of its own. `base` is the version of the original that it was made from. */
+  adopt({ origin, file, text }: ChangedCode, original: string, base = original): void {
     const isOwn = text === (this.kept.read(origin)?.text ?? original)
     const name = isOwn ? origin : `link.${checksum(text).toString(36)}.${origin}`
     this.protocol = ''
     this.begin(name, original, file)
-    if (!this.kept.read(name)) this.write(text)
+    if (!this.kept.read(name)) this.write(text, base)
   }
 
   code(): ChangedCode {

@@ -1,7 +1,8 @@
 /** What a draft is made from: a protocol's name, the template, or `exercise:NAME`. */
 import { EXERCISE, exerciseOf } from '../../lessons/exercises.svelte'
-import { json, part } from '../../wire/api'
+import { ApiError, json, part } from '../../wire/api'
 import type { Code } from '../../wire/messages.gen'
+import { changedText, checksum, type Change } from './changeLink'
 
 export const TEMPLATE = 'template'
 
@@ -12,4 +13,49 @@ export async function originalOf(origin: string): Promise<Code> {
   const exercise = await exerciseOf(origin)
   if (!exercise) return json<Code>(`/api/protocols/${part(origin)}/editable`)
   return { file: `${exercise.name}.py`, text: exercise.start }
+}
+
+/** Turns the answer "there is no such code here" into null. Other errors may pass, so they are raised. */
+function missing(error: unknown): null {
+  if (error instanceof ApiError && error.status >= 400 && error.status < 500 && error.status !== 429)
+    return null
+  throw error
+}
+
+/** The version of an original that has this checksum; null: backend/originals does not keep it. */
+const keptVersion = (origin: string, crc: number): Promise<string | null> =>
+  json<string>(`/api/originals/${part(origin)}/${crc}`).catch(missing)
+
+/**
+ * The text that a new link may hold a patch for. null: the link needs the whole file, because later versions
+ * will not have this original. That is the case for a server's own plug-ins and exercises.
+ */
+export const patchBase = (origin: string): Promise<string | null> =>
+  originalOf(origin)
+    .then(({ text }) => keptVersion(origin, checksum(text)))
+    .catch(() => null)
+
+export interface Restored {
+  /** The present original; if it no longer exists, the same as `base`. */
+  original: string
+  /** The text that the change was applied to; empty: there is none. */
+  base: string
+  /** The changed code; null: the patch does not fit `base`. */
+  text: string | null
+  /** false: the patch was made for a text that is not known here. */
+  isExact: boolean
+}
+
+/** The code of a link. A patch is applied to the version that it was made for. Raises ApiError and LinkError. */
+export async function restore(change: Change): Promise<Restored> {
+  const present = (await originalOf(change.origin).catch(missing))?.text
+  const isOutdated = 'base' in change && change.base !== checksum(present ?? '')
+  const earlier = isOutdated ? await keptVersion(change.origin, change.base) : null
+  const base = earlier ?? present ?? ''
+  return {
+    original: present ?? base,
+    base,
+    text: changedText(change, base),
+    isExact: !isOutdated || earlier !== null,
+  }
 }

@@ -1,0 +1,37 @@
+"""Adds the code that the editor starts from to backend/originals: `python -m tools.keep_originals`.
+
+Run it after changing a built-in protocol, the template, or the start of an exercise. It never replaces a file.
+"""
+
+import gzip
+
+from backend import lessons, originals
+from engine.plugins.starting_point import copy_of, template
+from engine.registry import BUILT_IN
+
+
+def present() -> dict[str, str]:
+    """The built-in texts that the editor starts from, by origin."""
+    texts = {name: copy_of(spec).text for name, spec in BUILT_IN.items()}
+    exercises = (lessons.exercise(title.name).exercise for title in lessons.exercise_titles())
+    return texts | {"template": template().text} | {f"exercise:{e.name}": e.start for e in exercises}
+
+
+def keep(texts: dict[str, str]) -> list[str]:
+    """Write the texts that are not yet kept, and return the names of the new files."""
+    written = []
+    for origin, text in texts.items():
+        crc = originals.checksum(text)
+        path = originals.FOLDER / originals.file_name(origin, crc)
+        if not path.exists():
+            path.write_bytes(gzip.compress(text.encode(), mtime=0))
+            written.append(path.name)
+        elif originals.read(origin, crc) != text:
+            raise SystemExit(
+                f"{path.name} has another text with the same checksum. Change a character of {origin}."
+            )
+    return written
+
+
+if __name__ == "__main__":
+    print("\n".join(f"added backend/originals/{name}" for name in keep(present())) or "Nothing has changed.")
