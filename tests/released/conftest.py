@@ -1,42 +1,78 @@
 """The command line, and servers on copies of the released data folders."""
 
+import os
+import re
 import shutil
 import signal
 import subprocess
 import sys
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from functools import cache
 
 import pytest
 
 from backend.cli import SPARK_COMMANDS, main
-from tests.backend.support import serving, settings_for
-from tests.released.support import HERE
+from tests.backend.support import Serving, serving, settings_for
+from tests.released.support import HERE, plugin_flags
 
+COMMAND = [sys.executable, "-m", "backend.cli"]
 FOREVER = {"keep_sessions_days": 100_000, "keep_links_days": 100_000}  # else the fixtures expire
 
 
 @pytest.fixture(scope="package")
-def server_of(tmp_path_factory):
-    """The server that has opened the data folder of a version."""
+def files_of(tmp_path_factory):
+    """A copy of a version's folder, in which Python files have their real names."""
+
+    @cache
+    def copy(version):
+        folder = shutil.copytree(HERE / version, tmp_path_factory.mktemp("released") / version)
+        for file in list(folder.rglob("*.py.txt")):
+            file.rename(file.with_suffix(""))
+        return folder
+
+    return copy
+
+
+@contextmanager
+def serving_with_plugins(folder):
+    """`ringcast serve` in its own process, because plug-ins would stay in the registry of this process."""
+    settings = settings_for(folder, **FOREVER)
+    changes = {**FOREVER, "data": settings.data, "create_burst": 1000, "compile_ahead": 0, "processes": 0}
+    env = os.environ | {f"RINGCAST_{name.upper()}": str(value) for name, value in changes.items()}
+    words = ["serve", "--port", "0", "--lessons", folder / "lessons", *plugin_flags(folder)]
+    with subprocess.Popen([*COMMAND, *words], env=env, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            address = re.search(r"http://127\.0\.0\.1:(\d+)/", process.stdout.readline())
+            assert address, "the server did not start"
+            server = Serving(None, int(address[1]), settings)
+            with server.http:
+                yield server
+        finally:
+            process.kill()
+
+
+@pytest.fixture(scope="package")
+def server_of(files_of):
+    """The server that has opened the data folder of a version, with that version's plug-ins and lessons."""
     with ExitStack() as running:
 
         @cache
         def start(version):
-            folder = tmp_path_factory.mktemp("released")
-            shutil.copytree(HERE / version / "data", folder / "data")
+            folder = files_of(version)
+            if plugin_flags(folder):
+                return running.enter_context(serving_with_plugins(folder))
             return running.enter_context(serving(settings_for(folder, **FOREVER)))
 
         yield start
 
 
 @pytest.fixture
-def ringcast(capfd):
+def ringcast(capfd, own_registry):
     """What a command prints. It must succeed."""
 
     def run(*words):
         if words[0] in SPARK_COMMANDS:  # they replace the process
-            subprocess.run([sys.executable, "-m", "backend.cli", *words], check=True)
+            subprocess.run([*COMMAND, *words], check=True)
             return capfd.readouterr().out
         try:
             code = main([str(word) for word in words])

@@ -1,18 +1,23 @@
 """What released versions wrote and offered, one folder a version. These files never change.
 
 `data` is the data folder of a server of that version. The other files list what is in it, and the version's interfaces.
+Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
 """
 
+import csv
+import io
 import json
 from pathlib import Path
 from typing import Any
 
 import pytest
+from packaging.version import Version
 
 from tests.backend.support import Serving, wait_for
 
 HERE = Path(__file__).parent
-CORRECTED = {path.stem: path.read_text("utf-8").strip() for path in HERE.glob("corrected/*.txt")}
+CORRECTIONS = sorted(HERE.glob("corrected/*/*.txt"))
+CORRECTED = {path.stem: path.read_text("utf-8").strip() for path in CORRECTIONS}
 
 
 def frozen(version: str, file: str) -> Any:
@@ -37,8 +42,33 @@ def each(file: str) -> pytest.MarkDecorator:
 
 
 def keeps_digest(version: str, name: str) -> bool:
+    is_corrected = any(
+        path.stem == name and Version(version) < Version(path.parent.name) for path in CORRECTIONS
+    )
     # In 2.0.0 AODV sent to nodes that did not subscribe.
-    return name not in CORRECTED and (version, name) != ("2.0.0", "aodv")
+    return not is_corrected and (version, name) != ("2.0.0", "aodv")
+
+
+def paths(tree: Any, at: str = "") -> set[str]:
+    """The keys of a JSON value, joined with dots."""
+    if isinstance(tree, dict):
+        return {at}.union(*(paths(value, f"{at}.{key}") for key, value in tree.items()))
+    return {at}.union(*(paths(value, at) for value in tree)) if isinstance(tree, list) else {at}
+
+
+def table(text: str) -> list[dict[str, str]]:
+    return list(csv.DictReader(io.StringIO(text)))
+
+
+def plugin_flags(folder: Path, name: str = "*") -> list[str]:
+    """The flags that load a version's plug-ins of this name."""
+    return [f"--plugin={file}" for file in sorted(folder.glob(f"plugins/{name}.py"))]
+
+
+def end_of(version: str, name: str) -> float:
+    """The time at which a released run ended."""
+    then = frozen(version, "runs.json")[name]
+    return then["t"] if "t" in then else frozen(version, f"scenarios/{name}.json")["duration_s"]
 
 
 def get(server: Serving, path: str) -> Any:

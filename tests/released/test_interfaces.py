@@ -9,9 +9,9 @@ from typing import get_args
 import pytest
 
 from backend.live import messages
-from backend.settings import Settings
-from engine.registry import protocol
-from tests.released.support import HERE, each, frozen, versions
+from backend.settings import ROOT, Settings
+from engine.registry import BUILT_IN, protocol
+from tests.released.support import HERE, each, frozen, get, paths, versions
 
 
 @each("flags.json")
@@ -22,9 +22,12 @@ def test_flags_and_choices(ringcast, version, name, then):
 
 
 @each("parameters.json")
-def test_parameters_keep_their_defaults(version, name, then):
+def test_parameters_keep_their_defaults(server_of, version, name, then):
     """Links leave defaults out."""
-    assert then.items() <= {p.name: p.default for p in protocol(name).all_params()}.items()
+    (served,) = (p for p in get(server_of(version), "protocols").json() if p["name"] == name)
+    assert then.items() <= {p["name"]: p["default"] for p in served["params"]}.items()
+    if name in BUILT_IN:
+        assert then.items() <= {p.name: p.default for p in protocol(name).all_params()}.items()
 
 
 @each("settings.json")
@@ -58,16 +61,25 @@ def test_messages_of_the_socket(version):
     assert gone(now, frozen(version, "wire.json")) == []
 
 
-def paths(tree, at=""):
-    if isinstance(tree, dict):
-        return {at}.union(*(paths(value, f"{at}.{key}") for key, value in tree.items()))
-    return {at}.union(*(paths(value, at) for value in tree)) if isinstance(tree, list) else {at}
-
-
 @pytest.mark.parametrize("version", versions("report.json"))
 def test_keys_of_the_report(ringcast, version):
-    text = ringcast("run", HERE / version / "scenarios/psvr.json", "--engine", "interpreted", "--report", "-")
+    file = HERE / version / "scenarios" / ("ieee-psvr.json" if version == "2.1.0" else "psvr.json")
+    text = ringcast("run", file, "--engine", "interpreted", "--report", "-")
     assert paths(frozen(version, "report.json")) <= paths(json.loads(text))
+
+
+@each("answers.json")
+def test_keys_of_an_answer(server_of, version, name, then):
+    assert set(then) <= paths(get(server_of(version), name).json())
+
+
+@pytest.mark.parametrize("version", versions("names.json"))
+def test_settings_variables_and_measures(ringcast, version):
+    then = frozen(version, "names.json")
+    assert set(then["settings"]) <= set(Settings.model_fields)
+    manual = "".join(file.read_text("utf-8") for file in (ROOT / "docs").glob("*.md"))
+    assert set(then["variables"]) <= set(re.findall(r"RINGCAST_[A-Z_]*[A-Z]", manual))
+    assert set(then["measures"]) <= set(re.findall(r"^\s*(\S+)", ringcast("lesson"), re.MULTILINE))
 
 
 @pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")

@@ -3,6 +3,8 @@
 The examples are those of that version's documentation, two of its protocols, and `members`, which uses the rest of `Run`.
 """
 
+import json
+import os
 import subprocess
 import sys
 from contextlib import nullcontext
@@ -14,14 +16,14 @@ import backend
 from backend import cli
 from backend.research import bench
 from backend.settings import ROOT
-from engine import compat
+from engine import ENGINE_VERSION, compat
 from engine.core.declare import Layer, Param
 from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from spark_batch.__main__ import parser as spark_parser
-from tests.released.support import HERE, frozen
+from tests.released.support import HERE, frozen, versions
 
 EXAMPLES = HERE / "1.0.0" / "examples"
 
@@ -34,6 +36,25 @@ def test_a_script_prints_the_same_and_is_told_what_to_use(name):
     )
     assert done.stdout == (EXAMPLES / f"{name}.out").read_text(), done.stderr
     assert "<string>:3: DeprecationWarning: engine.api is deprecated; use engine.run.run" in done.stderr
+
+
+@pytest.mark.parametrize("spark", [False, pytest.param(True, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("version", versions("program.json"))
+def test_a_program_with_every_public_name_gets_the_same_results(files_of, tmp_path, version, spark):
+    command = [sys.executable, files_of(version) / "program.py", tmp_path / "results"]
+    env = os.environ | {"RINGCAST_DATA": str(tmp_path / "data")}
+    done = subprocess.run(
+        command + ([] if spark else ["--no-spark"]), env=env, capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stderr
+    now, then = json.loads(done.stdout.splitlines()[-1]), frozen(version, "program.json")
+    then["engine"]["version"] = ENGINE_VERSION
+    if not spark:
+        for part in then.values():
+            del part["sweep"]
+    assert (now["always"], now["engine"]) == (then["always"], then["engine"])
+    for name, entries in then["names"].items():
+        assert set(entries) <= set(now["names"][name]), name
 
 
 def played(name, engine="interpreted"):

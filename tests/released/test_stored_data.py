@@ -1,7 +1,5 @@
 """Documents, links, sessions and sweeps of released versions open whole, and keep their results."""
 
-import csv
-import io
 import json
 
 import pytest
@@ -10,21 +8,31 @@ from backend.jobs import folders
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
+from ringcast import read_sweep, register
 from tests.backend.support import kind
-from tests.released.support import CORRECTED, HERE, each, frozen, get, keeps_digest, versions
+from tests.released.support import (
+    CORRECTED,
+    HERE,
+    each,
+    end_of,
+    frozen,
+    get,
+    keeps_digest,
+    plugin_flags,
+    table,
+    versions,
+)
 
 each_sweep = pytest.mark.parametrize("version", versions("sweep.json"))
 
 
-def table(text):
-    return list(csv.DictReader(io.StringIO(text)))
-
-
 @each("runs.json")
-def test_a_document_keeps_its_digest_unless_it_is_listed_as_corrected(ringcast, version, name, then):
-    file = HERE / version / "scenarios" / f"{name}.json"
-    report = json.loads(ringcast("run", file, "--engine", "interpreted", "--report", "-"))
-    assert report["end_s"] == then["t"]
+def test_a_document_keeps_its_digest_unless_it_is_listed_as_corrected(
+    ringcast, files_of, version, name, then
+):
+    file, flags = HERE / version / "scenarios" / f"{name}.json", plugin_flags(files_of(version), name)
+    report = json.loads(ringcast("run", file, "--engine", "interpreted", "--report", "-", *flags))
+    assert report["end_s"] == end_of(version, name)
     assert (report["digest"] == then["digest"]) == keeps_digest(version, name), "see corrected/README.md"
 
 
@@ -39,11 +47,19 @@ def test_a_link_opens(server_of, version, name, then):
     assert get(server, f"links/{then['short']}").json()["fragment"] == then["link"]
     session = server.create({"link": then["link"]})
     report = get(server, f"sessions/{session['id']}/report").json()
-    assert report["end_s"] == then["t"]
+    assert report["end_s"] == end_of(version, name)
     if keeps_digest(version, name):
         assert report["digest"] == then["digest"]
     else:
         assert version in session["note"]
+
+
+@each("runs.json")
+def test_a_link_gives_its_document(ringcast, files_of, version, name, then):
+    for file in files_of(version).glob(f"plugins/{name}.py"):
+        register(file)
+    document = json.loads(ringcast("unlink", then["link"]))
+    assert document.get("name") == frozen(version, f"scenarios/{name}.json").get("name")
 
 
 @each("sessions.json")
@@ -58,6 +74,11 @@ def test_a_session_comes_back_with_its_branches(server_of, version, name, then):
             assert welcome["run"]["digest"] == then["digest"]
         else:
             assert version in welcome["note"]
+        if "ids" in then:
+            assert welcome["world"]["ids"] == then["ids"]
+            assert [run["id"] for run in welcome["compared"]] == list(then["tracks"])
+            for track, digest in then["tracks"].items():
+                assert get(server, f"sessions/{track}/report").json()["digest"] == digest
         others = [{key: b[key] for key in ("id", "name", "t")} for b in welcome["branches"]["others"]]
         assert others == then["branches"]
         for branch in others:
@@ -76,7 +97,8 @@ def test_a_sweep_has_its_results(server_of, version):
     for name in ("rows.csv", "summary.csv"):
         for now, then in zip(table(get(server, f"{sweep}/{name}").text), table(results[name]), strict=True):
             assert then.items() <= now.items()
-    for part in ("document", "summary", "runs/0", "runs/0/network", "dots?metric=delivery_ratio"):
+    last = f"runs/{len(table(results['rows.csv'])) - 1}"
+    for part in ("document", "summary", "runs/0", last, "runs/0/network", "dots?metric=delivery_ratio"):
         assert get(server, f"{sweep}/{part}").json()
 
 
@@ -87,9 +109,29 @@ def test_a_sweep_is_found_without_the_database(server_of, version):
 
 
 @each_sweep
-def test_the_document_of_a_row_has_its_digest(version):
+def test_the_document_of_a_row_has_its_digest(files_of, own_registry, version):
+    for file in files_of(version).glob("plugins/*.py"):
+        register(file)
     scenario = load_scenario(load_sweep(frozen(version, "sweep.json")).document(0))
     run = Run(scenario)
     run.advance(scenario.duration_s)
     row = table(frozen(version, "sweep-results.json")["rows.csv"])[0]
     assert (run.digest == row["digest"]) == keeps_digest(version, scenario.protocol.name)
+
+
+@pytest.mark.parametrize("version", versions("exported.parquet"))
+def test_an_exported_sweep_opens(version):
+    rows = table(frozen(version, "sweep-results.json")["rows.csv"])
+    assert read_sweep(HERE / version / "exported.parquet").rows["digest"].tolist() == [
+        r["digest"] for r in rows
+    ]
+
+
+@each("files.json")
+def test_a_network_file_gives_the_same_network(ringcast, version, name, then):
+    topology = json.loads(ringcast("topology", HERE / version / "files" / name, "--to", "json"))
+    topology = topology.get("topology", topology)
+    assert [
+        [node["id"] for node in topology["nodes"]],
+        sorted(map(sorted, topology.get("links", []))),
+    ] == then

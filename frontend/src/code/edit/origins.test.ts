@@ -1,0 +1,91 @@
+import { createHash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { expect, test, vi } from 'vitest'
+import { request } from '../../wire/connection'
+import { decodeChange, encodeChange } from './changeLink'
+import { patchBase, restore } from './origins'
+
+vi.mock('../../wire/connection', () => ({ request: vi.fn(), inPage: false }))
+
+const file = (path: string): Buffer => readFileSync(new URL(`../../../../${path}`, import.meta.url))
+const released = <T>(name: string): [string, T][] =>
+  Object.entries(JSON.parse(file(`tests/released/2.1.0/${name}`).toString()) as Record<string, T>)
+const kept = (origin: string, crc: number): string =>
+  gunzipSync(
+    file(`backend/originals/${origin.replace(':', '.')}.${crc.toString(16).padStart(8, '0')}.gz`),
+  ).toString()
+
+const LINKS = released<{ link: string; origin: string; file: string; run: string; text: string }>(
+  'code-links.json',
+)
+const ORIGINALS = released<{ checksum: number; sha256: string }>('originals.json')
+const PSVR = file('tests/released/2.1.0/plugins/my-psvr.py.txt').toString()
+
+/** A server with the real kept versions, on which every original now has this text; null: it has been removed. */
+function serve(present: string | null, statusOfKept = 200): void {
+  vi.mocked(request).mockImplementation(async (path) => {
+    const [, origin, crc] = /^\/api\/originals\/(.+)\/(\d+)$/.exec(path) ?? []
+    if (!origin) return Response.json({ text: present, start: present }, { status: present ? 200 : 404 })
+    try {
+      return Response.json(kept(decodeURIComponent(origin), Number(crc)), { status: statusOfKept })
+    } catch {
+      return Response.json({}, { status: 404 })
+    }
+  })
+}
+
+const SOURCES = { same: PSVR, 'changed elsewhere': `# newer\n${PSVR}`, rewritten: 'pass\n', removed: null }
+
+for (const [what, present] of Object.entries(SOURCES))
+  test.each(LINKS)(
+    `the link "%s" of 2.1.0 gives its author's code if the source is ${what}`,
+    async (_, then) => {
+      serve(present)
+      const change = await decodeChange(then.link)
+      expect(change).toMatchObject({ origin: then.origin, file: then.file, run: then.run })
+      expect(await restore(change)).toMatchObject({ text: then.text, isExact: true })
+    },
+  )
+
+test.each(ORIGINALS)(
+  'a patch for %s of 2.1.0 applies after the source was rewritten',
+  async (origin, then) => {
+    const base = kept(origin, then.checksum)
+    expect(createHash('sha256').update(base).digest('hex')).toBe(then.sha256)
+    serve('pass\n')
+    const first = base.slice(0, base.indexOf('\n') + 1)
+    const change = { origin, file: 'a.py', run: 's1.a', base: then.checksum }
+    expect(await restore({ ...change, patch: [['', first, `# mine\n${first}`, '']] })).toEqual({
+      original: 'pass\n',
+      base,
+      text: `# mine\n${base}`,
+      isExact: true,
+    })
+  },
+)
+
+test('a patch for an unknown version is tried on the present text', async () => {
+  const change = await decodeChange(
+    await encodeChange({ origin: 'psvr', file: 'a.py', text: `${PSVR}x = 2\n` }, `${PSVR}x = 1\n`, 's1.a'),
+  )
+  serve(`# newer\n${PSVR}x = 1\n`)
+  expect(await restore(change)).toMatchObject({ text: `# newer\n${PSVR}x = 2\n`, isExact: false })
+  serve('pass\n')
+  expect(await restore(change)).toMatchObject({ text: null, isExact: false })
+})
+
+test('a failing server is reported, and not taken for an unknown version', async () => {
+  serve('pass\n', 500)
+  const change = { origin: 'psvr', file: 'a.py', run: 's1.a', base: 0xbfbdf5a0, patch: [] }
+  await expect(restore(change)).rejects.toMatchObject({ status: 500 })
+})
+
+test('a new link gets a patch only for a text that is kept', async () => {
+  serve(PSVR)
+  expect(await patchBase('psvr')).toBe(PSVR)
+  expect(await patchBase('a-plug-in')).toBeNull()
+  expect(await patchBase('exercise:of-a-lecturer')).toBeNull()
+  serve(`# newer\n${PSVR}`)
+  expect(await patchBase('psvr')).toBeNull()
+})

@@ -1,0 +1,52 @@
+"""The code in a released `c1.` link still runs, whatever has happened to its original since.
+
+`originals.json` lists every built-in text that a version's links can hold a patch for.
+frontend/src/code/edit/origins.test.ts reads the links themselves.
+"""
+
+import hashlib
+import json
+
+import pytest
+
+from engine.scenario import share_link
+from ringcast import register
+from tests.backend.workbench.conftest import sandbox, workbench  # noqa: F401
+from tests.released.support import each, frozen, get, keeps_digest
+
+pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
+
+
+@each("originals.json")
+def test_a_server_has_the_released_text(server_of, version, name, then):
+    text = get(server_of(version), f"originals/{name}/{then['checksum']}").json()
+    assert hashlib.sha256(text.encode()).hexdigest() == then["sha256"]
+
+
+@each("originals.json")
+def test_the_released_text_runs_on_the_present_layers(sandbox, version, name, then):  # noqa: F811
+    loaded = sandbox.load(sandbox.ask("GET", f"originals/{name}/{then['checksum']}"))
+    assert loaded["mistake"] is None
+    runs = frozen(version, "runs.json")
+    run = name if name in runs else "my-flood"
+    scenario = frozen(version, f"scenarios/{run}.json")
+    scenario["protocol"]["name"] = loaded["protocol"]["name"]
+    if name.startswith("exercise:"):  # its code is incomplete, so there is no released result
+        scenario = sandbox.ask("GET", f"exercises/{name.removeprefix('exercise:')}")["task"]["scenario"]
+        scenario["protocol"] = {"name": loaded["protocol"]["name"]}
+    report = sandbox.ask("GET", f"sessions/{sandbox.play(scenario)}/report")
+    assert report["end_s"] == scenario["duration_s"]
+    assert sandbox.ask("GET", "workbench/output")["mistake"] is None
+    if not name.startswith("exercise:") and keeps_digest(version, run):
+        assert report["digest"] == runs[run]["digest"]
+
+
+@each("code-links.json")
+def test_the_code_of_a_link_gives_the_digest_in_the_link(ringcast, tmp_path, version, name, then):
+    plugin, scenario = tmp_path / then["file"], tmp_path / "scenario.json"
+    plugin.write_bytes(then["text"].encode())
+    register(plugin)
+    scenario.write_text(ringcast("unlink", then["run"]), "utf-8")
+    shared = share_link.decode(then["run"])
+    report = ringcast("run", scenario, "--until", shared.end_s, "--engine", "interpreted", "--report", "-")
+    assert json.loads(report)["digest"] == shared.digest

@@ -1,0 +1,36 @@
+"""Lessons and exercises written for released versions still work, and are graded as they were."""
+
+import json
+import subprocess
+import sys
+
+import pytest
+
+from tests.released.support import HERE, each, frozen, get
+
+
+@each("lessons.json")
+def test_a_server_simulates_a_lesson(server_of, version, name, then):
+    lesson = get(server_of(version), f"lessons/{name}").json()
+    assert [lesson["title"], len(lesson["steps"])] == then
+
+
+@pytest.mark.parametrize("file", ["2.1.0/lessons/01-from-the-guide.md", "2.1.0/lessons/04-my-duplicates.md"])
+def test_the_command_accepts_a_lesson_and_an_exercise(ringcast, file):
+    assert ringcast("lesson", HERE / file)
+
+
+@each("checks.json")
+def test_a_check_gives_the_same_report(ringcast, files_of, tmp_path, version, name, then):
+    words = [word.replace("HERE", str(files_of(version))) for word in then["words"]]
+    file = tmp_path / "report.json"
+    command = [sys.executable, "-m", "backend.cli", "check", *words, "--out", tmp_path, "--report", file]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode == then["code"], done.stderr
+    now, was = json.loads(file.read_text("utf-8")), frozen(version, f"check-report-{name}.json")
+    assert set(was) <= set(now)
+    same = ("version", "outcome", "protocol", "exercise", "seed", "cases", "sha256", "messages")
+    assert {key: now[key] for key in same} == {key: was[key] for key in same}
+    if was["failure"]:
+        assert set(was["failure"]) <= set(now["failure"])
+        assert json.loads(ringcast("unlink", was["failure"]["link"]))["protocol"]["name"] == was["protocol"]

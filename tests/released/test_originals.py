@@ -1,0 +1,58 @@
+"""backend/originals has every text that a patch in a link can refer to, now and after the source has changed."""
+
+import gzip
+import zlib
+
+import pytest
+
+from backend import originals
+from engine.plugins import starting_point
+from tests.released.support import get
+from tools import keep_originals
+
+
+def test_every_present_text_is_kept():
+    """Any commit can be installed, so a text is kept before it is released and not when it is replaced."""
+    kept = originals.kept()
+    new = [
+        name
+        for name, text in keep_originals.present().items()
+        if (name, zlib.crc32(text.encode())) not in kept
+    ]
+    assert new == [], "run `python -m tools.keep_originals`, and commit the files that it adds"
+
+
+def test_each_file_has_the_checksum_in_its_name():
+    found = {path.name: zlib.crc32(gzip.decompress(path.read_bytes())) for path in originals.kept().values()}
+    assert found == {name: int(name.split(".")[-2], 16) for name in found}
+
+
+def test_a_changed_source_adds_a_version_and_the_earlier_version_stays(server_of, tmp_path, monkeypatch):
+    server = server_of("2.0.1")
+    monkeypatch.setattr(originals, "FOLDER", tmp_path)
+    before = keep_originals.present()
+    keep_originals.keep(before)
+    (tmp_path / "template.txt").write_text("pass\n")
+    monkeypatch.setattr(starting_point, "TEMPLATE", tmp_path / "template.txt")
+    assert len(keep_originals.keep(keep_originals.present())) == 1
+    assert get(server, "protocols/template/editable").json()["text"] == "pass\n"
+    for text in (before["template"], "pass\n"):
+        assert get(server, f"originals/template/{zlib.crc32(text.encode())}").json() == text
+
+
+def test_a_text_with_the_checksum_of_another_text_is_refused(tmp_path, monkeypatch):
+    assert zlib.crc32(b"plumless") == zlib.crc32(b"buckeroo")
+    monkeypatch.setattr(originals, "FOLDER", tmp_path)
+    keep_originals.keep({"psvr": "plumless"})
+    with pytest.raises(SystemExit, match="same checksum"):
+        keep_originals.keep({"psvr": "buckeroo"})
+    assert originals.read("psvr", zlib.crc32(b"plumless")) == "plumless"
+
+
+@pytest.mark.parametrize(
+    ("path", "status"),
+    [("psvr/1", 404), (f"shen/{0xBFBDF5A0}", 404), ("*/1", 404), ("psvr/-1", 422), ("psvr/x", 422)],
+)
+def test_an_unknown_version_is_refused(server_of, path, status):
+    answer = server_of("2.0.1").http.get(f"/api/originals/{path}")
+    assert (answer.status_code, bool(answer.json()["error"]["message"])) == (status, True)
