@@ -1,0 +1,96 @@
+"""A test that hangs fails after its timeout, its processes end, and the remaining tests still run."""
+
+import os
+import signal
+import subprocess
+import sys
+from contextlib import suppress
+
+import psutil
+import pytest
+
+from tools.console import ROOT
+
+HANGING = """
+import signal, subprocess, sys, threading
+import pytest
+
+def start(name, *shell, **options):
+    process = subprocess.Popen(["sh", "-c", *shell], stdout=subprocess.PIPE, **options)
+    with open(name, "wb") as file:
+        file.write(process.stdout.readline())
+    return process
+
+def expire():
+    signal.setitimer(signal.ITIMER_REAL, 0.01)
+
+@pytest.fixture(scope="module")
+def shared():
+    with start("shared", "echo $$; exec sleep 900") as process:
+        yield process
+        process.kill()
+
+@pytest.fixture
+def stuck():
+    yield
+    assert signal.getitimer(signal.ITIMER_REAL)[0], "no timer runs"
+    expire()
+    threading.Event().wait()
+
+def test_starts_a_shared_process(shared):
+    pass
+
+def test_waits_for_processes():
+    with (
+        start("child", "echo $$; exec sleep 900", env={}) as child,
+        start("grandchild", "sleep 900 & echo $!; wait", env={}),
+        start("orphan", "sleep 900 & echo $!", start_new_session=True),
+    ):
+        expire()
+        child.stdout.read()
+
+def test_fails_and_hangs_in_its_teardown(stuck):
+    assert False
+
+def test_the_shared_process_lives(shared):
+    assert shared.poll() is None
+
+def test_a_child_can_be_interrupted():
+    code = "import signal; assert signal.getsignal(signal.SIGINT) is signal.default_int_handler"
+    subprocess.run([sys.executable, "-c", code], check=True)
+"""
+
+
+@pytest.fixture(scope="module")
+def outcome(tmp_path_factory):
+    """The folder and the output of a run that is started like a script's background job, with SIGINT ignored."""
+    folder = tmp_path_factory.mktemp("hanging")
+    (folder / "test_hanging.py").write_text(HANGING)
+    pytest_command = [sys.executable, "-m", "pytest", "-p", "tests.timeouts", "--timeout=300", "-rA", "-vv"]
+    command = ["sh", "-c", f'trap "" {signal.SIGINT.value}; exec "$@"', "sh", *pytest_command]
+    env = os.environ | {"PYTHONPATH": str(ROOT)}
+    done = subprocess.run(command, cwd=folder, env=env, capture_output=True, text=True, check=False)
+    return folder, done.stdout
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "FAILED test_hanging.py::test_waits_for_processes - Failed: Timeout",
+        "ERROR test_hanging.py::test_fails_and_hangs_in_its_teardown - Failed: Timeout",
+        "PASSED test_hanging.py::test_the_shared_process_lives",
+        "PASSED test_hanging.py::test_a_child_can_be_interrupted",
+    ],
+)
+def test_each_test_gets_its_verdict(outcome, line):
+    assert line in outcome[1]
+
+
+@pytest.mark.parametrize("name", ["child", "grandchild", "orphan"])
+def test_the_processes_of_the_test_have_ended(outcome, name):
+    with suppress(psutil.NoSuchProcess):
+        assert psutil.Process(int((outcome[0] / name).read_text())).status() == psutil.STATUS_ZOMBIE
+
+
+def test_this_test_has_a_timeout_too():
+    assert signal.getitimer(signal.ITIMER_REAL)[0] > 0
