@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from subprocess import DEVNULL
 
 from backend.address import add_address
-from tools import docs, install, locks, static_page, suites, wheel
+from tools import docs, install, locks, runner, static_page, suites, wheel
 from tools.console import ROOT, Stop, say, show
 from tools.steps import PYTHON, environment
 
@@ -22,8 +22,9 @@ Install what is missing, run the test suites, and print how many tests passed.
 suites:
 {suites}
 
-Without a name all suites but quick and long run, even if one of them fails. With one name its output is shown at once,
-and arguments after `--` are passed to its tool: ./test python -- -k tree"""
+Without a name, the fast tests of every suite run, except quick and long. `all` adds the slow tests.
+A failure does not stop the other checks. A check that has passed is not repeated until its inputs change.
+A named suite runs with its slow tests, and arguments after `--` are passed to its tool: ./test python -- -k tree"""
 LOCK = (
     "Write requirements*.lock and package-lock.json from pyproject.toml, requirements*.in and package.json."
 )
@@ -167,18 +168,15 @@ def _test(rest: Sequence[str]) -> int:
         description=TEST.format(suites=listing),
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
-    parser.add_argument(
-        "suite",
-        nargs="*",
-        help="suites to run (default: all but quick and long)",
-    )
+    parser.add_argument("suite", nargs="*", help="suites to run, or `all`")
+    repeat = parser.add_mutually_exclusive_group()
+    repeat.add_argument("--failed", action="store_true", help="repeat only the tests that failed last time")
+    repeat.add_argument("--again", action="store_true", help="also repeat checks whose inputs are unchanged")
     # argparse would take `--` away and with it the border between the two kinds of arguments.
     border = rest.index("--") if "--" in rest else len(rest)
     args, extra = parser.parse_args(rest[:border]), list(rest[border + 1 :])
-    names = args.suite or suites.ALL
-    for name in names:
-        if name not in suites.SUITES:
-            raise Stop(f"there is no suite {name!r}; allowed are {', '.join(suites.SUITES)}")
+    everything = ["all", *suites.SUITES] if args.failed else []
+    selected = suites.select(args.suite or everything)
     install.install(tools=True, spark=False)
     say("Running the tests")
-    return suites.run(list(dict.fromkeys(names)), extra)
+    return runner.run(selected, extra, again=args.again, only_failed=args.failed)

@@ -1,6 +1,7 @@
 """What a person sees while they wait, and how child processes are started and ended."""
 
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -14,10 +15,13 @@ ROOT = Path(__file__).resolve().parent.parent
 CACHE = ROOT / ".cache"
 BACKGROUND_NICE = 10
 """A tenth of a processor that another process wants."""
+PROGRESS_S = 45.0
+"""The longest time without a line of output while a command runs."""
 
-_STARTED = time.monotonic()
+_STARTED = _last_line = time.monotonic()
 _LIVE = sys.stdout.isatty()
-_running: dict[str, float] = {}
+_running: dict[str, tuple[float, Path | None]] = {}  # the start and the log of each command
+_reporting = threading.Lock()
 
 cpu_s: dict[str, float] = {}
 """By the name of a command that has ended: its CPU time, with that of the processes that it waited for."""
@@ -36,19 +40,14 @@ class Stop(Exception):
 
 def say(text: str) -> None:
     """Print a line with the seconds since the start."""
-    _clear()
-    print(f"[{time.monotonic() - _STARTED:5.1f}s] {text}", flush=True)
+    show(f"[{time.monotonic() - _STARTED:5.1f}s] {text}")
 
 
 def show(text: str) -> None:
     """Print text as it is."""
-    _clear()
-    print(text, flush=True)
-
-
-def _clear() -> None:
-    if _LIVE:
-        print("\r\033[K", end="")
+    global _last_line  # noqa: PLW0603
+    _last_line = time.monotonic()
+    print(("\r\033[K" if _LIVE else "") + text, flush=True)
 
 
 def run_logged(
@@ -79,7 +78,8 @@ def run_logged(
         )
         if background:
             _lower_priority(child.pid)
-        started = _running[name] = time.monotonic()
+        started = time.monotonic()
+        _running[name] = started, log
         try:
             while not stopping.is_set():
                 ended, status, usage = os.wait4(child.pid, os.WNOHANG)
@@ -88,8 +88,7 @@ def run_logged(
                     child.returncode = os.waitstatus_to_exitcode(status)
                     return child.returncode
                 time.sleep(0.1)
-                if log:
-                    _status()
+                _status(shares_output=log is None)
                 if time.monotonic() - started > limit_s:
                     say(f"{name}: stopped after {limit_s:.0f} s")
                     return 124
@@ -106,12 +105,24 @@ def _lower_priority(leader: int) -> None:
         Path(f"/proc/{leader}/autogroup").write_text(str(BACKGROUND_NICE))
 
 
-def _status() -> None:
-    """Tell a terminal what is running; a log stays short."""
-    if _LIVE:
-        now = time.monotonic()
-        text = ", ".join(f"{name} {now - started:.0f} s" for name, started in list(_running.items()))
-        print(f"\r\033[K  … {text}"[: os.get_terminal_size().columns + 3], end="", flush=True)
+def _status(*, shares_output: bool) -> None:
+    """Say what is running: continuously in a terminal's last line if that line is free, otherwise at intervals."""
+    with _reporting:
+        now, running = time.monotonic(), list(_running.items())
+        if _LIVE and not shares_output:
+            text = ", ".join(f"{name} {now - started:.0f} s" for name, (started, _) in running)
+            print(f"\r\033[K  … {text}"[: os.get_terminal_size().columns + 3], end="", flush=True)
+        elif now - _last_line >= PROGRESS_S:
+            if shares_output:
+                show("")  # the command may have left its line unfinished
+            states = (f"{name} {now - started:.0f} s{_progress(log)}" for name, (started, log) in running)
+            say(f"Still running: {', '.join(states)}")
+
+
+def _progress(log: Path | None) -> str:
+    """The last percentage that pytest printed, or the number of Playwright's last test."""
+    found = re.findall(r"\[ *(\d+%)\]$|^ +[✓✘] +(\d+) ", last_lines(log, 5) if log else "", re.MULTILINE)
+    return f" ({found[-1][0] or 'test ' + found[-1][1]})" if found else ""
 
 
 def end_group(child: subprocess.Popen[bytes]) -> None:

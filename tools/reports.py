@@ -18,6 +18,8 @@ class Counts:
     failed: int = 0
     skipped: int = 0
     times: list[tuple[float, str]] = field(default_factory=list, compare=False)  # seconds and name of each
+    only_failed: list[str] = field(default_factory=list, compare=False)
+    """The arguments that make the tool repeat only the failed tests; empty if the whole check must be repeated."""
 
     def __str__(self) -> str:
         skipped = f", {self.skipped} skipped" if self.skipped else ""
@@ -42,6 +44,7 @@ def read_junit(report: Path) -> Counts:
             (float(case.get("time", 0)), f"{case.get('classname')}: {case.get('name')}") for case in cases
         ]
         total.add(Counts(max(0, tests - failed - skipped), failed, skipped, times))
+    total.only_failed = ["--last-failed"] if total.failed else []
     return total
 
 
@@ -53,7 +56,8 @@ def read_vitest(report: Path) -> Counts:
     skipped = results["numPendingTests"] + results.get("numTodoTests", 0)
     tests = (test for file in files for test in file["assertionResults"])
     times = [(test["duration"] / 1000, test["fullName"]) for test in tests if test.get("duration")]
-    return Counts(results["numPassedTests"], results["numFailedTests"] + broken, skipped, times)
+    failed_files = [file["name"] for file in files if file["status"] == "failed"]
+    return Counts(results["numPassedTests"], results["numFailedTests"] + broken, skipped, times, failed_files)
 
 
 def read_playwright(report: Path) -> Counts:
@@ -61,7 +65,8 @@ def read_playwright(report: Path) -> Counts:
     results = json.loads(report.read_text())
     stats = results["stats"]
     failed = stats["unexpected"] + stats["flaky"] + len(results["errors"])
-    return Counts(stats["expected"], failed, stats["skipped"], list(_playwright_times(results)))
+    only_failed = ["--last-failed"] if failed and not results["errors"] else []
+    return Counts(stats["expected"], failed, stats["skipped"], list(_playwright_times(results)), only_failed)
 
 
 def _playwright_times(suite: dict[str, Any]) -> Iterator[tuple[float, str]]:

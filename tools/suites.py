@@ -1,82 +1,29 @@
-"""The test suites: what they run, how their results are counted, and in which order.
-
-A suite is one or more checks. A check is a command: one that writes a report is counted by its tests, any
-other counts as one. Checks whose tests have short timeouts run two at a time, the longest first. The browser tests
-have two workers, so they come last, without another of these. Servers and browsers often wait. Checks that only
-compute use those gaps: they run beside all this from the start, at a low priority. They also run the longest first,
-so the short ones keep both cores busy at the end.
-"""
+"""The test suites: their commands, and which of their tests belong to `./test` and to `./test all`."""
 
 from __future__ import annotations
 
-import os
-import threading
-import time
-import xml.etree.ElementTree as ElementTree
-from collections.abc import Callable, Sequence
-from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 
-from tools import docs, parts, static_page
-from tools.console import CACHE, ROOT, Stop, cpu_s, run_logged, say, show, stopping
-from tools.install import build, prepare_spark
-from tools.reports import Counts, read_junit, read_playwright, read_vitest
-from tools.steps import COMPILED, LOGS, MODULES, VENV, environment
+from tools import parts
+from tools.checks import LIMIT_S, Check, Suite
+from tools.console import CACHE, Stop
+from tools.reports import read_junit, read_playwright, read_vitest
+from tools.steps import MODULES, VENV
 
 REPORTS = CACHE / "report"
 
-# No suite should come near this; it is there so that a hang ends as a failure with a log.
-LIMIT_S = 3000.0
-
-SLOWEST, SLOW_S = 10, 1.0
-"""So many checks and tests are named at the end, if they took at least so long."""
-
-_SETTINGS = {
-    "RINGCAST_CACHE": str(COMPILED),
-    "OPENBLAS_NUM_THREADS": "1",  # its threads spin in every process that imports numpy
-    "NUMBA_DISABLE_ERROR_MESSAGE_HIGHLIGHTING": "1",  # numba colours even the errors that it catches itself
-}
-
-
-@dataclass(frozen=True)
-class Check:
-    """One command; `report` and `reader` where it tells about single tests."""
-
-    name: str
-    command: Sequence[str | Path]
-    report: Path | None = None
-    reader: Callable[[Path], Counts] | None = None
-    env: dict[str, str] = field(default_factory=dict)
-    limit_s: float | None = None  # instead of LIMIT_S
-
-
-@dataclass(frozen=True)
-class Suite:
-    """A name for the command line and what belongs to it."""
-
-    about: str
-    checks: Sequence[Check]
-    needs_page: bool = False
-    needs_spark: bool = False
-    alone: bool = False
-    background: bool = False  # none of its tests waits for anything with a short timeout
-
-
-def _node(name: str) -> Path:
-    return MODULES / ".bin" / name
-
-
-def _python(name: str) -> Path:
-    return VENV / "bin" / name
-
+# The files that a check does not read. Changing them does not repeat the check.
+_PROSE = ("docs/*", "README.md", "CHANGELOG.md", "CONTRIBUTING.md")
+_BROWSER = ("frontend/*", "e2e/*")
+_PYTHON = ("*.py",)
 
 _SVELTE_CHECK = ("--tsconfig", "frontend/tsconfig.json", "--fail-on-warnings")
 # What has not changed since it was found good is not looked at again; by contents, for a clone's files are all new.
 _PRETTIER_CACHE = ("--cache", "--cache-strategy", "content", "--cache-location", CACHE / "prettier")
 _TWO_REPORTS = ("--reporter=default", "--reporter=json")
-_VITEST, _PLAYWRIGHT = REPORTS / "unit.json", REPORTS / "e2e.json"
+_VITEST = REPORTS / "unit.json"
 _SERVER, _SPARK, _CHECK, _LONG = "tests/backend", "tests/spark_batch", "tests/engine/check", "tests/long"
 _RELEASED = "tests/released"
 _COMPILED = [
@@ -91,7 +38,6 @@ _COMPILED = [
     "tests/backend/cli/test_compile.py",
 ]
 _RESEARCH = ["tests/backend/research"]
-_LONGEST_FIRST = ["compiled", "pytest", "research", "check", "server", "spark", "released", "quick"]
 
 _QUICK = [
     "tests/engine/core/test_event_queue.py",
@@ -112,257 +58,169 @@ _QUICK = [
 """Files that take seconds: engine rules, the papers' worked examples, documents and HTTP."""
 
 
-def _pytest(name: str, *tests: str, without: Sequence[str] = ()) -> Check:
-    report = REPORTS / f"{name}.xml"
-    options = [f"--junit-xml={report}", *tests, *(f"--ignore={path}" for path in without)]
-    return Check(name, [_python("pytest"), "-q", *options], report, read_junit)
+def _node(tool: str, *arguments: str | Path, ignores: Sequence[str] = ()) -> Check:
+    return Check(tool, [MODULES / ".bin" / tool, *arguments], ignores=ignores)
+
+
+def _python(name: str, tool: str, *arguments: str, ignores: Sequence[str] = (*_PROSE, *_BROWSER)) -> Check:
+    return Check(name, [VENV / "bin" / tool, *arguments], ignores=ignores)
 
 
 def _mypy_for(platform: str) -> Check:
     """What users install, and what builds it, as on another operating system."""
     options = [f"--platform={platform}", f"--cache-dir={CACHE / f'mypy-{platform}'}"]
-    return Check(f"mypy {platform}", [_python("mypy"), *options, *parts.PACKAGES, "tools/build_backend.py"])
+    return _python(f"mypy {platform}", "mypy", *options, *parts.PACKAGES, "tools/build_backend.py")
 
+
+def _pytest(name: str, *arguments: str, without: Sequence[str] = (), ignores: Sequence[str] | None) -> Check:
+    file_name = name.replace(" ", "-")
+    report = REPORTS / f"{file_name}.xml"
+    # Each check has its own cache, because pytest keeps the list of failed tests there.
+    options = [f"--junit-xml={report}", f"--override-ini=cache_dir={CACHE / 'pytest' / file_name}"]
+    command = ["-q", *options, *arguments, *(f"--ignore={path}" for path in without)]
+    return Check(name, [VENV / "bin" / "pytest", *command], report, read_junit, ignores=ignores)
+
+
+def _playwright(name: str, *arguments: str) -> Check:
+    file_name = name.replace(" ", "-")
+    report = REPORTS / f"{file_name}.json"
+    options = [
+        "--config=e2e/playwright.config.ts",
+        "--reporter=list,json",
+        f"--output=test-results/{file_name}",
+    ]
+    command = _node("playwright", "test", *options, *arguments).command
+    env = {"PLAYWRIGHT_JSON_OUTPUT_FILE": str(report)}
+    return Check(name, command, report, read_playwright, env, ignores=("tests/*/test_*.py",))
+
+
+def _pytest_suite(
+    about: str, name: str, *tests: str, without: Sequence[str] = (), ignores: Sequence[str], **flags: bool
+) -> Suite:
+    """A suite whose tests with the mark `slow` belong to `./test all`."""
+
+    def check(suffix: str, *selection: str) -> list[Check]:
+        return [_pytest(name + suffix, *tests, *selection, without=without, ignores=ignores)]
+
+    split = check(" fast", "-m", "not slow"), check(" slow", "-m", "slow")
+    return Suite(f"pytest: {about}", check(""), split=split, **flags)
+
+
+_MYPY, _OTHER_PLATFORMS = _python("mypy", "mypy"), [_mypy_for("win32"), _mypy_for("darwin")]
+_TYPESCRIPT = [
+    _node("svelte-check", *_SVELTE_CHECK, ignores=(*_PROSE, *_PYTHON)),
+    _node("tsc", "--noEmit", "-p", "e2e/tsconfig.json", ignores=(*_PROSE, *_PYTHON)),
+]
+_UNIT = _node("vitest", "run", "--root", "frontend", *_TWO_REPORTS, f"--outputFile.json={_VITEST}")
 
 SUITES = {
     "format": Suite(
         "ruff format and prettier, without changing files",
         [
-            Check("ruff format", [_python("ruff"), "format", "--check", "--output-format=concise", "."]),
-            Check("prettier", [_node("prettier"), "--check", "--log-level", "warn", *_PRETTIER_CACHE, "."]),
+            _python("ruff format", "ruff", "format", "--check", "--output-format=concise", ".", ignores=()),
+            _node("prettier", "--check", "--log-level", "warn", *_PRETTIER_CACHE, "."),
         ],
         background=True,
     ),
     "lint": Suite(
         "ruff and oxlint",
         [
-            Check("ruff", [_python("ruff"), "check", "--output-format=concise", "."]),
-            Check("oxlint", [_node("oxlint"), "--deny-warnings", "--format=unix", "frontend", "e2e"]),
+            _python("ruff", "ruff", "check", "--output-format=concise", ".", ignores=()),
+            _node("oxlint", "--deny-warnings", "--format=unix", "frontend", "e2e"),
         ],
     ),
     "types": Suite(
         "mypy (also for Windows and macOS), svelte-check and tsc, in strict mode",
-        [
-            Check("mypy", [_python("mypy")]),
-            _mypy_for("win32"),
-            _mypy_for("darwin"),
-            Check("svelte-check", [_node("svelte-check"), *_SVELTE_CHECK]),
-            Check("tsc", [_node("tsc"), "--noEmit", "-p", "e2e/tsconfig.json"]),
-        ],
+        [_MYPY, *_OTHER_PLATFORMS, *_TYPESCRIPT],
         background=True,
+        split=([_MYPY, *_TYPESCRIPT], _OTHER_PLATFORMS),
     ),
     "layers": Suite(
         "import-linter: which packages may import which",
-        [Check("import-linter", [_python("lint-imports"), "--no-logo"])],
+        [_python("import-linter", "lint-imports", "--no-logo")],
     ),
     "unit": Suite(
-        "vitest: the page without a browser",
-        [
-            Check(
-                "vitest",
-                [_node("vitest"), "run", "--root", "frontend", *_TWO_REPORTS, f"--outputFile.json={_VITEST}"],
-                _VITEST,
-                read_vitest,
-            )
-        ],
+        "vitest: the web UI without a browser",
+        [replace(_UNIT, report=_VITEST, reader=read_vitest, ignores=(*_PROSE, "e2e/*"))],
     ),
-    "python": Suite(
-        "pytest: the engine, the networks and the tools",
-        [_pytest("pytest", without=[_SERVER, _SPARK, _CHECK, _LONG, _RELEASED, *_COMPILED])],
+    "python": _pytest_suite(
+        "the engine, the networks and the tools",
+        "pytest",
+        without=[_SERVER, _SPARK, _CHECK, _LONG, _RELEASED, *_COMPILED],
+        ignores=(),
         background=True,
     ),
-    "server": Suite(
-        "pytest: the server and the command line",
-        [_pytest("server", _SERVER, without=[*_COMPILED, *_RESEARCH])],
+    "server": _pytest_suite(
+        "the server and the command line",
+        "server",
+        _SERVER,
+        without=[*_COMPILED, *_RESEARCH],
+        ignores=("e2e/*",),
         needs_page=True,
     ),
-    "released": Suite(
-        "pytest: names, flags, routes and data of earlier releases",
-        [_pytest("released", _RELEASED)],
+    "released": _pytest_suite(
+        "names, flags, routes and data of earlier releases",
+        "released",
+        _RELEASED,
+        ignores=("e2e/*",),
         needs_page=True,
     ),
-    "check": Suite(
-        "pytest: the checker, and a sample of its cases for every protocol",
-        [_pytest("check", _CHECK)],
+    "check": _pytest_suite(
+        "the checker, and a sample of its cases for every protocol",
+        "check",
+        _CHECK,
+        ignores=(*_PROSE, *_BROWSER),
         background=True,
     ),
-    "compiled": Suite(
-        "pytest: the compiled engine",
-        [_pytest("compiled", *_COMPILED)],
-        background=True,
+    "compiled": _pytest_suite(
+        "the compiled engine", "compiled", *_COMPILED, ignores=(*_PROSE, *_BROWSER), background=True
     ),
-    "research": Suite(
-        "pytest: figures, studies and benchmarks",
-        [_pytest("research", *_RESEARCH)],
-        background=True,
+    "research": _pytest_suite(
+        "figures, studies and benchmarks", "research", *_RESEARCH, ignores=("e2e/*",), background=True
     ),
-    "spark": Suite(
-        "pytest: sweeps on Spark, also on a small cluster",
-        [_pytest("spark", _SPARK)],
-        needs_spark=True,
+    "spark": _pytest_suite(
+        "sweeps on Spark, also on a small cluster", "spark", _SPARK, ignores=_BROWSER, needs_spark=True
     ),
     "e2e": Suite(
         "Playwright: a real browser with the real server",
-        [
-            Check(
-                "playwright",
-                [_node("playwright"), "test", "--config", "e2e/playwright.config.ts", "--reporter=list,json"],
-                _PLAYWRIGHT,
-                read_playwright,
-                {"PLAYWRIGHT_JSON_OUTPUT_FILE": str(_PLAYWRIGHT)},
-            )
-        ],
+        [_playwright("playwright")],
         needs_page=True,
         needs_spark=True,
         alone=True,
+        split=(
+            [_playwright("playwright fast", "--grep-invert=@slow")],
+            [_playwright("playwright slow", "--grep=@slow")],
+        ),
     ),
 }
 
-QUICK = ("format", "lint", "types", "layers", "unit")
-"""The suites that `quick` contains, besides the pytest files of _QUICK."""
+_FAST = [replace(suite, checks=suite.split[0]) if suite.split else suite for suite in SUITES.values()]
+_SLOW = [replace(suite, checks=suite.split[1]) for suite in SUITES.values() if suite.split]
+
 SUITES["quick"] = Suite(
-    "format, lint, types, layers, unit and some of pytest, in a minute",
-    [*(check for name in QUICK for check in SUITES[name].checks), _pytest("quick", *_QUICK)],
+    "format, lint, types, layers, unit and some of pytest",
+    [
+        *(check for name in ("format", "lint", "types", "layers", "unit") for check in SUITES[name].checks),
+        _pytest("quick", *_QUICK, ignores=()),
+    ],
 )
+# These tests depend on package registries and on chance, so their result is never reused.
 SUITES["long"] = Suite(
-    "pytest: checks that take long or need system packages",
-    [replace(_pytest("long", _LONG), limit_s=6 * LIMIT_S)],
+    "pytest: tests that take hours or need system packages",
+    [replace(_pytest("long", _LONG, ignores=None), limit_s=6 * LIMIT_S)],
     needs_page=True,
 )
-ALL = [name for name in SUITES if name not in ("quick", "long")]
 
 
-def run(names: Sequence[str], extra: Sequence[str]) -> int:
-    """Run suites, print what failed and one closing line; return 0 if all is well.
-
-    `extra` goes to the command of a suite that has only one, whose output is then shown as it comes.
-    """
-    total, bad, noting = Counts(), [], threading.Lock()
-    check_times: list[tuple[float, str]] = []
-    aloud = sum(len(SUITES[name].checks) for name in names) == 1
-    if extra and not aloud:
-        raise Stop("arguments after -- need exactly one suite, which runs a single command")
-
-    def note(check: Check, counts: Counts, seconds: float, log: Path | None) -> None:
-        verdict = "FAIL" if counts.failed else "ok"
-        with noting:
-            total.add(counts)
-            cpu = f"  ({cpu_s[check.name]:.0f} s of CPU)" if check.name in cpu_s else ""
-            check_times.append((seconds, check.name + cpu))
-            if counts.failed:
-                bad.append(check.name)
-            if log and counts.failed:
-                show(_excerpt(log))
-            say(f"{verdict:4} {check.name:13} {seconds:6.1f} s   {counts}")
-
-    def run_and_note(check: Check, background: bool) -> None:
-        result = _run_check(check, extra, aloud, background and not aloud)
-        if not stopping.is_set():
-            note(check, *result)
-
-    def start(*, background: bool = False, alone: bool = False) -> list[Future[None]]:
-        chosen = [s for s in suites if (s.background, s.alone) == (background, alone)]
-        checks = sorted((check for suite in chosen for check in suite.checks), key=_rank)
-        return [(low if background else normal).submit(run_and_note, check, background) for check in checks]
-
-    suites, workers = [SUITES[name] for name in names], min(2, os.cpu_count() or 1)
-    with ThreadPoolExecutor(workers) as normal, ThreadPoolExecutor(workers) as low:
-        try:
-            computing = start(background=True)
-            if any(suite.needs_page for suite in suites) and not _page_builds(note):
-                suites = [SUITES[name] for name in names if name != "e2e"]
-            if any(suite.needs_spark for suite in suites):
-                prepare_spark()
-            _wait(start())
-            _wait(start(alone=True))
-            _wait(computing)
-        except BaseException:
-            stopping.set()
-            for pool in (normal, low):
-                pool.shutdown(wait=False, cancel_futures=True)
-            raise
-
-    if not aloud:
-        _show_slowest("checks", check_times)
-    _show_slowest("tests", total.times)
-    if bad:
-        logs = "" if aloud else f"; see above, or {LOGS.relative_to(ROOT)}"
-        say(f"Failed: {', '.join(bad)}{logs}")
-    show(str(total))
-    return 1 if total.failed else 0
-
-
-def _show_slowest(what: str, times: Sequence[tuple[float, str]]) -> None:
-    if slowest := sorted((entry for entry in times if entry[0] >= SLOW_S), reverse=True)[:SLOWEST]:
-        show(
-            "\n".join([f"Slowest {what}:", *(f"{seconds:8.1f} s  {name[:110]}" for seconds, name in slowest)])
-        )
-
-
-def _rank(check: Check) -> int:
-    return [*_LONGEST_FIRST, check.name].index(check.name)
-
-
-def _wait(running: Sequence[Future[None]]) -> None:
-    for future in running:
-        future.result()
-
-
-def _excerpt(log: Path) -> str:
-    """A log, without its middle if it is long."""
-    lines = log.read_text(errors="replace").rstrip().splitlines()
-    if len(lines) > 240:
-        left_out = f"  … {len(lines) - 240} lines more in {log.relative_to(ROOT)} …"
-        lines = [*lines[:80], left_out, *lines[-160:]]
-    return "\n".join(lines)
-
-
-def _page_builds(note: Callable[[Check, Counts, float, Path | None], None]) -> bool:
-    """Build both pages and the documentation as a check: a broken build must not keep the other suites from running."""
-    started = time.monotonic()
-    check = Check("build", [])
-    try:
-        build()
-        static_page.build()
-        docs.build()
-    except Stop as stop:
-        show(str(stop))
-        note(check, Counts(failed=1), time.monotonic() - started, None)
-        return False
-    note(check, Counts(passed=1), time.monotonic() - started, None)
-    return True
-
-
-def _run_check(
-    check: Check, extra: Sequence[str], aloud: bool, background: bool
-) -> tuple[Counts, float, Path | None]:
-    """Run one check; the log is None where it was shown already."""
-    log = LOGS / f"{check.name.replace(' ', '-')}.log"
-    if check.report:
-        check.report.parent.mkdir(parents=True, exist_ok=True)
-        check.report.unlink(missing_ok=True)
-    # A setting of the user's own server would make it another program than the one under test.
-    kept = {name: value for name, value in environment().items() if not name.startswith("RINGCAST_")}
-    env = kept | _SETTINGS
-    started = time.monotonic()
-    command = [*check.command, *extra]
-    code = run_logged(
-        check.name,
-        command,
-        None if aloud else log,
-        env | check.env,
-        limit_s=check.limit_s or LIMIT_S,
-        background=background,
-    )
-    seconds = time.monotonic() - started
-    counts = Counts()
-    if check.reader and check.report:
-        # A crash may leave no report, or half of one.
-        with suppress(OSError, ValueError, LookupError, ElementTree.ParseError):
-            counts = check.reader(check.report)
-    elif code == 0:
-        counts = Counts(passed=1)
-    # Whatever the report says: a command that failed has failed, and a suite that tested nothing as well.
-    if not counts.failed and (code or not counts.passed):
-        counts.failed = 1
-    return counts, seconds, None if aloud else log
+def select(names: Sequence[str]) -> list[Suite]:
+    """The suites for the names on the command line, with each check once. Raises Stop."""
+    groups = {name: [suite] for name, suite in SUITES.items()} | {"all": [*_FAST, *_SLOW]}
+    for name in names:
+        if name not in groups:
+            raise Stop(f"there is no suite {name!r}; allowed are {', '.join(groups)}")
+    selected: list[Suite] = []
+    for suite in [suite for name in names for suite in groups[name]] or _FAST:
+        known = [check for earlier in selected for check in earlier.checks]
+        if checks := [check for check in suite.checks if check not in known]:
+            selected.append(replace(suite, checks=checks))
+    return selected

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from tools import suites
+from tools import console, results, runner, suites
+from tools.checks import Check, Suite
 from tools.reports import Counts, read_junit, read_playwright, read_vitest
-from tools.suites import Check, Suite
 
 Run = Callable[..., tuple[int, list[str]]]
 
@@ -27,10 +27,10 @@ def run(monkeypatch: pytest.MonkeyPatch, tmp_path: Path, capsys: pytest.CaptureF
     """Runs made-up suites and returns the exit code and the lines printed."""
 
     def run(**made: Suite) -> tuple[int, list[str]]:
-        monkeypatch.setattr(suites, "SUITES", made)
-        monkeypatch.setattr(suites, "LOGS", tmp_path)
-        monkeypatch.setattr(suites, "ROOT", tmp_path)
-        code = suites.run(list(made), [])
+        monkeypatch.setattr(runner, "LOGS", tmp_path)
+        monkeypatch.setattr(runner, "ROOT", tmp_path)
+        monkeypatch.setattr(results, "RESULTS", tmp_path)
+        code = runner.run(list(made.values()))
         return code, capsys.readouterr().out.splitlines()
 
     return run
@@ -144,10 +144,11 @@ def test_vitest_counts_a_file_that_does_not_load(tmp_path: Path) -> None:
     report = tmp_path / "unit.json"
     report.write_text("""{"numPassedTests": 4, "numFailedTests": 1, "numPendingTests": 2, "numTodoTests": 1,
         "testResults": [
-        {"status": "failed", "assertionResults": []},
-        {"status": "failed", "assertionResults": [{"status": "failed"}]},
+        {"name": "a.test.ts", "status": "failed", "assertionResults": []},
+        {"name": "b.test.ts", "status": "failed", "assertionResults": [{"status": "failed"}]},
         {"status": "passed", "assertionResults": [{"status": "passed"}]}]}""")
     assert read_vitest(report) == Counts(4, 2, 3)
+    assert read_vitest(report).only_failed == ["a.test.ts", "b.test.ts"]
 
 
 def test_playwright_counts_flaky_tests_and_broken_files_as_failures(tmp_path: Path) -> None:
@@ -156,3 +157,40 @@ def test_playwright_counts_flaky_tests_and_broken_files_as_failures(tmp_path: Pa
         '{"stats": {"expected": 5, "unexpected": 1, "flaky": 1, "skipped": 2}, "errors": [{"message": "x"}]}'
     )
     assert read_playwright(report) == Counts(5, 3, 2)
+
+
+def test_a_silent_check_is_reported_with_its_progress(run: Run, monkeypatch, tmp_path: Path) -> None:
+    said = tmp_path / "said"
+
+    def say(text: str) -> None:
+        if re.search(r"^Still running: .*silent \d+ s \(42%\)", text):
+            said.touch()
+
+    monkeypatch.setattr(console, "PROGRESS_S", 0.0)
+    monkeypatch.setattr(console, "say", say)
+    program = f"import os, time; os.write(1, b'... [ 42%]\\n')\nwhile not os.path.exists({str(said)!r}): time.sleep(0.01)"
+    silent = Suite("", [Check("silent", [sys.executable, "-c", program], limit_s=200)])
+    assert run(a=silent, b=suite("pass"))[1][-1] == "2 passed, 0 failed"
+
+
+def test_all_adds_the_slow_half_of_each_suite_to_the_default() -> None:
+    def checks(*names: str) -> list[Check]:
+        return [check for suite in suites.select(names) for check in suite.checks]
+
+    default, everything = checks(), checks("all")
+    assert all(check in everything for check in default)
+    for name in suites.SUITES.keys() - {"quick", "long"}:
+        for whole in checks(name):
+            if whole not in everything:
+                (fast,) = (c for c in default if c.name == f"{whole.name} fast")
+                (slow,) = (c for c in everything if c.name == f"{whole.name} slow" and c not in default)
+                assert (selection(fast, whole), selection(slow, whole)) in [
+                    (["-m", "not slow"], ["-m", "slow"]),
+                    (["--grep-invert=@slow"], ["--grep=@slow"]),
+                ]
+
+
+def selection(half: Check, whole: Check) -> list[str]:
+    """The arguments in which two commands differ, apart from the names of their output files."""
+    words = [str(word).replace(half.name.replace(" ", "-"), whole.name) for word in half.command]
+    return sorted(set(words) ^ set(map(str, whole.command)))
