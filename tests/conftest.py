@@ -7,16 +7,17 @@ from hypothesis import HealthCheck, settings
 
 from engine.registry import PROTOCOLS, protocols
 
-# A busy machine is slow, not broken.
+# A busy machine is slow, not broken. The examples are the same in every run; `./test long` draws random examples.
 settings.register_profile(
-    "untimed", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow]
+    "random", settings.get_profile("default"), deadline=None, suppress_health_check=[HealthCheck.too_slow]
 )
-settings.load_profile("untimed")
+settings.register_profile("seeded", settings.get_profile("random"), derandomize=True, database=None)
+settings.load_profile("seeded")
 
-gc.set_threshold(100_000, 20, 20)  # as in `backend.cli.main`: frequent collections only cost time
+gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command: frequent collections only cost time
 
 
-@pytest.fixture
+@pytest.fixture(autouse=True)
 def own_registry():
     """Forget the plug-ins that a test registers."""
     before = protocols()

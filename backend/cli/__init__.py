@@ -126,10 +126,8 @@ def _start_spark_command(argv: Sequence[str]) -> NoReturn:
     os.execv(sys.executable, [sys.executable, "-P", "-m", "spark_batch", *argv])
 
 
-def main(argv: Sequence[str] | None = None) -> int:
-    """Run one command and return its exit code."""
-    argv = list(sys.argv[1:] if argv is None else argv)
-    use_utf8_output()
+def _configure_process(argv: Sequence[str]) -> None:
+    """Change the settings of the whole process, which only the `ringcast` command may do."""
     # Runs hold many objects for long, so frequent collections only cost time.
     gc.set_threshold(100_000, 20, 20)
     # Child processes must not import a user's engine.py from the working folder.
@@ -137,6 +135,15 @@ def main(argv: Sequence[str] | None = None) -> int:
     if hasattr(signal, "SIGPIPE") and argv[:1] != ["serve"]:
         # `ringcast run … | head` ends silently. A server must survive viewers that disconnect.
         signal.signal(signal.SIGPIPE, signal.SIG_DFL)
+
+
+def main(argv: Sequence[str] | None = None) -> int:
+    """Run one command and return its exit code. Without `argv`, this process is the `ringcast` command."""
+    if argv is None:
+        argv = sys.argv[1:]
+        _configure_process(argv)
+    argv = list(argv)
+    use_utf8_output()
     try:
         if argv[:1] == ["bench"]:
             require("research", "bench")

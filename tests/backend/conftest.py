@@ -3,7 +3,6 @@
 Its sessions play in this process, unless the test has the mark `hosts`. The mark of a test wins over that of its module.
 """
 
-import signal
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from functools import cache
@@ -26,13 +25,6 @@ def pytest_generate_tests(metafunc):
 def processes():
     """`Settings.processes` for the servers of this test."""
     return False
-
-
-@pytest.fixture(autouse=True)
-def survive_closed_pipes() -> Iterator[None]:
-    """`backend.cli.main` lets a closed pipe end the process. Later tests have a server in it, which writes to some."""
-    yield
-    signal.signal(signal.SIGPIPE, signal.SIG_IGN)
 
 
 @pytest.fixture(autouse=True)

@@ -1,0 +1,11 @@
+"""The property tests with new random examples. In the other suites, Hypothesis uses the same examples every time."""
+
+import sys
+
+from tests.environment import succeed
+from tools.console import ROOT
+
+
+def test_the_properties_hold_for_random_examples():
+    options = ["-q", "-m", "hypothesis", "--hypothesis-profile=random", "-p", "no:cacheprovider"]
+    succeed(sys.executable, "-m", "pytest", *options, "--ignore=tests/long", cwd=ROOT)
