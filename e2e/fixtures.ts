@@ -61,9 +61,8 @@ export const test = base.extend<PerTest, PerWorker>({
 
   server: [
     async ({}, use) => {
-      // What earlier tests left running would slow the later ones down.
-      // So would Spark, which a look at the sweep form starts. Tests that play sweeps have their own server.
-      const server = await Server.start({ RINGCAST_PAUSE_S: '1', ...WITHOUT_SPARK })
+      // Opening the sweep form would start Spark. Tests that run sweeps have their own server.
+      const server = await Server.start(WITHOUT_SPARK)
       await use(server)
       await server.dispose()
     },
@@ -119,6 +118,7 @@ export const test = base.extend<PerTest, PerWorker>({
       page.on('console', (message) => {
         if (message.type() === 'error') errors.push(`${message.text()} (${message.location().url})`)
       })
+      await server.endSessions()
       const before = server.log.length
       await use(undefined)
       const printed = server.log.slice(before)

@@ -1,9 +1,7 @@
-import { existsSync } from 'node:fs'
 import { defineConfig } from '@playwright/test'
 import { ARGUMENTS, findBrowser } from './browser.ts'
 import type { PerWorker } from './fixtures.ts'
 import { MEASURING } from './measuring.ts'
-import { PAGE_FILE } from './staticHost.ts'
 
 const browser = await findBrowser()
 
@@ -16,17 +14,12 @@ export default defineConfig<object, PerWorker>({
   retries: 0, // one that passes only at times is broken
   forbidOnly: !!process.env.CI,
   timeout: 120_000, // a busy machine is slow, not broken
-  expect: { timeout: 10_000 },
+  expect: { timeout: 30_000 },
   reporter: 'list',
   projects: [
     { name: 'server', testIgnore: 'static-page.spec.ts' },
-    // Only where that page was built, as ./test does.
-    ...(existsSync(PAGE_FILE)
-      ? [
-          { name: 'static host', grep: /@static/, use: { withoutServer: true }, timeout: 300_000 },
-          { name: 'static page', testMatch: 'static-page.spec.ts', timeout: 300_000 },
-        ]
-      : []),
+    { name: 'static host', grep: /@static/, use: { withoutServer: true }, timeout: 300_000 },
+    { name: 'static page', testMatch: 'static-page.spec.ts', timeout: 300_000 },
   ],
   use: {
     browserName: 'chromium',

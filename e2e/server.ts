@@ -1,7 +1,7 @@
 /** Starts, restarts and stops the real server, each on a port and in a data folder of its own. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
@@ -115,6 +115,17 @@ export class Server {
   async restart(): Promise<void> {
     await this.down()
     await this.up()
+  }
+
+  /** End and delete all sessions, as the operator can, so that the next test finds the server empty. */
+  async endSessions(): Promise<void> {
+    const key = (await readFile(join(this.data, 'server.lock'), 'utf8')).split(' ')[1]
+    const headers = { Authorization: `Bearer ${key}` }
+    const listed = await fetch(`${this.url}/api/work`, { headers })
+    if (!listed.ok) throw this.failure(`answered ${listed.status} when asked for its sessions`)
+    for (const { id } of (await listed.json()) as { id: string }[]) {
+      await (await fetch(`${this.url}/api/work/${id}`, { method: 'DELETE', headers })).text()
+    }
   }
 
   /** Stop it and remove what it stored. */
