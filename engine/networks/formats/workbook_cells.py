@@ -1,0 +1,148 @@
+"""The sheets of an Excel workbook and the values of their cells (ECMA-376, part 1, section 18).
+
+`openpyxl.load_workbook` also parses fonts, charts, names and much else, in a time that no limit on the file's size bounds.
+So only the parts that hold values are read here, and openpyxl interprets references, number formats and dates.
+"""
+
+import posixpath
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import cache
+
+from openpyxl.styles.numbers import BUILTIN_FORMATS, is_date_format, is_timedelta_format
+from openpyxl.utils.cell import coordinate_to_tuple, range_boundaries
+from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel, from_ISO8601
+
+from engine.networks.formats.workbook_parts import Element, Parts
+
+WORKBOOK, RELATIONS, STYLES = "xl/workbook.xml", "xl/_rels/workbook.xml.rels", "xl/styles.xml"
+LONGEST_FORMAT = 255
+"""Characters of a number format, as in Excel."""
+
+
+@dataclass
+class Sheet:
+    """A sheet of cells, and the part that holds them."""
+
+    title: str
+    is_visible: bool
+    path: str
+
+
+@dataclass
+class Cells:
+    """Rows count from 1, columns from 0.
+
+    rows: the values by row and column. merges: by row, the first column and last row of the ranges that begin there.
+    """
+
+    rows: dict[int, dict[int, object]] = field(default_factory=dict)
+    merges: dict[int, list[tuple[int, int]]] = field(default_factory=dict)
+
+
+class Workbook:
+    """Raises ScenarioError for a workbook that is too big, and other errors for a damaged one."""
+
+    def __init__(self, parts: Parts) -> None:
+        self._parts, self._epoch = parts, WINDOWS_EPOCH
+        self._strings: list[str] = []
+        self._styles: list[int] = []  # the number format of each style
+        self._formats = dict(BUILTIN_FORMATS)
+        self._kind_of = cache(self._kind_of_format)
+        self.sheets: list[Sheet] = []
+        related = dict(self._related())
+        for parent, tag, attributes, _ in parts.elements(WORKBOOK):
+            if (parent, tag) == ("workbook", "workbookPr") and attributes.get("date1904") in ("1", "true"):
+                self._epoch = MAC_EPOCH
+            elif (parent, tag) == ("sheets", "sheet"):
+                id = next((value for name, value in attributes.items() if name.endswith(":id")), "")
+                kind, path = related[id] if id else ("", "")
+                if kind != "chartsheet" and path in parts.paths:
+                    is_visible = attributes.get("state", "visible") == "visible"
+                    self.sheets.append(Sheet(attributes["name"], is_visible, path))
+        strings = dict(related.values()).get("sharedStrings", "xl/sharedStrings.xml")
+        if strings in parts.paths:
+            self._read_strings(strings)
+        if STYLES in parts.paths:
+            self._read_styles()
+
+    def _related(self) -> Iterator[tuple[str, tuple[str, str]]]:
+        """The kind and the path of each part that the workbook refers to, by its id."""
+        for _, tag, attributes, _ in self._parts.elements(RELATIONS):
+            if tag == "Relationship":
+                path = posixpath.normpath(posixpath.join("xl", attributes["Target"])).lstrip("/")
+                yield attributes.get("Id", ""), (attributes["Type"].rpartition("/")[2], path)
+
+    def _read_strings(self, path: str) -> None:
+        pieces: list[str] = []
+        for parent, tag, _, text in self._parts.elements(path):
+            if tag == "t" and parent != "rPh":  # which tells the pronunciation
+                pieces.append(text)
+            elif tag == "si":
+                self._strings.append("".join(pieces).replace("x005F_", ""))
+                pieces.clear()
+
+    def _read_styles(self) -> None:
+        """Only its style tells a date from a number."""
+        for parent, tag, attributes, _ in self._parts.elements(STYLES):
+            if (parent, tag) == ("cellXfs", "xf"):
+                self._styles.append(int(attributes.get("numFmtId", 0)))
+            elif (parent, tag) == ("numFmts", "numFmt"):
+                self._formats[int(attributes["numFmtId"])] = attributes["formatCode"][:LONGEST_FORMAT]
+
+    def cells(self, sheet: Sheet, no_value: object) -> Cells:
+        """What a sheet holds. `no_value` stands for a formula whose value was not stored."""
+        found, number, column = Cells(), 0, -1
+        row: dict[int, object] = {}
+        inside: list[Element] = []  # of the cell that has not ended yet
+        for element in self._parts.elements(sheet.path):
+            parent, tag, attributes, _ = element
+            if tag == "c" and parent == "row":
+                column = coordinate_to_tuple(at)[1] - 1 if (at := attributes.get("r")) else column + 1
+                row[column] = self._value(attributes, inside, no_value) if inside else None
+                inside.clear()
+            elif parent == "c" or (tag == "t" and parent in ("is", "r")):
+                inside.append(element)
+            elif tag == "row" and parent == "sheetData":
+                number = int(float(attributes.get("r", number + 1)))
+                if row:
+                    found.rows.setdefault(number, {}).update(row)
+                row, column = {}, -1
+            elif tag == "mergeCell":
+                left, top, _, bottom = range_boundaries(attributes["ref"])
+                if left and top and bottom:
+                    found.merges.setdefault(top, []).append((left - 1, bottom))
+        return found
+
+    def _value(self, attributes: dict[str, str], inside: list[Element], no_value: object) -> object:
+        kind, texts = attributes.get("t", "n"), {tag: text for _, tag, _, text in inside}
+        stored = texts.get("v")
+        if "f" in texts and not (stored or "is" in texts or (stored == "" and kind == "str")):
+            return no_value
+        if kind == "inlineStr":
+            return "".join(text for _, tag, _, text in inside if tag == "t") if "is" in texts else None
+        if not stored:
+            return None
+        match kind:
+            case "n":
+                return self._number(stored, int(attributes.get("s") or 0))
+            case "s":
+                return self._strings[int(stored)]
+            case "b":
+                return bool(int(stored))
+            case "d":
+                return from_ISO8601(stored)
+        return stored
+
+    def _number(self, text: str, style: int) -> object:
+        number = float(text) if "." in text or "e" in text.lower() else int(text)
+        is_date, is_duration = self._kind_of(self._styles[style] if 0 <= style < len(self._styles) else 0)
+        try:
+            return from_excel(number, self._epoch, timedelta=is_duration) if is_date else number
+        except (OverflowError, ValueError):
+            return "#VALUE!"
+
+    def _kind_of_format(self, id: int) -> tuple[bool, bool]:
+        """Whether a number format shows a date or time, and whether that is a duration."""
+        code = self._formats.get(id, "")
+        return is_date_format(code), is_timedelta_format(code)

@@ -1,0 +1,163 @@
+"""Workbooks: cells are read as openpyxl reads them, and the limits hold for every part."""
+
+import datetime
+import io
+import struct
+import tracemalloc
+import zipfile
+
+import openpyxl
+import pytest
+from openpyxl.cell.rich_text import CellRichText, TextBlock
+from openpyxl.cell.text import InlineFont
+from openpyxl.chart import BarChart
+from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH
+
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_DOCUMENT
+from engine.networks.formats import workbook_parts
+from engine.networks.formats.workbook import sheets_in
+from engine.networks.formats.workbook_cells import Workbook
+from engine.networks.formats.workbook_parts import Parts
+from tests.engine.networks.test_units_and_workbooks import ENDS, changed, links, workbook
+
+PLAIN = workbook([ENDS, ["a", "b"]])
+CELL = '<row r="9"><c r="A9" {}</c></row></sheetData>'
+
+
+def with_part(data, path, content, method=zipfile.ZIP_DEFLATED):
+    out = io.BytesIO()
+    with zipfile.ZipFile(io.BytesIO(data)) as before, zipfile.ZipFile(out, "w", method) as after:
+        for name in set(before.namelist()) - {path}:
+            after.writestr(name, before.read(name))
+        after.writestr(path, content)
+    return out.getvalue()
+
+
+def assert_as_openpyxl(data):
+    theirs = openpyxl.load_workbook(io.BytesIO(data), data_only=True).worksheets
+    book = Workbook(Parts(data, "x.xlsx", MAX_DOCUMENT))
+    assert [sheet.title for sheet in book.sheets] == [sheet.title for sheet in theirs]
+    for own, other in zip(book.sheets, theirs, strict=True):
+        rows = book.cells(own, None).rows
+        found = {(r, c + 1): repr(v) for r, row in rows.items() for c, v in row.items() if v is not None}
+        assert found == {
+            (c.row, c.column): repr(c.value) for row in other for c in row if c.value is not None
+        }
+
+
+@pytest.mark.parametrize("iso", [False, True])
+@pytest.mark.parametrize("epoch", [WINDOWS_EPOCH, MAC_EPOCH])
+def test_every_kind_of_value_is_read_as_by_openpyxl(epoch, iso):
+    book, out = openpyxl.Workbook(iso_dates=iso), io.BytesIO()
+    book.epoch, sheet = epoch, book.active
+    moment = datetime.datetime.fromisoformat("2024-02-29 23:59:50")
+    sheet.append([1, -2.5, 1e-30, 10**17, True, False, "ü <&> 節", " a\nb ", "007", "#N/A", None, "=1+1"])
+    sheet.append([moment, moment.date(), moment.time(), datetime.timedelta(hours=50)])
+    sheet["AB70"] = CellRichText("plain ", TextBlock(InlineFont(b=True), "bold"))
+    for column, code in enumerate(['0.0 "days"', "d.m.yy", "[h]:mm", "0%", "[Red]0"], 1):
+        sheet.cell(4, column, 45_000.25).number_format = code
+    book.create_chartsheet().add_chart(BarChart())
+    book.create_sheet("second").append(["x"])
+    book.save(out)
+    assert_as_openpyxl(out.getvalue())
+
+
+@pytest.mark.parametrize(
+    "cell",
+    [
+        't="inlineStr"><is><r><t>a</t></r><r><t>b</t></r><rPh sb="0" eb="1"><t>c</t></rPh></is>',
+        't="str"><f>A1</f><v>text</v>',
+        "><f>1+1</f><v>2</v></c><c><v>3E2</v>",
+    ],
+)
+def test_cells_that_other_programs_write_are_read_as_by_openpyxl(cell):
+    assert_as_openpyxl(changed(PLAIN, "</sheetData>", CELL.format(cell)))
+
+
+def test_shared_strings_are_read_with_any_prefix():
+    strings = "<x:si><x:r><x:t>c</x:t></x:r><x:r><x:t>d</x:t></x:r><x:rPh><x:t>no</x:t></x:rPh></x:si>"
+    data = with_part(PLAIN, "xl/sharedStrings.xml", f"<x:sst>{strings * 4}</x:sst>")
+    data = changed(data, "</sheetData>", CELL.format('t="s"><v>1</v>'))
+    assert sheets_in(data, "x.xlsx", 10_000)["Sheet"].split() == ["cd"]
+
+
+@pytest.mark.parametrize(
+    ("end", "element"),
+    [
+        ("</cellXfs>", "<xf/>"),
+        ("</fonts>", "<font/>"),
+        ("</sheets>", "<sheet/>"),
+        ("</workbook>", "<definedName/>"),
+        ("</Relationships>", "<a/>"),
+        ("</sheetData>", "<row/>"),
+        ("</row>", "<c/>"),
+        ("</worksheet>", "<col/>"),
+    ],
+)
+def test_the_elements_of_every_part_count(monkeypatch, end, element):
+    data = changed(PLAIN, end, element * 2_000 + end)
+    assert links(data) == ["a~b"]
+    limit = "MOST_ELEMENTS" if element in ("<row/>", "<c/>") else "MOST_OTHER_ELEMENTS"
+    monkeypatch.setattr(workbook_parts, limit, 1_000)
+    assert links(PLAIN) == ["a~b"]
+    with pytest.raises(ScenarioError, match=r"x\.xlsx, part xl/.*too big"):
+        links(data)
+
+
+@pytest.mark.parametrize("path", ["xl/styles.xml", "xl/sharedStrings.xml"])
+def test_millions_of_elements_are_refused_unparsed(path):
+    with pytest.raises(ScenarioError, match="3,000,000 XML elements"):
+        links(with_part(PLAIN, path, "not even XML" + "<si/>" * 3_000_001))
+
+
+@pytest.mark.parametrize("path", ["docProps/core.xml", "docProps/custom.xml", "[Content_Types].xml"])
+def test_parts_without_values_are_not_parsed(path):
+    assert links(with_part(PLAIN, path, "not even XML")) == ["a~b"]
+
+
+@pytest.mark.parametrize(
+    ("content", "problem"),
+    [
+        ("<a>" * 300_000, "levels of nested"),
+        (f'<a b="{"A1 " * 400_000}"/>', "bytes in one XML element"),
+        ('<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>', "damaged"),
+        ("<a>", "damaged"),
+        ("", "damaged"),
+    ],
+    ids=["deep", "long", "entities", "cut", "empty"],
+)
+def test_unusual_xml_is_refused(content, problem):
+    with pytest.raises(ScenarioError, match=problem):
+        links(with_part(PLAIN, "xl/styles.xml", content))
+
+
+def test_a_part_counts_each_time_that_it_is_read():
+    sheets = "".join(f'<sheet name="{k}" r:id="rId3"/>' for k in range(15))
+    data = changed(workbook([ENDS, ["a", "b"]]), "</sheetData>", "</sheetData>" + " " * 20_000)
+    assert links(data, max_size=20_000) == ["a~b"]
+    with pytest.raises(ScenarioError, match="160,000 bytes when unpacked"):
+        links(changed(data, "</sheets>", f"{sheets}</sheets>"), max_size=20_000)
+
+
+@pytest.mark.parametrize(
+    "row", ['<row r="2000000000"><c/></row>', '<row><c t="s"><v>0</v></c></row>' * 20], ids=["far", "blank"]
+)
+def test_empty_rows_and_blank_strings_count_as_text(row):
+    data = with_part(workbook([]), "xl/sharedStrings.xml", f"<sst><si><t>{' ' * 500_000}</t></si></sst>")
+    with pytest.raises(ScenarioError, match="characters in all sheets"):
+        links(changed(data, "</sheetData>", f"{row}</sheetData>"))
+
+
+@pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_BZIP2])
+def test_no_more_is_unpacked_than_a_part_declares(method):
+    size = 20_000_003
+    data = with_part(PLAIN, "xl/styles.xml", bytes(size), method)
+    data = data.replace(struct.pack("<I", size), struct.pack("<I", 100))
+    tracemalloc.start()
+    try:
+        with pytest.raises(ScenarioError, match="damaged"):
+            links(data)
+        assert tracemalloc.get_traced_memory()[1] < size / 4
+    finally:
+        tracemalloc.stop()
