@@ -10,8 +10,11 @@ from docs_site.markup import blocks, plain, section, table
 
 LINKED = 3
 """Runs of a row that have a link. The page of a sweep opens all."""
-BREAK_EVEN = {"break_even": "even with flooding at", "break_even_bare": "without its hellos at"}
-FREE_LINKS = "† Its links to clients are [given for free](trust.md#protocols)."
+BREAK_EVEN = {
+    "break_even": "break-even with flooding (publications/s)",
+    "break_even_bare": "break-even if flooding sends no hellos",
+}
+FREE_LINKS = "† This protocol's links to its clients [cost nothing in the model](trust.md#protocols)."
 
 Cells = dict[tuple[Point, str], dict[str, str]]
 
@@ -46,15 +49,15 @@ def _table(file: str, cells: Cells) -> str:
         ]
         for point, number in points(file).items()
     ]
-    return table(["system", *(COLUMNS[metric].title for metric in metrics), "open run"], rows)
+    return table(["protocol", *(COLUMNS[metric].title for metric in metrics), "open a run (by seed)"], rows)
 
 
 def _rates(cells: Cells) -> str:
     """The break-even in publications a second, and the totals of the runs that check it."""
-    numbers, columns, rows = points(RATES), ["system", *BREAK_EVEN.values()], []
+    numbers, columns, rows = points(RATES), ["protocol", *BREAK_EVEN.values()], []
     for rate in RATES_PER_S:
         per_s = float(cells[Point(RATES, "flooding", DEFAULT, rate), "publications_per_s"]["mean"])
-        columns += [f"{COLUMNS['total'].title}, at {per_s:.1f} a second", "open run"]
+        columns += [f"{COLUMNS['total'].title}, at {per_s:.1f} publications/s", "open a run (by seed)"]
     for point in points(FIRST):
         never = "–" if point.system == "flooding" else "never"
         row = [_name(point), *(_text(cells.get((point, metric)), 1, never) for metric in BREAK_EVEN)]

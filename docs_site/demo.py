@@ -14,7 +14,12 @@ from engine.scenario.share_link import Shared, encode
 
 TRAVEL_S = 7.0
 """From the start of a demo to its picture: time for a publication to arrive."""
-LEGEND = {"publisher": "publishes", "delivered": "got it", "subscriber": "did not get it", "root": "root"}
+LEGEND = {
+    "publisher": "publisher",
+    "delivered": "subscriber, reached",
+    "subscriber": "subscriber, not reached",
+    "root": "root",
+}
 
 
 @dataclass(frozen=True)
@@ -62,7 +67,7 @@ def href(document: dict[str, Any], from_s: float) -> str:
 
 def _result(publication: Publication | None) -> str:
     if publication is None:
-        return "Nobody publishes here."
+        return "This scenario has no publications."
     subscribers = publication.expected | publication.out_of_reach
     reached = len(subscribers & publication.delivered.keys())
     return f"Reaches {reached} of {len(subscribers)} subscribers with {publication.messages}\u00a0messages."

@@ -33,8 +33,11 @@ _SCATTERED = _scenario(
 _LATTICE = _scenario("A lattice of routers", {"kind": "zones", "Z": 6}, "r1-4", "r4-1 r5-3 r0-1")
 _SCENARIOS = {Family.MESH: _LATTICE, Family.MOVING: examples.scenario("passenger")}
 NOTES = {
-    Family.TREES: "They play on the same network as the rings.",
-    Family.MOVING: "Here a subscriber rides past a row of nodes. Dotted: sent over a link that is gone.",
+    Family.TREES: "The pictures use the same network as those of the virtual rings.",
+    Family.MOVING: (
+        "In the pictures, a subscriber moves past a row of nodes."
+        " A dotted line is a transmission over a link that has since broken."
+    ),
 }
 """About the pictures."""
 

@@ -14,7 +14,7 @@ Model: TypeAlias = type[BaseModel]
 Links: TypeAlias = Mapping[Model, str]
 """Markdown links to the sections that describe models."""
 
-SIMPLE: dict[object, str] = {str: "text", int: "a whole number", float: "a number", bool: "true or false"}
+SIMPLE: dict[object, str] = {str: "a string", int: "a whole number", float: "a number", bool: "true or false"}
 
 
 def fields(model: Model) -> dict[str, FieldInfo]:
@@ -69,7 +69,7 @@ def allowed(annotation: Any, markers: Sequence[Any], links: Links) -> str:
         return f"an object{_size(markers)}{values}"
     if origin in (list, tuple):
         size = _size(markers) if origin is list or inner[-1] is ... else f" of {len(inner)} entries"
-        return f"a list{size}; each: {allowed(inner[0], (), links)}"
+        return f"a list{size}; each entry: {allowed(inner[0], (), links)}"
     return SIMPLE.get(annotation) or links.get(annotation, "an object")
 
 

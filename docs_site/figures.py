@@ -12,8 +12,8 @@ PAPERS = {
     "hash": "Hash",
     "spine": "SPINE",
     "mft": "MFT-PubSub",
-    "systems": "all systems",
-    "tuning": "the tuning",
+    "systems": "the comparison of all protocols",
+    "tuning": "the parameter tuning",
 }
 """By how the names of their figures begin."""
 
@@ -23,7 +23,9 @@ def pages() -> dict[str, str]:
     return {
         f"figures/{prefix}.md": blocks(
             f"# Figures of {title}",
-            "Below each figure are the claims that it tests. [How they are measured](README.md#how-they-are-measured).",
+            "This page is for readers who want to check a claim against Ringcast's results. Below each figure are the"
+            " command that produces it, the claims that it tests, and a verdict on each claim."
+            " [The overview](README.md) describes the method.",
             *(_figure(name) for name in FIGURES if name.startswith(prefix)),
         )
         for prefix, title in PAPERS.items()
@@ -35,8 +37,8 @@ def _figure(name: str) -> str:
     return blocks(
         f"## {name}",
         f"[![The figure {name}]({name}.svg)]({name}.svg)",
-        f"`ringcast figure {name} --scale full --out docs/figures` · [All numbers as CSV]({name}.csv)"
-        f" · Measured with version {verdicts[0]['engine']}",
+        f"`ringcast figure {name} --scale full --out docs/figures` · [Download the data as CSV]({name}.csv)"
+        f" · Measured with engine version {verdicts[0]['engine']}",
         *map(_verdict, verdicts),
     )
 

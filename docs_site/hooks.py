@@ -24,6 +24,7 @@ from docs_site import (
     links,
     listings,
     promises,
+    redirects,
     reference,
     systems,
 )
@@ -57,7 +58,7 @@ TOKENS = re.compile(r"^(?::root|\[data-theme='dark'\]) \{.*?^\}", re.MULTILINE |
 def on_config(config: MkDocsConfig) -> None:
     """Add the systems, the figures and the decisions to the navigation."""
     sections = {title: pages for entry in config.nav or [] for title, pages in entry.items()}
-    sections["Systems"] += systems.navigation()
+    sections["Protocols"] += systems.navigation()
     sections["Measure"].append({"The papers' figures": [{"Overview": "figures/README.md"}, *figures.pages()]})
     decisions = sorted(Path(config.docs_dir, "adr").glob("*.md"))
     sections["Extend"].append({"Decisions": [f"adr/{path.name}" for path in decisions]})
@@ -66,7 +67,7 @@ def on_config(config: MkDocsConfig) -> None:
 
 
 def on_files(files: Files, config: MkDocsConfig) -> None:
-    """Add the generated pages, and the program's icon and colours."""
+    """Add the generated pages, the redirects of merged pages, and the program's icon and colours."""
     contents = systems.pages() | figures.pages()
     for path in Path(config.docs_dir, "notebooks").glob("*.ipynb"):
         contents[f"notebooks/{path.stem}.md"] = listings.notebook(path)
@@ -76,6 +77,7 @@ def on_files(files: Files, config: MkDocsConfig) -> None:
     contents["assets/tokens.css"] = "\n".join(
         TOKENS.findall((ROOT / "frontend/src/app.css").read_text("utf-8"))
     )
+    contents |= redirects.pages(config.extra["redirects"])
     for name, content in contents.items():
         files.append(File.generated(config, name, content=content))
     for file in list(files):  # the theme's source maps, and its search in other languages
@@ -96,6 +98,12 @@ def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
 
     to_root = "../" * page.file.src_uri.count("/")
     return listings.link_sources(MARKER.sub(part, markdown)).replace(f'href="{SITE}', f'href="{to_root}')
+
+
+def on_post_page(output: str, page: Page, config: MkDocsConfig) -> str:
+    """Redirect the anchors of renamed headings."""
+    moved = redirects.sections(page.file.src_uri, config.extra["redirects"])
+    return output.replace("</body>", f"{moved}</body>")
 
 
 @event_priority(-200)  # after the search has written its files

@@ -21,7 +21,7 @@ def exercises() -> str:
         (f'<a href="{PROGRAM}#lesson.{x.name}">{plain(x.title)}</a>', plain(x.summary), f"`{x.name}`")
         for x in exercise_titles()
     )
-    return table(("exercise", "task", "name"), rows)
+    return table(("exercise", "task", "name for `--exercise`"), rows)
 
 
 def _card(number: int, path: Path) -> str:

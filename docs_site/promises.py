@@ -21,7 +21,7 @@ SEARCHED, SHRUNK = 40, 3
 
 def meanings() -> str:
     """What each promise says."""
-    return table(("promise", "it holds when"), [(f"`{p}`", plain(MEANINGS[p])) for p in Promise])
+    return table(("promise", "when it applies"), [(f"`{p}`", plain(MEANINGS[p])) for p in Promise])
 
 
 def overview() -> str:
@@ -34,7 +34,7 @@ def overview() -> str:
         ]
         for spec in SPECS
     ]
-    columns = ["protocol", "settles in (s)", *(promise.replace("-", " ") for promise in Promise)]
+    columns = ["protocol", "settling time (s)", *(promise.replace("-", " ") for promise in Promise)]
     return f'<div class="promises" markdown>\n\n{table(columns, rows)}\n\n</div>'
 
 
@@ -74,7 +74,7 @@ def _weaknesses(spec: ProtocolSpec) -> str:
     for promise, reason in spec.promised.weaknesses.items():
         found = stored(spec, promise)
         rows.append((f"`{promise}`", plain(reason), f"{plain(found.sentence())} {_link('Open', found)}"))
-    return table(("not promised", "why", "a smallest run"), rows)
+    return table(("promise that is not made", "reason", "counterexample"), rows)
 
 
 def _link(text: str, found: Counterexample) -> str:

@@ -56,9 +56,9 @@ def _kind(kind: Model, earlier: list[Model]) -> str:
     for other in earlier:
         if len(shared := _rows(other)) >= MANY_ROWS and set(shared) <= set(rows):
             rows = [row for row in rows if row not in shared]
-            inherited = f"It has all fields of [`{_tag(other)}`](#{_tag(other)}), and these:"
+            inherited = f"It has all the fields of [`{_tag(other)}`](#{_tag(other)}), and also these fields:"
     entries = [
-        blocks(f"An entry of `{name}`:", _table(_rows(model)))
+        blocks(f"Each entry of `{name}` has these fields:", _table(_rows(model)))
         for name, field in fields(kind).items()
         for model in models(field)
     ]

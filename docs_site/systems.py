@@ -14,8 +14,8 @@ from engine.registry import PROTOCOLS, families, profile_of
 
 AXES = {
     "slot": "neighbours",
-    "pos": "own positions",
-    "near": "their positions",
+    "pos": "own ring positions",
+    "near": "each neighbour's ring positions",
     "channel": "channels",
     "node": "nodes",
 }
@@ -37,14 +37,14 @@ def overview() -> str:
     sections = []
     for family, specs in families().items():
         summary = f"{SUMMARIES[family]} {NOTES.get(family, '')}".strip()
-        sections.append(section(f"## {family}", summary, cards(_card(spec.name) for spec in specs)))
+        sections.append(section(f"### {family}", summary, cards(_card(spec.name) for spec in specs)))
     return blocks(*sections)
 
 
 def sources() -> str:
     """The source of each system."""
     rows = [(f"[{plain(spec.title)}]({_path(name)})", plain(spec.source)) for name, spec in PROTOCOLS.items()]
-    return table(("system", "source"), rows)
+    return table(("protocol", "source"), rows)
 
 
 def page(spec: ProtocolSpec) -> str:
@@ -75,7 +75,11 @@ def page(spec: ProtocolSpec) -> str:
         section("## Weaknesses", *description.weaknesses),
         section("## Examples", _examples(spec)),
         section("## Messages", table(("message", "meaning", "fields"), messages)),
-        section("## State", "What each node keeps, from the top layer down.", *map(_state, layers)),
+        section(
+            "## State",
+            "These tables list the variables that each node stores, from the top layer down.",
+            *map(_state, layers),
+        ),
         section(
             "## Parameters",
             _parameters(spec.params),
@@ -125,7 +129,7 @@ def _message(message: Message) -> tuple[str, ...]:
 
 
 def _state(layer: Layer) -> str:
-    variables = table(("variable", "meaning", "entries"), map(_variable, fields(layer.state)))
+    variables = table(("variable", "meaning", "number of entries"), map(_variable, fields(layer.state)))
     return section(f"### {layer.title}", variables)
 
 
@@ -145,7 +149,7 @@ def _parameter(param: Param) -> tuple[str, ...]:
     if param.kind in ("int", "float"):
         unit = f"&nbsp;{param.unit}" if param.unit else ""
         default = f"{param.default:,.12g}{unit}"
-        meaning += f" From {param.lo:,.12g} to {param.hi:,.12g}{unit}."
+        meaning += f" The range is {param.lo:,.12g} to {param.hi:,.12g}{unit}."
     else:
         default = f"`{param.default}`" if param.default else "empty"
         meaning += "".join(f"<br>`{value}`: {plain(title)}" for value, title in param.choices)

@@ -9,7 +9,7 @@ import pytest
 
 from backend import cli, lessons
 from backend.research.figures import FIGURES
-from docs_site import docstring, figures, links
+from docs_site import docstring, figures, links, redirects
 from docs_site.markup import plain
 from engine.core.declare import fields
 from engine.core.promises import Promise
@@ -109,6 +109,31 @@ def test_a_claim_of_a_paper_cites_it():
         for verdict in verdicts:
             if verdict["whose"] == "paper":
                 assert re.match(r"(PSVR|Hash|SPINE|MFT) §|slides, ", verdict["source"]), name
+
+
+def test_every_page_of_release_2_1_0_still_opens(site):
+    """A merged page is a redirect, whose target the build has checked."""
+    released = (Path(__file__).parent / "pages-2.1.0.txt").read_text("utf-8").split()
+    assert "platforms.html" in released
+    assert [page for page in released if not (site / page).is_file()] == []
+
+
+def test_a_redirect_to_a_missing_page_or_anchor_is_a_broken_link(tmp_path):
+    table = {
+        "a/README.md": "new.md#top",
+        "a/README.md#x": "new.md#gone",
+        "b.md": "gone.md",
+        "new.md#y": "new.md#lost",
+    }
+    new = f'<h1 id="top"></h1>{redirects.sections("new.md", table)}'
+    for name, text in (redirects.pages(table) | {"new.html": new, redirects.SCRIPT: ""}).items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(text)
+    assert links.problems(tmp_path) == [
+        "a/index.html: ../new.html#gone names a missing anchor",
+        "b.html: gone.html is missing",
+        "new.html: new.html#lost names a missing anchor",
+    ]
 
 
 def test_the_search_knows_every_command(site: Path) -> None:

@@ -89,7 +89,7 @@ def test_every_command_kind_and_part_is_listed_with_its_fields(name):
         ("`log-distance`", "tx_dbm", "a number from -150 to 50 (dBm)"),
         ("`grid`", "rows", "a whole number from 1 to 20,000"),
         ("`plant`", "fault", '`"one-way-link"` or `"silent-node"` or `"wrong-table"`'),
-        ("The scenario", "compare", "a list of up to 3 entries; each: see [`compare`](#compare)"),
+        ("The scenario", "compare", "a list of up to 3 entries; each entry: see [`compare`](#compare)"),
         (
             "`geometric`",
             "groups",
