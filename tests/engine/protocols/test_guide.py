@@ -5,8 +5,10 @@ from pathlib import Path
 
 import pytest
 
+import ringcast
 from engine.plugins.starting_point import TEMPLATE
 from engine.protocols import token_ring
+from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -41,3 +43,14 @@ def test_its_scenario_heals() -> None:
 @pytest.mark.parametrize("path", sorted(set(re.findall(r"\]\(\.\./([^)]+)\)", GUIDE))))
 def test_its_links_lead_somewhere(path: str) -> None:
     assert (Path(__file__).parents[3] / path).is_file()
+
+
+def test_its_timer_sends_the_heartbeats_that_it_shows(tmp_path, own_registry) -> None:
+    lines = TEMPLATE.read_text("utf-8").splitlines(keepends=True)
+    (tmp_path / "my-flood.py").write_text("".join(lines[:-1]) + block("py"), "utf-8")
+    ringcast.register(tmp_path / "my-flood.py")
+    run = Run(load_scenario(re.search(r"echo '(.*)' > line.json", GUIDE)[1]))
+    run.advance(run.scenario.duration_s)
+    beats = run_report(run)["messages"]["BEAT"]
+    assert 5 * 9 <= beats <= 5 * 12  # periods of 1.8 to 2.2 s for 20 s
+    assert f'"BEAT": {beats}\n' in GUIDE
