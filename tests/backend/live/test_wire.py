@@ -26,7 +26,7 @@ def test_the_document_tells_of_every_message_and_field(model: type[BaseModel]) -
     name = get_args(model.model_fields["type"].annotation)[0]
     text = SECTIONS.get(f"`{name}`")
     if text is None:  # a row of a table
-        table = SECTIONS["Messages of the browser" if model in messages.CLIENT else "Other messages"]
+        table = SECTIONS["Messages from the client" if model in messages.CLIENT else "Other messages"]
         text = next((line for line in table.splitlines() if re.match(rf"\|[^|]*`{name}`", line)), None)
     assert text is not None, f"docs/wire.md does not describe {name}"
     for field in model.model_fields:
