@@ -52,7 +52,7 @@ def rows(text):
 
 def check_listed(definition, heading):
     found = rows(SECTIONS[heading])
-    if inherited := re.search(r"all fields of \[(`.+?`)\]", SECTIONS[heading]):
+    if inherited := re.search(r"all the fields of \[(`.+?`)\]", SECTIONS[heading]):
         found |= rows(SECTIONS[inherited[1]])
     for name, field in definition["properties"].items():
         if name not in ("kind", "do", "t"):
