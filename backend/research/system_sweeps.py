@@ -88,7 +88,7 @@ SETTINGS = {
     ),
     CLIENTS_WALK: Setting(
         "All protocols where clients walk among standing brokers",
-        "Clients walk",
+        "Mobile clients",
         {
             "topology": {"kind": "explicit", "range_m": 28, "nodes": BROKERS + PUBLISHERS + SUBSCRIBERS},
             "mobility": WALK | {"nodes": "s*"},
@@ -100,7 +100,9 @@ SETTINGS = {
         params={"brokers": "b*"},
     ),
     ALL_WALK: Setting(
-        "All protocols where everybody walks", "Everybody walks", {"mobility": WALK, "duration_s": RESTLESS_S}
+        "All protocols where everybody walks",
+        "All nodes mobile",
+        {"mobility": WALK, "duration_s": RESTLESS_S},
     ),
     RADIO: Setting(
         "All protocols on IEEE 802.15.4",

@@ -118,7 +118,7 @@ def test_a_class_from_one_address_is_neither_dropped_nor_refused(tmp_path):
     hosting = Hosting(tmp_path)
     with hosting.server(), hosting.nginx():
         printed = hosting.bench("--seconds", "5")
-    assert re.search(r"300 watchers of 4 runs: dropped +\| 0 ", printed), printed
+    assert re.search(r"300 viewers of 4 runs: dropped +\| 0 ", printed), printed
     assert re.search(r"100 visitors: refused +\| 0 ", printed), printed
 
 

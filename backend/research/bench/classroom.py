@@ -53,20 +53,33 @@ class Watching:
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
-    parser.add_argument("--watchers", type=int, default=300, help="of one run (default: %(default)s)")
-    parser.add_argument("--visitors", type=int, default=100, help="of one link (default: %(default)s)")
-    parser.add_argument("--seconds", type=float, default=20.0, help="to watch (default: %(default)s)")
     parser.add_argument(
-        "--tracks", type=int, choices=(1, 2, 3, 4), default=4, help="runs side by side (default: %(default)s)"
+        "--watchers", type=int, default=300, help="number of viewers of one session (default: %(default)s)"
     )
-    parser.add_argument("--url", help="the page of your own server, as behind its proxy (default: start one)")
+    parser.add_argument(
+        "--visitors",
+        type=int,
+        default=100,
+        help="number of visitors who open one link (default: %(default)s)",
+    )
+    parser.add_argument(
+        "--seconds", type=float, default=20.0, help="how long the viewers watch (default: %(default)s)"
+    )
+    parser.add_argument(
+        "--tracks",
+        type=int,
+        choices=(1, 2, 3, 4),
+        default=4,
+        help="number of runs that are compared side by side (default: %(default)s)",
+    )
+    parser.add_argument("--url", help="public URL of your own server's web UI (default: start a server)")
     parser.add_argument("--cacert", metavar="FILE", help="a certificate to trust for --url")
 
 
 def measure(options: argparse.Namespace) -> int:
     """Print what both groups have seen. Raises ScenarioError."""
     if options.url is not None and not re.match(r"https?://[^/]", options.url):
-        raise ScenarioError("--url", options.url, "an address such as https://host/ringcast/", "no address")
+        raise ScenarioError("--url", options.url, "a URL such as https://host/ringcast/", "not a URL")
     try:
         tls = ssl.create_default_context(cafile=options.cacert)
     except OSError as error:
@@ -77,7 +90,7 @@ def measure(options: argparse.Namespace) -> int:
     try:
         rows = asyncio.run(_measure(options, tls))
     except (OSError, WebSocketException) as error:
-        allowed = "a running server whose page is built"
+        allowed = "a running server whose web UI is built"
         raise ScenarioError("server", options.url, allowed, str(error) or "no answer in time") from None
     sys.stdout.write(f"{table(('what', 'measured', 'goal'), rows)}\n\nMachine: {machine()}\n")
     return 0
@@ -170,7 +183,7 @@ async def _lecture(
         await asyncio.gather(*tasks, return_exceptions=True)
     late = quantiles(watching.gaps, n=100)[98] if len(watching.gaps) > 1 else 0.0
     return [
-        (f"{watchers} watchers of {len(tracks)} runs: dropped", f"{len(watching.dropped)}", "0"),
+        (f"{watchers} viewers of {len(tracks)} runs: dropped", f"{len(watching.dropped)}", "0"),
         ("99th percentile of the gap between frames", f"{1_000 * late:,.0f} ms", "250 ms"),
         ("the presenter's click, median", f"{1_000 * median(clicks):,.0f} ms", "150 ms"),
     ]
@@ -195,7 +208,7 @@ async def _watch_track(browser: Browser, track: str, watching: Watching) -> None
                         watching.arrived.release()
                     before = now
     except (OSError, WebSocketException) as error:
-        sys.stderr.write(f"a watcher was dropped: {error}\n")
+        sys.stderr.write(f"a viewer was dropped: {error}\n")
         watching.dropped.add(browser)
         if not before:
             watching.arrived.release()

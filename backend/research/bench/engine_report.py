@@ -96,7 +96,7 @@ def markdown(measured: Measured) -> str:
         ),
         f"**A long run** (PSVR, compiled, {LONG_NODES:,} nodes)",
         table(("events so far", "ns/event"), [(f"{e:,}", f"{ns:.0f}") for e, ns in measured.growth]),
-        "**Start-up** (from the start of the process to the end of the first virtual second, 100 nodes)",
+        "**Start-up** (from the start of the process to the end of the first simulated second, 100 nodes)",
         table(
             ("engine", "seconds", "CPU seconds", "peak MB"),
             [(s.name, f"{s.seconds:.1f}", f"{s.cpu_s:.1f}", f"{s.peak_mb:,.0f}") for s in measured.starts],

@@ -33,7 +33,9 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         default=3,
         help="runs of each contender; the best counts (default: %(default)s)",
     )
-    add("--memory-nodes", type=int, default=10_000, help="size for the memory figure; 0 leaves it out")
+    add(
+        "--memory-nodes", type=int, default=10_000, help="network size for the memory measurement; 0 skips it"
+    )
 
 
 def _peak_mb(nodes: int) -> float:

@@ -71,7 +71,7 @@ def race(degree: int, slices: int, batch: int, on_progress: OnProgress) -> list[
     Raises RuntimeError if their counts differ.
     """
     kernel(degree, range(1))  # compiles
-    rows = [Result(name, degree) for name in ("kernel", "kernel, all five ways", "networkx")]
+    rows = [Result(name, degree) for name in ("kernel", "kernel, all five schemes", "networkx")]
     for turn in range(slices):
         on_progress(f"degree {degree}: slice {turn + 1} of {slices}")
         seeds = range(turn * batch, (turn + 1) * batch)
@@ -123,15 +123,18 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--prove",
         type=count,
         metavar="N",
-        help="instead, compare the results with the event engine on N networks for each way of delivery",
+        help="do not measure speed, but compare the results with the event engine on N networks for each routing "
+        "scheme",
     )
-    parser.add_argument("--way", choices=tuple(proof.PLAYED), help="with --prove: only this way of delivery")
+    parser.add_argument("--way", choices=tuple(proof.PLAYED), help="with --prove: only this routing scheme")
 
 
 def measure(args: argparse.Namespace) -> int:
     """Run the benchmark or the comparison and print the results. Raises: ScenarioError"""
     if args.way and not args.prove:
-        raise ScenarioError("--way", args.way, "with --prove N only", "the benchmark counts all ways")
+        raise ScenarioError(
+            "--way", args.way, "with --prove N only", "the benchmark always measures all routing schemes"
+        )
     if args.prove is not None:
         for way in (args.way,) if args.way else proof.PLAYED:
             begin = time.perf_counter()

@@ -31,7 +31,9 @@ WATCH_S = 5.0
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
-    parser.add_argument("--nodes", type=count, default=10_000, help="about so many (default %(default)s)")
+    parser.add_argument(
+        "--nodes", type=count, default=10_000, help="approximate number of nodes (default %(default)s)"
+    )
     parser.add_argument(
         "--write", type=output_name, metavar="FOLDER", help="also update performance.md in this folder"
     )
@@ -87,7 +89,7 @@ class Visit:
                 f"`{event['do']}`", self._ask(messages.Command(type="command", ref=0, event=event))
             )
         await self._watch("at 1×, healing", 1.0)
-        await self._time("look back", self._ask(messages.Seek(type="seek", t=0.7 * session.run.now)))
+        await self._time("seek back", self._ask(messages.Seek(type="seek", t=0.7 * session.run.now)))
         await self._time("undo", self._ask(messages.Undo(type="undo", ref=0)))
         self.rows.append(("peak memory so far", f"{peak_mb():,.0f} MB"))
         answers, run = Answers(session.load), session.main.present

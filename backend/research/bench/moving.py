@@ -65,7 +65,7 @@ def event_s(nodes: int, protocol: str, radio: str, repetitions: int) -> tuple[fl
 def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
     parser.add_argument("--nodes", type=count, default=66, help="size of the network (default 66)")
-    parser.add_argument("--repeat", type=count, default=5, help="how often each run is played (default 5)")
+    parser.add_argument("--repeat", type=count, default=5, help="how often each run is repeated (default 5)")
 
 
 def measure(args: argparse.Namespace) -> int:
@@ -78,6 +78,6 @@ def measure(args: argparse.Namespace) -> int:
             costs = (three_digits(standing * 1e9), three_digits(moving * 1e9))
             rows.append((protocol, radio, *costs, f"{moving / standing:.2f}"))
     clear_progress()
-    head = ("protocol", "radio", "standing, ns/event", "moving, ns/event", "ratio")
+    head = ("protocol", "radio", "static, ns/event", "mobile, ns/event", "ratio")
     sys.stdout.write(f"{args.nodes} nodes\n\n{table(head, rows)}\n")
     return 0

@@ -155,7 +155,7 @@ def check_same_work(results: Sequence[Result]) -> None:
     for other in results[1:]:
         if abs(other.warm_events - first.warm_events) > MAX_DIFFERENCE * first.warm_events:
             raise RuntimeError(
-                f"{other.name} plays {other.warm_events:,} events, {first.name} {first.warm_events:,}"
+                f"{other.name} simulates {other.warm_events:,} events, but {first.name} simulates {first.warm_events:,}"
             )
     for digests in (False, True):
         checks = {r.name: r.check for r in results if r.name.endswith("digest") == digests}

@@ -120,22 +120,24 @@ def markdown(results: Sequence[tuple[Result, Result]]) -> str:
             )
             for r in pair
         ]
-    head = ("dBm", "neighbours", "engine", "virtual s", "events", "µs/event", "CPU s", "best")
+    head = ("dBm", "neighbours", "engine", "simulated s", "events", "µs/event", "CPU s", "best")
     return f"Machine: {machine()}.\n\n{table(head, rows)}\n"
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     """The command's options."""
-    parser.add_argument("--quick", action="store_true", help="plays two virtual minutes only, for tests")
+    parser.add_argument("--quick", action="store_true", help="simulate only two minutes, for tests")
     parser.add_argument(
         "--stretch",
         type=seconds,
         default=300.0,
         metavar="S",
-        help="virtual seconds that the interpreted engine plays (default 300, at most half of the run)",
+        help="seconds that the interpreted engine simulates (default 300, at most half of the run)",
     )
     parser.add_argument(
-        "--whole", action="store_true", help="the interpreted engine plays everything, which takes minutes"
+        "--whole",
+        action="store_true",
+        help="the interpreted engine also simulates the whole run, which takes minutes",
     )
     parser.add_argument(
         "--write", type=output_name, metavar="DIR", help="also write the table into DIR/performance.md"

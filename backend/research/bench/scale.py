@@ -25,7 +25,16 @@ from engine.scenario.scenario import load_scenario
 
 SIZES = (100, 1_000, 10_000, 100_000, 1_000_000)
 MARK = "ringcast bench scale --write docs"
-HEAD = ("nodes", "legitimate at, s", "events", "set-up, s", "play, s", "report, s", "ns/event", "peak MB")
+HEAD = (
+    "nodes",
+    "legitimate at, s",
+    "events",
+    "set-up, s",
+    "simulation, s",
+    "report, s",
+    "ns/event",
+    "peak MB",
+)
 GIVE_UP_S, DELIVERY_S = 300, 2.0  # virtual
 
 

@@ -22,33 +22,33 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "the SB approach generates the highest message overhead",
             "Hash §IV.B, Fig. 2",
-            f"messages with {points.places} zones a side: "
+            f"total messages with {points.places} zones per side: "
             + points.in_words("messages", "hash", "hash-copies", "spine", "sb"),
             agreement(
                 all(
                     points.where_less(name, "sb", "messages") == points.x for name in ("hash-copies", "spine")
                 )
             ),
-            f"Hash would need more with over {even:.0f} publications a subscription and {points.x[-1]:g} zones a side: SB "
-            "floods only subscriptions",
+            f"SB floods only subscriptions. Hash would need more messages than SB with over {even:.0f} "
+            f"publications per subscription and {points.x[-1]:g} zones per side.",
         ),
         Verdict(
             "the Hash approach creates the lowest overhead of the three",
             "Hash §IV.B, Fig. 2",
-            "lower than SPINE's in every network"
+            "Hash needs fewer messages than SPINE in every network"
             if points.where_less("hash", "spine", "messages") == points.x
-            else "not in every network",
+            else "Hash does not need fewer messages than SPINE in every network",
             agreement(points.where_less("hash", "spine", "messages") == points.x),
-            "without the copies that Hash makes for a broker's neighbours; with them "
-            + (f"from {copied[0]:g} zones a side on" if copied else "in none of these networks")
-            + ". One subscription matches each publication: see hash-4 for more",
+            "This excludes the copies that Hash sends to a broker's neighbours. With these copies, the claim holds "
+            + (f"for {copied[0]:g} or more zones per side" if copied else "in none of these networks")
+            + ". Each publication matches one subscription; hash-4 has results for several matches.",
         ),
     ]
 
 
 measure = Curves(
     axis="zones_per_side",
-    label="zones a side",
+    label="zones per side",
     plans=PLANS,
     play=play,
     verdicts=verdicts,

@@ -23,11 +23,12 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "compared with SPINE, Hash generates fewer subscription messages",
             "Hash §IV.B, Fig. 3",
-            f"messages of {points.places} subscriptions: {points.in_words('messages', 'hash', 'spine')}; "
-            f"{share:.2f} of SPINE's",
+            f"subscription messages for {points.places} subscriptions: "
+            f"{points.in_words('messages', 'hash', 'spine')}; Hash needs {share:.2f} times as many as SPINE",
             agreement(fewer),
-            f"agrees if they are fewer even with the copies for a broker's neighbours: {copied:.2f} of SPINE's. "
-            "Copies take up to 4 messages a subscription, which turns the order around with fewer than 14 zones a side",
+            "The claim agrees if Hash needs fewer messages even with the copies for a broker's neighbours. It "
+            f"then needs {copied:.2f} times as many as SPINE. The copies take up to 4 messages per subscription, "
+            "which reverses the order with fewer than 14 zones per side.",
         )
     ]
 
@@ -39,5 +40,5 @@ measure = Curves(
     play=play,
     verdicts=verdicts,
     metric="messages",
-    unit="messages of subscriptions",
+    unit="subscription messages",
 ).measure

@@ -33,20 +33,22 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "the notification messages of Hash and SPINE are similar",
             "Hash §IV.B, Fig. 4",
-            f"messages of {points.places} publications: {points.in_words('publishing', 'hash', 'spine')}; "
-            f"{share:.2f} of SPINE's",
+            f"publication messages for {points.places} publications: "
+            f"{points.in_words('publishing', 'hash', 'spine')}; Hash needs {share:.2f} times as many as SPINE",
             agreement(abs(share - 1) < 0.1),
-            "agrees if they differ by less than a tenth. The way to the broker, or along the column, is counted",
+            "The claim agrees if the counts differ by less than a tenth. They include the route to the broker in "
+            "Hash, and the route along the column in SPINE.",
         ),
         Verdict(
             "the Hash approach creates the lowest overhead, also when several subscriptions match a publication",
-            "Hash §IV.B, Fig. 2, which has one match each",
-            f"all messages of 1,000 subscriptions and {points.x[-1]:,g} publications, Hash and SPINE: "
+            "Hash §IV.B, Fig. 2, where each publication has one match",
+            f"total messages of Hash and SPINE for 1,000 subscriptions and {points.x[-1]:,g} publications, by "
+            "matches per publication: "
             + "; ".join(f"{ours:,.0f} and {theirs:,.0f} with {k}" for k, (ours, theirs) in totals.items()),
             agreement(len(lower) == len(totals)),
-            f"it does with up to {max(lower)} matches a publication"
+            f"The claim holds with up to {max(lower)} matches per publication."
             if lower
-            else "with none of these numbers",
+            else "The claim holds for none of these numbers of matches.",
             whose="own",
         ),
     ]
@@ -59,5 +61,5 @@ measure = Curves(
     play=play,
     verdicts=verdicts,
     metric="publishing",
-    unit="messages of publications",
+    unit="publication messages",
 ).measure

@@ -30,18 +30,19 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "with four attributes the message overhead of Hash is similar to SPINE's",
             "Hash §IV.B, Fig. 5",
-            f"messages with {points.places} zones a side: {points.in_words('messages', 'hash', 'spine')}; "
-            f"in the largest network {ours / theirs:.2f} of SPINE's",
+            f"total messages with {points.places} zones per side: {points.in_words('messages', 'hash', 'spine')}; "
+            f"in the largest network, Hash needs {ours / theirs:.2f} times as many as SPINE",
             agreement(abs(ours / theirs - 1) < 0.1),
-            "agrees if they differ by less than a tenth. Hash sends a publication to a broker for each attribute, SPINE "
-            f"does not: they need as many with {even:.1f} attributes on average",
+            "The claim agrees if the counts differ by less than a tenth. Unlike SPINE, Hash sends each "
+            "publication to one broker per attribute. The two protocols need equally many messages with an "
+            f"average of {even:.1f} attributes.",
         )
     ]
 
 
 measure = Curves(
     axis="zones_per_side",
-    label="zones a side",
+    label="zones per side",
     plans=PLANS,
     play=play,
     verdicts=verdicts,

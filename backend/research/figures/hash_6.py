@@ -27,11 +27,12 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "Hash saves matching overhead dramatically",
             "Hash §IV.B, Fig. 6",
-            f"matchings of {points.places} publications: {points.in_words('matchings', 'hash', 'spine')}; "
-            f"SPINE {ratio:.0f} times as many",
+            f"matching operations for {points.places} publications: "
+            f"{points.in_words('matchings', 'hash', 'spine')}; SPINE needs {ratio:.0f} times as many",
             agreement(ratio > 5),
-            "agrees with more than five times as many. SPINE's matchings are counted; Hash's follow from its rule, one "
-            "broker for each publication. The brokers of popular topics do most of it: see hash-7",
+            "The claim agrees if SPINE needs more than five times as many. SPINE's matching operations are "
+            "counted in the simulation, whereas Hash's follow from its rule of one broker per publication. The "
+            "brokers of popular topics do most of the matching; see hash-7.",
         )
     ]
 

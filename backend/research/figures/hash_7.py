@@ -34,18 +34,21 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "Hash uses much less memory than SPINE",
             "Hash §IV.B, Fig. 7",
-            f"subscriptions that a router keeps on average, of {points.places}: "
-            f"{points.in_words('kept', 'hash', 'spine')}; SPINE {ratio:.1f} times as many",
+            f"mean number of subscriptions that a router stores, with {points.places} subscriptions in total: "
+            f"{points.in_words('kept', 'hash', 'spine')}; SPINE stores {ratio:.1f} times as many",
             agreement(ratio > 2),
-            "agrees with more than twice as many. The copies for a broker's neighbours are counted",
+            "The claim agrees if SPINE stores more than twice as many. The copies at a broker's neighbours are "
+            "included.",
         ),
         Verdict(
-            "the same for the busiest router when topics are not equally popular",
+            "the busiest router also uses less memory in Hash when topics are not equally popular",
             "an assumption of Hash §IV.A: randomly generated strings",
-            f"{skewed[0]:.0f} subscriptions in Hash, {skewed[1]:.0f} in SPINE, of {points.x[-1]:,g}",
+            f"the busiest router stores {skewed[0]:.0f} subscriptions in Hash and {skewed[1]:.0f} in SPINE, out of "
+            f"{points.x[-1]:,g}",
             agreement(skewed[0] < skewed[1]),
-            "it would hold if topics were equally popular: "
-            + " and ".join(f"{points.last(name, 'most_kept'):.0f}" for name in ("hash", "spine")),
+            "The claim would hold if topics were equally popular. The numbers for Hash and SPINE would then be "
+            + " and ".join(f"{points.last(name, 'most_kept'):.0f}" for name in ("hash", "spine"))
+            + ".",
             whose="own",
         ),
     ]

@@ -91,20 +91,23 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "mobility of the clients does not affect the performance too much",
             "Hash §IV.B, Fig. 8",
-            f"subscription messages of {CLIENTS} clients with {points.places} crossings each: "
+            f"subscription messages of {CLIENTS} clients that each change their zone {points.places} times: "
             + points.in_words("messages", "hash", "spine"),
             agreement(max(grown.values()) <= 1.5),
-            "agrees if the last number is at most 1.5 times the first. Costs grow with every crossing, so it holds only "
-            f"for clients that seldom move: in Hash up to {first['hash'] / more['hash'] / 2:.1f} crossings a subscription",
+            "The claim agrees if the last count is at most 1.5 times the first. The cost grows with every zone "
+            "change, so the claim holds only for clients that rarely move: in Hash, up to "
+            f"{first['hash'] / more['hash'] / 2:.1f} zone changes per subscription.",
         ),
         Verdict(
             "both approaches respond well to mobility",
             "Hash §IV.B, Fig. 8",
-            f"a crossing costs {more['hash'] / CLIENTS:.1f} messages in Hash and {more['spine'] / CLIENTS:.1f} in SPINE",
+            f"a zone change costs {more['hash'] / CLIENTS:.1f} messages in Hash and {more['spine'] / CLIENTS:.1f} "
+            "in SPINE",
             agreement(0.8 < more["hash"] / more["spine"] < 1.25),
-            "agrees if they differ by less than a quarter. SPINE's clients subscribe anew only after a tenth of the area's "
-            "side; without that threshold a crossing would cost "
-            f"{(points.last('spine, no threshold', 'messages') - first['spine']) / points.x[-1] / CLIENTS:.1f}",
+            "The claim agrees if the costs differ by less than a quarter. SPINE's clients subscribe again only "
+            "after they have moved a tenth of the area's width. Without that threshold, a zone change would cost "
+            f"{(points.last('spine, no threshold', 'messages') - first['spine']) / points.x[-1] / CLIENTS:.1f} "
+            "messages.",
         ),
     ]
 
@@ -116,5 +119,5 @@ measure = Curves(
     play=play_both,
     verdicts=verdicts,
     metric="messages",
-    unit="messages of subscriptions",
+    unit="subscription messages",
 ).measure

@@ -12,9 +12,9 @@ from backend.research.figures.walking_runs import AUTHORS, PLANS, SIZE, SYSTEMS,
 SHADES = ("#9ecae1", "#6baed6", "#4292c6", "#2171b5", "#08306b")
 """From the slowest nodes to the fastest."""
 PANELS = (
-    ("aodv", "delivery_of_published", "delivered, of everything published"),
-    ("mft", "delivery_of_published", "delivered, of everything published"),
-    ("mft", "delivery", "the paper's rate: of what brokers routed"),
+    ("aodv", "delivery_of_published", "delivered, as a share of all publications"),
+    ("mft", "delivery_of_published", "delivered, as a share of all publications"),
+    ("mft", "delivery", "the paper's rate: known subscribers only"),
 )
 
 
@@ -36,30 +36,34 @@ def verdicts(lines: Lines) -> list[Verdict]:
         Verdict(
             "MFT-PubSub improves the delivery rate as the speed goes up",
             "MFT §6.1, Fig. 2",
-            f"the paper's rate, {SIZE} at {', '.join(f'{x:g}' for x in lines.speeds)} m/s: "
+            f"delivery rate as the paper defines it, in {SIZE} at {', '.join(f'{x:g}' for x in lines.speeds)} m/s: "
             + lines.compared("mft", "delivery", by_speed=True),
             agreement(fastest.mean > slowest.mean and not overlap(fastest, slowest)),
-            "agrees if it is higher for the fastest nodes than for the slowest, beyond the intervals",
+            "The claim agrees if the rate is higher at the highest speed than at the lowest speed, and the "
+            "confidence intervals do not overlap.",
         ),
         Verdict(
             "the bigger the network, the harder it is to correctly deliver a message",
             "MFT §6.1, Fig. 2",
-            f"{lines.places}: MFT-PubSub by the paper's rate {lines.compared('mft', 'delivery')}; "
-            f"AODV {lines.compared('aodv', 'delivery')}",
+            f"delivery rate in {lines.places}: MFT-PubSub, as the paper defines it, "
+            f"{lines.compared('mft', 'delivery')}; AODV {lines.compared('aodv', 'delivery')}",
             agreement(is_falling(mft) and is_falling(aodv)),
-            "agrees if both rates fall from each size to the next",
+            "The claim agrees if the rates of both protocols decrease from each network size to the next.",
         ),
         Verdict(
             "we improve on the message delivery rate of AODV",
             "MFT §7",
-            f"of everything published, higher at {higher} of {len(ours)} combinations of size and speed (authors: "
-            f"{sum(a.mean > b.mean for a, b in theirs)}); beyond the intervals higher at {sum(apart)} and lower at "
-            f"{len(apart) - sum(apart)}. {lines.places}: MFT-PubSub {lines.compared('mft', 'delivery_of_published')}; "
-            f"AODV {lines.compared('aodv', 'delivery_of_published')}",
+            f"as a share of all publications, MFT-PubSub delivers more at {higher} of {len(ours)} combinations of "
+            f"size and speed (authors: {sum(a.mean > b.mean for a, b in theirs)}). It delivers significantly more "
+            f"at {sum(apart)} and significantly less at {len(apart) - sum(apart)}. Shares in {lines.places}: "
+            f"MFT-PubSub {lines.compared('mft', 'delivery_of_published')}; AODV "
+            f"{lines.compared('aodv', 'delivery_of_published')}",
             agreement(2 * higher > len(ours) and all(apart)),
-            "agrees if it is higher at most combinations, and at none lower beyond the intervals. The paper compares "
-            "different denominators: its rate of MFT-PubSub leaves out subscribers that no broker on the way knew, that "
-            f"of AODV leaves out none. That rate is higher at {sum(a.mean > b.mean for a, b in _pairs(lines, 'delivery'))}",
+            "The claim agrees if MFT-PubSub delivers more at most combinations, and significantly less at none. "
+            "The paper compares rates with different denominators: its rate for MFT-PubSub excludes subscribers "
+            "that no broker on the route knew, whereas its rate for AODV includes all subscribers. With the "
+            "paper's definition, MFT-PubSub has the higher rate at "
+            f"{sum(a.mean > b.mean for a, b in _pairs(lines, 'delivery'))} combinations.",
         ),
     ]
 
@@ -80,6 +84,6 @@ def draw(figure: Figure, found: list[Cell]) -> None:
         for speed, shade in zip(lines.speeds, SHADES[-len(lines.speeds) :], strict=True):
             ours, theirs = (lines.over_sizes(name, metric, speed) for name in (series, series + AUTHORS))
             draw_line(axes, ours, theirs, shade, f"{speed:g} m/s")
-        axes.set(title=SYSTEMS[series], xlabel="brokers and subscribers each", ylim=(0, 1.03))
+        axes.set(title=SYSTEMS[series], xlabel="number of brokers (= subscribers)", ylim=(0, 1.03))
         axes.yaxis.set_major_formatter(PercentFormatter(1.0))
         finish(axes, unit)

@@ -34,21 +34,22 @@ def verdicts(lines: Lines) -> list[Verdict]:
         Verdict(
             "more messages are delivered at higher speeds, but from 6 m/s on fewer again",
             "MFT §6.1, Fig. 3b",
-            f"{SIZE} at {', '.join(f'{x:g}' for x in lines.speeds)} m/s: "
+            f"publications received per subscriber in {SIZE} at {', '.join(f'{x:g}' for x in lines.speeds)} m/s: "
             + lines.compared("mft", "delivered", by_speed=True),
             agreement(most is not by_speed[-1] and not overlap(most, by_speed[0])),
-            "agrees if the most arrive neither at the highest speed nor, within the intervals, at the lowest. "
-            f"Most arrive at {most.axes['speed']:g} m/s",
+            "The claim agrees if the maximum is not at the highest speed, and is significantly above the value at "
+            f"the lowest speed. The maximum is at {most.axes['speed']:g} m/s.",
         ),
         Verdict(
             "the difference in delivered messages is not as big as the delivery rate might suggest",
             "MFT §6.1, Fig. 3a",
-            f"MFT-PubSub compared with AODV, {lines.places}: {times['delivered']} times as many messages; "
-            f"{times['delivery']} times the rate",
+            f"compared with AODV in {lines.places}, MFT-PubSub delivers {times['delivered']} times as many "
+            f"messages, and has {times['delivery']} times the delivery rate",
             agreement(gains["delivery"][-1] > OVERSTATED * gains["delivered"][-1]),
-            f"agrees if in the largest network the second factor is more than {OVERSTATED:g} times the first; it is never "
-            f"smaller. Messages that a subscriber got: MFT-PubSub {lines.compared('mft', 'delivered')}; "
-            f"AODV {lines.compared('aodv', 'delivered')}",
+            f"The claim agrees if, in the largest network, the ratio of the rates is more than {OVERSTATED:g} "
+            "times the ratio of the messages. By definition it is never smaller. Messages received per "
+            f"subscriber: MFT-PubSub {lines.compared('mft', 'delivered')}; AODV "
+            f"{lines.compared('aodv', 'delivered')}.",
         ),
     ]
 
@@ -59,4 +60,4 @@ def draw(figure: Figure, found: list[Cell]) -> None:
     for axes, by_speed in zip(figure.subplots(1, 2, sharey=True), (False, True), strict=True):
         draw_systems(axes, lines, "delivered", by_speed=by_speed)
         axes.set_ylim(0, 1020)
-        finish(axes, "publications that a subscriber got")
+        finish(axes, "publications received per subscriber")

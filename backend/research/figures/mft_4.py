@@ -24,19 +24,20 @@ def verdicts(lines: Lines) -> list[Verdict]:
         Verdict(
             "on bigger networks MFT-PubSub delivers sooner than AODV, even though it keeps messages",
             "MFT §6.2, Fig. 4",
-            f"seconds, {lines.places}: MFT-PubSub {lines.compared('mft', 'delay_s')}; "
-            f"AODV {lines.compared('aodv', 'delay_s')}",
+            f"mean delay in seconds in {lines.places}: MFT-PubSub {lines.compared('mft', 'delay_s')}; AODV "
+            f"{lines.compared('aodv', 'delay_s')}",
             agreement(mft[-1].mean < aodv[-1].mean and not overlap(mft[-1], aodv[-1])),
-            "agrees if its mean is lower in the largest network, beyond the intervals: there "
-            f"{mft[-1].mean:.1f} ± {mft[-1].half:.1f} s and {aodv[-1].mean:.1f} ± {aodv[-1].half:.1f} s. Both means are of "
-            "the events that arrive",
+            "The claim agrees if MFT-PubSub has a significantly lower mean delay in the largest network. There "
+            f"the delay is {mft[-1].mean:.1f} ± {mft[-1].half:.1f} s for MFT-PubSub and {aodv[-1].mean:.1f} ± "
+            f"{aodv[-1].half:.1f} s for AODV. Both means cover only the publications that arrive.",
         ),
         Verdict(
-            "the larger the network, the more deliveries are of events that brokers had kept",
+            "the larger the network, the more publications are delivered only after a broker has stored them",
             "the authors' data",
-            f"share of deliveries, {lines.places}: {lines.compared('mft', 'late')}",
+            f"share of such deliveries in {lines.places}: {lines.compared('mft', 'late')}",
             agreement(is_falling(lines.over_sizes("mft", "late")[::-1])),
-            "here of those that took more than a second, there of those that were sent as kept events",
+            "Ringcast counts the deliveries that took more than a second, whereas the authors count the "
+            "deliveries that were sent from a broker's store.",
             whose="own",
         ),
     ]

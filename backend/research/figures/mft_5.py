@@ -34,34 +34,34 @@ def verdicts(lines: Lines) -> list[Verdict]:
         Verdict(
             "for the smallest configuration AODV has better performance",
             "MFT §6.3, Fig. 5",
-            f"messages of a node, {lines.places}: MFT-PubSub {lines.compared('mft', 'messages')}; "
-            f"AODV {lines.compared('aodv', 'messages')}",
+            f"messages per node in {lines.places}: MFT-PubSub {lines.compared('mft', 'messages')}; AODV "
+            f"{lines.compared('aodv', 'messages')}",
             agreement(aodv[0] < mft[0]),
-            "agrees if its nodes send fewer in the first of these",
+            "The claim agrees if AODV's nodes send fewer messages in the smallest of these networks.",
         ),
         Verdict(
             "the number of messages barely changes with size in MFT-PubSub, and hugely in AODV",
             "MFT §6.3, Fig. 5",
-            f"the most are {spread:.1f} times the fewest with MFT-PubSub, and {growth:.1f} times those of the smallest "
-            "network with AODV",
+            f"with MFT-PubSub, the highest count is {spread:.1f} times the lowest count; with AODV, the highest "
+            f"count is {growth:.1f} times the count in the smallest network",
             agreement(spread <= FLAT < growth),
-            f"agrees if the first factor is at most {FLAT:g} and the second higher",
+            f"The claim agrees if MFT-PubSub's factor is at most {FLAT:g} and AODV's factor is higher.",
         ),
         Verdict(
             "with more than 10 nodes the number of messages is an order of magnitude lower than AODV's",
             "MFT §7",
-            f"AODV sends {', '.join(f'{x:.1f}' for x in times.values())} times as many in {', '.join(times)}",
+            f"AODV sends {', '.join(f'{x:.1f}' for x in times.values())} times as many messages in {', '.join(times)}",
             agreement(min(times.values()) >= MAGNITUDE),
-            f"agrees with at least {MAGNITUDE:g} times as many at each of these sizes. Our numbers leave out the radio's "
-            "acknowledgements, which only MFT-PubSub uses",
+            f"The claim agrees if AODV sends at least {MAGNITUDE:g} times as many messages at each of these sizes. "
+            "Ringcast's counts exclude the radio's acknowledgements, which only MFT-PubSub uses.",
         ),
         Verdict(
             "brokers send far more than publishers and subscribers",
             "MFT §6.3",
-            f"messages of a node, {lines.places}: brokers {lines.compared('mft', 'messages_of_brokers')}; "
-            f"clients {lines.compared('mft', 'messages_of_clients')}",
+            f"messages per node in {lines.places}: brokers {lines.compared('mft', 'messages_of_brokers')}; clients "
+            f"{lines.compared('mft', 'messages_of_clients')}",
             agreement(all(a.mean > FLAT * b.mean for a, b in zip(brokers, clients, strict=True))),
-            f"agrees if it is more than {FLAT:g} times as many at every size",
+            f"The claim agrees if a broker sends more than {FLAT:g} times as many messages as a client at every size.",
         ),
     ]
 
@@ -75,4 +75,4 @@ def draw(figure: Figure, found: list[Cell]) -> None:
         draw_line(axes, ours, theirs, colour, part.removeprefix("messages_of_") + " of MFT-PubSub")
     axes.set(yscale="log", ylim=(50, 300_000))
     axes.yaxis.set_major_formatter(lambda y, _: f"{y:,.0f}")
-    finish(axes, "messages that a node sent")
+    finish(axes, "messages sent per node")

@@ -70,9 +70,9 @@ CLOSE = 0.05  # as in Fig. 8
 FIRST_SEED = 1000  # PSVR 2 was designed on networks with lower seeds
 METRICS = {
     "ratio": "delivered (%)",
-    "messages": "messages for each delivery",
-    "upkeep": "upkeep: messages of a node a second",
-    "healed_failure": "healing after a failure (s): ideal radio, hello 1 s",
+    "messages": "messages per delivery",
+    "upkeep": "control overhead (messages per node and second)",
+    "healed_failure": "recovery from a failure (s): ideal radio, hello 1 s",
 }
 
 
@@ -174,25 +174,30 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         apart = line(cells, f"PSVR 2 - {QUIET_SHEN}{suffix}", "difference")
         verdicts.append(
             Verdict(
-                f"PSVR 2 delivers as much as Shen's approach on the same tree{suffix}",
+                f"PSVR 2 delivers as much as Shen's protocol on the same tree{suffix}",
                 "docs/psvr2.md",
-                f"PSVR 2 less Shen, network by network, at degree {degrees}: {means(apart)}; PSVR 2 "
-                f"{means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR {means(line(cells, f'PSVR{suffix}', 'ratio'))}",
+                f"delivery ratio of PSVR 2 minus that of Shen, paired by network, at degree {degrees}: "
+                f"{means(apart)}. Delivery ratios: PSVR 2 {means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR "
+                f"{means(line(cells, f'PSVR{suffix}', 'ratio'))}",
                 agreement(all(c.mean >= -CLOSE for c in apart)),
-                f"agrees if the mean difference is at least -{CLOSE:g} at every density",
+                f"The claim agrees if the mean difference is at least -{CLOSE:g} at every density.",
                 whose="own",
             )
         )
-    for metric, fault in (("healed_failure", "one router fails"), ("healed_corruption", "all is corrupted")):
+    for metric, fault in (
+        ("healed_failure", "one router fails"),
+        ("healed_corruption", "all variables are corrupted"),
+    ):
         new, old = line(cells, "PSVR 2", metric), line(cells, QUICK_PSVR, metric)
         verdicts.append(
             Verdict(
-                f"PSVR 2 heals at least twice as fast as PSVR with the same tree and a lease of 5 s after {fault}",
+                f"PSVR 2 recovers at least twice as fast as PSVR with the same tree and a lease of 5 s after {fault}",
                 "docs/psvr2.md",
-                f"seconds at degree {degrees}: PSVR 2 {means(new)}; {QUICK_PSVR}: {means(old)}; "
+                f"recovery time in seconds at degree {degrees}: PSVR 2 {means(new)}; {QUICK_PSVR}: {means(old)}; "
                 f"PSVR as published {means(line(cells, 'PSVR', metric))}",
                 agreement(all(2 * a.mean <= b.mean for a, b in zip(new, old, strict=True))),
-                f"ideal radio, the protocols' own periods; more than {HEALING_S:g} s count as that",
+                "The runs use the ideal radio and each protocol's default periods. Recovery times are capped at "
+                f"{HEALING_S:g} s.",
                 whose="own",
             )
         )
@@ -202,13 +207,14 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         theirs = "; ".join(f"{title}: {means(tree)}" for title, tree in rivals.items())
         verdicts.append(
             Verdict(
-                f"PSVR 2 sends no more for upkeep than Shen's approach on the same tree{suffix}",
+                f"PSVR 2 has no more control overhead than Shen's protocol on the same tree{suffix}",
                 "docs/psvr2.md",
-                f"messages of a node a second at degree {degrees}: PSVR 2 {means(new)}; {theirs}",
+                f"control messages per node and second at degree {degrees}: PSVR 2 {means(new)}; {theirs}",
                 agreement(
                     all(a.mean <= b.mean for tree in rivals.values() for a, b in zip(new, tree, strict=True))
                 ),
-                "the means at every density, for both periods of the tables, with the hellos of Fig. 8",
+                "The claim agrees if it holds for the means at every density and for both periods of Shen's "
+                "tables. The hello period is the same as in Fig. 8.",
                 whose="own",
             )
         )
@@ -225,7 +231,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
         *panels[0].get_legend_handles_labels(), loc="outside upper center", ncols=4, frameon=False, fontsize=9
     )
     figure.supxlabel(
-        f"mean number of neighbours ({NODES} nodes); dashed: slow fading; hello 2 s, except for healing",
+        f"mean number of neighbours ({NODES} nodes); dashed: slow fading; hello every 2 s, except for recovery",
         color=GREY,
         fontsize=10,
     )

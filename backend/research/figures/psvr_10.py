@@ -97,9 +97,11 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "the denser the network, the more messages are saved",
             "PSVR §5, Fig. 10",
-            f"degree {DEGREES[0]} to {DEGREES[-1]}, {'; '.join(ends[x] for x in lines if x not in others)}",
+            f"messages saved as the degree grows from {DEGREES[0]} to {DEGREES[-1]}: "
+            f"{'; '.join(ends[x] for x in lines if x not in others)}",
             agreement(all(rises[series] for series in lines if series not in others)),
-            f"{sum(steps)} of {len(steps)} steps from one range to the next are beyond their confidence intervals",
+            f"{sum(steps)} of the {len(steps)} steps from one radio range to the next are larger than the "
+            "confidence intervals.",
         ),
         Verdict(
             "the gain varies substantially depending on the density",
@@ -109,14 +111,17 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 for c in (printed[0], printed[-1])
             ),
             agreement(printed[-1].quantiles[2] > printed[0].quantiles[3]),
-            "agrees if the densest network's median lies above the sparsest one's upper quartile",
+            "The claim agrees if the median of the densest networks is above the upper quartile of the sparsest "
+            "networks.",
         ),
         Verdict(
-            "this also holds with a radio model",
+            "the gain also grows with the density on a realistic radio model",
             "PSVR §5, Fig. 10",
-            f"links of quality {GOOD:g} or better on the log-distance radio: {'; '.join(ends[x] for x in others)}",
+            f"messages saved on the log-distance radio, using links of quality {GOOD:g} or better: "
+            f"{'; '.join(ends[x] for x in others)}",
             agreement(all(rises[series] for series in others)) if others else "not-tested",
-            "routes once settled, with path loss and shadowing. The paper's radio also has slow fading",
+            "The routes are those of the stabilised network, with path loss and shadowing. The paper's radio "
+            "model also has slow fading.",
         ),
     ]
 
@@ -135,7 +140,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
     ranges = [c for c in cells if c.series == series[0]]
     ticks = [f"{c.axes['range']:.2f}\n{c.axes['degree']:g}" for c in ranges]
     axes.set_xticks(range(len(ranges)), ticks)
-    axes.set_xlabel("range (in sides of the square), mean degree")
-    axes.set_ylabel("messages saved against the tree (%)", color=GREY)
+    axes.set_xlabel("radio range (relative to the side of the square) and mean degree")
+    axes.set_ylabel("messages saved relative to the tree (%)", color=GREY)
     style_axes(axes)
     axes.legend(frameon=False, fontsize=8, loc="lower center", bbox_to_anchor=(0.5, 1.0), ncols=len(series))

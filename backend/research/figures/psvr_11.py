@@ -212,15 +212,16 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         for a, b in zip(powers[::2], powers[1::2], strict=True)
     ]
     how = (
-        f"at {TX_DBM:g} dBm, chosen because not everybody hears everybody then and draws of all sizes can be connected. "
-        f"With {powers[0].axes['nodes']:g} nodes the ratio depends on power: {', '.join(by_power)} (depth: hops from a "
-        "central node to the farthest). The testbed's power is not told"
+        f"The paper does not state the testbed's transmit power. The runs use {TX_DBM:g} dBm, because at that "
+        "power not all nodes hear each other, and connected networks of all sizes exist. With "
+        f"{powers[0].axes['nodes']:g} nodes, the ratio depends on the power: {', '.join(by_power)}. The depth is "
+        "the number of hops from a central node to the farthest node."
     )
     verdicts = []
     for name in DRAWS:
         by_size = cells_by_size(cells, name)
         average = fmean(c.mean for c in by_size)
-        measured = f"ratio (nodes): {_means(by_size)}"
+        measured = f"delivery ratio (number of nodes): {_means(by_size)}"
         verdicts += [
             Verdict(
                 f"on average the delivery ratio stays between 80 % and 90 % ({name} nodes)",
@@ -234,8 +235,9 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 "PSVR §5.1, Fig. 11 (left)",
                 measured,
                 agreement(by_size[0].mean > by_size[-1].mean and not overlap(by_size[0], by_size[-1])),
-                "agrees if the most nodes deliver less than the fewest, beyond the intervals. All are drawn from one "
-                "building: few are far apart and may hang on single weak links, unless good ones join them",
+                "The claim agrees if the largest networks deliver significantly less than the smallest networks. "
+                "All nodes are selected from one building, so the nodes of a small network are far apart. They "
+                "may depend on single weak links, unless they are selected to be well connected.",
             ),
         ]
     change = {c.series.removeprefix("episodes, "): c for c in cells if c.metric == "change"}
@@ -245,13 +247,14 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "when an error occurs the delivery ratio decreases, and in error-free phases it recovers",
             "PSVR §5.1, Fig. 11 (right)",
-            f"over {drop.n} episodes: {drop.mean:+.2f} ± {drop.half:.2f} during one, then {recovery.mean:+.2f} ± "
-            f"{recovery.half:.2f}; {remaining.mean:+.2f} ± {remaining.half:.2f} from before to after",
+            f"over {drop.n} episodes of interference, the ratio changes by {drop.mean:+.2f} ± {drop.half:.2f} "
+            f"during an episode and by {recovery.mean:+.2f} ± {recovery.half:.2f} afterwards; the net change is "
+            f"{remaining.mean:+.2f} ± {remaining.half:.2f}",
             agreement(
                 drop.mean + drop.half < 0 < recovery.mean - recovery.half and remaining.mean > -RECOVERED
             ),
-            f"agrees if it drops, and returns to within {RECOVERED:g} of the ratio before. "
-            f"{len(episode_cells(cells))} episodes in every run; after: from {RECOVERY_S:g} s after its end on, for "
-            f"{WINDOW_S:g} s",
+            f"The claim agrees if the ratio drops and then returns to within {RECOVERED:g} of its earlier value. "
+            f"Every run has {len(episode_cells(cells))} episodes. The measurement after an episode starts "
+            f"{RECOVERY_S:g} s after its end and lasts {WINDOW_S:g} s.",
         ),
     ]

@@ -109,51 +109,55 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "for n ≤ 100 and s ≥ 10 the overhead of PSVR over T_D is less than 8 %",
             "PSVR §5, Fig. 7",
-            f"at most {text(printed)} with the shortcuts of the paper's examples",
+            f"the overhead is at most {text(printed)} with the shortcuts of the paper's examples",
             agreement(printed.mean - printed.half < 8),
             ""
             if printed.mean < 8
-            else "agrees if the interval reaches below 8 %. The paper may show other sizes and densities",
+            else "The claim agrees if the confidence interval extends below 8 %. The paper may have used other "
+            "sizes and densities.",
         ),
         Verdict(
-            "the same, with every link as a shortcut (Definition 2)",
+            "the overhead over T_D is also less than 8 % with every link as a shortcut (Definition 2)",
             "PSVR §5 with Def. 2",
-            f"at most {text(literal)}",
+            f"the overhead is at most {text(literal)}",
             agreement(literal.mean - literal.half < 8),
-            "tree links that lead past a subtree save messages too",
+            "With this definition, tree links that skip a subtree also save messages.",
         ),
         Verdict(
             "the difference decreases with the number of subscribers",
             "PSVR §5",
-            "from 10 to 40 subscribers it falls in every cell"
+            "the overhead decreases from 10 to 40 subscribers at every size and density"
             if not against_t_d
-            else f"not in {text(against_t_d[0])}",
+            else f"the overhead does not decrease at {text(against_t_d[0])}",
             agreement(not against_t_d),
         ),
         Verdict(
             "the difference decreases with increasing density",
             "PSVR §5",
-            f"over T_D, from degree {DEGREES[0]} to {DEGREES[1]}: of {len(by_density)} combinations of size and "
-            f"subscribers it falls in {len(apart) - len(rising)} and rises in {len(rising)}, beyond the intervals",
+            f"from degree {DEGREES[0]} to {DEGREES[1]}, in {len(by_density)} combinations of size and number of "
+            f"subscribers, the overhead over T_D decreases significantly in {len(apart) - len(rising)} and "
+            f"increases significantly in {len(rising)}",
             agreement(bool(apart) and not rising),
-            "agrees if it falls somewhere and rises nowhere"
+            "The claim agrees if the overhead decreases in at least one combination and increases in none."
             + "".join(
-                f". It rises from {text(a)} to {text(b)}"
+                f" For example, it increases from {text(a)} to {text(b)}."
                 for a, b in sorted(rising, key=lambda x: x[0].mean - x[1].mean)[:1]
             ),
         ),
         Verdict(
             "the same trend, at a lower level, for T_S",
             "PSVR §5",
-            "lower than T_D in every cell, and it falls from 10 to 40 subscribers"
+            "the overhead over T_S is lower than the overhead over T_D at every data point, and decreases from 10 "
+            "to 40 subscribers"
             if not against_t_s
-            else f"not in {text(against_t_s[0])}",
+            else f"the trend does not hold at {text(against_t_s[0])}",
             agreement(not against_t_s),
         ),
         Verdict(
             "with increasing density there are more shortcuts, allowing for shorter routing paths",
             "PSVR §5",
-            "one subscriber, over T_S: " + "; ".join(f"{text(a)}, then {text(b)}" for a, b in denser[-1:]),
+            "overhead over T_S with one subscriber: "
+            + "; ".join(f"{text(a)}, then {text(b)}" for a, b in denser[-1:]),
             agreement(all(b.mean < a.mean for a, b in denser)),
         ),
     ]
@@ -165,7 +169,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
     for axes, degree in zip(panels, DEGREES, strict=True):
         _panel(axes, [c for c in cells if c.axes["nodes"] == size and c.axes["degree"] == degree])
         axes.set_title(f"{size:g} nodes, mean degree {degree}", loc="left", fontsize=11)
-    panels[0].set_ylabel("more messages than the tree (%)", color=GREY)
+    panels[0].set_ylabel("additional messages relative to the tree (%)", color=GREY)
 
 
 def _panel(axes: Axes, cells: list[Cell]) -> None:

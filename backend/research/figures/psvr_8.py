@@ -201,10 +201,11 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 f"the throughput of both approaches is close to identical ({name})",
                 "PSVR's Fig. 8 on another radio" if is_standard else "PSVR §5, Fig. 8",
                 f"delivery ratio {at}: PSVR {means(line(cells, ours, 'ratio'))}; Shen "
-                f"{means(line(cells, theirs, 'ratio'))}; PSVR less Shen, network by network: {means(apart)}",
+                f"{means(line(cells, theirs, 'ratio'))}; PSVR minus Shen, paired by network: {means(apart)}",
                 agreement(all(abs(c.mean) <= CLOSE for c in apart)),
-                f"agrees if the mean difference is at most {CLOSE:g} at every density. Variables wrong when a run "
-                f"ends, on average: PSVR {_wrong(cells, ours)}; Shen {_wrong(cells, theirs)}",
+                f"The claim agrees if the mean difference is at most {CLOSE:g} at every density. The mean numbers "
+                f"of wrong variables at the end of a run are: PSVR {_wrong(cells, ours)}; Shen "
+                f"{_wrong(cells, theirs)}.",
                 whose="own" if is_standard else "paper",
             )
         )
@@ -221,17 +222,17 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "PSVR §5",
             f"messages per delivery {places}: PSVR {means(sent)}; Shen {means(on_tree)}",
             agreement(all(fewer) and gap <= CLOSE),
-            f"agrees if it takes fewer messages at every density and the ratio is at most {CLOSE:g} lower. "
-            f"On average the ratio is {gap:.2f} lower. Forgetting "
-            f"subscriptions after 60 s instead of 25 s, nothing else changed, changes PSVR's ratio by {gained:+.2f}: "
-            "so much is lost because entries are forgotten between renewals. The rest is not accounted for",
+            "The claim agrees if PSVR needs fewer messages at every density and its delivery ratio is at most "
+            f"{CLOSE:g} lower. On average, the ratio is {gap:.2f} lower. If subscriptions expire after 60 s "
+            f"instead of 25 s, with no other change, PSVR's ratio changes by {gained:+.2f}. That part of the loss "
+            "is therefore caused by entries that expire between renewals. The rest is unexplained.",
         ),
         Verdict(
-            "publications go over several hops",
-            "needed for the comparison to say something",
+            "publications travel over several hops",
+            "a precondition for a meaningful comparison",
             f"depth of the tree {places}: {means(depth)}",
             agreement(all(c.mean > 1.5 for c in depth)),
-            "from a central node; it is about half of the longest way",
+            "The depth is measured from a central node, and is about half the length of the longest route.",
             whose="own",
         ),
     ]
@@ -245,7 +246,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
             plot_line(
                 right, line(cells, name + IEEE, "ratio"), 100, colour, dashes, name, shift=0.1 * (k - 3)
             )
-    for axes, title in ((left, "simple CSMA"), (right, "IEEE 802.15.4 with the same reach")):
+    for axes, title in ((left, "simple CSMA"), (right, "IEEE 802.15.4 with the same range")):
         axes.set(xlabel=f"mean number of neighbours ({NODES} nodes)", ylim=(0, 104))
         axes.set_title(title, loc="left", fontsize=11)
         style_axes(axes)

@@ -95,12 +95,12 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "PSVR constructs more short routes (up to 3 hops) than Shen's approach",
             "PSVR §5, Fig. 9",
-            f"% of routes, {compare('share_short', 100, 0)}",
+            f"percentage of short routes for {compare('share_short', 100, 0)}",
             agreement(better("share_short", 1)),
-            "ideal radio; Shen's approach routes on the same tree",
+            "The radio is ideal, and Shen's protocol routes on the same tree as PSVR.",
         ),
         Verdict(
-            "its routes are shorter on average",
+            "PSVR's routes are shorter on average",
             "PSVR §5, Fig. 9",
             f"hops, {compare('mean_hops', 1, 2)}",
             agreement(better("mean_hops", -1)),
@@ -108,13 +108,13 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "more subscribers diminish the gain, until all nodes subscribe and PSVR takes no shortcut any more",
             "PSVR §5",
-            f"messages saved at degree {SUBSCRIBERS_DEGREE}: "
+            f"messages saved at degree {SUBSCRIBERS_DEGREE}, by number of subscribers: "
             + ", ".join(f"{saved:.1f} % with {s}" for s, saved in saved_percent.items()),
             agreement(
                 all(a > b for a, b in pairwise(saved_percent.values()))
                 and all((c.mean, c.sd) == (NODES - 1, 0) for c in all_subscribe)
             ),
-            f"with all {NODES} nodes every way takes exactly {NODES - 1} messages",
+            f"When all {NODES} nodes subscribe, every routing scheme needs exactly {NODES - 1} messages.",
         ),
         *(
             _compare_with_reference(find, metric, degree, expected)
@@ -139,10 +139,16 @@ def _compare_with_reference(
 
     what = "mean hops" if metric == "mean_hops" else f"share of routes of up to {SHORT} hops"
     measured, agrees = means_at(degree)
-    why = f"allowed: the last digit told, and the sampling error here and of {REFERENCE_NETWORKS} networks there"
+    why = (
+        "The tolerance covers the rounding of the reference values, the sampling error of this measurement, and "
+        f"the sampling error of the reference model's {REFERENCE_NETWORKS} networks."
+    )
     if not agrees and degree in NOMINAL and means_at(NOMINAL[degree])[1]:
         other = NOMINAL[degree]
-        why = f"all three are met at degree {other}: {means_at(other)[0]}: its networks probably were sparser than told"
+        why = (
+            f"All three values are matched at degree {other}: {means_at(other)[0]}. The reference model's networks "
+            "were probably sparser than stated."
+        )
     return Verdict(
         f"{what} at degree {degree}: {' / '.join(f'{x:g}' for x in expected)} ({' / '.join(WAYS)})",
         "a reference model of PSVR §4 on the same kind of networks",

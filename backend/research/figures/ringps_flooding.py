@@ -174,49 +174,54 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         Verdict(
             "more subscribers, increased routing efforts, less gain",
             "slides, Comparison vs Flooding",
-            f"messages a publication: {'; '.join(ends)}; flooding {NODES}",
+            f"messages per publication, by number of subscribers: {'; '.join(ends)}; flooding {NODES}",
             agreement(rising),
-            f"RingPS takes up to {dearest.mean:.0f}, more than flooding: its walk may be as long as the ring"
+            f"RingPS needs up to {dearest.mean:.0f} messages, which is more than flooding, because a publication "
+            "may travel around the whole ring."
             if dearest.mean > NODES
             else "",
         ),
         Verdict(
             "with broadcast the number of messages is constant (not considering message loss)",
             "slides, Message overhead",
-            "flooding takes " + ", ".join(f"{c.mean:g} ± {c.half:g} with {r} in range" for r, c in flooded.items()),
+            "messages per publication with flooding: "
+            + ", ".join(f"{c.mean:g} ± {c.half:g} with {r} in range" for r, c in flooded.items()),
             agreement(all((c.mean, c.sd) == (NODES, 0) for c in flooded.values())),
-            "every node sends once, whoever subscribes",
+            "Every node transmits the publication once, regardless of which nodes subscribe.",
         ),
         Verdict(
             "PSVR needs fewer messages than RingPS",
             "PSVR §4.2, Resolving drawbacks of [14]",
-            "in every cell" if cheaper else "not in every cell",
+            "PSVR needs fewer messages at every data point"
+            if cheaper
+            else "PSVR does not need fewer messages at every data point",
             agreement(cheaper),
-            "a publication branches, and ends at the last subscriber",
+            "In PSVR, a publication can branch, and it stops at the last subscriber.",
         ),
         Verdict(
             "in denser networks shortcuts make paths shorter",
             "slides, Shorter Path; PSVR §5",
-            f"up to 10 subscribers, {densities[-1]} in range against {densities[0]}: "
-            + ("fewer messages in every cell" if denser else "not fewer in every cell"),
+            f"with up to 10 subscribers, and {densities[-1]} instead of {densities[0]} nodes in range, "
+            "publications need "
+            + ("fewer messages at every data point" if denser else "at least as many messages at some data points"),
             agreement(denser),
         ),
         Verdict(
             "rebuilding the routing structure more often than publications are sent increases overhead",
             "slides, Message overhead",
-            "structure, messages a second: "
-            + ", ".join(f"{r} in range {structure_rate(cells, r):.0f}" for r in RANGES)
-            + "; PSVR with its structure costs less than flooding from "
+            "messages per second that maintain the tree and the ring: "
+            + ", ".join(f"{structure_rate(cells, r):.0f} with {r} in range" for r in RANGES)
+            + "; including these messages, PSVR costs less than flooding above "
             + ", ".join(f"{x:.1f}" for x in even.values())
-            + f" publications a second on, with {COUNTED_SUBSCRIBERS} subscribers",
+            + f" publications per second, with {COUNTED_SUBSCRIBERS} subscribers",
             "not-tested",
-            f"it holds by arithmetic, so no run could refute it. {COUNTED_SUBSCRIBERS} "
-            f"subscribers' renewals add, messages a second: {', '.join(renewals)}",
+            f"The claim is true by arithmetic, so no run could refute it. The renewals of {COUNTED_SUBSCRIBERS} "
+            f"subscribers add these messages per second: {', '.join(renewals)}.",
         ),
         Verdict(
-            "all this holds with collisions and fading",
+            "these results also hold with collisions and fading",
             "slides, Complete System Assessment",
-            "nothing: the radio here is ideal",
+            "nothing, because this figure uses the ideal radio",
             "not-tested",
         ),
     ]  # fmt: skip
@@ -232,9 +237,11 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
             draw_means(left, SUBSCRIBERS, line, colour, linestyle=dashes, markersize=3.5, label=label)
             rate, messages_each = structure_rate(cells, r), at[name, r, COUNTED_SUBSCRIBERS].mean
             right.plot(RATES, [messages_each + rate / x for x in RATES], dashes, color=colour)
-    _finish(left, "without structure", "subscribers", SUBSCRIBERS)
-    _finish(right, f"with structure, {COUNTED_SUBSCRIBERS} subscribers", "publications a second", RATES)
-    left.set_ylabel("messages a publication", color=GREY)
+    _finish(left, "without control overhead", "subscribers", SUBSCRIBERS)
+    _finish(
+        right, f"with control overhead, {COUNTED_SUBSCRIBERS} subscribers", "publications per second", RATES
+    )
+    left.set_ylabel("messages per publication", color=GREY)
     left.set_ylim(0)
     right.set_yscale("log")
     right.yaxis.set_major_formatter(lambda x, _: f"{x:,.0f}")

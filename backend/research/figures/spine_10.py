@@ -22,18 +22,19 @@ def verdicts(points: Points) -> list[Verdict]:
         Verdict(
             "subscription forwarding performs at the largest overhead, SPINE and RB at a significantly lower one",
             "SPINE §4.1.2, Fig. 10",
-            f"messages between peers with {points.places} subscriptions each: "
+            f"messages between peers with {points.places} subscriptions per subscriber: "
             + points.in_words("overlay", "sf", "spine", "rb"),
             agreement(all(min(points.ratios("sf", name, "overlay")) > 2 for name in ("spine", "rb"))),
-            "agrees with more than twice as many everywhere. SF sends every subscription to all nodes. If it sent equal "
-            f"ones over a link only once, it would need {covered / spine:.1f} times SPINE's messages at the right end",
+            "The claim agrees if SF needs more than twice as many messages at every data point. SF sends every "
+            "subscription to all nodes. If it sent equal subscriptions over a link only once, it would need "
+            f"{covered / spine:.1f} times as many messages as SPINE at the last data point.",
         ),
         Verdict(
             "RB is more efficient than SPINE in messages between peers",
             "SPINE §4.1.2, Fig. 10",
-            f"SPINE needs {spine / rb:.2f} times as many",
+            f"SPINE needs {spine / rb:.2f} times as many messages as RB",
             agreement(points.where_less("rb", "spine", "overlay") == points.x),
-            "but peers of RB are farther apart: see spine-11",
+            "However, RB's peers are more hops apart; see spine-11.",
         ),
     ]
 

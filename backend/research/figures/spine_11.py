@@ -24,14 +24,16 @@ def verdicts(points: Points) -> list[Verdict]:
             f"messages from router to router with {points.places} attributes: "
             + points.in_words("underlay", "sf", "spine", "rb"),
             agreement(set(points.x[1:]) <= set(fewer)),
-            "with one attribute SPINE needs " + ("fewer, too" if points.x[0] in fewer else "more"),
+            "With one attribute, SPINE needs "
+            + ("fewer messages too." if points.x[0] in fewer else "more messages."),
         ),
         Verdict(
             "SPINE's overhead does not increase with the expressiveness of subscriptions",
             "SPINE §4.1.2, Fig. 11",
-            f"from {min(line):,.0f} to {max(line):,.0f} messages",
+            f"SPINE needs between {min(line):,.0f} and {max(line):,.0f} messages",
             agreement(max(line) < 1.05 * min(line)),
-            "agrees if all numbers are within 5 %. A subscription takes the same way, whatever it says",
+            "The claim agrees if all counts are within 5 % of each other. A subscription takes the same route "
+            "whatever its filter is.",
         ),
     ]
 

@@ -33,19 +33,20 @@ def compare(points: Points, figure: str, what: str) -> list[Verdict]:
             f"messages from router to router with {points.places} {what}: "
             + points.in_words("underlay", "sf", "sf, shortest tree", "spine", "rb"),
             agreement(len(similar) == len(shares)),
-            "agrees if SPINE needs 0.75 to 1.33 times as many everywhere, whatever tree SF has. It needs "
+            "The claim agrees if SPINE needs 0.75 to 1.33 times as many messages as SF at every data point, "
+            "whichever tree SF uses. SPINE needs "
             + ", ".join(
-                f"{min(x):.2f} to {max(x):.2f} times as many as with {tree}" for tree, x in shares.items()
+                f"{min(x):.2f} to {max(x):.2f} times as many as SF with {tree}" for tree, x in shares.items()
             )
-            + f": so it holds for {' and '.join(similar) or 'neither'}",
+            + f". The claim therefore holds for {' and '.join(similar) or 'neither'}.",
         ),
         Verdict(
             "the overhead of RB is significantly larger",
             f"SPINE §4.1.2, {figure}",
-            f"{', '.join(f'{x:.2f}' for x in rb)} times SPINE's with {points.places} {what}",
+            f"RB needs {', '.join(f'{x:.2f}' for x in rb)} times as many messages as SPINE with {points.places} {what}",
             agreement(min(rb) > 1.5),
-            "agrees with more than 1.5 times as many everywhere. RB sends a publication to a peer for each character, and "
-            "from there to each subscriber by itself",
+            "The claim agrees if RB needs more than 1.5 times as many messages at every data point. RB sends a "
+            "publication to one peer per character, and from there separately to each subscriber.",
         ),
     ]
 

@@ -32,25 +32,27 @@ def compare(points: Points, figure: str) -> list[Verdict]:
         Verdict(
             "accurate location information significantly reduces the message overhead",
             f"SPINE §4.1.2, {figure}",
-            f"messages from router to router with {points.places} % of the peers anywhere: "
+            f"messages from router to router when {points.places} % of the peers have a random position: "
             + points.in_words("underlay", SERIES[0]),
             agreement(more[SERIES[0]][-1] > 1.25),
-            "agrees if it takes more than 1.25 times as many when all are wrong",
+            "The claim agrees if SPINE needs more than 1.25 times as many messages when all positions are wrong.",
         ),
         Verdict(
             "SPINE tolerates location failures of up to 10 % with only small additional overhead",
             f"SPINE §4.1.2, {figure}",
-            f"{more[SERIES[0]][1]:.2f} times as many with 10 % of the peers anywhere, {more[SERIES[1]][1]:.2f} times with "
-            "all off by 10 % of the area's side",
+            f"SPINE needs {more[SERIES[0]][1]:.2f} times as many messages when 10 % of the peers have a random "
+            f"position, and {more[SERIES[1]][1]:.2f} times as many when all positions are off by 10 % of the "
+            "area's width",
             agreement(max(line[1] for line in more.values()) < 1.2),
-            "agrees if both are below 1.2. The paper measures the first kind of error, and concludes on the second",
+            "The claim agrees if both factors are below 1.2. The paper measures the first kind of error, but "
+            "draws its conclusion about the second kind.",
         ),
     ]
 
 
 measure = Curves(
     axis="percent",
-    label="peers with a wrong place, or how far all are off (%)",
+    label="share of peers with a random position, or position error of all peers (%)",
     plans=PLANS,
     play=play,
     verdicts=lambda points: compare(points, "Fig. 14"),

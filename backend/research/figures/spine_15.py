@@ -5,7 +5,7 @@ from backend.research.figures.spine_14 import PLANS, compare, play
 
 measure = Curves(
     axis="percent",
-    label="peers with a wrong place, or how far all are off (%)",
+    label="share of peers with a random position, or position error of all peers (%)",
     plans=PLANS,
     play=lambda percent, plan: play(percent, plan, "subscription"),
     verdicts=lambda points: compare(points, "Fig. 15"),

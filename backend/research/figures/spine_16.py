@@ -118,14 +118,15 @@ def verdicts(points: Points) -> list[Verdict]:
     early = 100 * fmean(c.mean for c in points.line(series(PAPER), "lost_early"))
     small, quick = _judge(points, PAPER)
     cause = (
-        f". Where no neighbours can merge an empty zone, all peers join anew, which the paper leaves open. {early:.1f} % "
-        "are lost before that. Ringcast lacks the paper's rule that tells a newcomer the subscriptions of its zone; with "
-        f"leases, which do that too, {leased:.1f} % are lost"
+        " If no neighbours can merge an empty zone, all peers join again; the paper does not specify this case. "
+        f"{early:.1f} % of the deliveries are lost before that happens. Ringcast lacks the paper's rule that tells "
+        f"a new peer the subscriptions of its zone. With leases, which have the same effect, {leased:.1f} % are "
+        "lost."
     )
     ours = [
         replace(
             v,
-            claim=f"with zones that follow from places, and leases: {v.claim}",
+            claim=f"with position-based zones and leases: {v.claim}",
             source="Ringcast's SPINE",
             whose="own",
         )
@@ -147,17 +148,17 @@ def _judge(points: Points, variant: str) -> list[Verdict]:
         Verdict(
             "only a small message loss, even with a large number of reconfigurations",
             "SPINE §4.1.2, Fig. 16",
-            f"lost within 40 s, {periods}: {', '.join(f'{x:.1f} %' for x in lost.values())}",
+            f"deliveries lost within 40 s, {periods}: {', '.join(f'{x:.1f} %' for x in lost.values())}",
             agreement(lost[1.0] < 5),
-            "agrees if it is less than 5 % with hellos every second. In the worst two seconds "
-            f"{', '.join(f'{100 * min(line):.0f} %' for line in lines.values())} arrive",
+            "The claim agrees if the loss is below 5 % with one hello per second. In the worst two seconds, the "
+            f"delivery ratios are {', '.join(f'{100 * min(line):.0f} %' for line in lines.values())}.",
         ),
         Verdict(
             "the paths converge quickly to a stable configuration",
             "SPINE §4.1.2, Fig. 16",
-            f"99 % arrive again after {', '.join(after)}, {periods}",
+            f"the delivery ratio returns to 99 % after {', '.join(after)}, {periods}",
             agreement(took[1.0] <= 10),
-            "agrees with at most 10 s with hellos every second",
+            "The claim agrees if this takes at most 10 s with one hello per second.",
         ),
     ]
 
@@ -169,6 +170,6 @@ measure = Curves(
     play=play,
     verdicts=verdicts,
     metric="ratio",
-    unit="share of subscribers that get a publication",
+    unit="share of subscribers that receive a publication",
     drawn=(*(series(PAPER, hello_s) for hello_s in HELLOS_S), series(OURS)),
 ).measure

@@ -20,7 +20,10 @@ from backend.research.system_sweeps import (
 )
 
 SOURCE = "docs/comparison.md"
-PAIRED = "the 95 % interval of the differences, seed by seed, excludes 0"
+PAIRED = (
+    "The claim agrees if the 95 % confidence interval of each seed-by-seed difference lies entirely on the "
+    "claimed side of 0."
+)
 LINE_WITHIN = 0.05
 
 
@@ -35,12 +38,24 @@ class Better(NamedTuple):
 
 
 CLAIMS = (
-    Better("Flooding has less upkeep than PSVR 2 and Shen", FIRST, "upkeep", "flooding", ("psvr2", "shen+")),
-    Better("Shen's publications need fewer bytes than PSVR 2's", FIRST, "publication", "shen+", ("psvr2",)),
-    Better("PSVR 2 has less upkeep than Shen with the same tree", FIRST, "upkeep", "psvr2", ("shen+",)),
-    Better("SB has less upkeep than PSVR 2", FIRST, "upkeep", "sb", ("psvr2",)),
     Better(
-        "MFT-PubSub has less upkeep than flooding and PSVR 2", FIRST, "upkeep", "mft", ("flooding", "psvr2")
+        "Flooding has less control overhead than PSVR 2 and Shen",
+        FIRST,
+        "upkeep",
+        "flooding",
+        ("psvr2", "shen+"),
+    ),
+    Better("Shen's publications need fewer bytes than PSVR 2's", FIRST, "publication", "shen+", ("psvr2",)),
+    Better(
+        "PSVR 2 has less control overhead than Shen with the same tree", FIRST, "upkeep", "psvr2", ("shen+",)
+    ),
+    Better("SB has less control overhead than PSVR 2", FIRST, "upkeep", "sb", ("psvr2",)),
+    Better(
+        "MFT-PubSub has less control overhead than flooding and PSVR 2",
+        FIRST,
+        "upkeep",
+        "mft",
+        ("flooding", "psvr2"),
     ),
     Better(
         "MFT-PubSub's publications need fewer bytes than PSVR 2's", FIRST, "publication", "mft", ("psvr2",)
@@ -56,17 +71,25 @@ CLAIMS = (
         "When the root fails, flooding delivers more than PSVR 2", ROOT, "delivered", "flooding", ("psvr2",)
     ),
     Better(
-        "On a lattice, Hash has less upkeep than SB and SPINE", LATTICE, "upkeep", "hash", ("sb", "spine+")
+        "On a lattice, Hash has less control overhead than SB and SPINE",
+        LATTICE,
+        "upkeep",
+        "hash",
+        ("sb", "spine+"),
     ),
     Better(
-        "Where clients walk, Phoenix has less upkeep than flooding and PSVR 2",
+        "With mobile clients, Phoenix has less control overhead than flooding and PSVR 2",
         CLIENTS_WALK,
         "upkeep",
         "phoenix",
         ("flooding", "psvr2"),
     ),
     Better(
-        "Where all walk, flooding has less upkeep than PSVR 2", ALL_WALK, "upkeep", "flooding", ("psvr2",)
+        "When all nodes are mobile, flooding has less control overhead than PSVR 2",
+        ALL_WALK,
+        "upkeep",
+        "flooding",
+        ("psvr2",),
     ),
     Better(
         "On IEEE 802.15.4, PSVR 2 delivers more than Shen and flooding",
@@ -101,7 +124,7 @@ def _better(runs: Runs, claim: Better) -> Verdict:
     return Verdict(
         claim.claim,
         SOURCE,
-        f"{column.title}, of {label(a.system, a.variant)} minus that of {measured}",
+        f"{column.title}: the value of {label(a.system, a.variant)} minus the value of {measured}",
         agreement(all(sign * d.mean > d.half for d in differences)),
         PAIRED,
         whose="own",
@@ -116,11 +139,12 @@ def _no_best(runs: Runs) -> Verdict:
         top = (max if COLUMNS[metric].more_is_better else min)(means.values())
         best[COLUMNS[metric].title] = {label(p.system, p.variant) for p, mean in means.items() if mean == top}
     return Verdict(
-        "No system is best at everything",
+        "No protocol is the best in every metric",
         SOURCE,
         "; ".join(f"{title}: {' and '.join(sorted(systems))}" for title, systems in best.items()),
         agreement(not set.intersection(*best.values())),
-        "the best mean of each column when a random node fails, also where intervals overlap",
+        "For each metric, the protocol with the best mean when a random node fails is listed, even if the "
+        "confidence intervals overlap.",
         whose="own",
     )
 
@@ -136,11 +160,12 @@ def _line(runs: Runs) -> Verdict:
     off = {name: error for name, error in errors.items() if error > LINE_WITHIN}
     worst = max(error for name, error in errors.items() if name not in off)
     return Verdict(
-        "Every system's bytes are its upkeep plus a fixed number for each publication",
+        "Every protocol's total bytes equal its control overhead plus a fixed amount per publication",
         SOURCE,
-        f"within {100 * worst:.1f} % for {len(errors) - len(off)} of {len(errors)} systems"
+        f"the prediction is within {100 * worst:.1f} % for {len(errors) - len(off)} of {len(errors)} protocols"
         + "".join(f"; {name} is off by {100 * error:.0f} %" for name, error in off.items()),
         agreement(not off),
-        f"runs at two higher rates, within {100 * LINE_WITHIN:.0f} % of the line from the first sweep",
+        f"The claim agrees if runs at two higher publication rates are within {100 * LINE_WITHIN:.0f} % of the "
+        "prediction from the base setting.",
         whose="own",
     )

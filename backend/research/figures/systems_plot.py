@@ -97,7 +97,7 @@ def draw(figure: Figure, all_cells: list[Cell]) -> None:
     legend = "Orange: default parameters. Blue: tuned, where tuning changes them."
     _heading(
         parts[0],
-        f"36 nodes, a random one fails for 10 s. Means of {cells.seeds} seeds with 95 % intervals. {legend}",
+        f"36 nodes; a random node fails for 10 s. Means of {cells.seeds} seeds with 95 % intervals. {legend}",
     )
     *panels, free = parts[0].subplots(1, len(first) + 1, sharey=True, width_ratios=[1] * len(first) + [1.5])
     _table(panels, cells, first)
@@ -105,12 +105,12 @@ def draw(figure: Figure, all_cells: list[Cell]) -> None:
     for y, system in enumerate(cells.systems):
         free.text(0, y, given(system), va="center", fontsize=8)
     if complete:
-        _heading(parts[1], "The same on a larger and on a denser network.")
+        _heading(parts[1], "The same comparison on a larger network and on a denser network.")
         _table(parts[1].subplots(1, len(SIZES), sharey=True), cells, SIZES)
         _heading(
             parts[2],
-            "Other settings. Systems with channels cannot play the lattice's filters. "
-            "†: its links to clients are given for free.",
+            "Other settings. Protocols that support only channels cannot use the lattice's filters. †: the links "
+            "to clients cost nothing.",
         )
         _table(parts[2].subplots(1, len(ELSEWHERE), sharey=True), cells, ELSEWHERE)
         _rates(parts[3], cells)
@@ -155,8 +155,8 @@ def _bar(axes: Axes, y: float, c: Cell | None, seeds: int, colour: str, mark: st
 def _rates(part: Any, cells: _Cells) -> None:
     _heading(
         part,
-        "All bytes by rate. Lines follow from the first table, dots are runs. "
-        "Grey: flooding, dashed without hellos. Titles: the break-even.",
+        "Total bytes by rate. Lines: predicted from the first table. Dots: simulated. Grey: flooding (dashed: no "
+        "hellos). Titles: break-even rate.",
     )
     systems = [system for system in cells.systems if system != "flooding"]
     panels = part.subplots(-(-len(systems) // ACROSS), ACROSS, sharex=True, sharey=True, squeeze=False)
@@ -181,11 +181,11 @@ def _rates(part: Any, cells: _Cells) -> None:
         if cells.mean(system, "upkeep", FIRST) > TOP:
             axes.text(0.04, 0.9, "above the scale", transform=axes.transAxes, color=COLOURS[DEFAULT], size=8)
     panels[0, 0].set(xlim=ends, ylim=(0, TOP))
-    part.supxlabel("publications a second in the whole network", color=GREY, fontsize=9)
-    part.supylabel("B/s a node", color=GREY, fontsize=9)
+    part.supxlabel("publications per second in the whole network", color=GREY, fontsize=9)
+    part.supylabel("B/s per node", color=GREY, fontsize=9)
 
 
 def _break_even(cells: _Cells, system: str) -> str:
     found = (cells.get(system, "break_even", FIRST, variant) for variant in VARIANTS)
     default, tuned = ("never" if c is None else f"{c.mean:.1f}" for c in found)
-    return f"even at {default}" + (f", tuned {tuned}" if (system, FIRST, VARIANTS[1]) in cells.played else "")
+    return f"default {default}" + (f", tuned {tuned}" if (system, FIRST, VARIANTS[1]) in cells.played else "")

@@ -101,8 +101,8 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
     ours = by_system["psvr2"].front
     found = []
     for rivals, who in (
-        (["shen"], "Shen's approach"),
-        ([x for x in by_system if x != "psvr2"], "every other system"),
+        (["shen"], "Shen's protocol"),
+        ([x for x in by_system if x != "psvr2"], "every other protocol"),
     ):
         for metric, unit in UNITS.items():
             beaten = {
@@ -112,11 +112,13 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
             counts = ", ".join(f"{title} at {count}" for title, count in beaten.items() if count)
             found.append(
                 Verdict(
-                    f"For the same healing time PSVR 2 needs less upkeep than {who}, in {unit}",
+                    f"For the same recovery time, PSVR 2 has less control overhead than {who}, measured in {unit}",
                     "docs/psvr2.md",
-                    f"of {len(ours)} points of PSVR 2's curve, as quick and cheaper: {counts or 'none'}",
+                    f"protocols that recover as fast with less overhead, at the {len(ours)} points of PSVR 2's "
+                    f"curve: {counts or 'none'}",
                     agreement(not counts),
-                    "means on the reported seeds; a rival's point counts if all its runs healed",
+                    "The means are over seeds that were not used for tuning. A setting of another protocol counts "
+                    "only if all its runs recovered.",
                     whose="own",
                 )
             )

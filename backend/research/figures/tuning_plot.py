@@ -14,7 +14,7 @@ from engine.registry import PROTOCOLS
 
 TUNING, REPORTED = "tuning", "reported"
 """The values of the axis `seeds`."""
-ROWS = {"upkeep": "upkeep: messages of a node a second", "upkeep_bytes": "upkeep: bytes of a node a second"}
+ROWS = {"upkeep": "control messages per node and second", "upkeep_bytes": "control bytes per node and second"}
 COLOURS = ("#0072B2", "#009E73", "#D55E00", "#CC79A7", "#E69F00", "#56B4E9")
 REFERENCE = "psvr2"  # is drawn in every panel
 
@@ -74,9 +74,9 @@ def draw(figure: Figure, cells: list[Cell]) -> None:
         )
     runs = by_system[REFERENCE].published["upkeep"].n
     figure.supxlabel(
-        f"Seconds to heal. Lower left is better. Means of {runs} runs. Square: as published. Ring: tuned. "
-        "Triangle: quicker than the candidates of the tuning.\nGrey: PSVR 2. "
-        f"A number says how many runs did not heal; each counts with {WATCH_S} s. Dotted: healing is not judged.",
+        f"Recovery time (s), means of {runs} runs. Lower left is better. Square: as published. Ring: tuned. "
+        "Triangle: shorter periods than the tuning tried. Grey: PSVR 2.\nA number counts the runs that did not "
+        f"recover; each enters the mean with {WATCH_S} s. Dotted: recovery is not measured.",
         color=GREY,
         fontsize=10,
     )

@@ -68,7 +68,9 @@ def draw_systems(axes: Axes, lines: Lines, metric: str, *, by_speed: bool = Fals
         draw_line(axes, line(series, metric), line(series + AUTHORS, metric), COLOURS[series], label)
     if by_speed:
         axes.set_xticks(lines.speeds)
-    axes.set_xlabel(f"speed (m/s), {SIZE}" if by_speed else f"brokers and subscribers each, {SPEED:g} m/s")
+    axes.set_xlabel(
+        f"speed (m/s), {SIZE}" if by_speed else f"number of brokers (= subscribers), {SPEED:g} m/s"
+    )
 
 
 def finish(axes: Axes, unit: str) -> None:

@@ -73,7 +73,7 @@ def summary(values: Sequence[float], unit: str) -> str:
     """Median, 99 % quantile and maximum in a line of text."""
     ordered = sorted(values)
     middle, p99 = ordered[len(ordered) // 2], ordered[(len(ordered) * 99) // 100]
-    return f"  {unit}: median {middle:g}, 99 % at most {p99:g}, all at most {ordered[-1]:g}"
+    return f"  {unit}: median {middle:g}, 99th percentile {p99:g}, maximum {ordered[-1]:g}"
 
 
 def histogram(values: Sequence[int], unit: str) -> list[str]:

@@ -17,7 +17,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
 SITUATIONS: dict[str, dict[str, Any]] = {
-    "standing": {},
+    "static": {},
     "32 channels": {
         "protocol.params.channels": 32,
         "workload.channels": 32,
@@ -37,7 +37,7 @@ VARIANTS: dict[tuple[str, str], dict[str, dict[str, Any]]] = {
     **{("shen", situation): {", same tree": quiet_tree("shen")} for situation in SITUATIONS},
 }
 """By protocol and situation: further lines, with their parameters."""
-COLUMNS = ("delivered, %", "twice, %", "messages a delivery", "upkeep a second", "in bytes")
+COLUMNS = ("delivered, %", "duplicates, %", "messages per delivery", "control messages/s", "control bytes/s")
 
 
 def study(

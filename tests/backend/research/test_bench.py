@@ -151,7 +151,7 @@ def test_help_tells_of_all(argv: list[str], capsys: pytest.CaptureFixture[str]) 
         (["moving", "--repeat", "few"], "--repeat: 'few'; allowed are whole numbers from 1 to"),
         (["kernels", "--prove", "0"], "--prove: '0'; allowed are whole numbers from 1 to"),
         (["kernels", "--prove", "9" * 30], "allowed are whole numbers from 1 to 10,000,000"),
-        (["kernels", "--way", "ringps"], "--way: the benchmark counts all ways"),
+        (["kernels", "--way", "ringps"], "--way: the benchmark always measures all routing schemes"),
         (["radio", "--stretch", "0"], "--stretch: '0'; allowed are more than 0 and at most"),
         (["radio", "--stretch", "nan"], "--stretch: 'nan'; allowed are more than 0 and at most"),
         (["spark", "--runs", "1.5"], "--runs: '1.5'; allowed are whole numbers from 1 to"),
@@ -173,7 +173,7 @@ def test_kernels_beside_networkx(capsys: pytest.CaptureFixture[str], tmp_path: P
     out = capsys.readouterr().out
     for degree in kernels.DEGREES:
         rows = re.findall(rf"^\| {degree} +\| (.+?) +\| .* \| ([\d.,]+) +\|$", out, re.MULTILINE)
-        assert [name for name, _ in rows] == ["**kernel**", "kernel, all five ways", "networkx"]
+        assert [name for name, _ in rows] == ["**kernel**", "kernel, all five schemes", "networkx"]
         ours, _, theirs = (float(ratio.replace(",", "")) for _, ratio in rows)
         assert ours > 20 > theirs == 1
     page = (tmp_path / "performance.md").read_text()

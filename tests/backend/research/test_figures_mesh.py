@@ -97,8 +97,8 @@ def test_verdicts_follow_the_closed_forms() -> None:
     """The paper's claims about order hold without copies and with few matches; the one about four attributes does not."""
     highest, lowest = verdicts("hash_2", "zones_per_side", {z: expected(z) for z in (10, 20, 60)})
     assert (highest.verdict, lowest.verdict) == ("agrees", "agrees")
-    assert "over 89 publications a subscription" in highest.why  # 3Z/2 - 1
-    assert "with them from 20 zones a side on" in lowest.why
+    assert "over 89 publications per subscription" in highest.why  # 3Z/2 - 1
+    assert "With these copies, the claim holds for 20 or more zones per side" in lowest.why
     with_matches = {
         (f"{name}, {k} matches", metric): value
         for k in hash_4.MATCHES
@@ -110,8 +110,8 @@ def test_verdicts_follow_the_closed_forms() -> None:
     two = {(f"{name}, 2 attributes", metric): value for (name, metric), value in expected(50, 2).items()}
     (similar,) = verdicts("hash_5", "zones_per_side", {50: expected(50, 4) | two})
     assert similar.verdict == "differs"
-    assert "1.74 of SPINE's" in similar.measured
-    assert "with 1.4 attributes" in similar.why
+    assert "1.74 times as many as SPINE" in similar.measured
+    assert "with an average of 1.4 attributes" in similar.why
 
 
 def test_a_claim_about_a_whole_line_is_judged_at_every_place():

@@ -65,8 +65,8 @@ def test_delivery_rates_are_compared_with_the_same_denominator(received, higher,
     monkeypatch.setattr(walking_runs, "play", play)
     verdict = mft_2.measure("full", lambda share: None).verdicts[-1]
     assert verdict.verdict == word
-    assert f"higher at {higher} of 25" in verdict.measured
-    assert verdict.why.endswith("That rate is higher at 25")
+    assert f"delivers more at {higher} of 25" in verdict.measured
+    assert verdict.why.endswith("MFT-PubSub has the higher rate at 25 combinations.")
 
 
 def test_a_rate_that_leaves_out_nobody_suggests_no_bigger_lead(monkeypatch):

@@ -78,7 +78,7 @@ def test_random_networks_are_of_every_kind_and_can_be_built() -> None:
 
 def test_a_distribution_in_words() -> None:
     assert histogram([1, 2, 2, 3], "rounds") == [
-        "  rounds: median 2, 99 % at most 3, all at most 3",
+        "  rounds: median 2, 99th percentile 3, maximum 3",
         "          1      1 ████████████████████",
         "          2      2 ████████████████████████████████████████",
         "          3      1 ████████████████████",
