@@ -77,10 +77,14 @@ def counts(whose, pattern="*"):
 @pytest.mark.parametrize("name", ["README.md", "docs/figures/README.md", "docs/trust.md"])
 def test_a_page_counts_the_papers_claims_apart_from_our_own(name):
     text = " ".join((ROOT / name).read_text("utf-8").split())
+    if name == "docs/trust.md":  # it links to the totals instead of repeating them
+        assert "verdicts on the papers' claims" not in text
+        target = re.search(r"\[reproduces the figures of five papers\]\((.+?)\)", text)[1]
+        text = " ".join((ROOT / "docs" / target).read_text("utf-8").split())
     papers = re.search(
         r"Of (\d+) verdicts on the papers' claims, (\d+) agree, (\d+) differ, and (\d+) ", text
     )
-    own = re.search(r"Of (\d+) on our own claims, (\d+) agree and (\d+) differ", text)
+    own = re.search(r"Of (\d+) (?:verdicts )?on our own claims, (\d+) agree and (\d+) differ", text)
     assert [*map(int, papers.groups())] == counts("paper")
     assert [*map(int, own.groups()), 0] == counts("own")
 

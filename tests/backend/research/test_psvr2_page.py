@@ -59,15 +59,15 @@ def test_the_results_of_the_two_settings_are_in_rows_of_their_own(title):
 
 
 TUNED_ROWS = {
-    "PSVR 2, which the tuning leaves as it is": ("psvr2", "published"),
-    "with longer periods": ("psvr2", "below ×1.5, top ×2"),
+    "PSVR 2, default and tuned": ("psvr2", "published"),
+    "PSVR 2, longer periods": ("psvr2", "below ×1.5, top ×2"),
     "PSVR": ("psvr", "published"),
-    "tuned": ("psvr", "below ×2, top ×0.5"),
-    "same tree, lease of 2.5 s": ("psvr", "below ×1, top ×0.25"),
-    "same tree, lease of 1.25 s": ("psvr", "below ×1, top ×0.125"),
+    "PSVR, tuned": ("psvr", "below ×2, top ×0.5"),
+    "PSVR, same tree, lease of 2.5 s": ("psvr", "below ×1, top ×0.25"),
+    "PSVR, same tree, lease of 1.25 s": ("psvr", "below ×1, top ×0.125"),
     "Shen": ("shen", "published"),
-    "tuned: the same tree": ("shen", "below ×1, top ×1"),
-    "and tables every 4 s": ("shen", "below ×1, top ×2"),
+    "Shen, tuned (same tree)": ("shen", "below ×1, top ×1"),
+    "Shen, same tree, tables every 4 s": ("shen", "below ×1, top ×2"),
     "single tree, tuned": ("single-tree", "below ×1, top ×2"),
     "Hash, tuned": ("hash", "below ×1.5, top ×0.5"),
     "flooding": ("flooding", "published"),

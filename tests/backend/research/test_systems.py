@@ -144,27 +144,27 @@ def files_of(system):
 @pytest.mark.parametrize(
     ("words", "cell"),
     [
-        ("Up to {:.1f} publications a second", ("psvr2", "break_even")),
+        ("Up to {:.1f} publications per second", ("psvr2", "break_even")),
         ("A publication takes {:.0f} bytes", ("shen", "publication", FIRST, "tuned")),
-        ("and {:.0f} with PSVR 2", ("psvr2", "publication")),
+        ("compared with {:.0f} for PSVR 2", ("psvr2", "publication")),
         ("and {:.1f} % on IEEE 802.15.4", ("flooding", "delivered", RADIO)),
         *(
             (words, (system, metric, file, "tuned"))
             for system in ("shen", "single-tree")
             for words, metric, file in (
-                ("Both heal in {:.1f} s", "healed_s", FIRST),
+                ("Both recover in {:.1f} s", "healed_s", FIRST),
                 ("Both deliver {:.0f} % when the root fails", "delivered", ROOT),
             )
         ),
-        ("PSVR 2 breaks even at {:.1f} publications a second. With", ("psvr2", "break_even", LARGE)),
-        ("the neighbours it is {:.1f} as well", ("psvr2", "break_even", DENSE)),
-        ("It beats flooding from {:.1f} publications", ("sb", "break_even")),
-        ("It heals in {:.1f} s", ("psvr2", "healed_s")),
+        ("PSVR 2 breaks even at {:.1f} publications per second. With", ("psvr2", "break_even", LARGE)),
+        ("neighbours, its break-even rate is also {:.1f}", ("psvr2", "break_even", DENSE)),
+        ("It sends fewer bytes than flooding above {:.1f} publications", ("sb", "break_even")),
+        ("It recovers in {:.1f} s", ("psvr2", "healed_s")),
         ("It delivers {:.0f} % when the root fails", ("psvr2", "delivered", ROOT)),
-        ("It keeps {:.0f} numbers a node", ("hash", "memory", LATTICE)),
+        ("It stores {:.0f} numbers per node", ("hash", "memory", LATTICE)),
         ("It delivers {:.0f} %, with half", ("phoenix", "delivered", CLIENTS_WALK)),
         ("{:.0f} % when a random broker fails", ("phoenix", "delivered")),
-        ("{:.0f} % when the leader does", ("phoenix", "delivered", ROOT)),
+        ("{:.0f} % when the leader fails", ("phoenix", "delivered", ROOT)),
         ("PSVR 2 breaks even at {:.1f}", ("psvr2", "break_even_bare")),
         ("tuned Shen at {:.1f}", ("shen", "break_even_bare", FIRST, "tuned")),
     ],
@@ -187,7 +187,7 @@ def test_the_rate_from_which_the_single_tree_sends_less_than_psvr2():
         mean("single-tree", metric, variant="tuned") - mean("psvr2", metric)
         for metric in ("upkeep", "publication")
     )
-    assert f"fewer bytes than PSVR 2 from {36 * extra / -saved:.1f} publications" in PAGE
+    assert f"fewer bytes than PSVR 2 above {36 * extra / -saved:.1f} publications" in PAGE
     assert mean("single-tree", "break_even", variant="tuned") < 1 < mean("psvr2", "break_even")
 
 
