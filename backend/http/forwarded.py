@@ -1,19 +1,19 @@
 """What a trusted proxy says about a request: who sent it, with which scheme, and to which host and port.
 
-uvicorn reads X-Forwarded-For and X-Forwarded-Proto. This adds the host and the port, which the Origin check needs.
+uvicorn reads X-Forwarded-For and X-Forwarded-Proto. This module adds the host and the port, which the Origin check
+needs, and the standard header Forwarded (RFC 7239).
 """
 
+import re
 from typing import Any
-from urllib.parse import urlsplit
 
 from starlette.datastructures import Headers, MutableHeaders
 from starlette.types import ASGIApp, Receive, Scope, Send
 from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
 
-from backend.http.guard import SENT_HOST, host_name
+from backend.http.guard import SENT_HOST
+from backend.http.origins import DEFAULT_PORTS, host_name, parse_origin, split_host
 from backend.settings import Settings
-
-DEFAULT_PORTS = ("80", "443")
 
 
 class Forwarded:
@@ -33,8 +33,12 @@ class Forwarded:
             scope["client"] = (_plain(client[0]), client[1])
             if self.is_proxy(client[0]):
                 headers = MutableHeaders(scope=scope)
+                _translate_forwarded(headers)
+                # uvicorn ignores a list of schemes, and upper case.
+                scheme = _first(headers, "x-forwarded-proto").lower().replace("ws", "http")
+                headers["x-forwarded-proto"] = scheme
                 scope[SENT_HOST] = headers.get("host", "")
-                headers["host"] = _public_host(headers)
+                headers["host"] = _public_host(headers, scheme)
         await self._uvicorn(scope, receive, send)
 
 
@@ -48,23 +52,33 @@ def _first(headers: Headers, name: str) -> str:
     return headers.get(name, "").partition(",")[0].strip()
 
 
-def _public_host(headers: Headers) -> str:
-    """The host and port in the browser's address bar."""
-    host = _first(headers, "x-forwarded-host") or headers.get("host", "")
-    if ":" in host.rpartition("]")[2]:
-        return host
-    port = _first(headers, "x-forwarded-port") or _origin_port(headers, host)
-    is_port = port.isascii() and port.isdigit() and len(port) <= 5 and int(port) < 2**16
-    return f"{host}:{port}" if is_port and port not in DEFAULT_PORTS else host
+def _translate_forwarded(headers: MutableHeaders) -> None:
+    """Fill in missing X-Forwarded headers from Forwarded.
+
+    The X-Forwarded headers take precedence, because a proxy that sets them passes on a visitor's Forwarded unchanged.
+    No valid value contains a comma or a semicolon, so splitting ignores quotes. A visitor's unclosed quote therefore
+    cannot hide what the proxy has appended.
+    """
+    pairs = [pair.partition("=") for pair in re.split("[,;]", ",".join(headers.getlist("forwarded")))]
+    for key in ("for", "host", "proto"):
+        values = [value.strip().strip('"') for name, _, value in pairs if name.strip().lower() == key]
+        if values:
+            headers.setdefault(
+                f"x-forwarded-{key}", ",".join(map(host_name, values) if key == "for" else values)
+            )
 
 
-def _origin_port(headers: Headers, host: str) -> str:
-    """For a proxy that drops the port: that of the asking page, if it is on this host and may be one of ours."""
-    if headers.get("sec-fetch-site", "same-origin") != "same-origin":
-        return ""
-    try:
-        origin = urlsplit(headers.get("origin", ""))
-        same_scheme = _first(headers, "x-forwarded-proto").replace("ws", "http") in ("", origin.scheme)
-        return str(origin.port or "") if same_scheme and origin.hostname == host_name(host) else ""
-    except ValueError:
-        return ""
+def _public_host(headers: Headers, scheme: str) -> str:
+    """The host and port in the browser's address bar. `scheme` is empty if the proxy does not state it."""
+    name, port = split_host(_first(headers, "x-forwarded-host") or headers.get("host", ""))
+    page = parse_origin(headers.get("origin", ""))
+    # 80 is also the port of a proxy behind a load balancer that terminates TLS.
+    implied = {80, 443} if scheme == "https" or (port is None and not scheme) else {80}
+    if port is None and (stated := _first(headers, "x-forwarded-port")):
+        port = split_host(f":{stated}")[1]
+    elif port is None and headers.get("sec-fetch-site", "same-origin") == "same-origin":
+        # No header has the port, so a page on this host may be the server's own, whichever port it has.
+        port = page.port if page.name == name and scheme in ("", page.scheme) else None
+    is_explicit = port == page.port != DEFAULT_PORTS.get(page.scheme)  # as in https://host:80
+    host = f"[{name}]" if ":" in name else name
+    return host if port is None or (port in implied and not is_explicit) else f"{host}:{port}"

@@ -9,18 +9,16 @@ import base64
 import hashlib
 import re
 from pathlib import Path
-from urllib.parse import urlsplit
 
 from starlette.datastructures import Headers, MutableHeaders, QueryParams
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
-from starlette.websockets import WebSocketClose
 
 from backend.errors import Problem
 from backend.http.addresses import is_address, is_loopback, own_names
 from backend.http.errors import answer
+from backend.http.origins import host_name, same_origin
 from backend.http.root_path import without_root_path
 from backend.http.services import State
-from backend.settings import Settings
 from engine.core.errors import shown
 
 SAFE = frozenset({"GET", "HEAD", "OPTIONS"})
@@ -32,36 +30,10 @@ DISCARD_S = 2.0
 """How long the rest of a body that is too big is read and ignored, so that its sender can read the answer."""
 
 
-def host_name(host: str) -> str:
-    """`localhost:8000` as `localhost`, `[::1]:8000` as `::1`."""
-    if host.startswith("["):
-        return host[1:].split("]")[0].casefold()
-    return host.rsplit(":", 1)[0].casefold() if host.count(":") == 1 else host.casefold()
-
-
 def own_address(scope: Scope) -> str:
     """The address of this server that a connection was made to; no other site can point it elsewhere."""
     address, _ = scope["server"]
     return str(address).removeprefix("::ffff:")  # IPv4 on a socket for both
-
-
-def same_origin(headers: Headers, settings: Settings, scheme: str = "http") -> bool:
-    """Whether the request comes from no page, from a page of this server, or from an allowed origin.
-
-    `scheme`: of the request. An https page may ask by http, since a proxy need not say that it ends TLS.
-    """
-    origin = headers.get("origin")
-    if origin is None:
-        return True
-    if origin.casefold() in settings.allowed_origins:
-        return True
-    try:
-        page = urlsplit(origin)
-    except ValueError:  # no address at all
-        return False
-    if scheme in ("https", "wss") and page.scheme != "https":
-        return False
-    return page.netloc.casefold() == headers.get("host", "").casefold()
 
 
 def is_embedded(scope: Scope) -> bool:
@@ -78,7 +50,7 @@ class Guard:
     def __init__(self, app: ASGIApp, state: State, policy: str) -> None:
         self.app, self.state, self.policy = app, state, policy
         self.settings = settings = state.settings
-        self.hosts = settings.allowed_hosts | own_names(state.host)
+        self.hosts = {host_name(host) for host in settings.allowed_hosts | own_names(state.host)}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] not in ("http", "websocket"):
@@ -90,7 +62,7 @@ class Guard:
         if scope["type"] == "websocket":
             if problem is not None:
                 await receive()
-                await WebSocketClose(1008, problem.message)(scope, receive, send)
+                await answer(403, problem)(scope, receive, send)  # as the response to the handshake
                 return
             await self.app(scope, receive, send)
             return
@@ -141,7 +113,10 @@ class Guard:
         if (scope["type"] == "websocket" or scope["method"] not in SAFE) and not same_origin(
             headers, self.settings, scope.get("scheme", "http")
         ):
-            allowed = "pages of this server; others by RINGCAST_ORIGINS"
+            allowed = (
+                f"pages of this server, which the request's Host or X-Forwarded headers place at {shown(host)}; "
+                "others by RINGCAST_ORIGINS"
+            )
             origin = shown(headers.get("origin"))
             return Problem(
                 path="Origin", value=origin, allowed=allowed, message="a page of another site asked for this"

@@ -1,5 +1,7 @@
 """Forwarded headers count only from the proxies that the operator names."""
 
+import json
+
 import pytest
 from websockets.exceptions import InvalidStatus
 
@@ -14,7 +16,7 @@ HOST, PORT, PROTO = "X-Forwarded-Host", "X-Forwarded-Port", "X-Forwarded-Proto"
 def proxied(tmp_path_factory):
     folder = tmp_path_factory.mktemp("proxied")
     (folder / "index.html").write_text("<head></head>")
-    with serving(settings_for(folder, hosts="class.example", dist=folder)) as server:
+    with serving(settings_for(folder, hosts="class.example,[2001:DB8:0::1]", dist=folder)) as server:
         yield server
 
 
@@ -87,3 +89,105 @@ def test_no_address_opens_the_operators_routes(proxied, headers):
 def test_a_proxy_must_be_an_address_or_a_network(text):
     with pytest.raises(ScenarioError, match="RINGCAST_PROXIES"):
         Settings.from_env({"RINGCAST_PROXIES": text})
+
+
+def socket_status(server, origin, headers):
+    """101 if the handshake gets past the guard."""
+    try:
+        with Viewer(
+            f"ws://127.0.0.1:{server.port}/ws/x", hello=False, origin=origin, additional_headers=headers
+        ):
+            return 101
+    except InvalidStatus as refusal:
+        return refusal.response.status_code
+
+
+def spellings(scheme, name, port):
+    """The headers with which proxies report that a browser has asked for this address."""
+    yield {PROTO: scheme, HOST: f"{name}:{port}"}
+    yield {PROTO: scheme, HOST: f"{name}:{port}", PORT: "8080"}
+    yield {PROTO: scheme, HOST: name, PORT: str(port)}
+    yield {PROTO: scheme.upper(), HOST: f"{name.upper()}:{port}"}
+    yield {PROTO: f"{scheme}, http", HOST: f"{name}:{port}, inner.example:81"}
+    yield {PROTO: scheme.replace("http", "ws"), HOST: f"{name}:{port}"}
+    yield {"Forwarded": f'for=192.0.2.1;proto={scheme};host="{name}:{port}"'}
+    yield {"Forwarded": f'Host="{name}:{port}"; Proto={scheme.upper()}, host=inner.example;proto=http'}
+    yield {"Forwarded": "host=other.example;proto=http", PROTO: scheme, HOST: f"{name}:{port}"}
+
+
+@pytest.mark.parametrize(
+    ("name", "sent"), [("class.example", "class.example"), ("[2001:db8::1]", "[2001:db8:0:0::1]")]
+)
+@pytest.mark.parametrize(
+    ("scheme", "port", "suffix"),
+    [("https", 443, ""), ("http", 80, ""), ("https", 8443, ":8443"), ("http", 443, ":443")],
+)
+def test_every_spelling_of_the_public_address_admits_only_its_own_page(
+    proxied, name, sent, scheme, port, suffix
+):
+    own, others = (
+        f"{scheme}://{name}{suffix}",
+        [f"{scheme}://{name}:9999", f"{scheme}://other.example{suffix}"],
+    )
+    others += [f"http://{name}{suffix}"] if scheme == "https" else []
+    others += [f"{scheme}://{name}"] if suffix else []
+    for headers in spellings(scheme, sent, port):
+        assert (post(proxied, own, headers), socket_status(proxied, own, headers)) == (422, 101), headers
+        for other in others:
+            statuses = post(proxied, other, headers), socket_status(proxied, other, headers)
+            assert statuses == (403, 403), (other, headers)
+
+
+@pytest.mark.parametrize(
+    ("origin", "headers", "status"),
+    [
+        ("https://class.example", {HOST: "class.example:443"}, 422),
+        ("http://class.example", {HOST: "class.example:443"}, 403),
+        ("https://class.example", {"Host": "class.example:443"}, 422),
+        ("https://class.example", {HOST: "class.example:80", PROTO: "https"}, 422),  # behind a load balancer
+        ("https://class.example:80", {HOST: "class.example:80", PROTO: "https"}, 422),
+        ("HTTPS://Class.Example:443", {HOST: "class.example", PORT: "443"}, 422),
+        ("https://other.example@class.example", {}, 403),
+        ("ftp://class.example", {}, 403),
+        ("https://class.example", {HOST: "\N{MICRO SIGN}".encode("latin-1")}, 421),
+    ],
+)
+def test_default_ports_and_odd_addresses(proxied, origin, headers, status):
+    assert post(proxied, origin, headers) == status
+
+
+def test_default_ports_do_not_matter_without_a_proxy_or_in_the_settings(own_server):
+    server = own_server(hosts="Class.Example:8443", origins="HTTPS://Slides.Example:443/", proxies="none")
+    assert post(server, "http://class.example", {"Host": "class.example:80"}) == 422
+    assert post(server, "https://slides.example", {}) == 422
+    assert post(server, "https://slides.example:8443", {}) == 403
+    assert post(server, "https://class.example:1", {"Forwarded": 'host="class.example:1"'}) == 403
+
+
+def test_forwarded_names_the_visitor_unless_x_forwarded_for_does(own_server):
+    server = own_server(create_burst=1, create_rate=1e-6)
+
+    def statuses(*headers):
+        return [post(server, "http://localhost", {"Host": "localhost", **each}) for each in headers]
+
+    assert statuses({"Forwarded": "for=192.0.2.1"}, {"Forwarded": 'for="[2001:db8::1]:4711"'}) == [422, 422]
+    assert (
+        statuses(
+            {"Forwarded": 'for="192.0.2.1:4711"'},
+            {"Forwarded": 'for="192.0.2.9, for=192.0.2.1'},  # the visitor has sent the first element
+            {"Forwarded": "for=192.0.2.9", "X-Forwarded-For": "192.0.2.1"},
+            {"X-Forwarded-For": "2001:db8::1"},
+        )
+        == [429] * 4
+    )
+
+
+def test_a_refused_handshake_names_the_address_that_the_proxy_has_reported(proxied):
+    with pytest.raises(InvalidStatus) as refusal:
+        Viewer(
+            f"ws://127.0.0.1:{proxied.port}/ws/x",
+            origin="https://class.example:8443",
+            additional_headers={HOST: "class.example:444"},
+        )
+    error = json.loads(refusal.value.response.body)["error"]
+    assert (error["path"], "class.example:444" in error["allowed"]) == ("Origin", True)
