@@ -33,6 +33,21 @@ test('the page waits for a busy server and tries again, until it is told to stop
   await expect(waiting).toBeHidden()
 })
 
+test('the page says why the server refuses its socket, and connects when there is room', async ({ page }) => {
+  let isFull = true
+  await page.routeWebSocket(/\/ws\//, async (socket) => {
+    if (!isFull) return void socket.connectToServer()
+    socket.send(JSON.stringify({ type: 'bye', message: 'the server is full', code: 1013 }))
+    await socket.close({ code: 1013, reason: 'the server is full' })
+  })
+  await page.goto('/')
+  const banner = page.getByTestId('reconnecting')
+  await expect(banner).toContainText('The server is full.')
+  isFull = false
+  await live(page)
+  await expect(banner).toBeHidden()
+})
+
 test('the page asks once for the key for sweeps', async ({ page, ownServer }) => {
   const key = 'correct-horse-battery'
   const file = join(ownServer.data, 'key')

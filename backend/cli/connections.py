@@ -14,6 +14,9 @@ HEADER_S = 10.0
 LINGER_S = 3.0
 SPARE = 600
 """Connections of one address beyond the sockets of a full session, as for requests and other sessions."""
+REFUSALS = 50
+"""Connections beyond an address's limit that may still send a request, so that `Admission` can tell them the reason."""
+REFUSAL_S = 1.0
 RESERVED_FILES = 600
 """Not for visitors: for the processes of sessions, the database and the operator."""
 
@@ -56,9 +59,11 @@ class PatientProtocol(H11Protocol):
                 oldest = next(iter(self._silent))
                 oldest._stop_waiting()
                 oldest.transport.abort()
-        elif sum(_address(other) == address for other in self.connections) > most:
-            transport.abort()
-            return
+        elif (count := sum(_address(other) == address for other in self.connections)) > most:
+            if count > most + REFUSALS:
+                transport.abort()
+                return
+            self.header_s = min(self.header_s, REFUSAL_S)
         self._wait_for_request()
 
     def data_received(self, data: bytes) -> None:

@@ -1,18 +1,21 @@
 """How many requests and WebSockets may be open: for one visitor's address, also behind a proxy, and for all together."""
 
+import re
 import secrets
 from collections import Counter
+from contextlib import suppress
 
 from starlette.datastructures import Headers
 from starlette.types import ASGIApp, Receive, Scope, Send
-from starlette.websockets import WebSocketClose
+from starlette.websockets import WebSocket, WebSocketDisconnect
 
 from backend.errors import Problem
 from backend.http.errors import answer
 from backend.http.rate_limits import networks_of
+from backend.live.messages import Bye, Close
 
 RETRY_S = 5
-TRY_AGAIN_LATER = 1013
+SESSION_SOCKET = re.compile(r"/ws/[^/]+$")
 
 
 class Admission:
@@ -50,10 +53,18 @@ class Admission:
         status, most = (429, self.per_address) if of_address else (503, self.in_all)
         message = "too many connections from your address" if of_address else "the server is full"
         if scope["type"] == "websocket":
-            await receive()
-            await WebSocketClose(TRY_AGAIN_LATER, message)(scope, receive, send)
+            await _close_socket(WebSocket(scope, receive, send), message)
             return
         problem = Problem(path="connections", value="", allowed=f"at most {most:,} at once", message=message)
         response = answer(status, problem, RETRY_S)
         response.headers["Connection"] = "close"
         await response(scope, receive, send)
+
+
+async def _close_socket(socket: WebSocket, reason: str) -> None:
+    """Accept the socket first: browsers hide the status of a failed handshake, but every client can read a close frame."""
+    with suppress(WebSocketDisconnect, OSError):
+        await socket.accept()
+        if SESSION_SOCKET.search(socket.scope["path"]):  # the socket of a sweep carries only jobs
+            await socket.send_text(Bye(message=reason, code=Close.FULL).model_dump_json())
+        await socket.close(Close.FULL, reason)

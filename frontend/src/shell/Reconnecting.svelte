@@ -1,5 +1,6 @@
-<!-- Shown while the connection is lost, with the time of the next try. -->
+<!-- Shown while the connection is lost or refused, with the reason and the time of the next try. -->
 <script lang="ts">
+  import { capitalise } from '../format'
   import { run } from '../run/run.svelte'
 
   let now = $state(Date.now())
@@ -12,15 +13,16 @@
   })
   const left = $derived(waiting ? Math.max(0, Math.ceil((waiting.at - now) / 1000)) : 0)
   // Say nothing before the second try: the first comes within half a second.
-  const away = $derived(run.welcomed && (waiting ? waiting.tries > 1 || waiting.reason !== '' : false))
-  let shown = $state(false)
+  const away = $derived(waiting !== null && (waiting.reason !== '' || (run.welcomed && waiting.tries > 1)))
+  /** The session whose connection is missing, and the server's reason. Both stay while a try is under way. */
+  let shown = $state.raw<{ session: string; reason: string } | null>(null)
   $effect(() => {
-    if (run.live) shown = false
-    else if (away) shown = true
+    if (waiting && away) shown = { session: run.session, reason: waiting.reason.replace(/\.$/, '') }
+    else if (run.live || run.link.state === 'closed') shown = null
   })
 </script>
 
-{#if shown && run.welcomed && !run.live}
+{#if shown?.session === run.session && !run.live}
   <div class="away" role="status" data-testid="reconnecting">
     <svg width="92" height="28" viewBox="0 0 92 28" aria-hidden="true">
       <path d="M2 14h56" stroke="var(--legit)" stroke-width="3" />
@@ -29,10 +31,11 @@
       <path d="M62 24 74 8m-4 16L82 8m-4 16L90 8" stroke="var(--line-2)" stroke-width="1.5" />
     </svg>
     <div>
-      <b>Reconnecting. Your run is saved.</b>
+      <b>{run.welcomed ? 'Reconnecting. Your run is saved.' : 'Waiting to connect.'}</b>
       <p>
-        {#if waiting?.reason}{waiting.reason}{/if}
-        You can still look around, and act again when the server is back.
+        {#if shown.reason}{capitalise(shown.reason)}.{/if}
+        {#if run.welcomed}You can still look around, and act again when the server is back.
+        {:else}The run opens as soon as the server accepts the connection.{/if}
       </p>
     </div>
     <div class="try">

@@ -23,13 +23,13 @@ import { measureOf, defaultMeasures } from './measures'
 import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, rolesOf } from './results'
 import type { View } from './results'
+import { CLOSE } from '../wire/messages.gen'
 import { parseView, formatView } from './chartUrl'
 
 /** The server thins out more dots. */
 export const MOST_DOTS = 5000
 const RETRY_MS = [500, 1000, 2000, 4000, 8000]
 const FEWEST_SEEDS = 12
-const GONE = 4004
 /** Size of the cache of networks. */
 const MOST_NETWORKS = 200
 
@@ -54,6 +54,8 @@ export class Result {
   actionError = $state.raw<Problem | null>(null)
   /** The server does not answer. */
   offline = $state(false)
+  /** Why the server has refused the socket; empty if it has not. */
+  refusal = $state('')
   view = $state.raw<View | null>(null)
   chart = $state.raw<DrawnChart | null>(null)
   /** Address of this result with the present chart. */
@@ -180,12 +182,13 @@ export class Result {
     socket.addEventListener('close', (e) => {
       if (socket !== this.socket || this.closed) return
       this.socket = null
-      if (e.code === GONE) {
+      if (e.code === CLOSE.UNKNOWN_SESSION) {
         this.missing = true
         this.problem = { path: '', value: '', allowed: '', message: 'this sweep was deleted' }
       } else if (!this.ended) {
         // Say nothing before the second try.
-        this.offline = this.tries > 0
+        this.refusal = e.code === CLOSE.FULL ? e.reason : ''
+        this.offline = this.tries > 0 || this.refusal !== ''
         this.retryLater(() => this.connect())
       }
     })

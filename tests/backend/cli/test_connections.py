@@ -5,12 +5,13 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing
 
 import pytest
-from websockets.exceptions import InvalidStatus
 
 from backend.cli import connections as limits
 from backend.cli import serve
 from backend.cli.connections import PatientProtocol
-from tests.backend.support import Serving, wait_for
+from tests.backend.support import Serving, Viewer, wait_for
+
+TOO_MANY, FULL = "too many connections from your address", "the server is full"
 
 
 def _connect(server: Serving, data: bytes = b"") -> socket.socket:
@@ -106,6 +107,34 @@ def _watch(server, session, address):
     return server.viewer(session, owner=False, additional_headers=_from(address))
 
 
+def _refusal(server, path, address):
+    """The texts of the messages that a refused socket gets, and its close code and reason."""
+    with Viewer(
+        f"ws://127.0.0.1:{server.port}{path}", hello=False, additional_headers=_from(address)
+    ) as viewer:
+        viewer.until_closed()
+        return [message["message"] for message in viewer.messages], viewer.closed
+
+
+def test_without_a_proxy_a_socket_beyond_the_limit_learns_why(own_server, monkeypatch):
+    monkeypatch.setattr(PatientProtocol, "spare", 2 - 4 * 400)
+    monkeypatch.setattr(limits, "REFUSAL_S", 600.0)
+    monkeypatch.setattr(serve, "most_connections", lambda viewers, files: (2, 5))
+    server = own_server(proxies="none")
+    session = server.create()
+    with server.viewer(session), server.viewer(session):
+        assert _refusal(server, session["ws"], "192.0.2.1") == ([TOO_MANY], (1013, TOO_MANY))
+
+
+def test_only_a_few_connections_wait_for_their_refusal(direct, crowd, monkeypatch):
+    monkeypatch.setattr(limits, "REFUSALS", 1)
+    monkeypatch.setattr(limits, "REFUSAL_S", 600.0)
+    monkeypatch.setattr(PatientProtocol, "header_s", 600.0)
+    wait_for(lambda: len(direct.server.server_state.connections) == 50, "all connections")
+    with closing(_connect(direct)), closing(_connect(direct)) as one_more:
+        assert _is_closed(one_more)
+
+
 def test_behind_a_proxy_each_visitor_has_a_limit_and_the_operator_has_room(own_server, monkeypatch):
     monkeypatch.setattr(PatientProtocol, "spare", 2 - 4 * 400)
     monkeypatch.setattr(serve, "most_connections", lambda viewers, files: (2, 5))
@@ -114,13 +143,14 @@ def test_behind_a_proxy_each_visitor_has_a_limit_and_the_operator_has_room(own_s
     with ExitStack() as opened:
         for _ in range(2):
             opened.enter_context(_watch(server, session, "192.0.2.1"))
-        with pytest.raises(InvalidStatus):
-            _watch(server, session, "192.0.2.1")
+        assert _refusal(server, session["ws"], "192.0.2.1") == ([TOO_MANY], (1013, TOO_MANY))
         refused = server.http.get("/api/health", headers=_from("198.51.100.7, 192.0.2.1"))
         assert (refused.status_code, refused.headers["retry-after"]) == (429, "5")
         for address in ("192.0.2.2", "192.0.2.2", "192.0.2.3"):
             opened.enter_context(_watch(server, session, address))
         assert server.http.get("/api/health", headers=_from("192.0.2.4")).status_code == 503
+        assert _refusal(server, session["ws"], "192.0.2.4") == ([FULL], (1013, FULL))
+        assert _refusal(server, "/api/sweeps/x/live", "192.0.2.4") == ([], (1013, FULL))
         assert server.http.get("/api/work", headers=server.as_operator).status_code == 200
     wait_for(lambda: server.http.get("/api/health", headers=_from("192.0.2.1")).is_success, "a free place")
 

@@ -1,5 +1,6 @@
-<!-- Shown while the server does not answer. -->
+<!-- Shown while the server does not answer, or refuses the socket. -->
 <script lang="ts">
+  import { capitalise } from '../../format'
   import type { Result } from '../result.svelte'
 
   let { result }: { result: Result } = $props()
@@ -8,8 +9,13 @@
 {#if result.offline}
   <div class="away" role="status" data-testid="sweep-away">
     <p>
-      <b>The server does not answer.</b>
-      The sweep is saved, and continues when the server is back.
+      {#if result.refusal}
+        <b>{capitalise(result.refusal)}.</b>
+        The sweep continues, and its progress appears as soon as the server accepts the connection.
+      {:else}
+        <b>The server does not answer.</b>
+        The sweep is saved, and continues when the server is back.
+      {/if}
     </p>
     <button class="outline" onclick={() => result.retry()}>Try now</button>
   </div>
