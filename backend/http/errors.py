@@ -28,10 +28,12 @@ def answer(status: int, error: Problem, retry_s: int | None = None) -> JSONRespo
 
 
 REASONS = {
-    403: "It belongs to somebody else.",
+    400: "The body cannot be read, for example because it is not UTF-8.",
+    403: "It belongs to somebody else, or a page of another site sent the request.",
     404: "There is no such thing.",
     409: "Another engine version began it.",
     413: "The body is too big.",
+    421: "The request names a host that is not this server.",
     429: "Too many requests from this browser or address: try again after `Retry-After` seconds.",
     503: "No room, or not yet: try again after `Retry-After` seconds.",
 }

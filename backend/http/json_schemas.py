@@ -1,7 +1,7 @@
 """JSON schemas of the documents that leave or enter the product."""
 
 from collections.abc import Callable
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 from pydantic import TypeAdapter
@@ -23,6 +23,7 @@ SCHEMAS: dict[str, Callable[[], dict[str, Any]]] = {
 }
 
 
+@cache
 def schema(name: str) -> dict[str, Any]:
     """The schema called `name`. Raises Refusal."""
     if name not in SCHEMAS:

@@ -33,8 +33,11 @@ class Cost(Enum):
 
     FREE = "nothing"
     COUNTED = "one, even if the request is wrong"
-    UNLESS_CACHED = "one if the answer must be computed; the route takes it, in `Where.SERVER`"
+    UNLESS_CACHED = "one unless the answer is cached or cheap; the route takes it, in `Where.SERVER`"
 
+
+METHOD_REFUSALS = {"POST": (400, 403, 413), "DELETE": (403,)}
+"""The statuses with which the guard and the body parser may answer before any route runs."""
 
 F = TypeVar("F", bound=Callable[..., Any])
 Forward: TypeAlias = Callable[[Where, str, Scope, Receive, Send], Awaitable[None]]
@@ -46,7 +49,8 @@ class Router:
 
     def __init__(self, **options: Any) -> None:
         invalid = {"model": ErrorBody, "description": "Something in the request is not allowed."}
-        self.api = APIRouter(responses={422: invalid}, **options)
+        other = {"model": ErrorBody, "description": "Any other error, such as too many open connections."}
+        self.api = APIRouter(responses={422: invalid, **refusals(421), "default": other}, **options)
         self.declared: list[tuple[BaseRoute, Where, Cost]] = []
         self.get, self.post = partial(self.route, ["GET"]), partial(self.route, ["POST"])
         self.delete, self.websocket = partial(self.route, ["DELETE"]), partial(self.route, None)
@@ -55,8 +59,10 @@ class Router:
         self, methods: list[str] | None, path: str, where: Where, cost: Cost, **options: Any
     ) -> Callable[[F], F]:
         """Add a route; without `methods`, a WebSocket. `options` are FastAPI's."""
-        if cost is Cost.COUNTED:
-            options["responses"] = options.get("responses", {}) | refusals(429)
+        if methods is not None:
+            implied = [code for method in methods for code in METHOD_REFUSALS.get(method, ())]
+            implied += [] if cost is Cost.FREE else [429]
+            options["responses"] = refusals(*implied) | options.get("responses", {})
 
         def add(endpoint: F) -> F:
             if methods is None:

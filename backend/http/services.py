@@ -11,9 +11,11 @@ from starlette.requests import HTTPConnection
 
 from backend.http.preview import Card
 from backend.http.rate_limits import Rates
+from backend.http.static_files import StaticFiles
 from backend.jobs.jobs import Jobs
 from backend.live.host import SessionHost
 from backend.live.sessions import Sessions
+from backend.networks import BuiltinNetwork
 from backend.settings import Settings
 from backend.store import Store
 
@@ -42,6 +44,9 @@ class State:
     """What chats have shown for short links lately: words and pictures."""
     page_policies: dict[str, str] = field(default_factory=dict)
     """The content security policy of each page that plays its runs itself, by file, once their folder is written."""
+    files: StaticFiles = field(default_factory=StaticFiles)
+    networks: dict[str, BuiltinNetwork] = field(default_factory=dict)
+    """The built-in networks that have been requested, at their default ranges."""
     writes_page: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     async def close(self) -> None:

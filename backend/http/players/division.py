@@ -3,6 +3,7 @@
 import asyncio
 import json
 import time
+from collections.abc import Callable
 from contextlib import suppress
 
 from starlette.requests import Request
@@ -26,8 +27,15 @@ FORGIVE_S = 600.0
 class Players(SessionHost[PlayerProcess]):
     """`app` answers for sessions that no process has. `host`: where the server listens."""
 
-    def __init__(self, settings: Settings, store: Store, app: ASGIApp, host: str) -> None:
-        super().__init__(settings, store)
+    def __init__(
+        self,
+        settings: Settings,
+        store: Store,
+        app: ASGIApp,
+        host: str,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        super().__init__(settings, store, clock)
         self.app, self.host = app, host
         self._all: set[PlayerProcess] = set()
         self._free: list[PlayerProcess] = []  # they have no session
@@ -51,7 +59,7 @@ class Players(SessionHost[PlayerProcess]):
 
     def _admit(self, id: str, process: PlayerProcess) -> PlayerProcess:
         self._hold(id, process)
-        process.left_at = time.monotonic()
+        process.left_at = self.clock()
         return process
 
     async def _park(self, id: str, live: PlayerProcess) -> None:
@@ -82,7 +90,7 @@ class Players(SessionHost[PlayerProcess]):
         """A new process. The first one prepares the first example, and none parks its session by itself."""
         prepares = self.settings.compile_ahead and not self._all
         changes = {"processes": False, "compile_ahead": prepares, "park_s": float("inf")}
-        process = PlayerProcess(self.settings.model_copy(update=changes))
+        process = PlayerProcess(self.settings.model_copy(update=changes), self.clock)
         await process.start(self.host, self.store.server)
         self._all.add(process)
         process.task.add_done_callback(lambda _: self._forget(process))
@@ -103,7 +111,7 @@ class Players(SessionHost[PlayerProcess]):
         for id in [id for id, player in self.live.items() if player is process]:
             del self.live[id]
             if process.fault:
-                self._faults.setdefault(id, []).append((time.monotonic(), process.fault))
+                self._faults.setdefault(id, []).append((self.clock(), process.fault))
 
     # --- requests
 
@@ -139,7 +147,7 @@ class Players(SessionHost[PlayerProcess]):
             if refusal.status != 404:
                 raise
             return None
-        process.left_at = time.monotonic()
+        process.left_at = self.clock()
         return process
 
     async def _create(self, request: Request) -> Response:

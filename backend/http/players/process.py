@@ -5,6 +5,7 @@ import logging
 import socket
 import sys
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from itertools import count
 from typing import Any, TypeAlias
@@ -41,14 +42,14 @@ class Ended(Exception):
 class PlayerProcess:
     """One process. Its `task` is done when it has ended."""
 
-    def __init__(self, settings: Settings) -> None:
-        self.settings = settings
+    def __init__(self, settings: Settings, clock: Callable[[], float] = time.monotonic) -> None:
+        self.settings, self.clock = settings, clock
         self.fault = ""  # why it was ended, or died; empty: it was asked to stop
         self._too_large = TOO_LARGE.format(settings.session_mb)
         self._close_code = Close.GOING_AWAY
         self._viewers = 0  # as it has reported
         self.sockets: dict[int, Messages] = {}
-        self.left_at = time.monotonic()  # when the last viewer went, or somebody asked for the run
+        self.left_at = self.clock()  # when the last viewer went, or somebody asked for the run
         self._requests: dict[int, asyncio.Future[Response]] = {}
         self._ids = count(1)
         self._stopping = self._started = False
@@ -59,7 +60,7 @@ class PlayerProcess:
         with there:
             self._process = await asyncio.to_thread(start_player, there, self.settings, host, server)
         self._pipe = await Pipe.on(here)
-        self.pid, self._heard_at = self._process.pid, time.monotonic()
+        self.pid, self._heard_at = self._process.pid, self.clock()
         self.task = asyncio.create_task(self._follow(), name=f"player {self.pid}")
         self._watcher = asyncio.create_task(self._watch())
 
@@ -72,7 +73,7 @@ class PlayerProcess:
     async def _follow(self) -> None:
         """Handle its messages until it ends."""
         async for name, *arguments in self._pipe.messages():
-            self._heard_at, self._started = time.monotonic(), True
+            self._heard_at, self._started = self.clock(), True
             if name == "reply":
                 self._take(*arguments)
             else:
@@ -107,7 +108,7 @@ class PlayerProcess:
             self._pipe.send("ping")
             await asyncio.sleep(PING_S)
             limit = self.settings.step_s if self._started else self.settings.answer_s
-            if time.monotonic() - self._heard_at > limit + PING_S:
+            if self.clock() - self._heard_at > limit + PING_S:
                 self.end(f"one step of this run took more than {limit:g} s, so the server has ended it")
             with suppress(psutil.Error):  # it has ended
                 if sys.platform != "linux" and psutil.Process(self.pid).memory_info().rss > most_bytes:
@@ -190,7 +191,7 @@ class PlayerProcess:
                     return
         finally:
             del self.sockets[id]
-            self.left_at = time.monotonic()
+            self.left_at = self.clock()
             self._pipe.send("close", id, Close.GOING_AWAY)
             listener.cancel()
             with suppress(asyncio.CancelledError):

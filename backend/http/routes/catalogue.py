@@ -68,12 +68,21 @@ async def all_networks() -> list[CatalogueEntry]:
     return await asyncio.to_thread(catalogue)
 
 
-@router.get("/networks/{name}", Where.SERVER, Cost.FREE, responses=refusals(404))
+@router.get("/networks/{name}", Where.SERVER, Cost.UNLESS_CACHED, responses=refusals(404))
 async def network(
-    name: Name, range_m: Annotated[float | None, Query(gt=0, le=MAX_COORDINATE)] = None
+    server: Server,
+    request: Request,
+    name: Name,
+    range_m: Annotated[float | None, Query(gt=0, le=MAX_COORDINATE)] = None,
 ) -> networks.BuiltinNetwork:
     """One of them, written out."""
-    return await asyncio.to_thread(networks.network, name, range_m)
+    if range_m is None and name in server.networks:
+        return server.networks[name]
+    server.rates.take(request.scope)
+    built = await asyncio.to_thread(networks.network, name, range_m)
+    if range_m is None:
+        server.networks[name] = built
+    return built
 
 
 @router.get("/formats", Where.SERVER, Cost.FREE)

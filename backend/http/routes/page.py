@@ -8,7 +8,7 @@ from pathlib import Path as FilePath
 from typing import Annotated
 
 from fastapi import Path, Query, Request
-from fastapi.responses import FileResponse, HTMLResponse, RedirectResponse, Response
+from fastapi.responses import HTMLResponse, RedirectResponse, Response
 
 from backend.errors import Refusal
 from backend.http import preview
@@ -17,6 +17,7 @@ from backend.http.guard import WASM, policy
 from backend.http.policy import Cost, Router, Where
 from backend.http.root_path import with_root_path
 from backend.http.services import Server, State
+from backend.http.static_files import accepts_gzip, compress, in_chunks
 from backend.settings import Settings
 from backend.static_page import docs, publish, with_values
 from backend.store import Store
@@ -27,6 +28,7 @@ from engine.scenario.share_link import Shared
 router = Router(include_in_schema=False)
 READ = ["GET", "HEAD"]
 MAX_RUN = 100_000
+ATTACHMENT = {"Content-Disposition": 'attachment; filename="ringcast.html"'}
 
 NOTICE = """<!doctype html>
 <html lang="en"><meta charset="utf-8"><title>Ringcast</title>{head}
@@ -49,31 +51,28 @@ DOCS_MISSING = NOTICE.format(
 <a href="./">Ringcast itself</a> works already.</p>
 <p>If you started the server in another way, or nothing changes, run <code>make docs</code>.</p>""",
 )
-MEDIA_TYPES = {
-    ".css": "text/css",
-    ".js": "text/javascript",
-    ".svg": "image/svg+xml",
-    ".wasm": "application/wasm",
-}
-"""Browsers insist on these. On Windows Python would ask the registry, which other programs change."""
 
 
 @router.route(READ, "/", Where.SERVER, Cost.FREE)
 @router.route(READ, "/index.html", Where.SERVER, Cost.FREE)
 @router.route(READ, "/sweep", Where.SERVER, Cost.FREE)
 @router.route(READ, "/sweep/{id}", Where.SERVER, Cost.FREE)
-async def index(server: Server) -> Response:
+async def index(server: Server, request: Request) -> Response:
     """The page; it reads the names of sweeps itself."""
-    return _index(server.settings)
+    return _index(request, server.settings)
 
 
-def _index(settings: Settings, tags: str = "") -> Response:
+def _index(request: Request, settings: Settings, tags: str = "") -> Response:
     """The page, with these tags in its head."""
     page = settings.dist / "index.html"
     if not page.is_file():
         return HTMLResponse(_linked(MISSING, settings), 503, {"Cache-Control": "no-store"})
     text = with_root_path(_linked(page.read_text("utf-8"), settings), settings.root_path)
-    return HTMLResponse(text.replace("</head>", f"{tags}</head>", 1), headers={"Cache-Control": "no-cache"})
+    content = text.replace("</head>", f"{tags}</head>", 1).encode()
+    headers = {"Cache-Control": "no-cache", "Vary": "Accept-Encoding"}
+    if accepts_gzip(request):  # only a few kilobytes, which differ from link to link
+        return HTMLResponse(compress(content), headers=headers | {"Content-Encoding": "gzip"})
+    return HTMLResponse(content, headers=headers)
 
 
 def _linked(page: str, settings: Settings) -> str:
@@ -88,9 +87,9 @@ async def short_link(
     """The page, with what chats show for this link. The page opens the link itself."""
     card = server.cards.get(hash) or await _card(server, request, hash)
     if card is None:
-        return _index(server.settings)
+        return _index(request, server.settings)
     url = request.url.replace(path=server.settings.public_path(request.url.path), query="", fragment="")
-    return _index(server.settings, preview.head(card, str(url)))
+    return _index(request, server.settings, preview.head(card, str(url)))
 
 
 async def _card(server: Server, request: Request, hash: str) -> preview.Card | None:
@@ -131,21 +130,28 @@ def _shared(store: Store, hash: str) -> Shared | None:
         return None
 
 
-@router.route(READ, "/ringcast.html", Where.SERVER, Cost.FREE)
-async def page_file(server: Server, run: Annotated[str, Query(max_length=MAX_RUN)] = "") -> Response:
+@router.route(READ, "/ringcast.html", Where.SERVER, Cost.UNLESS_CACHED)
+async def page_file(
+    server: Server, request: Request, run: Annotated[str, Query(max_length=MAX_RUN)] = ""
+) -> Response:
     """The page as a file that needs no server. `run`: a share link's fragment, which it opens."""
-    path = _page_file(server)
-    headers = {"Content-Disposition": 'attachment; filename="ringcast.html"'}
     if not run:
-        return FileResponse(path, headers=headers)
-    page = await asyncio.to_thread(lambda: with_values(path.read_text("utf-8"), run=run))
-    return HTMLResponse(page, headers=headers)
+        return await server.files.response(request, _page_file(server), ATTACHMENT)
+    server.rates.take(request.scope)
+    content = await asyncio.to_thread(_with_run, _page_file(server), run)
+    return in_chunks(request, content, ATTACHMENT | {"Content-Type": "text/html; charset=utf-8"})
 
 
 @router.post("/ringcast.html", Where.SERVER, Cost.COUNTED)
 async def page_file_with_long_run(server: Server, body: FragmentBody) -> Response:
     """The same for a fragment that is too long for an address."""
-    return await page_file(server, body.fragment)
+    content = await asyncio.to_thread(_with_run, _page_file(server), body.fragment)
+    return HTMLResponse(content, headers=ATTACHMENT)
+
+
+def _with_run(path: FilePath, run: str) -> bytes:
+    """Each result is different, so it is sent uncompressed: compressing it would take most of a second."""
+    return with_values(path.read_text("utf-8"), run=run).encode()
 
 
 def _page_file(server: State) -> FilePath:
@@ -162,18 +168,15 @@ def _page_file(server: State) -> FilePath:
 
 
 @router.route(READ, "/page/{path:path}", Where.SERVER, Cost.FREE)
-async def own_page(server: Server, path: str) -> Response:
+async def own_page(server: Server, request: Request, path: str) -> Response:
     """The page that needs no server, as a folder: its runs play in the visitor's browser."""
     folder = server.settings.data / "page"
     async with server.writes_page:
         if not server.page_policies or _is_newer(server.settings.page_file, folder / "index.html"):
             server.page_policies = await asyncio.to_thread(_publish, _page_file(server), folder)
     path = path or "index.html"
-    response = _file(server.settings, folder, path, "python")
-    if server.settings.root_path and path in server.page_policies:
-        page = await asyncio.to_thread((folder / path).read_text, "utf-8")
-        page = with_root_path(page, server.settings.root_path)
-        response = HTMLResponse(page, headers={"Cache-Control": "no-cache"})
+    root_path = server.settings.root_path if path in server.page_policies else ""
+    response = await _file(server, request, folder, path, "python", root_path)
     response.headers["Content-Security-Policy"] = server.page_policies.get(
         path, server.page_policies["index.html"]
     )
@@ -201,7 +204,7 @@ async def to_documentation(server: Server) -> Response:
 
 
 @router.route(READ, "/docs/{path:path}", Where.SERVER, Cost.FREE)
-def documentation(server: Server, path: str) -> Response:
+async def documentation(server: Server, request: Request, path: str) -> Response:
     """A file of the documentation. Its pages show the program in frames."""
     folder = docs()
     if folder is None:
@@ -210,9 +213,10 @@ def documentation(server: Server, path: str) -> Response:
         )
     if not path or path.endswith("/"):
         path += "index.html"
-    response = _file(server.settings, folder, path, "assets/javascripts")
+    response = await _file(server, request, folder, path, "assets/javascripts")
     if path.endswith(".html"):
-        response.headers["Content-Security-Policy"] = f"{policy(folder / path)}; frame-src 'self'"
+        scripts = await asyncio.to_thread(policy, folder / path)
+        response.headers["Content-Security-Policy"] = f"{scripts}; frame-src 'self'"
     return response
 
 
@@ -222,12 +226,14 @@ async def file(server: Server, request: Request, path: str) -> Response:
     if f"/{path}" == server.settings.root_path:
         query = request.url.query
         return RedirectResponse(server.settings.public_path(f"/?{query}" if query else "/"))
-    return _file(server.settings, server.settings.dist, path, "assets")
+    return await _file(server, request, server.settings.dist, path, "assets")
 
 
-def _file(settings: Settings, folder: FilePath, path: str, immutable: str) -> Response:
+async def _file(
+    server: State, request: Request, folder: FilePath, path: str, immutable: str, root_path: str = ""
+) -> Response:
     """A file in a folder. Addresses of those below `immutable` carry a hash of their content, so they never change."""
-    folder = folder.resolve()
+    settings, folder = server.settings, folder.resolve()
     try:
         # Resolving a path outside could make Windows ask another host.
         target = FilePath(normpath(folder / path))
@@ -240,8 +246,5 @@ def _file(settings: Settings, folder: FilePath, path: str, immutable: str) -> Re
         allowed = f"the page at {settings.public_path('/')}, the API at {settings.public_path('/api')}"
         raise Refusal(404, f"/{path}"[:200], "", allowed, "there is nothing here")
     never_changes = target.is_relative_to(folder / immutable)
-    return FileResponse(
-        target,
-        media_type=MEDIA_TYPES.get(target.suffix),
-        headers={"Cache-Control": "public, max-age=31536000, immutable" if never_changes else "no-cache"},
-    )
+    headers = {"Cache-Control": "public, max-age=31536000, immutable" if never_changes else "no-cache"}
+    return await server.files.response(request, target, headers, root_path)

@@ -2,9 +2,10 @@
 
 import asyncio
 from collections.abc import Callable, Iterator
+from pathlib import Path as FilePath
 from typing import Annotated, Any
 
-from fastapi import Path, Query, Request, WebSocket
+from fastapi import Depends, Path, Query, Request, WebSocket
 from fastapi.responses import Response, StreamingResponse
 from pydantic import BaseModel
 from starlette.websockets import WebSocketDisconnect
@@ -34,6 +35,7 @@ from backend.jobs.schemas import (
 from backend.jobs.values import try_values
 from backend.live.messages import Close
 from backend.live.viewer import close_reason
+from engine.sweeps import Folder
 
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
@@ -41,6 +43,8 @@ Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
 KNOWN = {"model": Job, "description": "The same sweep is here already."}
 MESSAGE_INTERVAL_S = 0.2
 """Least time between two messages on the socket."""
+FREE_CHUNKS = 32
+"""Reading so few files takes milliseconds, so a class can follow a small sweep without using up its rate limit."""
 
 
 @router.post("/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503) | REFUSED)
@@ -109,7 +113,7 @@ async def cancel(server: Server, id: Id, visitor: Visitor = None) -> Job:
 @router.post(
     "/{id}/resume",
     Where.SERVER,
-    Cost.FREE,
+    Cost.COUNTED,
     dependencies=NEEDS_KEY,
     responses=refusals(404, 409, 503) | REFUSED,
 )
@@ -130,6 +134,23 @@ async def delete(server: Server, id: Id, visitor: Visitor = None) -> SweepGone:
 # --- results
 
 
+async def _count(server: Server, request: Request) -> None:
+    """Unlike `Cost.COUNTED`, this holds no turn of the address for the length of a download."""
+    server.rates.take(request.scope)
+
+
+async def _count_unless_small(server: Server, request: Request, id: Id) -> None:
+    if id not in server.jobs.all or await server.jobs.read(id, _chunk_count) > FREE_CHUNKS:
+        await _count(server, request)
+
+
+def _chunk_count(root: FilePath, id: str) -> int:
+    return sum(1 for _ in Folder(root / id).chunks())
+
+
+UNLESS_SMALL = [Depends(_count_unless_small)]
+
+
 def _answers(model: Any) -> dict[str, Any]:
     """The answers of a route that serialises in a thread, since they may be long."""
     return {"responses": {200: {"model": model}, **refusals(404)}, "response_model": None}
@@ -148,7 +169,7 @@ async def summary(server: Server, id: Id) -> Response:
     return _json(SweepSummary(truncated=False).model_dump_json() if summary is None else summary)
 
 
-@router.get("/{id}/dots", Where.SERVER, Cost.FREE, **_answers(SweepDots))
+@router.get("/{id}/dots", Where.SERVER, Cost.UNLESS_CACHED, dependencies=UNLESS_SMALL, **_answers(SweepDots))
 async def dots(
     server: Server,
     id: Id,
@@ -165,13 +186,15 @@ async def run(server: Server, id: Id, run: int) -> Response:
     return _json(await server.jobs.read(id, _as_json(results.run), run))
 
 
-@router.get("/{id}/runs/{run}/network", Where.SERVER, Cost.FREE, **_answers(SweepNetwork))
+@router.get("/{id}/runs/{run}/network", Where.SERVER, Cost.COUNTED, **_answers(SweepNetwork))
 async def network(server: Server, id: Id, run: int) -> Response:
     """The network at the start of a run, with its tree if that does not depend on the run."""
     return _json(await server.jobs.read(id, _as_json(networks.network), run))
 
 
-@router.get("/{id}/failures", Where.SERVER, Cost.FREE, responses=refusals(404))
+@router.get(
+    "/{id}/failures", Where.SERVER, Cost.UNLESS_CACHED, dependencies=UNLESS_SMALL, responses=refusals(404)
+)
 async def failures(
     server: Server, id: Id, limit: Annotated[int, Query(ge=1, le=1_000)] = 20
 ) -> list[SweepFailure]:
@@ -184,25 +207,26 @@ async def failures(
 def _file(kind: str) -> dict[str, Any]:
     schema = {"type": "string", "format": "binary"} if "parquet" in kind else {"type": "string"}
     file = {"content": {kind: {"schema": schema}}, "description": "The file."}
-    return {"responses": {200: file, **refusals(404)}, "response_class": StreamingResponse}
+    responses = {200: file, **refusals(404)}
+    return {"responses": responses, "response_class": StreamingResponse, "dependencies": [Depends(_count)]}
 
 
 CSV, PARQUET = "text/csv", "application/vnd.apache.parquet"
 
 
-@router.get("/{id}/rows.csv", Where.SERVER, Cost.FREE, **_file(CSV))
+@router.get("/{id}/rows.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
 async def rows_csv(server: Server, id: Id) -> Response:
     """All finished runs, one per line."""
     return await _rows(server, id, "csv", CSV)
 
 
-@router.get("/{id}/rows.parquet", Where.SERVER, Cost.FREE, **_file(PARQUET))
+@router.get("/{id}/rows.parquet", Where.SERVER, Cost.UNLESS_CACHED, **_file(PARQUET))
 async def rows_parquet(server: Server, id: Id) -> Response:
     """All finished runs in one Parquet file."""
     return await _rows(server, id, "parquet", PARQUET)
 
 
-@router.get("/{id}/summary.csv", Where.SERVER, Cost.FREE, **_file(CSV))
+@router.get("/{id}/summary.csv", Where.SERVER, Cost.UNLESS_CACHED, **_file(CSV))
 async def summary_csv(server: Server, id: Id) -> Response:
     """The statistics, a line for each point and metric."""
     return _attachment(await server.jobs.read(id, results.export_summary), CSV, f"sweep-{id}-summary.csv")

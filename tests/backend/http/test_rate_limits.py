@@ -1,5 +1,7 @@
 """Every route counts against the rate limit as the API's description says, whichever process answers it."""
 
+import re
+
 import pytest
 
 from backend.http.app import ROUTERS
@@ -62,4 +64,32 @@ def test_exactly_the_routes_that_declare_a_limit_have_one(own_server):
         *("networks", "mobility", "scenarios/check", "links", "lessons/{name}", "lessons/{name}/results"),
         *("sessions", "sessions/{id}/publications/{number}/why", "sessions/{id}/nodes/{node}/origin"),
         *("sessions/{id}/layers/{layer}/messages", "sweeps", "sweeps/estimate", "sweeps/values"),
+        *("unlink", "moments", "networks/{name}", "sessions/{id}/report", "sweeps/{id}/resume"),
+        *(
+            f"sweeps/{{id}}/{name}"
+            for name in ("dots", "failures", "rows.csv", "rows.parquet", "summary.csv")
+        ),
+        "sweeps/{id}/runs/{run}/network",
     }
+
+
+def test_a_built_in_network_counts_only_when_it_must_be_built(own_server):
+    server = own_server(create_burst=2, create_rate=1e-6)
+    queries = ["", "", "?range_m=3", "?range_m=4", ""]
+    responses = [server.http.get(f"/api/networks/iotlab-lille{query}") for query in queries]
+    assert [response.status_code for response in responses] == [200, 200, 200, 429, 200]
+    assert responses[0].json() == responses[4].json() != responses[2].json()
+
+
+def test_the_description_lists_the_statuses_that_come_before_any_route(server):
+    for path, operations in server.http.get("/api/openapi.json").json()["paths"].items():
+        for method, operation in operations.items():
+            bad = [{"headers": {"Host": "other.example"}}]
+            bad += [{"headers": {"Origin": "https://other.example"}}] if method != "get" else []
+            if "application/json" in operation.get("requestBody", {}).get("content", {}):
+                bad += [{"headers": {"Content-Type": "application/json"}, "content": b"\xff\x16"}]
+            for request in bad:
+                response = server.http.request(method, re.sub(r"{\w+}", "0", path), **request)
+                assert response.status_code in (400, 403, 421), (method, path)
+                assert str(response.status_code) in operation["responses"], (method, path)
+                assert set(response.json()["error"]) == {"path", "value", "allowed", "message"}

@@ -1,0 +1,112 @@
+"""Serves files compressed, and answers conditional requests for them.
+
+Each version of a file is compressed once, on its first request, and then kept in memory. Starlette's GZipMiddleware
+would compress the 10 MB of Python's WebAssembly again for every student, and keep the uncompressed file's ETag.
+A request for a range gets the uncompressed file.
+"""
+
+import asyncio
+import gzip
+import re
+from collections.abc import AsyncIterator, Callable, Hashable, Mapping
+from functools import partial
+from pathlib import Path
+
+from starlette.requests import Request
+from starlette.responses import FileResponse, Response, StreamingResponse
+
+from backend.http.root_path import with_root_path
+
+MEDIA_TYPES = {
+    ".css": "text/css",
+    ".html": "text/html",
+    ".js": "text/javascript",
+    ".json": "application/json",
+    ".svg": "image/svg+xml",
+    ".wasm": "application/wasm",
+}
+"""Browsers insist on these. On Windows Python would ask the registry, which other programs change."""
+COMPRESSIBLE = frozenset({*MEDIA_TYPES, ".csv", ".ipynb", ".map", ".py", ".txt", ".xml"})
+MAX_CACHED_BYTES = 64_000_000
+"""Several times the size of all compressed files, so in practice only replaced versions are evicted."""
+CHUNK_BYTES = 65_536
+WEIGHT_ZERO = re.compile(r"\s*q\s*=\s*0(\.0*)?\s*")
+
+
+def accepts_gzip(request: Request) -> bool:
+    """Whether the request's Accept-Encoding allows gzip (RFC 9110, section 12.5.3)."""
+    listed = ",".join(request.headers.getlist("accept-encoding")).lower().split(",")
+    weights = {coding.strip(): weight for coding, _, weight in (item.partition(";") for item in listed)}
+    weight = next((weights[name] for name in ("gzip", "x-gzip", "*") if name in weights), "q=0")
+    return not WEIGHT_ZERO.fullmatch(weight)
+
+
+def compress(content: bytes) -> bytes:
+    """The same content always gives the same bytes, as a strong ETag requires."""
+    return gzip.compress(content, compresslevel=6, mtime=0)
+
+
+def in_chunks(request: Request, content: bytes, headers: Mapping[str, str]) -> Response:
+    """A response for large content. A single write would copy all of it into the buffer of each slow connection."""
+
+    async def chunks() -> AsyncIterator[bytes]:
+        for start in range(0, 0 if request.method == "HEAD" else len(content), CHUNK_BYTES):
+            yield content[start : start + CHUNK_BYTES]
+
+    return StreamingResponse(chunks(), headers={**headers, "content-length": str(len(content))})
+
+
+class StaticFiles:
+    """The responses for files, and the cache of their compressed contents."""
+
+    def __init__(self) -> None:
+        self._cache: dict[Hashable, bytes] = {}
+        self._filling = asyncio.Lock()
+
+    async def response(
+        self, request: Request, path: Path, headers: Mapping[str, str], root_path: str = ""
+    ) -> Response:
+        """The file at `path`. A `root_path` is written into it, so the file must then be an HTML page."""
+        stat = path.stat()
+        file = FileResponse(path, headers=headers, media_type=MEDIA_TYPES.get(path.suffix), stat_result=stat)
+        compressed = False
+        if path.suffix in COMPRESSIBLE:
+            file.headers["vary"] = "Accept-Encoding"
+            compressed = accepts_gzip(request) and "range" not in request.headers
+        # Each representation has its own ETag.
+        variant = f"{'-gzip' if compressed else ''}{root_path}"
+        etag = file.headers["etag"] = f'{file.headers["etag"][:-1]}{variant}"'
+        own = {name: value for name, value in file.headers.items() if name != "content-length"}
+        known = {
+            tag.strip().removeprefix("W/") for tag in request.headers.get("if-none-match", "").split(",")
+        }
+        if known & {etag, "*"}:
+            return Response(status_code=304, headers=own)
+        if not variant:
+            return file
+        del own["accept-ranges"]
+        if compressed:
+            own["content-encoding"] = "gzip"
+        key = (str(path).casefold(), stat.st_ino, etag)  # some file systems accept any letter case
+        return in_chunks(
+            request, await self._cached(key, partial(_content, path, root_path, compressed)), own
+        )
+
+    async def _cached(self, key: Hashable, make: Callable[[], bytes]) -> bytes:
+        if key not in self._cache:
+            async with self._filling:  # a class requests the same file at the same moment
+                if key not in self._cache:
+                    content = await asyncio.to_thread(make)
+                    while (
+                        self._cache and sum(map(len, self._cache.values())) + len(content) > MAX_CACHED_BYTES
+                    ):
+                        del self._cache[next(iter(self._cache))]
+                    self._cache[key] = content
+        return self._cache[key]
+
+
+def _content(path: Path, root_path: str, compressed: bool) -> bytes:
+    content = path.read_bytes()
+    if root_path:
+        content = with_root_path(content.decode(), root_path).encode()
+    return compress(content) if compressed else content
