@@ -193,6 +193,14 @@ test('edited code reaches neither tokens, storage nor the server @firefox', asyn
       expect([page.url(), await stored(page)]).toEqual([address, before])
     })
 
+    await test.step('an error of the web UI is not blamed on the code, which keeps running', async () => {
+      const session = await sessionOf(page)
+      await page.evaluate(() => dispatchEvent(new ErrorEvent('error', { error: new TypeError('a bug') })))
+      await expect(page.getByText('The web UI had an error')).toBeVisible()
+      await expect(python(page)).toHaveAttribute('data-state', 'ready')
+      await shows(page, session)
+    })
+
     await test.step('a malformed message ends the code, and the page goes back', async () => {
       await play(page, forging({ type: 'world', ids: 7 }))
       await page.getByRole('button', { name: 'Pause' }).click()

@@ -39,9 +39,18 @@ function prelude(program: () => void, memoryBytes: number): void {
 
 export interface Frame {
   port: MessagePort
-  /** Ends the worker, whatever it does. */
+  /** Ends the worker. WebKit first lets a loop inside WebAssembly finish: see `withStopAdvice`. */
   remove(): void
 }
+
+/**
+ * Completes a message about a worker that was ended while it may have been computing. WebKit, the engine of Safari and
+ * of the browsers on iOS, does not interrupt a loop inside WebAssembly, not even when the user leaves the page.
+ */
+export const withStopAdvice = (message: string): string =>
+  globalThis.navigator?.vendor?.startsWith('Apple')
+    ? `${message} This browser may keep a long calculation running in the background. To end it, close this tab.`
+    : message
 
 export function openFrame({ worker, contents }: Parts): Frame {
   const { port1: port, port2 } = new MessageChannel()

@@ -69,6 +69,18 @@ describe('the guard of the sandbox', () => {
     expect(heard).toEqual([failed(STOPPED.silent)])
   })
 
+  it.each([
+    ['Apple Computer, Inc.', true],
+    ['Google Inc.', false],
+    ['', false],
+  ])('advises closing the tab only in WebKit: vendor "%s"', (vendor, advised) => {
+    vi.stubGlobal('navigator', { vendor })
+    const { heard } = begin()
+    vi.advanceTimersByTime(31_000)
+    expect(JSON.stringify(heard)).toContain(STOPPED.silent)
+    expect(JSON.stringify(heard).includes('close this tab')).toBe(advised)
+  })
+
   it('ends a flood, but not as many messages over some seconds', () => {
     const { say, heard } = begin()
     for (let k = 0; k < 10_000; k++) {

@@ -1,6 +1,6 @@
 /** Stands between the page and the sandbox's worker: passes on well-formed messages, and ends a worker that misbehaves. */
 import type { FromWorker, Reply, ToWorker } from '../pageServer/messages'
-import type { Frame } from './frame'
+import { withStopAdvice, type Frame } from './frame'
 
 export const STOPPED = {
   silent: 'The code did not answer for 30 seconds. Look for a loop that never ends.',
@@ -58,7 +58,7 @@ export class Guard {
   private tick(): void {
     if (++this.silentTicks <= (this.started ? SILENT_TICKS : START_TICKS))
       this.frame.port.postMessage({ what: 'ping' })
-    else this.stop(this.started ? STOPPED.silent : STOPPED.unstarted)
+    else this.stop(this.started ? withStopAdvice(STOPPED.silent) : STOPPED.unstarted)
   }
 
   /** Whether there is room for one more message. By the clock, since a hidden tab has few ticks. */

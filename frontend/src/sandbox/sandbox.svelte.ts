@@ -17,13 +17,14 @@ import { ApiError, api, asProblem, post } from '../wire/api'
 import { EDITED, diversion, isEdited } from '../wire/diversion.svelte'
 import { CLOSE } from '../wire/messages.gen'
 import type { Code, Created, ErrorBody, Loaded, NewSession, Protocol } from '../wire/messages.gen'
-import { openFrame } from './frame'
+import { openFrame, withStopAdvice } from './frame'
 import { Guard, STOPPED } from './guard'
 import { NOT_BUILT, loadParts, type Parts } from './parts'
 import { inSandbox, isForSandbox } from './routing'
 import { readBody, readMessage } from './untrusted'
 
 const BY_USER = 'You have stopped the code.'
+const PAGE_ERROR = 'Your code is still running. If a view no longer works, stop the code or reload the page.'
 const REPLACED = 'The code has changed since it began.'
 /** New code ends the runs of the earlier one. Their last picture stays so long, for the next run to take over. */
 const TAKE_OVER_MS = 2000
@@ -48,6 +49,8 @@ class Sandbox {
   private known: ReadonlySet<string> = new Set()
   private stops = 0
   private loaded: Code | null = null
+  /** The edited run during which an error of the web UI was last reported. */
+  private reportedFor = ''
   private played = $state.raw<Code | null>(null)
 
   constructor() {
@@ -58,11 +61,7 @@ class Sandbox {
       },
       open: (path) => (path.startsWith(`/ws/${EDITED}`) ? this.open(path) : null),
     }
-    // A message can be well-formed and still make no sense to a view.
-    addEventListener('error', ({ error }) => {
-      if (run.edited && error instanceof Error)
-        queueMicrotask(() => this.running?.guard.stop(STOPPED.garbage))
-    })
+    addEventListener('error', ({ error }) => this.reportPageError(error))
     diversion.protocols = () =>
       run.edited && this.protocol && !this.known.has(this.protocol.name) ? [this.protocol] : []
   }
@@ -124,8 +123,25 @@ class Sandbox {
   /** Ends Python, whatever it does. The next call starts it anew, without code. */
   stop(): void {
     this.stops++
-    if (this.running) this.running.guard.stop(BY_USER)
+    if (this.running) this.running.guard.stop(withStopAdvice(BY_USER))
     else this.start = { state: 'off' }
+  }
+
+  /**
+   * An uncaught error may be a bug in the web UI, or come from a well-formed message that makes no sense to a view.
+   * The two cannot be told apart, so the code keeps running and the user decides.
+   */
+  private reportPageError(error: unknown): void {
+    if (!(error instanceof Error)) return
+    // Svelte allows no change of state while it renders.
+    queueMicrotask(() => {
+      if (!run.edited || this.reportedFor === run.session) return
+      this.reportedFor = run.session
+      notices.showWithRun('The web UI had an error', PAGE_ERROR, {
+        label: 'Stop the code',
+        run: () => this.stop(),
+      })
+    })
   }
 
   private async ready(): Promise<void> {
@@ -182,7 +198,7 @@ class Sandbox {
   }
 
   private ended(reason: string): void {
-    const couldStart = this.start.state === 'ready' || reason === BY_USER
+    const couldStart = this.start.state === 'ready' || reason.startsWith(BY_USER)
     this.start = couldStart ? { state: 'off' } : { state: 'failed', reason }
     this.stopped = reason
     this.running = this.protocol = this.loaded = null
