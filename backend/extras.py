@@ -34,7 +34,14 @@ def _packages(extra: str) -> str:
     if origin.get("url", "").endswith(".whl") or origin.get("dir_info", {}).get("editable"):
         return ""
     requirements = (line.partition(";") for line in installed.requires or ())
-    return " ".join(f'"{name.strip()}"' for name, _, marker in requirements if f'"{extra}"' in marker)
+    own = f'extra == "{extra}"'
+    # A further condition, such as a version of Python, stays for pip to evaluate.
+    lines = (
+        f"{name.strip()};{marker.replace(own, '').removesuffix(' and ')}".rstrip("; ").replace('"', "'")
+        for name, _, marker in requirements
+        if own in marker
+    )
+    return " ".join(f'"{line}"' for line in lines)
 
 
 def require(extra: str, command: str) -> None:

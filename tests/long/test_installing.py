@@ -5,17 +5,18 @@ The git URL has what is committed. The wheel and the sdist have the files as the
 
 import subprocess
 import sys
+from urllib.parse import quote
 
 import pytest
 
-from tests.environment import Environment, built_wheel, succeed
+from tests.environment import Environment, built_wheel, succeed, uv_pip
 from tools.console import ROOT
 
 
 @pytest.fixture(scope="module", params=["git", "wheel"])
 def installed(request, tmp_path_factory):
     environment = Environment(tmp_path_factory.mktemp(request.param))
-    source = f"git+file://localhost{ROOT}" if request.param == "git" else built_wheel().as_uri()
+    source = f"git+file://localhost{quote(str(ROOT))}" if request.param == "git" else built_wheel().as_uri()
     environment.install(f"ringcast[spark] @ {source}", locked=False)
     return environment
 
@@ -56,3 +57,24 @@ def test_the_folder_of_the_sdist_installs_and_stays_as_it_was(tmp_path):
         [installed.ringcast, "bench"], env=installed.env, capture_output=True, text=True, check=False
     )
     assert 'pip install "matplotlib>=' in refused.stderr  # this user has no wheel
+
+
+@pytest.mark.parametrize(
+    ("platform", "python"),
+    [
+        (platform, f"3.{minor}")
+        for platform in (
+            "x86_64-manylinux_2_34",
+            "aarch64-manylinux_2_34",
+            "aarch64-apple-darwin",
+            "x86_64-apple-darwin",
+        )
+        for minor in range(11, 14 if platform == "x86_64-apple-darwin" else 16)
+    ],
+)
+def test_run_compiles_no_locked_package(tmp_path, monkeypatch, platform, python):
+    """pyspark has no wheel anywhere, but nothing in it is compiled."""
+    monkeypatch.setenv("MACOSX_DEPLOYMENT_TARGET", "14.0")
+    target = [f"--target={tmp_path}", f"--python-platform={platform}", f"--python-version={python}"]
+    wheels = ["--only-binary=:all:", "--no-binary=pyspark"]
+    uv_pip("install", "--dry-run", "--no-deps", *target, *wheels, "-r", "requirements-dev.lock")

@@ -1,0 +1,48 @@
+"""./run chooses a Python for which every locked package has a wheel."""
+
+import subprocess
+import sys
+
+import pytest
+
+from tools.console import ROOT
+
+PRETEND = """
+import platform, runpy, subprocess, sys
+sys.platform, machine, minor = sys.argv[1:]
+sys.version_info, platform.machine = (3, int(minor), 0), lambda: machine
+runpy.run_path("tools/boot.py")
+"""
+
+
+def boot(tmp_path, system, minor, installed):
+    """Start on a pretended system. The installed Pythons print their names."""
+    folder = tmp_path / "my $tools ü"
+    folder.mkdir()
+    for other in installed:
+        (folder / f"python3.{other}").write_text(f"#!/bin/sh\necho 3.{other}\n")
+        (folder / f"python3.{other}").chmod(0o755)
+    command = [sys.executable, "-c", PRETEND, *system.split(), str(minor)]
+    return subprocess.run(
+        command, cwd=ROOT, env={"PATH": str(folder)}, capture_output=True, text=True, check=False
+    )
+
+
+@pytest.mark.parametrize(
+    ("system", "minor", "installed", "chosen"),
+    [
+        ("darwin arm64", 9, [11, 14, 15], "3.14"),
+        ("linux x86_64", 9, [11, 15], "3.11"),
+        ("linux x86_64", 9, [15, 16], "3.15"),
+        ("darwin x86_64", 9, [12, 14], "3.12"),
+        ("darwin x86_64", 14, [13, 14, 15], "3.13"),
+    ],
+)
+def test_the_best_installed_python_replaces_an_unsuitable_default(tmp_path, system, minor, installed, chosen):
+    assert boot(tmp_path, system, minor, installed).stdout == f"{chosen}\n"
+
+
+def test_an_intel_mac_with_too_new_a_python_is_told_at_once(tmp_path):
+    done = boot(tmp_path, "darwin x86_64", 14, [14, 15])
+    assert done.returncode == 2
+    assert "only up to Python 3.13, but this is 3.14; choose another: PYTHON=" in done.stderr
