@@ -1,5 +1,6 @@
 /** A run inside another page. */
 import { writeFileSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect, grown, openMesh, until } from './page.ts'
@@ -8,7 +9,7 @@ import { expect, grown, openMesh, until } from './page.ts'
 async function openSlide(page: Page, html: string): Promise<void> {
   const file = test.info().outputPath('slide.html')
   writeFileSync(file, `<!doctype html>${html}`)
-  await page.goto(`file://${file}`)
+  await page.goto(pathToFileURL(file).href)
 }
 
 test('the code shows the same moment in a slide, with the chosen panels', async ({ page }) => {

@@ -8,6 +8,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { extname, join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { pathToFileURL } from 'node:url'
 
 const ROOT = resolve(import.meta.dirname, '..')
 /** `./test` and `make page` build it. */
@@ -53,7 +54,7 @@ export async function startStaticHost(api: string): Promise<StaticHost> {
   const { port } = host.address() as AddressInfo
   return {
     url: `http://127.0.0.1:${port}`,
-    file: `file://${join(folder, 'ringcast.html')}`,
+    file: pathToFileURL(join(folder, 'ringcast.html')).href,
     async dispose() {
       host.closeAllConnections()
       host.close()

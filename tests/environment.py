@@ -107,7 +107,7 @@ class Environment:
     def _constraint(self) -> str:
         constraints = self.folder / "constraints.txt"
         constraints.write_text("\n".join(VERSIONS.findall((ROOT / "requirements.lock").read_text())))
-        return f"--constraint={constraints}"
+        return f"--constraint={constraints.as_uri()}"  # uv would split a path at spaces
 
     def run(self, *command: str | Path) -> str:
         return succeed(*command, cwd=self.home, env=self.env, timeout=1200)

@@ -18,6 +18,7 @@ import importlib.util
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -177,13 +178,13 @@ def _link_node() -> None:
     def link() -> None:
         _check_node(node)
         BIN.mkdir(parents=True, exist_ok=True)
-        scripts = {"node": f'exec "{node}" "$@"'}
+        scripts = {"node": [str(node)]}
         for name in ("npm", "npx"):
-            scripts[name] = f'exec "{node}" "{cli / name}-cli.js" "$@"'
-        for name, line in scripts.items():
+            scripts[name] = [str(node), f"{cli / name}-cli.js"]
+        for name, command in scripts.items():
             target = BIN / name
             target.unlink(missing_ok=True)
-            target.write_text(f"#!/bin/sh\n{line}\n")
+            target.write_text(f'#!/bin/sh\nexec {shlex.join(command)} "$@"\n')
             target.chmod(0o755)
 
     step(None, key, BIN / "made.stamp", BIN / "node", link)

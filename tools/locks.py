@@ -47,7 +47,13 @@ def _lock_page() -> None:
     )
     constraints = uv.HOME / "constraints.txt"
     constraints.write_text("\n".join(versions))
-    _compile("requirements-page", "--no-annotate", f"--constraint={constraints}", python=parts.PYODIDE_PYTHON)
+    # As a URL, because uv splits the value of this option at spaces.
+    _compile(
+        "requirements-page",
+        "--no-annotate",
+        f"--constraint={constraints.as_uri()}",
+        python=parts.PYODIDE_PYTHON,
+    )
     static_page.download_wheels()  # fails if a package has no file for browsers
 
 

@@ -73,13 +73,16 @@ class Hosting:
         self.tls = ssl.create_default_context(cafile=self.pem)
         self.data = folder / "lib" / "data"
         self.data.parent.mkdir()
+        (folder / "bin").symlink_to(
+            BIN
+        )  # the page does not quote paths, and that of the clone may contain spaces
         self.here = {
             "cs.example.edu": "localhost",
             "listen 443": f"listen 127.0.0.1:{self.port}",
             "8000": self.inner_port,
             "/etc/ssl/ringcast/fullchain.pem": self.pem,
             "/etc/ssl/ringcast/privkey.pem": self.pem,
-            "/opt/ringcast/bin": BIN,
+            "/opt/ringcast/bin": folder / "bin",
             "/var/lib/ringcast": folder / "lib",
             "/var/backups/ringcast": folder / "backups",
             "/etc/ringcast.env": folder / "ringcast.env",
