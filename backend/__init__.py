@@ -1,4 +1,8 @@
-"""The server: live sessions of the engine, streamed to browsers."""
+"""The applications of the engine: the web server, the command line, the Python API and the research tools.
+
+`http`, `live` and `jobs` form the server. `cli` is the command line, `python` implements `import ringcast`, and
+`research` has the benchmarks, figures and studies. docs/architecture.md shows how they work together.
+"""
 
 import sys
 

@@ -1,4 +1,8 @@
-"""Ringcast's protocol engine: pure Python, no I/O, deterministic."""
+"""Ringcast's deterministic simulation engine.
+
+It reads no clock, opens no socket, and draws random numbers only from its own seeded streams. It does use files: it
+reads networks, plug-ins and the source of protocols, and it writes compiled code and the folders of sweeps.
+"""
 
 import sys
 
