@@ -142,6 +142,8 @@ class Environment:
             assert 'id="ringcast-server"' in http.get("/ringcast.html").text
             assert any(example["is_sweep"] for example in http.get("/api/examples").json())
             assert http.post("/api/sessions", json={"example": "psvr-fig5"}).status_code == 201
+            released_psvr = (ROOT / "tests/released/2.1.0/plugins/my-psvr.py.txt").read_text("utf-8")
+            assert http.get(f"/api/originals/psvr/{0xBFBDF5A0}").json() == released_psvr
 
     def check_browser(self, *paths: str) -> None:
         """On each of these pages a browser sees a publication arrive."""
