@@ -54,6 +54,8 @@ def environment() -> dict[str, str]:
     env["PIP_DISABLE_PIP_VERSION_CHECK"] = "1"
     env["PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD"] = "1"
     env.setdefault("RINGCAST_CACHE", str(COMPILED))
+    if env.get("LC_ALL") in ("C", "POSIX") and not str(ROOT).isascii():
+        del env["LC_ALL"]  # in this locale, neither a virtual environment nor Java can read the clone's path
     return env
 
 

@@ -1,10 +1,11 @@
-"""./run chooses a Python for which every locked package has a wheel."""
+"""./run chooses a Python for which every locked package has a wheel, and a locale in which it works."""
 
 import subprocess
 import sys
 
 import pytest
 
+from tools import steps
 from tools.console import ROOT
 
 PRETEND = """
@@ -46,3 +47,16 @@ def test_an_intel_mac_with_too_new_a_python_is_told_at_once(tmp_path):
     done = boot(tmp_path, "darwin x86_64", 14, [14, 15])
     assert done.returncode == 2
     assert "only up to Python 3.13, but this is 3.14; choose another: PYTHON=" in done.stderr
+
+
+@pytest.mark.parametrize("locale", ["C", "POSIX"])
+def test_python_can_read_a_clone_path_that_is_not_ascii_in_any_locale(monkeypatch, tmp_path, locale):
+    """The editable install is a .pth file with the clone's path, which Python decodes with the locale's encoding."""
+    clone = tmp_path / "my clone ü"
+    clone.mkdir()
+    (tmp_path / "clone.pth").write_text(str(clone), "utf-8")
+    monkeypatch.setattr(steps, "ROOT", clone)
+    monkeypatch.setenv("LC_ALL", locale)
+    code = "import site, sys; site.addsitedir(sys.argv[1]); print(sys.path[-1])"
+    printed = subprocess.check_output([sys.executable, "-c", code, tmp_path], env=steps.environment())
+    assert printed.decode() == f"{clone}\n"
