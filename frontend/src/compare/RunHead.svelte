@@ -1,7 +1,7 @@
 <!-- Above the map of a compared run: what it is, and large, how many messages the publication took. -->
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
-  import { count } from '../format'
+  import { capitalise, count } from '../format'
   import { ui } from '../openPanels.svelte'
   import { soFar } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
@@ -19,9 +19,12 @@
   const behind = $derived(comparison.behind.includes(of))
   /** All runs show the same figure. One that lacks the publication has none. */
   const figure = $derived(number === undefined ? sent : publication?.messages)
+  /** Why the server refuses this run's socket. The first run's reason is in the banner. */
+  const refusal = $derived(of !== run && of.link.state === 'waiting' ? capitalise(of.link.reason) : '')
   /** Why the run has stopped, or what it could not do. */
   const problem = $derived(
     comparison.problemOf(of) ||
+      refusal ||
       of.scenario?.events?.findLast((event) => event.do === 'note' && (event.t ?? 0) <= run.present)?.text,
   )
 
