@@ -4,21 +4,29 @@ import logging
 import re
 import sqlite3
 import time
-from collections.abc import Iterator
-from contextlib import closing
+from collections.abc import Mapping
+from contextlib import closing, suppress
+from itertools import count
 from pathlib import Path
 from typing import Any
 
+from backend.database_pages import LOST, readable_rows
 from engine.core.errors import ScenarioError
 
 log = logging.getLogger("ringcast")
 
 SCHEMA = 1
-MOST_ROWS_SKIPPED = 2**20
-"""A gap in the row numbers that is longer ends the search for readable rows."""
 HAS_STRICT = sqlite3.sqlite_version_info >= (3, 37)
 """Whether SQLite knows STRICT tables, which check the types of values. An older one reads no file that has any."""
+_DAMAGE = re.compile("unsupported file format|Could not decode")
+"""Damage that is reported as an OperationalError."""
 _STRICT = re.compile(r"\)\s*STRICT(?=\s*(;|$))")
+_TYPES: dict[str, type | tuple[type, ...]] = {
+    "TEXT": str,
+    "INTEGER": int,
+    "REAL": (int, float),
+    "BLOB": bytes,
+}
 
 
 class _WithoutStrict(sqlite3.Connection):
@@ -31,32 +39,43 @@ class _WithoutStrict(sqlite3.Connection):
         return super().executescript(_STRICT.sub(")", sql))
 
 
-def open_database(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
+def open_database(
+    path: Path, tables: str, check: bool = True, spare: Mapping[str, object] | None = None
+) -> sqlite3.Connection:
     """The database with these tables. A damaged one is kept beside a new one, which gets its readable rows.
 
     `check`: look for damage in all of it, which takes a while if it is large.
+    `spare`: by `TABLE.COLUMN`, what replaces a value that cannot be read. A row that lacks any other value is left out.
 
     Raises ScenarioError for one of a newer version, and sqlite3.OperationalError when it is locked, read-only or full.
     """
     try:
+        if check and _is_emptied(path):
+            raise sqlite3.DatabaseError("it is empty, but its write-ahead log is not")
         return _connect(path, tables, check)
-    except sqlite3.OperationalError:
-        raise  # the file itself may be fine
-    except sqlite3.DatabaseError as error:
-        damaged = path.with_name(f"{path.name}.broken-{int(time.time())}")
-        for suffix in ("", "-wal"):  # the latest rows are in the second file
-            if (file := path.with_name(path.name + suffix)).exists():
-                file.rename(damaged.with_name(damaged.name + suffix))
-        path.with_name(f"{path.name}-shm").unlink(missing_ok=True)
-        db = _connect(path, tables)
-        rows = _copy_readable(damaged, db)
+    except (sqlite3.DatabaseError, UnicodeDecodeError) as error:  # SQLite's message may quote damaged text
+        if isinstance(error, sqlite3.OperationalError) and not _DAMAGE.search(str(error)):
+            raise  # the file itself may be fine
+        damaged, rows = _replace_damaged(path, tables, spare or {})
         log.error(
             "the database was damaged (%s); it is kept as %s, and a new one has the %d rows that could be read",
             error,
             damaged,
             rows,
         )
-        return db
+        return _connect(path, tables)
+
+
+def _is_emptied(path: Path) -> bool:
+    """SQLite would take such a file for a new database, and delete the log with the latest rows."""
+    try:
+        return path.stat().st_size <= 1 and _beside(path, "-wal").stat().st_size > 0
+    except FileNotFoundError:
+        return False
+
+
+def _beside(path: Path, suffix: str) -> Path:
+    return path.with_name(path.name + suffix)
 
 
 def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
@@ -70,15 +89,27 @@ def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
             _drop_strict(db)
         db.execute("PRAGMA journal_mode = WAL")
         db.execute("PRAGMA synchronous = FULL")  # what was confirmed survives a power cut, too
-        if check and db.execute("PRAGMA quick_check(1)").fetchone() != ("ok",):
+        db.execute("PRAGMA secure_delete = ON")  # or a rescue could find deleted rows on free pages
+        if check and db.execute("PRAGMA integrity_check(1)").fetchone() != ("ok",):
             raise sqlite3.DatabaseError("it fails its own check")
         db.executescript(tables)
+        if check and not _has_columns(db, tables):
+            raise sqlite3.DatabaseError("a table lacks a column")
         if version < SCHEMA:
             db.execute(f"PRAGMA user_version = {SCHEMA}")
     except BaseException:
         db.close()
         raise
     return db
+
+
+def _has_columns(db: sqlite3.Connection, tables: str) -> bool:
+    """SQLite's own check does not notice damage in the name of a column."""
+    query = "SELECT name FROM pragma_table_info(?)"
+    with closing(_connection(":memory:")) as model:
+        model.executescript(tables)
+        names = model.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
+        return all(set(model.execute(query, name)) <= set(db.execute(query, name)) for name in names)
 
 
 def _connection(address: Path | str, *, uri: bool = False) -> sqlite3.Connection:
@@ -117,58 +148,59 @@ def open_on_full_disk(path: Path, tables: str) -> sqlite3.Connection:
 # --- rows of a damaged file
 
 
-def _copy_readable(damaged: Path, db: sqlite3.Connection) -> int:
-    """Copy what can be read; the number of rows."""
-    copied = 0
+def _replace_damaged(path: Path, tables: str, spare: Mapping[str, object]) -> tuple[Path, int]:
+    """Put a database of the readable rows in its place; the new name of the damaged file, and the number of rows.
+
+    The file is renamed last, so a rescue that fails or is interrupted begins again at the next start.
+    """
+    new = _beside(path, ".rescued")
+    new.unlink(missing_ok=True)
     try:
-        with closing(sqlite3.connect(damaged, isolation_level=None)) as old:
-            old.execute("PRAGMA writable_schema = ON")  # reads also a file that was cut
-            tables = old.execute(
-                "SELECT name, sql FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"
-            ).fetchall()
-            for name, sql in tables:
-                if not db.execute("SELECT 1 FROM sqlite_master WHERE name = ?", (name,)).fetchone():
-                    db.execute(sql)
-                copied += _copy_table(old, db, name)
-    except sqlite3.DatabaseError as error:
-        log.warning("the rest of %s cannot be read: %s", damaged, error)
-    return copied
+        with closing(_connection(new)) as db:
+            db.executescript(tables)
+            rows = _copy_readable(path, db, spare)
+        names = (_beside(path, f".broken-{second}") for second in count(int(time.time())))
+        damaged = next(name for name in names if not name.exists())
+        for suffix in ("-wal", ""):
+            with suppress(FileNotFoundError):
+                _beside(path, suffix).rename(_beside(damaged, suffix))
+        _beside(path, "-shm").unlink(missing_ok=True)
+        new.rename(path)
+    finally:
+        new.unlink(missing_ok=True)
+    return damaged, rows
 
 
-def _copy_table(old: sqlite3.Connection, db: sqlite3.Connection, table: str) -> int:
-    copied = 0
+def _copy_readable(damaged: Path, db: sqlite3.Connection, spare: Mapping[str, object]) -> int:
+    """Copy each row into the table whose columns it fits; the number of rows. A later row replaces an earlier one."""
     db.execute("BEGIN")
-    for row in _readable_rows(old, table):
-        marks = ", ".join("?" * len(row))
-        try:
-            copied += db.execute(f'INSERT OR IGNORE INTO "{table}" VALUES ({marks})', row).rowcount
-        except sqlite3.IntegrityError:
-            continue  # a value of a damaged row has another type
+    for row in readable_rows(damaged):
+        match row:
+            case ["table", str(), str(), int(), str(sql)] if sql.startswith("CREATE TABLE "):
+                with suppress(sqlite3.Error, ValueError):  # it exists, or its definition is damaged
+                    db.execute(sql)
+    names = [name for (name,) in db.execute("SELECT name FROM sqlite_master WHERE type = 'table'")]
+    query = 'SELECT name, type, "notnull" OR pk, dflt_value IS NOT NULL FROM pragma_table_info(?)'
+    columns = {name: db.execute(query, (name,)).fetchall() for name in names if name.isidentifier()}
+    for row in readable_rows(damaged):
+        for table, declared in columns.items():
+            values = {
+                column: spare.get(f"{table}.{column}", LOST) if value is LOST else value
+                for (column, *_), value in zip(declared, row, strict=False)
+            }
+            if len(row) <= len(declared) and all(_fits(values, *column) for column in declared):
+                into, marks = ", ".join(f'"{column}"' for column in values), ", ".join("?" * len(values))
+                with suppress(sqlite3.IntegrityError):
+                    db.execute(
+                        f'INSERT OR REPLACE INTO "{table}" ({into}) VALUES ({marks})', [*values.values()]
+                    )
+                break
     db.execute("COMMIT")
-    return copied
+    return sum(db.execute(f'SELECT count(*) FROM "{table}"').fetchone()[0] for table in columns)
 
 
-def _readable_rows(db: sqlite3.Connection, table: str) -> Iterator[tuple[Any, ...]]:
-    """The rows of a table by their numbers. After one that cannot be read, the next is looked for in growing steps."""
-    last, step = -1, 0
-    while step < MOST_ROWS_SKIPPED:
-        try:
-            query = f'SELECT rowid, * FROM "{table}" WHERE rowid > ? ORDER BY rowid'
-            for number, *row in db.execute(query, (last + step,)):
-                if step > 1:  # steps may have passed readable rows
-                    yield from _rows_before(db, table, last, number)
-                yield tuple(row)
-                last, step = number, 0
-        except sqlite3.DatabaseError:
-            step = max(1, 2 * step)
-        else:
-            return
-
-
-def _rows_before(db: sqlite3.Connection, table: str, first: int, last: int) -> Iterator[tuple[Any, ...]]:
-    """The readable rows between two numbers that lie right before the second one."""
-    query = f'SELECT * FROM "{table}" WHERE rowid > ? AND rowid < ? ORDER BY rowid DESC'
-    try:
-        yield from db.execute(query, (first, last))
-    except sqlite3.DatabaseError:
-        return
+def _fits(values: dict[str, object], column: str, kind: str, is_required: bool, has_default: bool) -> bool:
+    """A row may lack the columns that were added to its table later."""
+    if column not in values:
+        return has_default
+    return not is_required if values[column] is None else isinstance(values[column], _TYPES.get(kind, ()))

@@ -44,6 +44,9 @@ CREATE TABLE IF NOT EXISTS links (
 CREATE INDEX IF NOT EXISTS links_opened ON links (opened);
 CREATE TABLE IF NOT EXISTS server (id TEXT NOT NULL) STRICT;
 """
+SPARE = {"sessions.t": 0.0, "sessions.digest": "", "sessions.extra": "", "sessions.snapshot": None}
+"""What a session can do without when it is rescued from a damaged file: its document is enough to replay it."""
+DAMAGED = "This session's file was damaged. Its scenario was rescued, but branches or recent commands may be missing."
 DAY = 86_400.0
 FULL_DISK_BYTES = 1_000_000
 """With less free space than this, the database may not be writable."""
@@ -118,7 +121,7 @@ class Store:
 
     def _open(self) -> sqlite3.Connection:
         try:
-            return open_database(self.path, TABLES, check=self._is_ours)
+            return open_database(self.path, TABLES, check=self._is_ours, spare=SPARE)
         except sqlite3.OperationalError:
             if shutil.disk_usage(self.path.parent).free > FULL_DISK_BYTES:
                 raise
@@ -149,7 +152,7 @@ class Store:
         """The connection, for changes that belong together. Raises sqlite3.Error."""
         with self._lock:
             if self._read_only:
-                readable, self._db = self._db, open_database(self.path, TABLES)
+                readable, self._db = self._db, open_database(self.path, TABLES, spare=SPARE)
                 self._read_only = False
                 readable.close()
             self._db.execute("BEGIN IMMEDIATE")
@@ -221,23 +224,24 @@ class Store:
         """A session, or None if it is not here. `snapshot`: whether that is wanted, too."""
         with self._lock:
             row = self._db.execute(
-                f"SELECT token, engine, scenario, t, digest, extra, {'snapshot' if snapshot else 'NULL'} "
-                "FROM sessions WHERE id = ?",
+                # Damaged text may not be UTF-8.
+                "SELECT token, engine, CAST(scenario AS BLOB), t, CAST(digest AS BLOB), CAST(extra AS BLOB), "
+                f"{'snapshot' if snapshot else 'NULL'} FROM sessions WHERE id = ?",
                 (id,),
             ).fetchone()
             added = self._db.execute(
-                "SELECT number, event FROM commands WHERE session = ? ORDER BY number", (id,)
+                "SELECT number, CAST(event AS BLOB) FROM commands WHERE session = ? ORDER BY number", (id,)
             ).fetchall()
             progress = self._db.execute("SELECT t, playing FROM progress WHERE session = ?", (id,)).fetchone()
         if row is None:
             return None
         token, engine, scenario, t, digest, extra, packed = row
-        try:
-            parked = Parked(id, token, engine, json.loads(scenario), t, digest, json.loads(extra), packed)
-            _go_on(parked, [(number, json.loads(event)) for number, event in added], progress)
-        except ValueError as error:
-            log.error("session %s is damaged: %s", id, error)
+        if (document := _object(id, scenario)) is None:
             return None
+        parked = Parked(id, token, engine, document, t, digest.decode(errors="replace"), snapshot=packed)
+        start = _object(id, extra)
+        parked.extra = {"note": DAMAGED, "nodes": 0} if start is None else start
+        _go_on(parked, [(number, _object(id, event)) for number, event in added], progress)
         return parked
 
     # --- links
@@ -296,11 +300,22 @@ class Store:
                 db.execute(f"DELETE FROM {table} WHERE session NOT IN (SELECT id FROM sessions)")
 
 
+def _object(session: str, text: bytes) -> dict[str, Any] | None:
+    """A stored JSON object; None if it is damaged."""
+    with suppress(ValueError):
+        if isinstance(found := json.loads(text.decode()), dict):
+            return found
+    log.error("a part of session %s is damaged: %.200r", session, text)
+    return None
+
+
 def _go_on(parked: Parked, added: list[tuple[int, Any]], progress: tuple[float, int] | None) -> None:
     """Add what a session did after it was written. Its server was killed, or it is in memory."""
     for number, event in added:
         events = parked.scenario.setdefault("events", [])
-        if number == len(events):
+        if event is None or number > len(events):
+            parked.extra["note"] = DAMAGED
+        elif number == len(events):
             events.append(event)
     if progress is not None:
         t, playing = progress

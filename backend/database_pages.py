@@ -1,0 +1,159 @@
+"""Reads the rows of a damaged SQLite file from its pages, as described in https://www.sqlite.org/fileformat2.html.
+
+SQLite finds a row only through an intact header, schema and tree of pages. But a leaf page describes itself, so this module
+looks at every page that is not listed as free. It cannot tell which table a row belongs to; the types of its values do.
+"""
+
+import struct
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import BinaryIO
+
+MAGIC = b"SQLite format 3\0"
+PAGE_SIZES = {2**power for power in range(9, 17)}
+USUAL_PAGE_SIZE = 4_096
+HEADER_BYTES = 100
+TABLE_LEAF = b"\x0d"
+LOST = object()
+"""Stands for a value that cannot be read."""
+
+_FIXED_SIZES = (0, 1, 2, 3, 4, 6, 8, 8, 0, 0)
+"""Bytes of a value by its serial type: NULL, six sizes of integers, a float, and the constants 0 and 1."""
+_DAMAGE = (IndexError, ValueError, struct.error)
+
+
+def readable_rows(path: Path) -> Iterator[list[object]]:
+    """The rows of all tables, with those in the write-ahead log, in the order of their row ids. Raises OSError."""
+    with path.open("rb") as file:
+        pages = _Pages(file, path.with_name(f"{path.name}-wal"))
+        free = pages.free()
+        cells = [
+            cell for number in range(1, pages.count + 1) if number not in free for cell in pages.cells(number)
+        ]
+        for _, number, start, size in sorted(cells):
+            try:
+                yield _values(pages.payload(number, start, size), size)
+            except _DAMAGE:
+                continue
+
+
+class _Pages:
+    """The latest committed version of each page. They count from 1."""
+
+    def __init__(self, file: BinaryIO, log: Path) -> None:
+        self._file, header = file, file.read(HEADER_BYTES)
+        declared = int.from_bytes(header[16:18]) if header.startswith(MAGIC) else 0
+        self.size = declared if declared in PAGE_SIZES else USUAL_PAGE_SIZE
+        self._logged = _committed(log.read_bytes(), self.size) if log.exists() else {}
+        self.count = max([-(-file.seek(0, 2) // self.size), *self._logged])
+
+    def read(self, number: int) -> bytes:
+        """A page; shorter or empty where the file was cut."""
+        if number in self._logged:
+            return self._logged[number]
+        self._file.seek(max(0, number - 1) * self.size)
+        return self._file.read(self.size) if number else b""
+
+    def free(self) -> set[int]:
+        """The pages that the free list names, as far as it can be followed. They may still hold deleted rows."""
+        header, free = self.read(1), set[int]()
+        with suppress(struct.error):
+            total, trunk = struct.unpack_from(">II", header, 28) if header.startswith(MAGIC) else (0, 0)
+            while trunk and trunk not in free:
+                following, count = struct.unpack_from(">II", page := self.read(trunk))
+                leaves = struct.unpack_from(f">{count}I", page, 8)
+                if max((following, *leaves)) > total:
+                    break
+                free.update((trunk, *leaves))
+                trunk = following
+        return free
+
+    def cells(self, number: int) -> Iterator[tuple[int, int, int, int]]:
+        """For each row of a table's leaf page: its id, the page, and the start and size of its payload."""
+        page = self.read(number)
+        at = HEADER_BYTES if number == 1 else 0
+        count = int.from_bytes(page[at + 3 : at + 5]) if page[at : at + 1] == TABLE_LEAF else 0
+        for pointer in range(at + 8, min(at + 8 + 2 * count, len(page)), 2):
+            with suppress(IndexError):
+                size, start = _varint(page, int.from_bytes(page[pointer : pointer + 2]))
+                id, start = _varint(page, start)
+                yield id, number, start, size
+
+    def payload(self, number: int, start: int, size: int) -> bytes:
+        """A row's bytes, from its leaf and its chain of overflow pages, up to where that chain breaks."""
+        most, least = self.size - 35, (self.size - 12) * 32 // 255 - 23  # section 1.6 of the format
+        local = size if size <= most else least + (size - least) % (self.size - 4)
+        end = start + (local if local <= most else least)
+        page = self.read(number)
+        data, link, seen = bytearray(page[start:end]), page[end : end + 4], {number}
+        while len(data) < size and len(page) == self.size and (following := int.from_bytes(link)) not in seen:
+            seen.add(following)
+            page = self.read(following)
+            link = page[:4]
+            data += page[4:]
+        return bytes(data[:size])
+
+
+def _committed(log: bytes, page_size: int) -> dict[int, bytes]:
+    """The pages in a write-ahead log, up to the last commit whose checksums are right."""
+    pages: dict[int, bytes] = {}
+    pending: dict[int, bytes] = {}
+    if len(log) < 32:
+        return pages
+    order = ">" if log[3] & 1 else "<"
+    checksum = _checksum(log[:24], order, (0, 0))
+    for at in range(32, len(log) - 24 - page_size + 1, 24 + page_size):
+        number, is_commit, salt, *expected = struct.unpack_from(">II8sII", log, at)
+        page = log[at + 24 : at + 24 + page_size]
+        checksum = _checksum(log[at : at + 8] + page, order, checksum)
+        if salt != log[16:24] or list(checksum) != expected:
+            break
+        pending[number] = page
+        if is_commit:
+            pages |= pending
+            pending.clear()
+    return pages
+
+
+def _checksum(data: bytes, order: str, before: tuple[int, int]) -> tuple[int, int]:
+    a, b = before
+    for x, y in struct.iter_unpack(f"{order}II", data):
+        a = (a + x + b) & 0xFFFFFFFF
+        b = (b + y + a) & 0xFFFFFFFF
+    return a, b
+
+
+def _varint(data: bytes, at: int) -> tuple[int, int]:
+    """The number that begins at this offset, and the offset after it."""
+    value = 0
+    for end in range(at, at + 8):
+        value = value << 7 | data[end] & 0x7F
+        if data[end] < 0x80:
+            return value, end + 1
+    return value << 8 | data[at + 8], at + 9
+
+
+def _values(payload: bytes, size: int) -> list[object]:
+    """The values of a record of `size` bytes, of which `payload` is the beginning."""
+    header, at = _varint(payload, 0)
+    values, start = list[object](), header
+    while at < header:
+        kind, at = _varint(payload, at)
+        end = start + (_FIXED_SIZES[kind] if kind < 12 else (kind - 12) // 2)
+        values.append(_value(kind, payload[start:end]) if end <= len(payload) or end == start else LOST)
+        start = end
+    if start != size:
+        raise ValueError("the values do not fill their record")
+    return values
+
+
+def _value(kind: int, data: bytes) -> object:
+    if kind >= 12:
+        try:
+            return data.decode() if kind % 2 else data
+        except UnicodeDecodeError:
+            return LOST
+    if kind == 7:
+        return struct.unpack(">d", data)[0]
+    return {0: None, 8: 0, 9: 1}.get(kind, int.from_bytes(data, signed=True))
