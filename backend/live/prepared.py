@@ -35,6 +35,7 @@ LOOK_S = 0.1
 """Who waits for an example looks so often whether it is there."""
 EVENTS_AT_ONCE = 50_000
 """Of the engine, until the lease of an example is renewed."""
+CHECKSUM_BYTES = 4
 OWN_FILE = re.compile(r"(example|shared|lease)-[0-9a-f]{64}\.(run|\d+)")
 """Only files with such names are ever deleted."""
 
@@ -99,7 +100,7 @@ class Prepared:
         if now < self._renewed.get((key, session), -LEASE_S) + LEASE_S / 4:
             return True
         holder, end = _lease(path)
-        if holder not in ("", session) and now < end:
+        if holder not in ("", session) and now < end < now + 2 * LEASE_S:  # a later end is damage
             return False
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
@@ -133,7 +134,10 @@ class Prepared:
 
     def _thin_out(self) -> None:
         """Delete the shared runs that nobody has opened for longest, if all together are too large."""
-        files = {path: path.stat() for path in self._own_files("shared-*.run")}
+        files = {}
+        for path in self._own_files("shared-*.run"):
+            with suppress(OSError):  # another process has deleted it
+                files[path] = path.stat()
         size = sum(stat.st_size for stat in files.values())
         for path in sorted(files, key=lambda path: files[path].st_mtime_ns):
             if size <= self.most_bytes:
@@ -148,7 +152,8 @@ class Prepared:
         part = path.with_suffix(f".{os.getpid()}")
         try:
             self.folder.mkdir(parents=True, exist_ok=True)
-            part.write_bytes(marshal.dumps((run.data, asdict(run.curves))))
+            content = marshal.dumps((run.data, asdict(run.curves)))
+            part.write_bytes(_checksum(path, content) + content)
             part.replace(path)
         except OSError:
             _remove(part)
@@ -171,11 +176,19 @@ def _lease(path: Path) -> tuple[str, float]:
 
 
 def _read(path: Path) -> PreparedRun | None:
+    """None if the file is missing or damaged: the run is then replayed, and the file written again."""
     try:
-        data, curves = marshal.loads(path.read_bytes())
+        stored = path.read_bytes()
     except OSError:
         return None
+    if stored[:CHECKSUM_BYTES] != _checksum(path, content := stored[CHECKSUM_BYTES:]):
+        return None
+    data, curves = marshal.loads(content)
     return PreparedRun(data, Curves(**curves))
+
+
+def _checksum(path: Path, content: bytes) -> bytes:
+    return zlib.crc32(content, zlib.crc32(path.name.encode())).to_bytes(CHECKSUM_BYTES)
 
 
 def _played(run: Run, t: float, renew: Callable[[], object]) -> PreparedRun:

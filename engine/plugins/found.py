@@ -5,6 +5,7 @@ import json
 import os
 import tempfile
 import warnings
+import zlib
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 from types import ModuleType
@@ -39,15 +40,21 @@ def hand_down(specs: Iterable[ProtocolSpec]) -> None:
     """Let the children of this process load these plug-in files as they were loaded here, also after an edit."""
     sources = {spec.origin.path: spec.origin.text for spec in specs if spec.origin and spec.origin.text}
     if sources:
-        handle, name = tempfile.mkstemp(prefix="ringcast-plugins-", suffix=".json")
+        handle, name = tempfile.mkstemp(prefix="ringcast-plugins-", suffix=".json.z")
         atexit.register(Path(name).unlink, missing_ok=True)
-        with open(handle, "w", encoding="utf-8") as file:
-            json.dump(sources, file)
+        with open(handle, "wb") as file:
+            file.write(zlib.compress(json.dumps(sources).encode()))  # for its checksum
         os.environ[VARIABLE] = name
 
 
 def inherited(built_in: Collection[ProtocolSpec]) -> Iterator[ProtocolSpec]:
     """The protocols that the parent of this process has handed down."""
     if name := os.environ.get(VARIABLE):
-        for path, text in json.loads(Path(name).read_bytes()).items():
+        try:
+            sources = json.loads(zlib.decompress(Path(name).read_bytes()))
+        except (OSError, zlib.error):
+            problem = f"the plug-ins are left out, because their temporary copy {name} is missing or damaged"
+            warnings.warn(f"{problem}. Start Ringcast again", stacklevel=1)
+            return
+        for path, text in sources.items():
             yield from load.from_source(path, text, built_in)
