@@ -8,6 +8,7 @@ at the same time whenever somebody looks.
 
 from collections.abc import Callable, Sequence
 from itertools import zip_longest
+from typing import NamedTuple
 
 from backend.live import limits, messages
 from backend.live.adapted_document import AdaptedDocument
@@ -122,13 +123,30 @@ class Follower:
         return self.track.advance(until)
 
 
+class Unavailable(NamedTuple):
+    """A compared run that this server cannot simulate, as without its plug-in. The session keeps it for a later start."""
+
+    number: int
+    variant: Variant
+    problem: str
+
+
 class Comparison:
     """The followers of a main track, at first none. Only the session's task calls the methods."""
 
     def __init__(self, main: Track, numbers: TrackNumbers) -> None:
         self.main, self._numbers = main, numbers
         self.followers: list[Follower] = []
+        self._unavailable: dict[int, Unavailable] = {}  # by their index in the document
         self._waiting: list[Callable[[], object]] = []
+
+    @property
+    def problems(self) -> list[str]:
+        """In words, which runs of the document cannot be simulated."""
+        return [
+            f"One of the runs to compare cannot be played: {run.problem}. The session keeps that run."
+            for run in self._unavailable.values()
+        ]
 
     def infos(self) -> list[messages.ComparedInfo]:
         """What viewers of the main track are told."""
@@ -147,20 +165,29 @@ class Comparison:
 
     # --- which tracks
 
-    async def open(self) -> list[str]:
-        """Begin with those of the main track's document; in words, which of them cannot be played."""
-        problems = []
-        variants = () if self.followers else self.main.present.scenario.compare
-        for variant, number in zip_longest(variants, self._numbers.compared[: len(variants)]):
+    async def open(self) -> None:
+        """Begin with those of the main track's document."""
+        variants = () if self.followers or self._unavailable else self.main.present.scenario.compare
+        for index, (variant, number) in enumerate(
+            zip_longest(variants, self._numbers.compared[: len(variants)])
+        ):
             try:
                 self.followers.append(await self._made(variant, number))
             except ScenarioError as error:
-                problems.append(f"One of the runs to compare cannot be played: {error}.")
+                self._unavailable[index] = Unavailable(number or self._new_number(), variant, str(error))
         self._write()
-        return problems
 
     async def choose(self, variants: Sequence[Variant]) -> list[Track]:
-        """Compare these from now on; the tracks that have ended. Raises ScenarioError, and then changes nothing."""
+        """Compare these from now on; the tracks that have ended. Raises ScenarioError, and then changes nothing.
+
+        Unavailable runs stay, because viewers do not see them and so cannot have chosen to end them.
+        """
+        unavailable = [run.variant for run in self._unavailable.values()]
+        variants = [variant for variant in variants if variant not in unavailable]
+        if len(variants) > (room := messages.MAX_COMPARED - len(self._unavailable)):
+            allowed = f"at most {room} here; or a server that can simulate all runs of this session"
+            problem = "too many runs to compare, with those that the session keeps but cannot simulate now"
+            raise ScenarioError("runs", len(variants), allowed, problem)
         before, followers = list(self.followers), list[Follower]()
         for variant in variants:
             same = next((follower for follower in before if follower.document.variant == variant), None)
@@ -179,18 +206,27 @@ class Comparison:
             lambda: document.playable(source, lambda own: limits.build(own, shared.settings))
         )
         document.settle(run)
-        if number is None:
-            number = self._numbers.highest = self._numbers.highest + 1
-        track = Track(f"{main.id}.{number}", run, shared, Start(), main.broadcast)
+        track = Track(f"{main.id}.{number or self._new_number()}", run, shared, Start(), main.broadcast)
         return Follower(main, track, document)
+
+    def _new_number(self) -> int:
+        self._numbers.highest += 1
+        return self._numbers.highest
+
+    def _all(self) -> list[tuple[int, Variant]]:
+        """The number and variant of each compared run, with the unavailable runs in their places."""
+        runs = [(int(one.track.id.rpartition(".")[2]), one.document.variant) for one in self.followers]
+        for index, run in self._unavailable.items():
+            runs.insert(index, (run.number, run.variant))
+        return runs
 
     def note_in(self, scenario: Scenario) -> Scenario:
         """The document with the runs that are compared now."""
-        variants = tuple(follower.document.variant for follower in self.followers)
+        variants = tuple(variant for _, variant in self._all())
         return scenario if scenario.compare == variants else scenario.model_copy(update={"compare": variants})
 
     def _write(self) -> None:
-        self._numbers.compared = [int(follower.track.id.rpartition(".")[2]) for follower in self.followers]
+        self._numbers.compared = [number for number, _ in self._all()]
         for run in {self.main.run, self.main.present}:
             run.scenario = self.note_in(run.scenario)
 

@@ -8,7 +8,7 @@ import asyncio
 import logging
 import time
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager
 from typing import Generic, TypeVar
 from weakref import WeakKeyDictionary, WeakValueDictionary
@@ -33,7 +33,8 @@ RETURN_S = 10.0
 class SessionHost(ABC, Generic[Live]):
     """Decides when a session is woken, parked or ended. A subclass says how."""
 
-    def __init__(self, settings: Settings, store: Store) -> None:
+    def __init__(self, settings: Settings, store: Store, clock: Callable[[], float] = time.monotonic) -> None:
+        self.clock = clock
         self.settings, self.store, self.saving = settings, store, Saving(store)
         self.live: dict[str, Live] = {}
         self._closing = False
@@ -120,7 +121,7 @@ class SessionHost(ABC, Generic[Live]):
     def _to_park(self, newcomer: Visitor) -> Iterator[str]:
         """The sessions that may make room for one in `_opening`, best first: unwatched ones, then by `Shares`."""
         holders = {id: self._holders[live] for id, live in self.live.items()}
-        places, now = [*holders.values(), *self._opening], time.monotonic()
+        places, now = [*holders.values(), *self._opening], self.clock()
         for since, id in self._unwatched():
             after = places.copy()
             after.remove(holders[id])
@@ -154,7 +155,7 @@ class SessionHost(ABC, Generic[Live]):
         s, pruned = self.settings, float("-inf")
         limits = s.keep_links_days, s.keep_sessions_days, s.max_parked
         while True:
-            now = time.monotonic()
+            now = self.clock()
             try:
                 if prune and now - pruned >= PRUNE_S:
                     pruned = now

@@ -13,9 +13,9 @@ from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
-from backend.live import stored_branches
+from backend.live import changed_program, stored_branches
 from backend.live.hall import Hall
-from backend.live.start import PLAIN_START, Start
+from backend.live.start import Start, to_stored
 from backend.live.state_machine import State
 from backend.live.track import Track
 from backend.store import Parked, Progress, Store, pack
@@ -32,6 +32,7 @@ class Record:
     ) -> None:
         self.token, self.main, self.hall, self._on_saved = token, main, hall, on_saved
         self.note, self.moment, self.tracks = start.note, start.moment, start.tracks
+        self._plugins, self._unknown = start.plugins, start.unknown
         self.saving: Saving | None = None  # None: it is not kept on disk
         self.sound = True  # False after an error of ours: what is on disk is better
         self.saved_progress: Progress | None = None
@@ -74,6 +75,8 @@ class Record:
             curves=main.current_branch().curves,
             branches=stored_branches.store(main.branches),
             tracks=self.tracks,
+            plugins=self._plugins | changed_program.plugin_hashes(run),
+            unknown=self._unknown,
         )
         resumable = snapshot and not replaying and run.engine == "interpreted"
         return Parked(
@@ -83,7 +86,7 @@ class Record:
             scenario=main.document,
             t=self.progress().t,
             digest="" if replaying else run.digest,
-            extra={**PLAIN_START.dump_python(start, mode="json"), "nodes": len(run.network.ids)},
+            extra={**to_stored(start), "nodes": len(run.network.ids)},
             snapshot=pack(run.snapshot()) if resumable else None,
         )
 

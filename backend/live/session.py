@@ -104,7 +104,8 @@ class Session(Actor):
 
     @property
     def note(self) -> str | None:
-        return self.record.note
+        """What viewers are told. Why a compared run is missing is not stored, because that may change."""
+        return " ".join(filter(None, (self.record.note, *self.comparison.problems))) or None
 
     @property
     def viewers(self) -> list[Viewer]:
@@ -153,7 +154,7 @@ class Session(Actor):
 
     async def _begin(self) -> None:
         """Open the other tracks, and find the quickest way to the goal of the first replay."""
-        self.record.note = " ".join(filter(None, (self.note, *await self.comparison.open()))) or None
+        await self.comparison.open()
         self.main.changed = True
         while (key := self._replay_key) is not None:
             if await self.main.resume(key):
@@ -302,9 +303,7 @@ class Session(Actor):
         count, record = len(self.viewers), self.record
         if track is self.main:
             moment = None if record.moment is None else asdict(record.moment)
-            track.join(
-                viewer, self.comparison.infos(), note=record.note, moment=moment, set_back=self.set_back
-            )
+            track.join(viewer, self.comparison.infos(), note=self.note, moment=moment, set_back=self.set_back)
             self.hall.join(viewer)
         elif track in self.tracks:
             track.join(viewer, [])

@@ -14,19 +14,18 @@ from typing import TypeVar
 
 from backend import examples
 from backend.errors import Refusal
-from backend.live import limits
+from backend.live import changed_program, limits
 from backend.live.actor import Stopped
 from backend.live.clock import Load
 from backend.live.host import SessionHost, unknown
 from backend.live.messages import Close
 from backend.live.prepared import Prepared, key_of
 from backend.live.session import Session
-from backend.live.start import PLAIN_START, Start
+from backend.live.start import Start, from_stored
 from backend.live.track import Track
 from backend.live.why import Answers
 from backend.settings import Settings
 from backend.store import Parked, Store, unpack
-from engine import ENGINE_VERSION
 from engine.core.deprecation import keep_constants
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
@@ -44,13 +43,13 @@ REPLAY_WAIT_S = 20.0
 class Sessions(SessionHost[Session]):
     """The sessions of one process."""
 
-    def __init__(self, settings: Settings, store: Store) -> None:
-        super().__init__(settings, store)
+    def __init__(self, settings: Settings, store: Store, clock: Callable[[], float] = time.monotonic) -> None:
+        super().__init__(settings, store, clock)
         self.out_of_memory = False  # a session needed too much
         self.load = Load()
         self.prepared = Prepared(settings.data / "prepared", int(settings.prepared_mb * 1e6))
         self.answers = Answers(self.load)
-        self._saved_at = time.monotonic()
+        self._saved_at = clock()
 
     def start(self, prune: bool = True) -> None:
         super().start(prune)
@@ -76,7 +75,15 @@ class Sessions(SessionHost[Session]):
             id, token = secrets.token_hex(8), secrets.token_urlsafe(24)
             run, start, key = await self._begin(scenario, start, example)
             session = Session(
-                id, token, run, self.settings, start, self.load, prepared=self.prepared, replay_key=key
+                id,
+                token,
+                run,
+                self.settings,
+                start,
+                self.load,
+                self.clock,
+                prepared=self.prepared,
+                replay_key=key,
             )
             await self.saving.everything(session.record)
             return self._admit(session)
@@ -163,24 +170,16 @@ class Sessions(SessionHost[Session]):
 
     async def _revive(self, parked: Parked) -> Session:
         """A parked session as it was: from its snapshot, or replayed to the same time."""
-        start = PLAIN_START.validate_python(parked.extra)
+        start = from_stored(parked.extra)
         run = await self._resume(parked)
+        replayed = run is None
         if run is None:
             run = await self.load.build(
                 lambda: Run(load_scenario(parked.scenario), trace="none", engine="live")
             )
             start.goal = parked.t
-            if parked.engine != ENGINE_VERSION:
-                start.note = (
-                    f"This run was made with engine {parked.engine}; engine {ENGINE_VERSION} plays the same document, "
-                    "perhaps differently."
-                )
-            elif run.protocol.origin is not None:
-                file = run.protocol.origin.file
-                start.note = (
-                    f"This run was played again with the plug-in {file} as it is now, perhaps differently."
-                )
-        session = Session(parked.id, parked.token, run, self.settings, start, self.load)
+        start.note = changed_program.note(start, parked.engine, run, replayed=replayed)
+        session = Session(parked.id, parked.token, run, self.settings, start, self.load, self.clock)
         session.set_back = parked.t if parked.interrupted else None
         return session
 

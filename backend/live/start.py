@@ -1,6 +1,7 @@
 """How a session begins, besides its document; also what is stored of it while it is parked."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
+from typing import Any
 
 from pydantic import TypeAdapter
 
@@ -49,7 +50,8 @@ class Start:
     """`goal`: a virtual time to replay to first. `play`: play from there as soon as somebody watches.
 
     `moment`: what the session is about. `first_command`: how many events the document had before the owner gave
-    commands; None: all of them. `led`: where the owner has gone on.
+    commands; None: all of them. `led`: where the owner has gone on. `plugins`: by protocol name, the hash of each
+    plug-in that its runs were simulated with. `unknown`: stored fields that this version does not know, but keeps.
     """
 
     note: str | None = None
@@ -63,7 +65,21 @@ class Start:
     curves: Curves = field(default_factory=Curves)
     branches: StoredBranches = field(default_factory=StoredBranches)
     tracks: TrackNumbers = field(default_factory=TrackNumbers)
+    plugins: dict[str, str] = field(default_factory=dict)
+    unknown: dict[str, Any] = field(default_factory=dict)
 
 
 PLAIN_START = TypeAdapter(Start)
 """Turns one into plain data and back."""
+
+
+def to_stored(start: Start) -> dict[str, Any]:
+    """As plain data, for `Parked.extra`."""
+    return {**start.unknown, **PLAIN_START.dump_python(start, mode="json", exclude={"unknown"})}
+
+
+def from_stored(stored: dict[str, Any]) -> Start:
+    """The reverse of `to_stored`."""
+    known = {one.name for one in fields(Start)} - {"unknown"}
+    unknown = {name: value for name, value in stored.items() if name not in known}
+    return PLAIN_START.validate_python({**stored, "unknown": unknown})

@@ -2,13 +2,16 @@
 
 import os
 import signal
+import time
 from collections.abc import Callable
 from contextlib import closing
+from itertools import count
 from typing import Any
 
 import psutil
 import pytest
 
+from backend.http.players.division import Players
 from backend.live.messages import Close
 from backend.store import Store
 from tests.backend.decode import Frame
@@ -19,6 +22,20 @@ pytestmark = pytest.mark.hosts("processes")
 
 def _pid(server: Serving, session: dict[str, Any]) -> int:
     return int(server.sessions.live[session["id"]].pid)
+
+
+@pytest.fixture
+def now(monkeypatch):
+    """The time for the janitor and the watchdogs of this test's own server, in a list. Only the test moves it."""
+    now, make = [time.monotonic()], Players.__init__
+    monkeypatch.setattr(Players, "__init__", lambda *arguments: make(*arguments, clock=lambda: now[0]))
+    return now
+
+
+def _hang(server, session, now):
+    """Stop a session's process, and let time pass for its watchdog alone."""
+    os.kill(_pid(server, session), signal.SIGSTOP)
+    server.sessions.live[session["id"]].clock = count(now[0], 10.0).__next__
 
 
 def test_a_session_elsewhere_answers_as_one_here(server: Serving) -> None:
@@ -44,14 +61,14 @@ def test_a_session_elsewhere_answers_as_one_here(server: Serving) -> None:
     assert (refused.status_code, refused.json()["error"]["path"]) == (422, "seed")
 
 
-def test_one_that_hangs_is_ended_and_the_others_go_on(own_server: Callable[..., Serving]) -> None:
+def test_one_that_hangs_is_ended_and_the_others_go_on(own_server: Callable[..., Serving], now) -> None:
     server = own_server(step_s=3.0)
     session, other = server.create(), server.create()
     with server.viewer(session) as viewer, server.viewer(other) as bystander:
         for each in (viewer, bystander):
             each.send(type="play")
             each.until(lambda m: isinstance(m, Frame) and m.t > 0.5)
-        os.kill(_pid(server, session), signal.SIGSTOP)
+        _hang(server, session, now)
         assert kind(bystander.command(1, do="fail-node", node="1")) == "done"
         bye, _ = viewer.until_closed()
         assert bye is not None
@@ -60,7 +77,7 @@ def test_one_that_hangs_is_ended_and_the_others_go_on(own_server: Callable[..., 
         bystander.until(lambda m: isinstance(m, Frame) and m.t > t + 0.5)
     with server.viewer(session) as viewer:  # it is back
         assert viewer.all("welcome")[0]["set_back"] > 0.0
-        os.kill(_pid(server, session), signal.SIGSTOP)
+        _hang(server, session, now)
         viewer.until_closed()
     with Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", session["token"]) as refused:
         bye, code = refused.until_closed()
@@ -91,10 +108,11 @@ def test_a_killed_process_loses_no_confirmed_command(server: Serving) -> None:
         assert viewer.all("welcome")[0]["run"]["undoable"] == 3
 
 
-def test_a_process_ends_when_its_session_is_on_disk(own_server: Callable[..., Serving]) -> None:
+def test_a_process_ends_when_its_session_is_on_disk(own_server: Callable[..., Serving], now) -> None:
     server = own_server(park_s=0.01)
     session = server.create()
     pid = _pid(server, session)
+    now[0] += 1.0
     wait_for(lambda: session["id"] not in server.sessions.live, "the session to be parked")
     wait_for(lambda: not psutil.pid_exists(pid), "the process to end")
     assert server.http.get(f"/api/sessions/{session['id']}").json()["parked"] is True

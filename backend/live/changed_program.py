@@ -1,0 +1,45 @@
+"""Whether a stored session comes back under another engine or plug-in than it was simulated with, and the note about it."""
+
+from backend.live.start import Start
+from engine import ENGINE_VERSION
+from engine.core.origin import Origin
+from engine.registry import protocols
+from engine.run.run import Run
+
+
+def plugin_hashes(run: Run) -> dict[str, str]:
+    """The hashes of the loaded plug-ins that a run and its compared runs use, by protocol name."""
+    return {name: origin.digest for name, origin in _origins(run).items()}
+
+
+def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
+    """The session's note, with what has changed since it was stored by this version of the engine.
+
+    `replayed`: the main run was not resumed from a snapshot. Compared runs are always replayed.
+    """
+    changes = []
+    if replayed and engine != ENGINE_VERSION:
+        changes.append(
+            f"This run was made with engine {engine}; engine {ENGINE_VERSION} plays the same document, "
+            "perhaps differently."
+        )
+    for name, origin in _origins(run).items():
+        is_main = name == run.protocol.name
+        # Sessions of 2.1.0 have no hashes. Only a snapshot proves that their plug-in is the same.
+        stored = start.plugins.get(name, "" if is_main and replayed else origin.digest)
+        if stored != origin.digest:
+            which = "This run" if is_main else "A compared run"
+            changes.append(
+                f"{which} was played again with the plug-in {origin.file} as it is now, perhaps differently."
+            )
+    before = start.note or ""
+    return (
+        " ".join([before, *(change for change in dict.fromkeys(changes) if change not in before)]).strip()
+        or None
+    )
+
+
+def _origins(run: Run) -> dict[str, Origin]:
+    known = protocols()
+    compared = (known.get(variant.protocol.name) for variant in run.scenario.compare if variant.protocol)
+    return {spec.name: spec.origin for spec in (*compared, run.protocol) if spec and spec.origin}

@@ -1,0 +1,115 @@
+"""A server that starts with other plug-ins or settings deletes no part of a session, and says what has changed."""
+
+from contextlib import closing, contextmanager
+
+import pytest
+
+from backend.store import Store
+from engine.registry import PROTOCOLS, register
+from tests.backend.live.test_past import ask, play_to
+from tests.backend.support import kind, serving, settings_for
+from tests.engine.plugins.support import DELIVER, written
+
+MINE, SHEN, FLOODING, SB = ({"protocol": {"name": name}} for name in ("my-flood", "shen", "flooding", "sb"))
+
+
+@pytest.fixture
+def visit(tmp_path):
+    """Start a server, and open a session there: a new one with these changes, or that of the first visit."""
+    sessions = []
+
+    @contextmanager
+    def visit(settings=None, **changes):
+        with serving(settings_for(tmp_path, processes=False, **settings or {})) as server:
+            if not sessions:
+                sessions.append(server.create(**changes))
+            server.http.get(
+                f"/api/sessions/{sessions[0]['id']}/report"
+            ).raise_for_status()  # after the replay
+            with server.viewer(sessions[0]) as viewer:
+                yield viewer, viewer.all("welcome")[0]
+
+    return visit
+
+
+@contextmanager
+def stored(folder, welcome):
+    with closing(Store(folder / "data")) as store:
+        parked = store.load(welcome["session"])
+        yield parked
+        store.save(parked)
+
+
+def compared(welcome):
+    return [(run["id"].partition(".")[2], run["variant"]["protocol"]["name"]) for run in welcome["compared"]]
+
+
+def test_a_compared_run_outlasts_a_start_without_its_plugin_and_every_change(visit, tmp_path):
+    register(written(tmp_path))
+    with visit(compare=[MINE, SHEN]) as (viewer, _):
+        play_to(viewer, 2)
+    del PROTOCOLS["my-flood"]
+    with visit() as (viewer, welcome):
+        assert compared(welcome) == [("2", "shen")]
+        assert welcome["note"].count("unknown protocol") == 1
+        for node in "12":
+            assert kind(viewer.command(1, do="fail-node", node=node)) == "done"
+        ask(viewer, "undo", 2)
+        viewer.send(type="compare", ref=3, runs=[SHEN, FLOODING, SB])
+        assert "too many runs" in viewer.until("error")["message"]
+        viewer.send(type="compare", ref=4, runs=[FLOODING])
+        viewer.until("compared")
+    with visit() as (_, welcome):
+        assert welcome["note"].count("unknown protocol") == 1
+    register(written(tmp_path))
+    with visit() as (viewer, welcome):
+        assert (compared(welcome), welcome["note"]) == ([("1", "my-flood"), ("3", "flooding")], None)
+        assert ask(viewer, "redo", 5)["undoable"] == 2
+
+
+def test_a_compared_run_outlasts_a_start_with_lower_limits(visit):
+    with visit(compare=[FLOODING]):
+        pass
+    with visit({"max_nodes": 4}) as (_, welcome):
+        assert (compared(welcome), "too many nodes" in welcome["note"]) == ([], True)
+    with visit() as (_, welcome):
+        assert (compared(welcome), welcome["note"]) == ([("1", "flooding")], None)
+
+
+def test_unknown_stored_fields_and_an_earlier_note_are_kept(visit, tmp_path):
+    with visit() as (_, welcome):
+        pass
+    with stored(tmp_path, welcome) as parked:
+        parked.extra |= {"bookmarks": [1.5], "note": "Earlier."}
+        parked.engine, parked.snapshot = "0.9.0", None
+    with visit() as (viewer, welcome):
+        assert welcome["note"].startswith("Earlier. This run was made with engine 0.9.0")
+        viewer.command(1, do="fail-node", node="1")
+    with stored(tmp_path, welcome) as parked:
+        assert parked.extra["bookmarks"] == [1.5]
+
+
+@pytest.mark.parametrize("document", [MINE, {"compare": [MINE]}], ids=["main", "compared"])
+def test_only_a_changed_plugin_gives_a_note(visit, tmp_path, document):
+    register(written(tmp_path))
+    with visit(**document) as (viewer, welcome):
+        play_to(viewer, 2)
+    with stored(tmp_path, welcome) as parked:
+        parked.snapshot = None  # as after a kill
+    with visit() as (_, welcome):
+        assert welcome["note"] is None
+    register(written(tmp_path, DELIVER, "pass"))
+    for _ in range(2):
+        with visit() as (_, welcome):
+            assert welcome["note"].count("mine.py as it is now, perhaps differently") == 1
+
+
+def test_a_replayed_session_without_a_stored_hash_gets_the_note(visit, tmp_path):
+    register(written(tmp_path))
+    with visit(**MINE) as (_, welcome):
+        pass
+    with stored(tmp_path, welcome) as parked:
+        parked.snapshot = None
+        del parked.extra["plugins"]
+    with visit() as (_, welcome):
+        assert "perhaps differently" in welcome["note"]
