@@ -63,7 +63,9 @@ def add_to(commands: Any) -> None:
         help="a parameter of the protocol, instead of its default; can be repeated",
     )
     command.add_argument(
-        "--exercise", metavar="E", help="judge it as the page judges this exercise: a name, or a FILE.md"
+        "--exercise",
+        metavar="E",
+        help="judge it as the page judges this exercise: a name (also from RINGCAST_LESSONS), or a FILE.md",
     )
     command.add_argument("--report", metavar="FILE", help="write the result as JSON; - is standard output")
     command.add_argument(
@@ -97,11 +99,12 @@ def _task(args: argparse.Namespace) -> Task:
     else:
         from backend import lessons
         from backend.lessons.exercise_file import ExerciseFile
+        from backend.settings import Settings
 
         if args.exercise.endswith(".md"):
             task = ExerciseFile(Path(args.exercise).name, read_file(args.exercise, MAX_DOCUMENT)).task
         else:
-            task = lessons.exercise(args.exercise).task
+            task = lessons.exercise(args.exercise, Settings.from_env().lessons).task
     return replace(task, cases=args.cases or task.cases, seed=task.seed if args.seed is None else args.seed)
 
 

@@ -14,6 +14,7 @@ from backend.lessons.exercise_file import ExerciseFile, read_lesson
 from backend.lessons.exercise_task import ExerciseTitle
 from backend.lessons.play import Player
 from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 
 FOLDER = Path(__file__).parent
@@ -30,12 +31,21 @@ def files(own: Path | None) -> dict[str, LessonFile]:
         paths += added
     found: dict[str, LessonFile] = {}
     for path in paths:
-        lesson = read_lesson(path.name, path.read_bytes())
+        lesson = read_lesson(path.name, _content(path))
         if lesson.name in found or not _NAME.fullmatch(lesson.name):
             problem = "this name is taken" if lesson.name in found else "no address can hold this name"
             raise ScenarioError(path.name, lesson.name, "a new file name of a-z, digits and -", problem)
         found[lesson.name] = lesson
     return found
+
+
+def _content(path: Path) -> bytes:
+    """One byte more than a lesson may have, at most. Raises ScenarioError."""
+    try:
+        with path.open("rb") as file:
+            return file.read(MAX_DOCUMENT + 1)
+    except OSError as error:
+        raise ScenarioError(path.name, str(path), "a file that can be read", str(error.strerror)) from None
 
 
 def _lessons(own: Path | None) -> dict[str, LessonFile]:

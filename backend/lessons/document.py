@@ -11,7 +11,10 @@ from difflib import get_close_matches
 from hashlib import sha256
 from typing import Any
 
+from backend.lessons.limits import LONGEST_CONDITION, LONGEST_PARAGRAPH, MOST_LINES, MOST_STEPS
 from engine.core.errors import ScenarioError
+from engine.documents.json_reader import check_tree
+from engine.documents.limits import MAX_DEPTH
 from engine.documents.text import decoded
 
 KEYS = {
@@ -121,9 +124,13 @@ class LessonFile:
         return ScenarioError(f"{self.file}:{line}", value, remedy, problem)
 
     def _read(self) -> None:
+        count = 0
         while self._at < len(self._lines):
             self._at += 1
             text = self._lines[self._at - 1].strip()
+            count += bool(text)
+            self._limit(count, MOST_LINES, "lines of text")
+            self._limit(len(text), LONGEST_PARAGRAPH, "characters in a line")
             if not text:
                 self._paragraph = False
             elif text.startswith("#"):
@@ -142,6 +149,10 @@ class LessonFile:
                 self._line_of_text(text)
         if not self.steps:
             raise self.error(1, "an empty lesson", "`# Title` in the first line")
+
+    def _limit(self, count: int, most: int, what: str) -> None:
+        if count > most:
+            raise self.error(self._at, f"too many {what}", f"at most {most:,}")
 
     def _format(self, text: str) -> None:
         match = _KEY_LINE.fullmatch(text)
@@ -171,6 +182,7 @@ class LessonFile:
                 raise self.error(found.line, "a second question", "one question a step")
             self.steps[-1].question = Question(Text(found.line, title))
         elif marks == ("##" if self.steps else "#"):
+            self._limit(len(self.steps), MOST_STEPS, "steps")
             self.steps.append(Step(Text(found.line, title)))
             self._part = self.steps[-1].before
         else:
@@ -184,8 +196,15 @@ class LessonFile:
         lines = self._fenced(fence)
         try:
             scenario = json.loads("\n".join(lines))
+            check_tree(scenario)
         except json.JSONDecodeError as error:
             raise self.error(first + error.lineno, f"no JSON: {error.msg}", "a scenario as JSON") from None
+        except RecursionError:
+            raise self.error(first, "nested too deeply", f"at most {MAX_DEPTH} levels of nesting") from None
+        except ValueError:
+            raise self.error(first, "a number is too long", "numbers within ±1e300") from None
+        except ScenarioError as error:
+            raise self.error(first, f"{error.path}: {error.problem}", error.allowed, error.value) from None
         if not isinstance(scenario, dict):
             raise self.error(first, "no scenario", "an object: a scenario, or what is to change in it")
         self.steps[-1].scenario, self.steps[-1].scenario_line = scenario, first
@@ -206,6 +225,7 @@ class LessonFile:
             case "Do":
                 step.do.append(value)
             case "Until":
+                self._limit(len(value.text), LONGEST_CONDITION, "characters in a condition")
                 step.until = value
             case "Point":
                 step.point = value
@@ -214,6 +234,7 @@ class LessonFile:
             case "Best":
                 step.best = value
             case "Goal" if key in keys:
+                self._limit(len(value.text), LONGEST_CONDITION, "characters in a goal")
                 step.goal.append(value)
             case "Fails" if key in keys:
                 step.fails.append(value)
@@ -237,6 +258,7 @@ class LessonFile:
     def _line_of_text(self, text: str) -> None:
         if self._paragraph:
             text = f"{self._part.pop().text} {text}"
+            self._limit(len(text), LONGEST_PARAGRAPH, "characters in a paragraph")
         self._part.append(Text(self._at, text))
         self._paragraph = True
 

@@ -1,6 +1,5 @@
 """Reads an exercise: a lesson of format 3, as docs/write-a-lesson.md describes it. Its code stays text."""
 
-import json
 import re
 from hashlib import sha256
 from typing import Any
@@ -13,6 +12,7 @@ from engine.check.budget import window
 from engine.check.generate import NEED_CYCLES
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
+from engine.documents.json_reader import parse_json
 from engine.documents.text import decoded
 from engine.scenario.scenario import as_document, load_scenario
 
@@ -91,7 +91,8 @@ class ExerciseFile(LessonFile):
         if asked.trees and (cyclic := [p for p in asked.promises if p in (*NEED_CYCLES, Promise.JOIN)]):
             raise self.error(self._given["Networks"].line, f"{cyclic[0]} needs cycles", "Networks: any")
         if asked.cases < len(asked.promises):
-            raise self.error(self._given["Cases"].line, "too few cases", "at least one for each promise")
+            line = self._given.get("Cases", self._given["Promises"]).line
+            raise self.error(line, "too few cases", "at least one for each promise")
         return asked
 
     def _format(self, text: str) -> None:
@@ -134,6 +135,6 @@ def _value(key: str, text: str) -> Any:
     if key == "Networks":
         return {"trees": True, "any": False}.get(text.lower(), [text])
     try:
-        return json.loads(text.removesuffix(" s"))
-    except ValueError:
+        return parse_json(text.removesuffix(" s"))
+    except ScenarioError:
         return text

@@ -4,6 +4,7 @@ from typing import Any
 
 from pydantic import BaseModel, Field
 
+from backend.lessons.limits import LONGEST_EXAMPLE_S
 from engine.check.case import Case, Event, InvalidCase
 from engine.check.counterexample import CLAUSES
 from engine.check.model import Model
@@ -98,6 +99,10 @@ def _as_case(scenario: Scenario) -> Case:
         if event["do"] not in CLAUSES or event.keys() - _FIELDS or event.get("layer", "*") != "*":
             allowed = f'{", ".join(CLAUSES)}; each with one node or link, a channel, and the layer "*"'
             raise _unusable(f"the checker cannot follow {event['do']} at {command.t:g} s", allowed)
+        if command.t > LONGEST_EXAMPLE_S:
+            raise _unusable(
+                f"it has a command at {command.t:g} s", f"commands up to {LONGEST_EXAMPLE_S:,g} s"
+            )
         events.append({"t": command.t, **event})
     ids = tuple(network.ids)
     links = tuple((ids[a], ids[b]) for a in range(network.n) for b in network.neighbours(a) if a < b)

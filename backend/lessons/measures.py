@@ -8,6 +8,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
+from functools import lru_cache
 from typing import NamedTuple, TypeAlias
 
 from backend.lessons.departures import commands_from, switched_off, unsubscribed
@@ -246,7 +247,11 @@ def measure(text: str, now: Moment) -> Value:
     if not name and word in MEASURES:
         return MEASURES[word][1](now)
     if not name and word in run.params:
-        value: Value = run.params[word]
+        value = run.params[word]
+        if not isinstance(value, int | float | str):
+            raise ScenarioError(
+                text, text, "a parameter that is a number or a word", "this has no single value"
+            )
         return value
     raise ScenarioError(
         text, text, one_of(text, [*vocabulary(), *run.params], 60), "there is no such measure"
@@ -321,6 +326,7 @@ class Comparison(NamedTuple):
         return _OPERATORS[self.sign](value, self.number)
 
 
+@lru_cache(maxsize=1_024)
 def comparison(text: str) -> Comparison:
     """Read one. Raises ScenarioError."""
     found = _COMPARISON.fullmatch(text := text.strip())

@@ -17,6 +17,7 @@ from backend.errors import Refusal
 from backend.lessons.answers import Challenge, Lesson, LessonStep, Prediction, Result, SourceLine
 from backend.lessons.document import LessonFile, Step, Text
 from backend.lessons.goal import Requirement, first_unmet, in_figures, parts, requirements
+from backend.lessons.limits import MOST_EVENTS, MOST_S
 from backend.lessons.measures import (
     MEASURES,
     Moment,
@@ -31,6 +32,7 @@ from backend.lessons.measures import (
 )
 from backend.lessons.source import Function
 from engine.core.errors import ScenarioError
+from engine.documents.json_reader import check_tree
 from engine.documents.wording import did_you_mean
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, as_document, load_scenario
@@ -39,12 +41,10 @@ LOOK_S = 0.05
 """Virtual time between two looks at a condition."""
 LEAD_S = 0.2
 """From the start of a step to its first command, which must not be seen before the step is played."""
-MOST_S = 300.0
-"""A step that takes longer will never end."""
 LONGEST_S = 900.0
 """A run of a challenge that took longer is not judged."""
 OTHER = Result(state="other run", value=0, text="", reason="")
-_PLACEHOLDER = re.compile(r"\{(?:(\d+): *)?([^{}]+)\}")
+_PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
 _NUMBER = re.compile(r"\d[\d,]*(?:\.\d+)?")
 T = TypeVar("T")
 _PART = re.compile(r"""[^\s=]+=(?:"[^"]*"|'[^']*'|“[^”]*”)(?!\S)|\S+""")
@@ -77,6 +77,7 @@ class Player:
         self.refused: list[tuple[Scenario, Result]] = []  # the failing attempts of the file
         self.warnings: list[str] = []  # for the author, each with file and line
         self.seen: list[dict[str, Value]] = []  # all measures at the end of each step
+        self._events = 0  # of the engine, so far
         self._start(lesson.intro)
         summary = " ".join(self._filled(lesson.intro.before, self._now(0.0)))
         self.steps: list[LessonStep] = []
@@ -131,12 +132,23 @@ class Player:
         if self.file.intro.until is not None:
             self._play_until(self.file.intro.until, self._now(0.0))
 
+    def _advance(self, line: Text, run: Run, t: float) -> None:
+        """Simulate up to time t for this line, within the limit for the whole lesson."""
+        before = run.events
+        done = self._attempt(
+            line, lambda: run.advance(round(t, 2), MOST_EVENTS - self._events + 1), fields=True
+        )
+        self._events += run.events - before
+        if not done or self._events > MOST_EVENTS:
+            problem = f"the lesson has simulated more than {MOST_EVENTS:,} events by here"
+            raise self.file.error(line.line, problem, "a smaller network, or fewer and shorter steps")
+
     def _play_until(self, until: Text, now: Moment) -> None:
         while not self._attempt(until, lambda: holds(until.text, now)):
             if now.run.now - now.begin >= MOST_S:
                 remedy = "a condition that comes true, or other commands"
                 raise self.file.error(until.line, f"this did not happen within {MOST_S:g} s", remedy)
-            now.run.advance(round(now.run.now + LOOK_S, 2))
+            self._advance(until, now.run, now.run.now + LOOK_S)
 
     def _finish(self, until: Text, now: Moment, names: list[str]) -> None:
         """Play on until these measures are final. A step of format 1 stays where it is, with a warning."""
@@ -149,7 +161,7 @@ class Player:
             if now.run.now - now.begin >= MOST_S:
                 remedy = "a run with a pause between publications, or another measure"
                 raise self.file.error(until.line, f"{problem} after {MOST_S:g} s", remedy)
-            now.run.advance(round(now.run.now + LOOK_S, 2))
+            self._advance(until, now.run, now.run.now + LOOK_S)
 
     def _needed(self, step: Step) -> list[str]:
         """The measures that the verdict, the answer or any text takes from the end of a step."""
@@ -173,14 +185,14 @@ class Player:
         assert step.until is not None
         run = now.run
         for text, after_s, command in sorted(map(self._command, step.do), key=lambda found: found[1]):
-            run.advance(round(now.begin + LEAD_S + after_s, 2))
+            self._advance(text, run, now.begin + LEAD_S + after_s)
             self._attempt(text, lambda command=command: run.command(command), fields=True)  # type: ignore[misc]
         self._play_until(step.until, now)
         self._finish(step.until, now, self._needed(step))
 
     def _command(self, text: Text) -> tuple[Text, float, dict[str, Any]]:
         """`publish t=2 node=a channel=news`: a scenario's event; t counts from the start of the step."""
-        do, *rest = _PART.findall(text.text)
+        do, *rest = _PART.findall(text.text) or [""]
         fields: dict[str, Any] = {"do": do}
         for part in rest:
             name, sign, value = part.partition("=")
@@ -189,9 +201,12 @@ class Player:
                     text.line, f"no value in {part}", 'NAME=VALUE, or NAME="VALUE with blanks"'
                 )
             fields[name] = _value(name, value)
+        self._attempt(text, lambda: check_tree(fields), fields=True)
         t = fields.pop("t", 0.0)
         if not isinstance(t, int | float):
             raise self.file.error(text.line, "no time", "seconds since the step began, such as t=2")
+        if not 0 <= t <= MOST_S:
+            raise self.file.error(text.line, "this time is outside the step", f"t=0 to t={MOST_S:g}")
         return text, float(t), fields
 
     # --- steps
@@ -416,5 +431,5 @@ def _value(field: str, value: str) -> Any:
         return value
     try:
         return json.loads(value)
-    except ValueError:
+    except (ValueError, RecursionError):
         return value

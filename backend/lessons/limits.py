@@ -1,0 +1,15 @@
+"""How long a lesson or an exercise may be, and how much it may simulate. A server simulates a lesson when it is opened."""
+
+MOST_LINES = 5_000
+"""Outside the blocks with scenarios and code."""
+LONGEST_PARAGRAPH = 10_000
+"""Characters, also of any other line outside those blocks."""
+LONGEST_CONDITION = 1_000
+"""Characters of a line `Until:` or `Goal:`. A condition is evaluated twenty times per virtual second."""
+MOST_STEPS = 200
+MOST_S = 300.0
+"""A step that takes longer will never end."""
+MOST_EVENTS = 10_000_000
+"""Engine events of all steps together."""
+LONGEST_EXAMPLE_S = 3_600.0
+"""Of the scenario of an exercise, which every check simulates."""
