@@ -16,14 +16,12 @@ def add_address(parser: argparse.ArgumentParser) -> None:
         dest="host",
         action="store_const",
         const="0.0.0.0",
-        help="let others on your network open the page, and print its address for them",
+        help="let others on your network open the web UI, and print the URL for them",
     )
     parser.add_argument(
         "--port", type=_port, default=8000, help="port; 0 chooses a free one (default: %(default)s)"
     )
-    parser.add_argument(
-        "--https", action="store_true", help="encrypt, with a certificate that the server makes for itself"
-    )
+    parser.add_argument("--https", action="store_true", help="serve HTTPS with a self-signed certificate")
     parser.add_argument(
         "--root-path",
         type=_root_path,
@@ -33,8 +31,8 @@ def add_address(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--proxies",
         metavar="ADDRESSES",
-        help="believe the X-Forwarded headers of these, such as 10.0.0.5,10.1.0.0/16, or of `none` "
-        "(default: RINGCAST_PROXIES, or this machine)",
+        help="trust the X-Forwarded headers of these proxies, such as 10.0.0.5,10.1.0.0/16, or "
+        "`none` (default: RINGCAST_PROXIES, or this machine)",
     )
 
 
@@ -48,4 +46,4 @@ def _root_path(text: str) -> str:
 def _port(text: str) -> int:
     if text.isascii() and text.isdigit() and int(text) < 2**16:
         return int(text)
-    raise argparse.ArgumentTypeError(f"{text!r} is no port; allowed are 0 to 65535")
+    raise argparse.ArgumentTypeError(f"{text!r} is not a port number; use 0 to 65535")

@@ -51,7 +51,7 @@ def open_database(
     """
     try:
         if check and _is_emptied(path):
-            raise sqlite3.DatabaseError("it is empty, but its write-ahead log is not")
+            raise sqlite3.DatabaseError("the file is empty, but its write-ahead log is not")
         return _connect(path, tables, check)
     except (sqlite3.DatabaseError, UnicodeDecodeError) as error:  # SQLite's message may quote damaged text
         if isinstance(error, sqlite3.OperationalError) and not _DAMAGE.search(str(error)):
@@ -91,7 +91,7 @@ def _connect(path: Path, tables: str, check: bool = True) -> sqlite3.Connection:
         db.execute("PRAGMA synchronous = FULL")  # what was confirmed survives a power cut, too
         db.execute("PRAGMA secure_delete = ON")  # or a rescue could find deleted rows on free pages
         if check and db.execute("PRAGMA integrity_check(1)").fetchone() != ("ok",):
-            raise sqlite3.DatabaseError("it fails its own check")
+            raise sqlite3.DatabaseError("the file fails its integrity check")
         db.executescript(tables)
         if check and not _has_columns(db, tables):
             raise sqlite3.DatabaseError("a table lacks a column")

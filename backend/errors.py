@@ -8,7 +8,7 @@ from engine.core.errors import shown
 class Problem(BaseModel):
     """What is wrong with a request, and what is allowed instead."""
 
-    path: str = Field(description="the place, such as `events[2].link`")
+    path: str = Field(description="where the error is, such as `events[2].link`")
     value: str = Field(description="what was found there, shortened, as JSON")
     allowed: str = Field(description="what is allowed instead")
     message: str = Field(description="what is wrong, in a sentence")
@@ -17,13 +17,15 @@ class Problem(BaseModel):
 class FilePreview(BaseModel):
     """The beginning of a file, and the formats that fit it."""
 
-    first_lines: list[str] = Field(description="shortened; none if the file is no text")
-    first_rows: list[list[str]] = Field(
-        description="the same as the cells of a table; none if it is no table"
+    first_lines: list[str] = Field(
+        description="the first lines of the file, shortened; empty if the file is not text"
     )
-    columns: list[str] = Field(description="what the titles say that each column is, or `-`")
+    first_rows: list[list[str]] = Field(
+        description="the same lines as the cells of a table; empty if the file is not a table"
+    )
+    columns: list[str] = Field(description="the meaning of each column according to the header, or `-`")
     candidates: list[str] = Field(
-        description="names from GET /api/formats; of a file that was read, its format"
+        description="format names from GET /api/formats; for a file that was read, its format"
     )
 
 

@@ -36,18 +36,21 @@ ORDER = (
 )
 SWEEPS_FOLDER = built("sweeps", ROOT / "examples" / "sweeps")
 SWEEPS = {
-    "protocols": "What publications, upkeep and memory cost with each protocol, and how long it needs to heal when a node "
-    "restarts. The networks, subscribers and publications are the same for all.",
-    "protocols-root": "The same, but the node that restarts is each protocol's root, leader or rendezvous.",
-    "protocols-rates": "All bytes that each protocol sends at two rates of publications: flooding loses as the rate grows.",
+    "protocols": "Each protocol's publication cost, control overhead and memory use, and how long it needs to "
+    "heal when a node restarts. The networks, subscribers and publications are the same for all.",
+    "protocols-root": "The first sweep, but the node that restarts is each protocol's root, leader or rendezvous.",
+    "protocols-rates": "The total bytes that each protocol sends at two publication rates. Flooding falls behind "
+    "as the rate grows.",
     "protocols-large": "The first sweep on 64 nodes instead of 36, with as many neighbours and subscribers.",
     "protocols-dense": "The first sweep with twelve neighbours instead of six.",
-    "protocols-lattice": "The home of Hash and SPINE: routers in rows and columns, clients, and filters on content.",
-    "protocols-clients-walk": "The home of Phoenix: brokers and publishers stand, subscribers walk.",
-    "protocols-all-walk": "The home of MFT-PubSub and AODV: all nodes walk at 1 m/s.",
-    "protocols-radio": "The first sweep on the standard's radio, where frames collide.",
-    "everybody-walks": "The table of the MFT paper: brokers, subscribers and publishers all walk, in five sizes "
-    "and at five speeds. The figures mft-2 to mft-5 show these runs.",
+    "protocols-lattice": "The setting that Hash and SPINE were designed for: routers in rows and columns, clients, "
+    "and filters on content.",
+    "protocols-clients-walk": "The setting that Phoenix was designed for: static brokers and publishers, "
+    "and mobile subscribers.",
+    "protocols-all-walk": "The setting that MFT-PubSub and AODV were designed for: all nodes move at 1 m/s.",
+    "protocols-radio": "The first sweep on the IEEE 802.15.4 radio, where frames collide.",
+    "everybody-walks": "The table of the MFT paper: brokers, subscribers and publishers are all mobile, in five "
+    "network sizes and at five speeds. The figures mft-2 to mft-5 show these runs.",
     "density": "PSVR and a single tree in random networks with more and more links, and with loss.",
 }
 """By file: what each is about."""

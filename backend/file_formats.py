@@ -24,9 +24,11 @@ class NetworkFormat(BaseModel):
     name: str = Field(description="the value of the parameter `format`")
     title: str
     writable: bool = Field(description="`ringcast topology --to` can write it")
-    extensions: list[str] = Field(description="the usual ones, such as `.csv`")
-    has_columns: bool = Field(description="a table: the parameter `columns` says which column is which")
-    moves: bool = Field(description="a format of movements")
+    extensions: list[str] = Field(description="the usual file extensions, such as `.csv`")
+    has_columns: bool = Field(
+        description="whether this is a table format; the parameter `columns` then names the columns"
+    )
+    moves: bool = Field(description="whether this is a format for node movements")
 
 
 class RefusedFile(Exception):

@@ -23,19 +23,17 @@ class NetworkFacts(BaseModel):
 
     nodes: int
     links: int
-    components: list[int] = Field(description="sizes of the connected parts, largest first")
+    components: list[int] = Field(description="sizes of the connected components, largest first")
     degree: float = Field(description="mean number of neighbours")
     max_degree: int
-    diameter: int = Field(
-        description="longest shortest path of the largest part, in hops: a lower bound, often exact"
-    )
+    diameter: int = Field(description="diameter of the largest component in hops: a lower bound, often exact")
 
 
 class Drawing(BaseModel):
     """Where nodes and links are drawn, in the order of the topology."""
 
     x: list[float]
-    y: list[float] = Field(description="grows downwards")
+    y: list[float] = Field(description="the y coordinate, which increases downwards as on a screen")
     links: list[int] = Field(description="both ends of each link in turn")
 
 
@@ -57,7 +55,7 @@ class UploadedNetwork(BaseModel):
     preview: FilePreview
     notes: list[str] = Field(description="what a reader should know about it")
     needs_range: bool = Field(
-        description="positions only: `topology.range_m` is an offer that can be changed"
+        description="positions only: `topology.range_m` is a suggestion that can be changed"
     )
     drawing: Drawing
     weak_links: int | None = Field(

@@ -30,7 +30,7 @@ class Param(Declared):
     lo: float
     hi: float
     unit: str
-    symbol: str = Field(description="the paper's")
+    symbol: str = Field(description="the symbol used in the paper")
     role: str = Field(description="what it means to those who run the protocol; empty: nothing special")
     multiple_of: str = Field(
         description="a parameter with a shorter time, which must pass several times meanwhile; empty: none"
@@ -82,7 +82,7 @@ class Protocol(Declared):
     full_name: str
     family: str = Field(description="the title of a group of protocols for the same kind of network")
     how: str = Field(description="how it works, in a few sentences")
-    assumes: list[str] = Field(description="what it is given for free, a sentence each")
+    assumes: list[str] = Field(description="the protocol's assumptions, one sentence each")
     weaknesses: dict[str, str] = Field(
         description="the promises that it does not make, such as link-fails, with the reason; it makes all others"
     )

@@ -56,22 +56,24 @@ class Settings(BaseModel):
     data: Path = Field(default_factory=default_data, description="folder of the database")
     dist: Path = Field(
         default_factory=lambda: built("page", ROOT / "frontend" / "dist"),
-        description="folder of the built page",
+        description="folder of the built web UI",
     )
     page_file: Path = Field(
         default_factory=lambda: built("ringcast.html", ROOT / "build" / "ringcast.html"),
-        description="the page as a file that needs no server",
+        description="path of the standalone HTML file",
     )
-    lessons: Path | None = Field(None, description="folder of further lessons and exercises")
+    lessons: Path | None = Field(None, description="folder of additional lessons and exercises")
     hosts: str = Field(
         "",
-        description="further names the server answers to, comma-separated, beside its addresses and this machine's name",
+        description="additional host names of the server, comma-separated, besides its IP "
+        "addresses and this machine's name",
     )
     root_path: str = Field("", description="the path that the server is reached at, such as /ringcast")
-    origins: str = Field("", description="further origins whose pages may use the server, comma-separated")
+    origins: str = Field("", description="additional origins whose pages may use the server, comma-separated")
     proxies: str = Field(
         "127.0.0.1,::1",
-        description="addresses and networks of the proxies whose X-Forwarded headers count, comma-separated, or `none`",
+        description="addresses and networks of the proxies whose X-Forwarded headers are "
+        "trusted, comma-separated, or `none`",
     )
     show_plugins: bool = Field(False, description="whether visitors may read the source of plug-in files")
 
@@ -80,7 +82,7 @@ class Settings(BaseModel):
         description="whether protocols are compiled, and the first example is prepared, in the background",
     )
     processes: bool = Field(
-        False, description="whether each session plays in a process of its own; `ringcast serve` sets it"
+        False, description="whether each session runs in its own process; `ringcast serve` sets it"
     )
     session_mb: float = Field(
         2_000.0, ge=200, description="megabytes of memory that the process of a session may use"
@@ -91,7 +93,7 @@ class Settings(BaseModel):
     )
     max_nodes: int = Field(20_000, ge=1, description="nodes in a network")
     max_nodes_pairwise: int = Field(
-        500, ge=1, description="nodes in a session whose protocol makes each node know any others"
+        500, ge=1, description="nodes in a session whose protocol stores state about every other node"
     )
     max_sessions: int = Field(128, ge=1, description="sessions in memory at a time")
     max_parked: int = Field(2_000, ge=1, description="sessions kept on disk")
@@ -100,24 +102,26 @@ class Settings(BaseModel):
     max_message: int = Field(65_536, ge=1_000, description="bytes in a message on the socket")
     max_events: int = Field(20_000, ge=1, description="events in a live document")
     max_virtual_s: float = Field(100_000.0, gt=0, description="virtual seconds a session may reach")
-    command_rate: float = Field(20.0, gt=0, description="messages a second from one viewer, on average")
+    command_rate: float = Field(20.0, gt=0, description="messages per second from one viewer, on average")
     command_burst: int = Field(60, ge=1, description="messages at once from one viewer")
     create_rate: float = Field(
-        2.0, gt=0, description="sessions and links a second from one browser, on average"
+        2.0, gt=0, description="sessions and links per second from one browser, on average"
     )
     create_burst: int = Field(40, ge=1, description="sessions and links at once from one browser")
     address_browsers: int = Field(
-        600, ge=1, description="browsers behind one address that each get a rate limit of their own"
+        600, ge=1, description="browsers behind one IP address that each get their own rate limit"
     )
 
     hello_s: float = Field(5.0, gt=0, description="seconds a viewer has to say hello")
     stuck_s: float = Field(
-        20.0, gt=0, description="seconds after which a viewer that does not read is dismissed"
+        20.0, gt=0, description="seconds after which a viewer that does not read is disconnected"
     )
     pause_s: float = Field(60.0, gt=0, description="seconds without a viewer until a session pauses")
-    park_s: float = Field(600.0, gt=0, description="seconds without a viewer until a session is put on disk")
+    park_s: float = Field(
+        600.0, gt=0, description="seconds without a viewer until a session is moved to disk"
+    )
     stop_s: float = Field(
-        4.0, gt=0, description="seconds for putting all sessions on disk when the server stops"
+        4.0, gt=0, description="seconds for saving all sessions to disk when the server stops"
     )
     keep_links_days: float = Field(
         365.0, gt=0, description="days a short link is kept after it was last opened"
@@ -128,7 +132,7 @@ class Settings(BaseModel):
     )
 
     frame_s: float = Field(0.05, gt=0, description="seconds between frames")
-    slice_s: float = Field(0.008, gt=0, description="seconds that the engine plays without a break")
+    slice_s: float = Field(0.008, gt=0, description="seconds that the engine simulates without a break")
     undo_nodes: int | None = Field(None, ge=0, description="nodes in all snapshots of a session")
     snapshots_mb: float = Field(
         32.0, ge=0, description="megabytes of snapshots for looking back and undo, per session"

@@ -88,7 +88,7 @@ def _claim(out: Path, names: set[str]) -> None:
     own = set(mark.read_text("utf-8").splitlines()) if mark.exists() else _written_by_2_0(out)
     for name in sorted(names - own):
         if (out / name).exists():
-            allowed = "another folder, or the same after moving this file away"
+            allowed = "another folder, or this folder after you have moved the file away"
             raise ScenarioError(
                 "--out", str(out / name), allowed, "a file that Ringcast has not written is in the way"
             )

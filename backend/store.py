@@ -160,7 +160,7 @@ class Store:
                 if not self._is_ours and self._db.execute("SELECT id FROM server").fetchone() != (
                     self.server,
                 ):
-                    raise sqlite3.OperationalError("another server uses this database by now")
+                    raise sqlite3.OperationalError("another server has taken over this database")
                 yield self._db
                 self._db.execute("COMMIT")
             except BaseException:

@@ -49,13 +49,13 @@ def _positive(text: str, most: float, unit: str) -> float:
         value = -1.0
     if 0.0 < value <= most:
         return value
-    raise ArgumentTypeError(f"{text!r}; allowed are more than 0 and at most {most:,.0f} {unit}")
+    raise ArgumentTypeError(f"{text!r}; the value must be above 0 and at most {most:,.0f} {unit}")
 
 
 def _whole_number(text: str, least: int, most: int, most_text: str) -> int:
     if text.isascii() and text.isdigit() and len(text) < 20 and least <= int(text) <= most:
         return int(text)
-    raise ArgumentTypeError(f"{text!r}; allowed are whole numbers from {least} to {most_text}")
+    raise ArgumentTypeError(f"{text!r}; use a whole number from {least} to {most_text}")
 
 
 def is_terminal() -> bool:

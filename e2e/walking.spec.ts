@@ -40,7 +40,7 @@ test('everybody who walks can be stopped, to watch the protocol settle', async (
   await until(page, () => window.ringcast.t > 5)
   await expect(page.getByTestId('stopwatch')).not.toContainText('Starting')
   await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Stop everybody' }).click()
+  await page.getByRole('button', { name: 'Stop all mobile nodes' }).click()
   await until(page, () => window.ringcast.phase === 'legitimate', 60_000)
   await speed(page, 1)
   await expect(page.getByTestId('stopwatch')).toContainText('after everybody stopped')
@@ -50,7 +50,7 @@ test('everybody who walks can be stopped, to watch the protocol settle', async (
   expect((await node(page, '3')).screen).toEqual(where)
 
   await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Let everybody walk' }).click()
+  await page.getByRole('button', { name: 'Let mobile nodes move' }).click()
   await until(page, () => window.ringcast.phase === 'unjudged')
   await page.waitForFunction((x) => window.ringcast.node('3')?.screen?.x !== x, where?.x)
 })

@@ -66,9 +66,10 @@ PROTOCOLS: dict[str, ProtocolSpec] = {
 BUILT_IN = dict(PROTOCOLS)
 _TOKEN_RING_PROFILE = Profile(
     full_name="Dijkstra's token ring",
-    how="A token goes around the virtual ring, and nothing is published. Each position copies the value of the one "
-    "before it, and position 0 adds one when its own value is back. From any values at all this leads to exactly "
-    "one token, which is what self-stabilising means.",
+    how="A token goes around the virtual ring, and nothing is published. Each position copies "
+    "the value of the previous position, and position 0 adds one when its own value is back. "
+    "From any initial values, this leads to exactly one token, which is what "
+    "self-stabilising means.",
     assumes=(ASSUMES_ROOT, "Messages over a link keep their order."),
 )
 """It stands here because docs/your-own-protocol.md prints the protocol's whole file, which must stay short."""
@@ -152,7 +153,7 @@ def check_names(plugins: list[ProtocolSpec]) -> None:
     for spec in plugins:
         assert spec.origin is not None
         if spec.name in BUILT_IN or names.count(spec.name) > 1:
-            remedy = f'Give the protocol its own, such as "my-{spec.name}"'
+            remedy = f'Give the protocol its own name, such as "my-{spec.name}"'
             raise PluginError(spec.origin.file, spec.origin.line, f"the name {spec.name} is taken", remedy)
 
 

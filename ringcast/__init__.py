@@ -1,4 +1,4 @@
-"""Ringcast in Python: play a scenario, sweep it on Spark, check a protocol. See docs/python.md.
+"""Ringcast in Python: simulate a scenario, sweep it on Spark, check a protocol. See docs/python.md.
 
     run = ringcast.run(topology=graph, protocol="psvr", duration_s=90, workload={"subscribers": 5})
     run.report, run.deliveries, run.graph("tree")

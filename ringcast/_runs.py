@@ -25,10 +25,10 @@ def run(
     engine: Literal["auto", "compiled", "interpreted"] = "auto",
     **fields: Any,
 ) -> Run:
-    """Play a scenario to its end.
+    """Simulate a scenario to its end.
 
     scenario: a dict, a file, a share link, the name of an example, or a NetworkX graph.
-    fields: fields of a scenario, which replace those of the first argument. None removes one.
+    fields: fields of a scenario, which replace those of the first argument. None removes a field.
     Raises: ScenarioError
     """
     return Run(Played(lambda: read_scenario(scenario, fields), engine))
@@ -40,7 +40,7 @@ def examples() -> dict[str, str]:
 
 
 class Run:
-    """A run that has ended; `ringcast.run` makes it. A notebook shows it as a picture."""
+    """A finished run, as returned by `ringcast.run`. A notebook shows it as a picture."""
 
     def __init__(self, played: Played) -> None:
         self._played = played
@@ -52,12 +52,12 @@ class Run:
 
     @property
     def digest(self) -> str:
-        """A hash of all that happened: equal runs have equal digests."""
+        """A hash of everything that happened: equal runs have equal digests."""
         return self._played.run.digest
 
     @cached_property
     def link(self) -> str:
-        """A share link, for a server at the default address. Any other server takes its part from `#` on."""
+        """A share link for a server at the default URL. For another server, use the part from `#` on."""
         return self._played.link()
 
     @cached_property
@@ -80,13 +80,13 @@ class Run:
     def graph(self, kind: Literal["links", "tree", "ring"] = "links") -> nx.Graph[Hashable]:
         """The working links, or the tree or ring that the nodes have built, at the end of the run.
 
-        Raises: ScenarioError if the protocol builds no such thing.
+        Raises: ScenarioError if the protocol builds no such structure.
         """
         played = self._played
         return graphs.of_run(played.run.simulation, played.nodes, played.coordinates, kind)
 
     def show(self, *, wait: bool | None = None) -> LivePage:
-        """Open the run on the live page: in a notebook below the cell, otherwise in the browser.
+        """Open the run in the web UI: in a notebook below the cell, otherwise in the browser.
 
         wait: whether to serve until Ctrl-C. By default only a script waits, since the server ends with it.
         """

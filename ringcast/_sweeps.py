@@ -24,7 +24,7 @@ def sweep(
     out: str | os.PathLike[str] | None = None,
     **fields: Any,
 ) -> DataFrame:
-    """Play a sweep on Spark, and return a row for each run.
+    """Run a sweep on Spark, and return a row for each run.
 
     document: a dict, a file, or the name of an example. `fields` replace its fields.
     spark: a session, which is left as it was. Default: the one that is running, or a new local one.
@@ -40,7 +40,7 @@ def sweep(
 
 
 def read_sweep(path: str | os.PathLike[str]) -> SweepResults:
-    """Read the folder of a sweep, also at "s3://BUCKET/PATH", or a Parquet file that the page exported.
+    """Read the folder of a sweep, also at "s3://BUCKET/PATH", or a Parquet file that the web UI exported.
 
     Starts no Spark. Raises: ScenarioError
     """
@@ -71,7 +71,7 @@ class SweepResults:
         try:
             self._sweep.check_plugins()
         except ScenarioError as error:
-            warnings.warn(f"{error.problem}, so this scenario may not play as its row", stacklevel=2)
+            warnings.warn(f"{error.problem}, so this scenario may not reproduce its row", stacklevel=2)
         return self._sweep.document(int(run))
 
     def __repr__(self) -> str:

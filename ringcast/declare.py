@@ -1,4 +1,4 @@
-"""All that a protocol needs, for one import. The guide is docs/your-own-protocol.md."""
+"""Everything that a protocol needs, in one import. The guide is docs/your-own-protocol.md."""
 
 from typing import Annotated, NamedTuple
 

@@ -16,7 +16,7 @@ def parser() -> ArgumentParser:
     """The parser of all commands."""
     top = ArgumentParser(prog="ringcast", description="Sweeps on Spark.")
     commands = top.add_subparsers(dest="command", required=True, metavar="COMMAND")
-    text = "play a scenario with many parameters and seeds, and write the results into a folder"
+    text = "simulate a scenario with many parameter values and seeds, and write the results to a folder"
     command = commands.add_parser("sweep", help=text, description=text)
     sweep.add_options(command)
     plugin_option.add_option(command)

@@ -125,10 +125,10 @@ def _build_parts(root: Path) -> None:
     steps = {
         "install npm packages; this needs npm's registry": [node, npm, *parts.npm_options(tools=False)],
         "download Python packages for browsers; this needs pip's index": parts.browser_wheels(python, wheels),
-        "build the page": parts.page(node),
+        "build the web UI": parts.page(node),
         # A newer MkDocs may warn where the tested one does not. That is no reason to refuse an install.
         "build the documentation": [*parts.docs(python, root / parts.DOCS), "--no-strict"],
-        "build the page without a server": parts.page_file(node, wheels),
+        "build the standalone HTML file": parts.page_file(node, wheels),
     }
     env = {name: value for name, value in os.environ.items() if name not in FOREIGN}
     env |= {"PYTHONUTF8": "1", "NO_MKDOCS_2_WARNING": "1", "RINGCAST_CACHE": str(root / "compiled")}

@@ -15,7 +15,7 @@ from tools import docs, install, locks, runner, static_page, suites, wheel
 from tools.console import ROOT, Stop, say, show
 from tools.steps import PYTHON, environment
 
-RUN = "Install what is missing, build the page, and start the server. Ctrl-C stops it."
+RUN = "Install what is missing, build the web UI, and start the server. Ctrl-C stops it."
 TEST = """\
 Install what is missing, run the test suites, and print how many tests passed.
 
@@ -28,10 +28,10 @@ A named suite runs with its slow tests, and arguments after `--` are passed to i
 LOCK = (
     "Write requirements*.lock and package-lock.json from pyproject.toml, requirements*.in and package.json."
 )
-SETUP = "Install everything and build the page."
-WHEEL = "Build the wheel for `pip install`, with the built page in it."
-DOCS = "Build the documentation, build/docs, and the file that plays its runs."
-PAGE = "Build the page that needs no server: build/ringcast.html, and build/page for a static host."
+SETUP = "Install everything and build the web UI."
+WHEEL = "Build the wheel for `pip install`, including the built web UI."
+DOCS = "Build the documentation in build/docs, and the standalone HTML file that simulates its runs."
+PAGE = "Build the standalone HTML file build/ringcast.html, and build/page for a static host."
 
 
 def main(argv: Sequence[str]) -> int:
@@ -58,7 +58,7 @@ def main(argv: Sequence[str]) -> int:
                 install.install(tools=True, spark=False)
                 docs.build()
                 static_page.build()
-                say("build/docs/index.html opens by a double click; ./run serves it at /docs/")
+                say("build/docs/index.html opens with a double click; ./run serves it at /docs/")
                 return 0
             case ["wheel", *rest]:
                 argparse.ArgumentParser(prog="make wheel", description=WHEEL).parse_args(rest)
@@ -131,7 +131,9 @@ def _build_for_class() -> None:
     try:
         static_page.build()
     except Stop as stop:
-        show(f"{stop}\nWithout that page, the copies of students play on this computer.")
+        show(
+            f"{stop}\nWithout the standalone HTML file, students' copies of a run are simulated on this computer."
+        )
 
 
 def _check_port(host: str, port: int) -> None:
@@ -156,7 +158,7 @@ def _check_port(host: str, port: int) -> None:
                 raise Stop(f"you may not use port {port}; choose one above 1023: ./run --port 8000") from None
             case errno.EADDRNOTAVAIL:
                 raise Stop(
-                    f"--host {host} is no address of this machine; use one of its own, such as 127.0.0.1"
+                    f"--host {host} is not an address of this machine; use one of its addresses, such as 127.0.0.1"
                 ) from None
         raise
 

@@ -82,10 +82,10 @@ def build() -> None:
     key = digest([*sources("frontend"), ROOT / "package-lock.json"])
 
     def vite() -> None:
-        carry_out("build the page", parts.page(BIN / "node"), ours=True)
+        carry_out("build the web UI", parts.page(BIN / "node"), ours=True)
 
     with alone():
-        step("Building the page (a few seconds)", key, CACHE / "dist.stamp", DIST / "index.html", vite)
+        step("Building the web UI (a few seconds)", key, CACHE / "dist.stamp", DIST / "index.html", vite)
 
 
 def _empty_venv(stamped: bool) -> None:

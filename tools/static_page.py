@@ -19,7 +19,9 @@ def make(address: str) -> None:
         [PYTHON, "-m", "backend.cli", "page", "--out", folder, "--address", address],
         ours=True,
     )
-    say(f"{FILE.relative_to(ROOT)} opens by a double click; {folder.relative_to(ROOT)} is for a static host")
+    say(
+        f"{FILE.relative_to(ROOT)} opens with a double click; {folder.relative_to(ROOT)} is for a static host"
+    )
 
 
 def build() -> None:
@@ -29,10 +31,10 @@ def build() -> None:
 
     def work() -> None:
         download_wheels()
-        carry_out("build the page without a server", parts.page_file(BIN / "node", WHEELS), ours=True)
+        carry_out("build the standalone HTML file", parts.page_file(BIN / "node", WHEELS), ours=True)
 
     with alone():
-        label = "Building the page that needs no server (half a minute)"
+        label = "Building the standalone HTML file (half a minute)"
         step(label, digest([*sources, *own]), CACHE / "page" / "made.stamp", FILE, work)
 
 
@@ -43,7 +45,7 @@ def download_wheels() -> None:
     def download() -> None:
         for old in WHEELS.glob("*.whl"):
             old.unlink()
-        carry_out("download the packages of the page", parts.browser_wheels(PYTHON, WHEELS))
+        carry_out("download the packages of the standalone HTML file", parts.browser_wheels(PYTHON, WHEELS))
 
     WHEELS.mkdir(parents=True, exist_ok=True)
     step("Downloading Python packages for browsers", key, WHEELS / "made.stamp", WHEELS, download)

@@ -31,7 +31,7 @@ SERVE_HELP = "start the web server; Ctrl-C stops it"
 BENCH_HELP = "measure the speed of the engines, and compare it with other programs"
 WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile")  # and `sweep`, in spark_batch
 SPARK_COMMANDS = {
-    "sweep": "play a scenario with many parameters and seeds, on this machine or on a Spark cluster",
+    "sweep": "simulate a scenario with many parameter values and seeds, on this machine or on a Spark cluster",
     "cluster": "start or stop a small Spark cluster on this machine, for tests",
 }
 
@@ -58,7 +58,7 @@ def parser() -> argparse.ArgumentParser:
         dest="sweep_key",
         type=_key_in,
         metavar="FILE",
-        help="run sweeps only for those who have the key in this file (default: RINGCAST_SWEEP_KEY, or for all)",
+        help="require the key in this file for running sweeps (default: RINGCAST_SWEEP_KEY, or no key)",
     )
     serve.add_argument(
         "--lessons",
@@ -196,5 +196,5 @@ def _bug(error: Exception) -> int:
         return _user_mistake(str(mistake))
     clear_progress()
     text = " ".join(f"{type(error).__name__}: {error}".split())
-    print(f"ringcast: a bug of ours, {text}; RINGCAST_TRACEBACK=1 shows where", file=sys.stderr)
+    print(f"ringcast: internal error, {text}; set RINGCAST_TRACEBACK=1 to see the traceback", file=sys.stderr)
     return 1

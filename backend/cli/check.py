@@ -28,7 +28,8 @@ TIMEOUT_S = 300
 def add_to(commands: Any) -> None:
     """Add the command."""
     text = (
-        "test a protocol's promises, and shrink a failure to a smallest network; exit code 1 if there is one"
+        "test a protocol's promises (its delivery guarantees), and shrink a failure to a minimal "
+        "network; exits with code 1 on a failure"
     )
     command = commands.add_parser("check", help=text, description=text)
     command.add_argument(
@@ -40,20 +41,20 @@ def add_to(commands: Any) -> None:
     command.add_argument(
         "--cases", type=count, metavar="N", help="number of scenarios (default: 100, or the exercise's)"
     )
-    command.add_argument("--seed", type=seed, metavar="S", help="their seed (default: 1)")
+    command.add_argument("--seed", type=seed, metavar="S", help="random seed of the scenarios (default: 1)")
     command.add_argument(
         "--out",
         type=output_path,
         default=".",
         metavar="DIR",
-        help="folder for counterexample.json (default: this one)",
+        help="folder for counterexample.json (default: the current folder)",
     )
     command.add_argument(
         "--promise",
         action="append",
         choices=[promise.value for promise in Promise],
         metavar="P",
-        help=f"test only this promise, whether it is made or not; can be repeated: {', '.join(Promise)}",
+        help=f"test only this promise, even if the protocol does not make it; can be repeated: {', '.join(Promise)}",
     )
     command.add_argument(
         "--param",
@@ -65,7 +66,8 @@ def add_to(commands: Any) -> None:
     command.add_argument(
         "--exercise",
         metavar="E",
-        help="judge it as the page judges this exercise: a name (also from RINGCAST_LESSONS), or a FILE.md",
+        help="grade the protocol as the web UI grades this exercise: a name (also from "
+        "RINGCAST_LESSONS), or a FILE.md",
     )
     command.add_argument("--report", metavar="FILE", help="write the result as JSON; - is standard output")
     command.add_argument(
@@ -95,7 +97,9 @@ def _task(args: argparse.Namespace) -> Task:
         task = Task(tuple(map(Promise, args.promise or ())), params=dict(args.param or ()))
     elif args.promise or args.param:
         flag = "--promise" if args.promise else "--param"
-        raise ScenarioError(flag, args.exercise, f"{flag} or --exercise", "an exercise fixes this")
+        raise ScenarioError(
+            flag, args.exercise, f"{flag} or --exercise", "the exercise sets this option itself"
+        )
     else:
         from backend import lessons
         from backend.lessons.exercise_file import ExerciseFile
@@ -118,7 +122,12 @@ def _check(args: argparse.Namespace) -> int:
     if args.protocol is None and not args.plugin:
         raise ScenarioError("PROTOCOL", "", "a name, or --plugin FILE.py", "there is nothing to check")
     if args.timeout and not args.plugin:
-        raise ScenarioError("--timeout", args.timeout, "--timeout with --plugin", "it limits a plug-in")
+        raise ScenarioError(
+            "--timeout",
+            args.timeout,
+            "--timeout with --plugin",
+            "only the check of a plug-in can have a timeout",
+        )
     task = _task(args)
     with open_output(args.report) if args.report else nullcontext() as out:
         if args.plugin and (args.report or args.exercise or args.timeout):

@@ -30,7 +30,12 @@ def chosen(name: str | None, plugins: Sequence[Path]) -> str:
     defined = [[spec.name for spec in _registered(file)] for file in plugins]
     if name is None and len(defined[-1]) > 1:
         problem = "it defines several protocols"
-        raise ScenarioError(plugins[-1].name, listed(defined[-1]), "one, or a PROTOCOL to check", problem)
+        raise ScenarioError(
+            plugins[-1].name,
+            listed(defined[-1]),
+            "a file with one protocol, or the name of the PROTOCOL to check",
+            problem,
+        )
     return name or defined[-1][0]
 
 
@@ -67,7 +72,7 @@ def check_apart(
                 return message
             on_progress(message)
         return without_result(
-            "timeout", f"The check did not end within {timeout_s:g} s. Does a loop never end?"
+            "timeout", f"The check did not end within {timeout_s:g} s. Look for an infinite loop."
         )
     except (EOFError, OSError):
         return without_result("error", "The code ended its process before the check was over.")

@@ -54,5 +54,5 @@ def noted(folder: Path) -> tuple[str, str]:
 
 def _taken(folder: Path, address: str) -> ScenarioError:
     other = f"a server at {address}" if address else "another server"
-    allowed = "that server, or RINGCAST_DATA with another folder for a second one"
+    allowed = "the running server, or a second server with another folder in RINGCAST_DATA"
     return ScenarioError("RINGCAST_DATA", str(folder), allowed, f"{other} uses this folder")

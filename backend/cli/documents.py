@@ -11,8 +11,8 @@ from engine.documents.json_reader import text_of
 from engine.documents.limits import MAX_DOCUMENT
 
 COLUMNS_HELP = (
-    "what the columns of a table are, in order: id, name, x, y, z, latitude, longitude, source, target, time, "
-    "or - to leave one out; write --columns=-,x,y if the first is -"
+    "the meaning of each column of a table, in order: id, name, x, y, z, latitude, longitude, "
+    "source, target, time, or - to skip a column; write --columns=-,x,y if the first is -"
 )
 
 
@@ -37,7 +37,9 @@ def add_to(commands: Any) -> None:
         help="print the network in this format, such as graphml or csv; `--to list` prints all formats",
     )
     topology.add_argument(
-        "--format", default="", help="read the file in this format, where its content leaves a doubt"
+        "--format",
+        default="",
+        help="read the file in this format (default: detect the format from the content)",
     )
     topology.add_argument("--columns", type=column_names, default=(), metavar="A,B,…", help=COLUMNS_HELP)
     topology.set_defaults(run=_topology)
@@ -82,7 +84,7 @@ def _topology(args: argparse.Namespace) -> int:
         sys.stdout.write(write_network(network, args.to))
         print_notes(notes)
         if mobility is not None:
-            print_notes(["the movements were left out: --to writes the nodes at their first places"])
+            print_notes(["the movements were left out: --to writes the nodes at their initial positions"])
         return 0
     facts = networks.facts(network)
     print(f"nodes       {facts.nodes:,}")

@@ -21,7 +21,7 @@ def add_to(commands: Any) -> None:
         "--scale",
         choices=SCALES,
         default="quick",
-        help="quick (default): less than a minute; full: as many runs as in the paper",
+        help="quick (default): takes less than a minute; full: as many runs as in the paper",
     )
     command.add_argument(
         "--master", metavar="URL", help="compute on Spark: local[*], spark://…; the results are the same"

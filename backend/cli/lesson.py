@@ -18,7 +18,10 @@ if TYPE_CHECKING:
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "play lessons or run exercises, and print them; without a file: print the measures that lessons can use"
+    text = (
+        "simulate lessons or check exercises, and print the results; without a file, list the "
+        "measures that lessons can use"
+    )
     lesson = commands.add_parser("lesson", help=text, description=text)
     lesson.add_argument("files", metavar="FILE", nargs="*", help="a lesson (docs/write-a-lesson.md)")
     lesson.set_defaults(run=_check)
@@ -68,13 +71,15 @@ def _check_exercise(file: ExerciseFile) -> None:
         report = finished(check(registry.add(specs)[0].name, file.task))
         if part == "start" and report.outcome == "passed":
             raise file.error(
-                code.line, "the start solves the exercise", "code that fails, or a stricter task"
+                code.line,
+                "the starting code already solves the exercise",
+                "code that fails, or a stricter task",
             )
         if part == "solution" and report.outcome != "passed":
             problem = f"the solution fails: {report.sentence.rstrip('.')}"
             raise file.error(code.line, problem, "code that passes, or an easier task")
         if part == "start":
-            print(f"The start fails: {report.sentence}")
+            print(f"The starting code fails: {report.sentence}")
         elif report.messages is not None:
             print(
                 f"The solution passes, with {report.messages.sent:,} of {report.messages.budget:,} messages."

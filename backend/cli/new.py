@@ -20,7 +20,7 @@ PACKAGES = (
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "write a working protocol to start from, as NAME.py"
+    text = "write a working protocol to NAME.py, as a template for your own"
     command = commands.add_parser("new", help=text, description=text)
     command.add_argument("name", metavar="NAME", help="the name of the protocol, such as my-flood")
     command.set_defaults(run=_new)
@@ -29,7 +29,7 @@ def add_to(commands: Any) -> None:
 def _new(args: argparse.Namespace) -> int:
     name = args.name.removesuffix(".py")
     if not NAME.fullmatch(name):
-        raise ScenarioError("NAME", name, NAME_RULE, "not a name of a protocol")
+        raise ScenarioError("NAME", name, NAME_RULE, "not a valid protocol name")
     if name in (*protocols(), *PACKAGES, *sys.stdlib_module_names):
         raise ScenarioError("NAME", name, f"another name, such as my-{name}", "this name is taken")
     file = Path(f"{name}.py")
@@ -38,7 +38,7 @@ def _new(args: argparse.Namespace) -> int:
             out.write(template(name).text)
     except FileExistsError:
         raise ScenarioError("NAME", name, "another name", f"{file} exists already") from None
-    print(f"Wrote {file}. Test it, or see it on the page:")
+    print(f"Wrote {file}. Test it, or watch it in the web UI:")
     print(f"  ringcast check {name} --plugin {file}")
     print(f"  ringcast serve --plugin {file}")
     return 0

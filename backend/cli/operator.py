@@ -13,7 +13,7 @@ from backend.settings import Settings
 from engine.core.errors import ScenarioError
 
 LIST = "list the sessions and sweeps of the running server"
-END = "end a session or a sweep of the running server, whoever started it"
+END = "end any user's session or sweep on the running server"
 TIMEOUT_S = 60
 
 
@@ -21,7 +21,7 @@ def add_to(commands: argparse._SubParsersAction[Any]) -> None:
     """Add both commands."""
     commands.add_parser("list", help=LIST, description=LIST).set_defaults(run=_list)
     end = commands.add_parser("end", help=END, description=END)
-    end.add_argument("id", help="from `ringcast list`")
+    end.add_argument("id", help="an id that `ringcast list` prints")
     end.set_defaults(run=_end)
 
 

@@ -9,7 +9,7 @@ from backend.static_page import docs, publish
 from engine.core.errors import ScenarioError
 from engine.documents.locations import output_path
 
-HELP = "write the page that needs no server, as a folder for a static host and as one file"
+HELP = "write the web UI that needs no server, as a folder for a static host and as a standalone HTML file"
 
 
 def add_to(commands: Any) -> None:
@@ -17,7 +17,10 @@ def add_to(commands: Any) -> None:
     page = commands.add_parser("page", help=HELP, description=HELP)
     page.add_argument("--out", type=output_path, required=True, metavar="DIR", help="the folder")
     page.add_argument(
-        "--address", type=_address, default="", help="where it will be published; share links begin with it"
+        "--address",
+        type=_address,
+        default="",
+        help="the URL at which the folder will be published; share links begin with this URL",
     )
     page.set_defaults(run=_page)
 
@@ -25,17 +28,17 @@ def add_to(commands: Any) -> None:
 def _address(text: str) -> str:
     if not text or urlsplit(text).scheme in ("http", "https"):
         return text
-    raise argparse.ArgumentTypeError(f"{text!r} is no address; it begins with https://")
+    raise argparse.ArgumentTypeError(f"{text!r} is not a valid URL; it must begin with https://")
 
 
 def _page(args: argparse.Namespace) -> int:
     file = Settings.from_env().page_file
     if not file.is_file():
         raise ScenarioError(
-            "page", str(file), "the built page; in a clone, `make page` builds it", "it is missing"
+            "page", str(file), "the built web UI; in a clone, `make page` builds it", "it is missing"
         )
     publish(file, args.out, args.address, docs())
     print(
-        f"{args.out / 'index.html'} is for a static host; {args.out / 'ringcast.html'} opens by a double click"
+        f"{args.out / 'index.html'} is for a static host; {args.out / 'ringcast.html'} opens with a double click"
     )
     return 0

@@ -44,16 +44,17 @@ class Source(NamedTuple):
 
 def add_to(commands: Any) -> None:
     """Add the two commands."""
-    text = "play a scenario to its end and write its report"
+    text = "simulate a scenario to its end and write its report"
     run = commands.add_parser("run", help=text, description=text)
     run.add_argument("file", nargs="?", help="a scenario document (- for standard input)")
     run.add_argument(
         "--topology",
         metavar="NAME_OR_FILE",
-        help="play on this network: a built-in one, or a file; without a scenario, with PSVR 2 and some traffic",
+        help="simulate this network (a built-in name or a file); without a scenario, it runs "
+        "PSVR 2 with sample traffic",
     )
     run.add_argument(
-        "--until", type=seconds, help="virtual seconds to play (default: the document's duration_s)"
+        "--until", type=seconds, help="virtual seconds to simulate (default: the document's duration_s)"
     )
     run.add_argument(
         "--report",
@@ -68,8 +69,9 @@ def add_to(commands: Any) -> None:
     run.add_argument(
         "--mobility",
         metavar="FILE",
-        help="let the scenario's nodes move as in this file: BonnMotion (.movements), ns-2 (setdest), Cooja, "
-        "or a table of time, id, x, y; its number 0 is the first node",
+        help="let the scenario's nodes move as in this file: BonnMotion (.movements), ns-2 "
+        "(setdest), Cooja, or a table of time, id, x, y; node 0 of the file is the first "
+        "node of the network",
     )
     run.add_argument(
         "--format",
@@ -91,17 +93,21 @@ def add_to(commands: Any) -> None:
         "--memory",
         metavar="GB",
         type=gigabytes,
-        help="refuse a run that is estimated to need more (default: what is available on this machine)",
+        help="refuse a run that is estimated to need more memory than this (default: what is "
+        "available on this machine)",
     )
     run.set_defaults(run=_run)
 
-    text = "play a scenario to its end and print its share link, the part after #"
+    text = "simulate a scenario to its end and print its share link (the part after #)"
     link = commands.add_parser("link", help=text, description=text)
     link.add_argument("file", help="a scenario document (- for standard input)")
     link.add_argument(
-        "--until", type=seconds, help="virtual seconds to play (default: the document's duration_s)"
+        "--until", type=seconds, help="virtual seconds to simulate (default: the document's duration_s)"
     )
-    link.add_argument("--question", help="share the last moment with this question: the link plays up to it")
+    link.add_argument(
+        "--question",
+        help="share the last moment with this question; the link replays the run up to that moment",
+    )
     link.set_defaults(run=_link)
 
 
@@ -162,7 +168,10 @@ def _sources(args: argparse.Namespace) -> tuple[Source | None, Source | None]:
     for field, value, moves in given:
         if not sources:
             raise ScenarioError(
-                f"--{field}", value, "with --topology or --mobility", "no file that it describes"
+                f"--{field}",
+                value,
+                "with --topology or --mobility",
+                "there is no file that this option applies to",
             )
         option = next(iter(sources)) if len(sources) == 1 or moves else "topology"
         if getattr(sources[option], field):
@@ -175,7 +184,7 @@ def _scenario(name: str | None, network: Source | None) -> Scenario:
     """The scenario of this file, on this network if one is given; without a file a proposed one."""
     if name is None and network is None:
         raise ScenarioError(
-            "file", "nothing", "a scenario document, or --topology NAME_OR_FILE", "nothing to play"
+            "file", "nothing", "a scenario document, or --topology NAME_OR_FILE", "nothing to simulate"
         )
     scenario = None
     if name is not None:

@@ -78,11 +78,11 @@ def _certify(pem: Path, hosts: set[str]) -> str:
     try:
         from backend.cli import certificate  # `cryptography` has no wheel for some machines
     except ImportError as error:
-        allowed = "the same after `pip install cryptography`, or a server without --https"
+        allowed = "--https after `pip install cryptography`, or a server without --https"
         raise ScenarioError("--https", error.name, allowed, "this package cannot be loaded") from None
     certificate.ensure(pem, hosts)
     return (
-        "Browsers warn once, because the server made its certificate itself. Go on if its SHA-256 fingerprint is\n"
+        "Browsers warn once, because the certificate is self-signed. Continue if its SHA-256 fingerprint is\n"
         + certificate.fingerprint(pem)
     )
 
@@ -99,10 +99,10 @@ def where(host: str, port: int, https: bool = False, path: str = "/") -> str:
         return here
     lan = lan_host(host)
     others = (
-        f"\nOthers on your network open\n\n    {http_url(lan, port, https)}{path}\n\n"
-        "or scan the code that the key Q shows on the page: it leads them to your run."
+        f"\nOthers on your network open\n\n    {http_url(lan, port, https)}{path}\n\nor scan the QR code "
+        "that the key Q shows in the web UI, which leads them to your run."
         if lan
-        else "This machine's address on the network was not found; name it for others to connect: --host ADDRESS"
+        else "This machine's IP address was not found. To let others connect, give it with --host ADDRESS"
     )
     return f"{here}\n{others}"
 
@@ -163,7 +163,9 @@ def listening(host: str, port: int) -> socket.socket:
             allowed = f"another port, such as --port {port % 65535 + 1}, or 0 for any free one"
             raise ScenarioError("--port", port, allowed, "this port is taken") from None
         if error.errno == errno.EACCES:
-            raise ScenarioError("--port", port, "a port above 1023", "this port needs more rights") from None
+            raise ScenarioError(
+                "--port", port, "a port above 1023", "you have no permission to use this port"
+            ) from None
         problem = (error.strerror or "not usable").lower()
         raise ScenarioError("--host", host, "an address of this machine", problem) from None
     return sock

@@ -16,7 +16,7 @@ from engine.run.worst_start import worst
 
 def add_to(commands: Any) -> None:
     """Add the command."""
-    text = "search for a corrupted state from which a protocol takes long to stabilise"
+    text = "search for a corrupted state from which a protocol takes a long time to stabilise"
     command = commands.add_parser("worst", help=text, description=text)
     command.add_argument(
         "file", help="a scenario document (- for standard input); its state is corrupted after the last fault"

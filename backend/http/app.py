@@ -22,7 +22,10 @@ from backend.settings import Settings
 from backend.store import Store
 from engine import ENGINE_VERSION
 
-ABOUT = "See, break and measure publish/subscribe protocols for wireless ad-hoc networks. The socket: docs/wire.md."
+ABOUT = (
+    "See, break and measure publish/subscribe protocols for wireless ad-hoc networks. "
+    "docs/wire.md describes the WebSocket API."
+)
 ROUTERS = [
     routes.router for routes in (catalogue, sessions, source, lessons, links, socket, sweeps, operator, page)
 ]

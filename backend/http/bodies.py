@@ -32,19 +32,20 @@ class NewSession(Asked):
     link: Fragment | None = None
     example: Annotated[str, Field(max_length=100, description="a name from GET /api/examples")] | None = None
     play: bool | None = Field(
-        None, description="start playing when the first viewer comes; default: true, false for a link"
+        None, description="start the run when the first viewer connects; default: true, but false for a link"
     )
     from_s: float | None = Field(
         None,
         ge=0,
         allow_inf_nan=False,
-        description="first play a scenario or an example to this virtual time, as fast as it goes; "
-        "default: 0, for an example shortly before its point",
+        description="first simulate a scenario or an example up to this virtual time at full "
+        "speed; default: 0, or for an example shortly before its main event",
     )
     digest: str | None = Field(
         None,
         max_length=64,
-        description="what the digest of a scenario or an example must be at its duration_s: `run.verified` tells",
+        description="the expected digest of a scenario or an example at its duration_s; "
+        "`run.verified` reports whether it matched",
     )
 
     @model_validator(mode="after")
@@ -54,7 +55,7 @@ class NewSession(Asked):
             raise ValueError("exactly one of scenario, link and example is needed")
         for name in ("from_s", "digest"):
             if self.link is not None and getattr(self, name) is not None:
-                raise ValueError(f"no {name} beside a link, which brings its own")
+                raise ValueError(f"no {name} together with a link, because the link contains its own")
         return self
 
 
@@ -67,20 +68,20 @@ class FragmentBody(Asked):
 class MomentAsked(FragmentBody):
     """A link to a run, whose end is to be shared as a moment."""
 
-    question: Question = Field("", description="one line about the moment, for whoever opens the link")
+    question: Question = Field("", description="one line about the moment, shown to people who open the link")
 
 
 class Created(BaseModel):
-    """A new session. Whoever holds the token controls it."""
+    """A new session. The token gives control of the session."""
 
     id: str
     token: str
     ws: str = Field(description="path of the WebSocket")
-    note: str | None = Field(None, description="what a viewer should know first")
+    note: str | None = Field(None, description="notices to show to a viewer first")
 
 
 class SessionInfo(BaseModel):
-    """What anybody may know about a session."""
+    """The public information about a session."""
 
     id: str
     name: str = Field(description="the document's name")
@@ -90,7 +91,7 @@ class SessionInfo(BaseModel):
     digest: str
     viewers: int
     playing: bool
-    parked: bool = Field(description="on disk; a visit brings it back")
+    parked: bool = Field(description="whether the session is stored on disk; a visit loads it again")
 
 
 class SharedLink(BaseModel):
@@ -102,7 +103,9 @@ class SharedLink(BaseModel):
     digest: str
     end_s: float
     engine: str
-    short: bool = Field(description="so long that a short link (POST /api/links) should be offered")
+    short: bool = Field(
+        description="whether the link is so long that a short link (POST /api/links) should be offered"
+    )
 
 
 class Unlinked(BaseModel):
@@ -120,7 +123,7 @@ class ShortLink(BaseModel):
 
     hash: str
     path: str
-    kept_until: str = Field(description="date, moved on each time the link is opened")
+    kept_until: str = Field(description="the expiry date, which is postponed each time the link is opened")
 
 
 class StoredLink(BaseModel):
@@ -149,17 +152,23 @@ class MovementFile(Asked):
     """A movement file: exactly one of `base64` and `text`."""
 
     base64: Base64Bytes | None = Field(None, description="the bytes of the file, in any encoding, also gzip")
-    text: str | None = Field(None, description="what is in the file, decoded")
+    text: str | None = Field(None, description="the content of the file as text")
     filename: str = Field(
-        "", max_length=255, description="for messages; its extension is evidence of the format"
+        "",
+        max_length=255,
+        description="the file name, used in messages; its extension helps to detect the format",
     )
-    format: str = Field("", max_length=100, description="a name from GET /api/formats; default: recognised")
-    columns: list[str] = Field([], max_length=1_000, description="what the columns of a table are, in order")
+    format: str = Field(
+        "", max_length=100, description="a name from GET /api/formats; default: detected from the content"
+    )
+    columns: list[str] = Field(
+        [], max_length=1_000, description="the meaning of each column of a table, in order"
+    )
     nodes: list[str] | None = Field(
         None,
         max_length=MAX_NODES,
-        description="ids of the network that moves: number k of the file is the k-th; without them the file "
-        "makes a network of its own",
+        description="the node ids of the network; node k of the file is the k-th id; without ids "
+        "the file defines its own network",
     )
 
     @model_validator(mode="after")
@@ -181,31 +190,33 @@ class RadioAsked(Asked):
 
 
 class RadioSummary(BaseModel):
-    """What the settings of a radio amount to."""
+    """What the settings of a radio mean in practice."""
 
     summary: str = Field(description="a sentence, or empty")
-    range_m: float | None = Field(None, description="where half of the frames arrive; null: no such distance")
+    range_m: float | None = Field(
+        None, description="the distance at which half of the frames arrive; null: no such distance"
+    )
 
 
 class Caution(BaseModel):
     """Parameters that will not do what one might expect."""
 
     text: str
-    params: list[str] = Field(description="names of those it speaks of, in that order")
+    params: list[str] = Field(
+        description="the names of the parameters that the warning mentions, in that order"
+    )
 
 
 class Health(BaseModel):
     """The server is up."""
 
     ok: Literal[True] = True
-    version: str = Field(description="of the engine")
-    sessions: int = Field(description="in memory")
+    version: str = Field(description="the version of the engine")
+    sessions: int = Field(description="the number of sessions in memory")
     viewers: int
     uptime_s: float
     lan_url: str | None = Field(
-        description="where other machines on the network open the page; null: nowhere"
+        description="the URL at which other machines on the network can open the web UI; null: they cannot"
     )
-    page_file: bool = Field(
-        description="whether /ringcast.html is there: the page as a file without a server"
-    )
-    docs: bool = Field(description="whether /docs/ is there: the documentation")
+    page_file: bool = Field(description="whether the standalone HTML file is available at /ringcast.html")
+    docs: bool = Field(description="whether the documentation is available at /docs/")

@@ -17,11 +17,11 @@ from engine.documents.wording import one_of
 class CheckAsked(Asked):
     """What the loaded code is checked for, as with `ringcast check`."""
 
-    promises: list[str] = Field([], description="default: those that it makes")
-    params: dict[str, Any] = Field({}, description="of the protocol, in place of its defaults")
+    promises: list[str] = Field([], description="default: the promises that the protocol makes")
+    params: dict[str, Any] = Field({}, description="parameters of the protocol that replace its defaults")
     cases: int = Field(Task.cases, ge=1, le=10_000)
     seed: int = Field(Task.seed, ge=0, lt=1 << 32)
-    exercise: ExerciseTask | None = Field(None, description="in place of all other fields")
+    exercise: ExerciseTask | None = Field(None, description="an exercise, which replaces all other fields")
 
     def task(self) -> Task:
         """Raises ScenarioError for an unknown promise."""
@@ -33,7 +33,7 @@ class CheckAsked(Asked):
 
 
 class CheckState(BaseModel):
-    """How far a check is. It is over when it has a report."""
+    """The progress of a check. The check has finished when it has a report."""
 
     progress: CheckProgress
     report: CheckReport | None

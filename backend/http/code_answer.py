@@ -8,7 +8,7 @@ from pydantic import BaseModel, Field
 class SourceFile(BaseModel):
     """A file of a protocol or of one of its layers."""
 
-    file: str = Field(description="such as `engine/protocols/psvr.py`; of a plug-in only the file's name")
+    file: str = Field(description="such as `engine/protocols/psvr.py`; for a plug-in, only the file's name")
     text: str
     layers: list[str] = Field(description="titles of the layers whose rules begin here")
 
@@ -17,7 +17,7 @@ class ProtocolSource(BaseModel):
     """The code that a protocol runs."""
 
     files: list[SourceFile] = Field(description="the protocol's own first, then its layers from the top down")
-    note: str = Field(description="why the protocol's own file is missing; empty: it is not")
+    note: str = Field(description="why the protocol's own file is missing; empty if the file is present")
 
 
 class CodePlace(BaseModel):
@@ -39,7 +39,7 @@ class FieldValue(BaseModel):
     """A field of a message."""
 
     name: str
-    value: str = Field(description="as the code sees it, then what that means, such as `2 (c)`")
+    value: str = Field(description="the value as the code sees it, followed by its meaning, such as `2 (c)`")
 
 
 class MessageValue(BaseModel):
@@ -54,12 +54,12 @@ class RuleOutput(BaseModel):
 
     how: Literal["broadcast", "unicast", "send", "forward", "after", "deliver"]
     to: str | None = Field(description="a node's id; null: all neighbours, or the node itself")
-    message: MessageValue = Field(description="of `deliver`: the channel and the publication")
+    message: MessageValue = Field(description="for `deliver`: the channel and the publication")
     place: CodePlace | None = Field(description="null: not in a file that is shown")
 
 
 class VariableChange(BaseModel):
-    """An entry of the node's state that a rule has changed. Values are written as those of fields."""
+    """An entry of the node's state that a rule has changed. Values have the same notation as message fields."""
 
     name: str = Field(description="as in the code, such as `st.flood.seen[v][0]`")
     label: str = Field(description="in words, with the neighbour or channel that the entry is for")
@@ -87,7 +87,7 @@ class RuleCall(BaseModel):
 
 
 class StepTrace(BaseModel):
-    """What ran in the latest step or command. After anything else: in all events at exactly the time shown."""
+    """The rules that ran in the latest step or command; otherwise, those of all events at exactly the time shown."""
 
     t: float
     events: int = Field(description="as in the socket's `run` message: the moment that this is about")

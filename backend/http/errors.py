@@ -29,13 +29,13 @@ def answer(status: int, error: Problem, retry_s: int | None = None) -> JSONRespo
 
 REASONS = {
     400: "The body cannot be read, for example because it is not UTF-8.",
-    403: "It belongs to somebody else, or a page of another site sent the request.",
-    404: "There is no such thing.",
-    409: "Another engine version began it.",
+    403: "The resource belongs to another user, or the request came from a page of another site.",
+    404: "The resource does not exist.",
+    409: "The sweep was started with another engine version.",
     413: "The body is too big.",
     421: "The request names a host that is not this server.",
     429: "Too many requests from this browser or address: try again after `Retry-After` seconds.",
-    503: "No room, or not yet: try again after `Retry-After` seconds.",
+    503: "The server is busy or not ready: try again after `Retry-After` seconds.",
 }
 
 
@@ -74,7 +74,7 @@ SMALLER = "a smaller network, or fewer subscriptions"
 MESSAGES = {
     400: ("the body of the request could not be read", "a JSON body as the API's description says"),
     404: ("there is nothing here", "the paths in /api/openapi.json"),
-    405: ("this address does not take such a request", "the methods in /api/openapi.json"),
+    405: ("this URL does not accept this method", "the methods in /api/openapi.json"),
 }
 
 
@@ -114,7 +114,7 @@ def install(app: FastAPI) -> None:
             return answer(422, Problem(**mistake.as_dict()))
         number = secrets.token_hex(4)
         log.error("error %s in %s %s", number, request.method, request.url.path, exc_info=error)
-        message = f"the server made a mistake; its log calls it {number}"
+        message = f"internal server error; its number in the log is {number}"
         return answer(
             500,
             Problem(

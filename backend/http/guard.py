@@ -106,7 +106,7 @@ class Guard:
         host = headers.get("host", "")
         for name in (scope.get(SENT_HOST, host), host):
             if not self._is_ours(host_name(name), scope):
-                allowed = ", ".join(sorted(self.hosts)) + "; others by RINGCAST_HOSTS"
+                allowed = ", ".join(sorted(self.hosts)) + "; add other names to RINGCAST_HOSTS"
                 return Problem(
                     path="Host", value=shown(name), allowed=allowed, message="this server has another name"
                 )
@@ -114,12 +114,15 @@ class Guard:
             headers, self.settings, scope.get("scheme", "http")
         ):
             allowed = (
-                f"pages of this server, which the request's Host or X-Forwarded headers place at {shown(host)}; "
-                "others by RINGCAST_ORIGINS"
+                "pages of this server, which the request's Host or X-Forwarded headers place at "
+                f"{shown(host)}; add other origins to RINGCAST_ORIGINS"
             )
             origin = shown(headers.get("origin"))
             return Problem(
-                path="Origin", value=origin, allowed=allowed, message="a page of another site asked for this"
+                path="Origin",
+                value=origin,
+                allowed=allowed,
+                message="the request came from a page of another site",
             )
         return None
 

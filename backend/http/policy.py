@@ -48,7 +48,7 @@ class Router:
     """An `APIRouter` that takes no route without a declaration."""
 
     def __init__(self, **options: Any) -> None:
-        invalid = {"model": ErrorBody, "description": "Something in the request is not allowed."}
+        invalid = {"model": ErrorBody, "description": "The request contains an invalid value."}
         other = {"model": ErrorBody, "description": "Any other error, such as too many open connections."}
         self.api = APIRouter(responses={422: invalid, **refusals(421), "default": other}, **options)
         self.declared: list[tuple[BaseRoute, Where, Cost]] = []

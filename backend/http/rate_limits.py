@@ -125,7 +125,7 @@ class Rates:
         allowed = f"{self.rate:g} a second on average, {self.burst} at once"
         message = f"too many {self.what}"
         if browser is not None and not buckets[0].wait_s():
-            allowed, message = "the same in a few seconds", f"{message} from your network"
+            allowed, message = "another attempt in a few seconds", f"{message} from your network"
         raise Refusal(429, "requests", self.burst, allowed, message, math.ceil(seconds))
 
     def take(self, scope: Scope) -> None:

@@ -24,7 +24,7 @@ REFUSED: dict[int | str, dict[str, Any]] = {
 
 
 def _refusal(message: str) -> Refusal:
-    allowed = f"the key from whoever runs this server, in the header {HEADER}"
+    allowed = f"the key from the operator of this server, in the header {HEADER}"
     return Refusal(403, HEADER, "", allowed, message)
 
 
@@ -49,7 +49,7 @@ MaySweep = Annotated[bool, Depends(_may_sweep)]
 
 async def _require(may_sweep: MaySweep) -> None:
     if not may_sweep:
-        raise _refusal("this server runs sweeps only for those who have its key")
+        raise _refusal("this server requires a key to run sweeps")
 
 
 NEEDS_KEY = [Depends(_require)]

@@ -12,7 +12,7 @@ class WhyEntry(BaseModel):
 
     node: str
     t: float = Field(description="when that was")
-    key: int = Field(description="to ask for its origin")
+    key: int = Field(description="the key with which to ask for the entry's origin")
     columns: list[str]
     cells: list[str]
     wrong: bool = Field(description="compared with what it should have been in the network of that moment")
@@ -23,7 +23,7 @@ class MessageHop(BaseModel):
 
     message: str = Field(description="its name")
     sender: str
-    receiver: str | None = Field(description="null: a message to all neighbours that is on its way")
+    receiver: str | None = Field(description="null: a broadcast that is still in flight")
     start: float
     end: float | None
     outcome: str = Field(
@@ -43,13 +43,15 @@ class WhyHop(MessageHop):
 
 
 class WhyRow(BaseModel):
-    """A subscriber. Those that do not have it have a reason in words: `title` and `text`."""
+    """A subscriber. If it has not received the publication, `title` and `text` give the reason."""
 
     node: str
     state: Literal["on-its-way", "arrived", "kept", "missed"]
     t: float | None = Field(description="when it arrived, in seconds after publishing; null: it has not")
-    way: list[int] = Field(description="hops, by index; of a missed subscriber as far as it came")
-    kind: str = Field("", description="of the reason")
+    way: list[int] = Field(
+        description="the hops of its route, by index; for a missed subscriber, as far as the publication came"
+    )
+    kind: str = Field("", description="the kind of reason")
     title: str = ""
     text: str = ""
     about: list[str] = Field([], description="the other nodes that the reason is about")
@@ -60,7 +62,7 @@ class Why(BaseModel):
     """What became of a publication."""
 
     id: str
-    channel: str = Field(description="or its content in words")
+    channel: str = Field(description="the channel, or the content in words")
     t: float
     node: str
     until: float = Field(description="the virtual time up to which this is known")
@@ -68,13 +70,14 @@ class Why(BaseModel):
     out_of_reach: int = Field(description="how many other subscribers there were")
     ring: int | None = Field(description="how many positions the ring had; null: there was none")
     rows: list[WhyRow] = Field(
-        description="those that missed it, those that wait for it, then the slowest first"
+        description="first the subscribers that missed it, then those still waiting, then the "
+        "rest from slowest to fastest"
     )
     hops: list[WhyHop] = Field(description="in the order in which they ended")
 
 
 class OriginMessage(BaseModel):
-    """A message on the way to what a node shows. On its way to a far node it has one of these each hop."""
+    """A message that led to a value that a node shows. A multi-hop message has one entry per hop."""
 
     name: str
     sender: str
@@ -84,15 +87,15 @@ class OriginMessage(BaseModel):
 
 
 class Origin(BaseModel):
-    """Who set what a node shows, and what had caused that."""
+    """Which node or command set a value that a node shows, and what caused that."""
 
     t: float = Field(description="since when the node shows it")
     text: str = Field(description='the answer in words; goes on from "At 58.2 s" unless t is 0')
-    messages: list[OriginMessage] = Field(description="those that led to it, the latest first")
+    messages: list[OriginMessage] = Field(description="the messages that led to the value, the latest first")
 
 
 class LayerMessages(BaseModel):
-    """What the nodes said in one layer for a while."""
+    """The messages that nodes sent in one layer during a period."""
 
     t: float
     until: float = Field(description="up to here all messages are listed")

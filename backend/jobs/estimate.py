@@ -114,7 +114,7 @@ async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEsti
         async with asyncio.timeout(TIMEOUT_S):
             return await task
     except TimeoutError:
-        warning = "One run alone takes long to set up: how long all of them take is not known."
+        warning = "Setting up a single run takes so long that the total time cannot be estimated."
         return _answer(sweep, master, None, [warning])
 
 
@@ -143,14 +143,16 @@ def _warnings(
     warnings = [f"{text[:1].upper()}{text[1:].removesuffix('.')}." for text in checks.warnings(sweep)]
     if failed:
         warnings.append(
-            f"{failed} of {len(sample_runs(sweep))} runs tried could not be played: see which rows fail."
+            f"{failed} of {len(sample_runs(sweep))} trial runs failed. The rows of failed runs will show why."
         )
     if interpreted:
-        warnings.append(f"Interpreted, and slow: {', '.join(interpreted)} cannot be compiled.")
+        warnings.append(
+            f"The sweep uses the slow interpreted engine, because {', '.join(interpreted)} cannot be compiled."
+        )
     if sweep.repetitions == 1:
-        warnings.append("One seed a point: no confidence intervals.")
+        warnings.append("With one seed per point there are no confidence intervals.")
     if seconds is not None and seconds > LONG_S:
-        warnings.append("This takes more than an hour: fewer values or seeds show the shape sooner.")
+        warnings.append("This takes more than an hour. Use fewer values or seeds to see the trend sooner.")
     if master and not master.startswith("local"):
-        warnings.append("Spark runs elsewhere: the time is for a machine like this one.")
+        warnings.append("Spark runs on other machines, but the estimate is for a machine like this server.")
     return warnings

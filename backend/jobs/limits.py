@@ -27,7 +27,7 @@ async def load_within_limits(document: Mapping[str, Any], settings: Settings) ->
         async with asyncio.timeout(CHECK_TIMEOUT_S):
             sweep = await loop.run_in_executor(_threads, load_sweep, document)
     except TimeoutError:
-        allowed = "a smaller base scenario or shorter lists, or the same later"
+        allowed = "a smaller base scenario, shorter lists, or another attempt later"
         message = f"checking it takes more than {CHECK_TIMEOUT_S:g} s"
         raise Refusal(503, "body", None, allowed, message, retry_s=10) from None
     if sweep.runs > settings.max_sweep_runs:
@@ -61,9 +61,9 @@ def check_sweeps(settings: Settings, sweeps: int) -> None:
     """Raises Refusal if the server keeps as many sweeps as it may."""
     limit = settings.max_sweeps
     if limit == 0:
-        raise Refusal(503, "sweeps", 0, "another server", "no sweeps can be made on this one", retry_s=3_600)
+        raise Refusal(503, "sweeps", 0, "another server", "sweeps are disabled on this server", retry_s=3_600)
     if sweeps >= limit:
-        allowed = "the same after one of them was deleted"
+        allowed = "another attempt after a sweep has been deleted"
         raise Refusal(503, "sweeps", sweeps, allowed, f"this server keeps {limit} sweeps at most", retry_s=60)
 
 
@@ -71,18 +71,18 @@ def check_queue(settings: Settings, queued: int) -> None:
     """Raises Refusal if the queue is full."""
     limit = settings.max_sweeps_queued
     if queued >= limit:
-        message = f"{limit} sweeps wait already"
-        raise Refusal(503, "queue", queued, "the same in a few minutes", message, retry_s=60)
+        message = f"{limit} sweeps are already waiting"
+        raise Refusal(503, "queue", queued, "another attempt in a few minutes", message, retry_s=60)
 
 
 def check_disk(settings: Settings, mb: float, expected_mb: float, used_mb: float, free_mb: float) -> None:
     """Raises Refusal if the results of a sweep, `mb`, would not fit. `expected_mb`: what other sweeps have yet to write."""
     if used_mb + expected_mb + mb > settings.sweeps_mb:
-        message = f"this one needs about {mb:,.1f} MB, the others take {used_mb + expected_mb:,.1f} MB"
+        message = f"this sweep needs about {mb:,.1f} MB, and the others take {used_mb + expected_mb:,.1f} MB"
         allowed = f"{settings.sweeps_mb:,g} MB for all sweeps: delete some, or take fewer runs or metrics"
         raise Refusal(503, "disk", round(mb, 1), allowed, message, retry_s=60)
     free = free_mb - settings.min_free_mb - expected_mb
     if mb > free:
-        message = f"this one needs about {mb:,.1f} MB, and {max(0.0, free):,.1f} MB are free for it"
-        allowed = f"room on the server's disk, {settings.min_free_mb:,g} MB of which are left to others"
+        message = f"this sweep needs about {mb:,.1f} MB, and {max(0.0, free):,.1f} MB are free for it"
+        allowed = f"free space on the server's disk, of which {settings.min_free_mb:,g} MB are reserved"
         raise Refusal(503, "disk", round(mb, 1), allowed, message, retry_s=60)

@@ -79,8 +79,8 @@ class Scheduler:
                 return "another server works in the same folder"
             return f"Spark is {self.worker.waiting or 'starting'}"
         if job.entry.tries:
-            return "it runs alone, since the batch process died under it"
-        return "other sweeps run" if self.in_state("running") else None
+            return "it runs alone, because the batch process died while running it"
+        return "other sweeps are running" if self.in_state("running") else None
 
     def set_state(self, job: SweepJob, state: SweepState, reason: str | None = None) -> None:
         """Change the state of a job and notify all watchers."""
@@ -190,7 +190,7 @@ class Scheduler:
         job.entry.tries += 1
         log.warning("the batch process died (%s) under sweep %s", last_line, job.entry.id)
         if job.entry.tries >= MAX_TRIES:
-            reason = f"the batch process died {job.entry.tries} times under this sweep; its last words: {last_line}"
+            reason = f"the batch process died {job.entry.tries} times during this sweep; its last output: {last_line}"
             self.set_state(job, "failed", reason)
         else:
             self.set_state(job, "queued")
@@ -200,7 +200,7 @@ class Scheduler:
         if self.trouble is None and not self.worker.was_ready:
             self._failed_starts += 1
             if self._failed_starts >= MAX_TRIES:
-                self.trouble = f"the batch process cannot be started; its last words: {last_line}"
+                self.trouble = f"the batch process cannot be started; its last output: {last_line}"
         if self.trouble is not None:
             self._failed_starts = 0
             self._retry_at = time.monotonic() + RETRY_S
@@ -269,5 +269,7 @@ class Scheduler:
         for job in running:
             if not job.cancelling:
                 job.cancelling = True
-                job.stop_reason = f"the disk is nearly full: {free:,.0f} MB are left; make room, then resume"
+                job.stop_reason = (
+                    f"the disk is nearly full: {free:,.0f} MB are left; free some space, then resume"
+                )
                 self.worker.send(do="cancel", job=job.entry.id)

@@ -18,7 +18,7 @@ class Job(BaseModel):
     """A sweep on this server and its progress."""
 
     id: str = Field(
-        description="a hash of the document, followed by the engine version if another has played it too"
+        description="a hash of the document, followed by the engine version if another version has also run it"
     )
     name: str
     state: SweepState
@@ -29,7 +29,9 @@ class Job(BaseModel):
     failed: int = Field(description="runs that ended with an error")
     per_s: float | None = Field(None, description="runs per second, recently")
     left_s: float | None = Field(None, description="estimated seconds until the end")
-    doing: str | None = Field(None, description="while running: the current step, if it is not playing runs")
+    doing: str | None = Field(
+        None, description="while running: the current step, if it is not simulating runs"
+    )
     queue_place: int | None = Field(None, description="while queued: 1 is next")
     reason: str | None = Field(
         None, description="why it failed or was cancelled; while queued, what it waits for"
@@ -49,7 +51,7 @@ class SweepEstimate(BaseModel):
     points: int
     seconds: float | None = Field(description="estimated duration; null: unknown")
     disk_mb: float
-    method: str = Field(description="how runs will be played: compiled, interpreted or routes")
+    method: str = Field(description="how runs will be simulated: compiled, interpreted or routes")
     workers: int = Field(description="runs at a time")
     metrics: list[str] = Field(description="metrics that will be measured")
     measurable: list[str] = Field(description="all possible metrics")
@@ -60,7 +62,8 @@ class SweepValues(BaseModel):
     """Which values of an axis can be played."""
 
     problems: list[str | None] = Field(
-        description="for each value, why no run can begin with it; null: one can, or it was not tried"
+        description="for each value, why no run can start with it; null: a run can start, or the "
+        "value was not tried"
     )
 
 
@@ -105,7 +108,7 @@ class SweepDifference(BaseModel):
 class SweepSummary(BaseModel):
     """Statistics of the runs finished so far."""
 
-    engine: str = Field(default=ENGINE_VERSION, description="the engine version that played them")
+    engine: str = Field(default=ENGINE_VERSION, description="the engine version that simulated them")
     runs_done: int = 0
     runs_failed: int = 0
     points: list[SweepPoint] = []
@@ -132,7 +135,7 @@ class SweepRun(BaseModel):
     values: dict[str, Value] = Field(description="by the path of the axis; objects by their label")
     metrics: dict[str, float | None]
     method: str
-    engine: str = Field(ENGINE_VERSION, description="the engine version that played it")
+    engine: str = Field(ENGINE_VERSION, description="the engine version that simulated it")
     digest: str | None = Field(description="at the end of the run; null: the method has none")
     error: str | None
     worst_s: float | None = Field(description="virtual time of the worst moment; null: none")
@@ -144,12 +147,12 @@ class SweepPicture(BaseModel):
     """A network for a small drawing. Nodes are numbered."""
 
     x: list[float]
-    y: list[float] = Field(description="grows downwards")
+    y: list[float] = Field(description="the y coordinate, which increases downwards as on a screen")
     links: list[int] = Field(description="the two ends of each link, one link after the other")
     parent: list[int] | None = Field(
         description="in the tree once all layers are legitimate, -1: none; null: depends on the run"
     )
-    roots: list[int] = Field(description="one for each connected part that has a tree")
+    roots: list[int] = Field(description="one root for each connected component that has a tree")
 
 
 class SweepNetwork(BaseModel):

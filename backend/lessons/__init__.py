@@ -33,7 +33,7 @@ def files(own: Path | None) -> dict[str, LessonFile]:
     for path in paths:
         lesson = read_lesson(path.name, _content(path))
         if lesson.name in found or not _NAME.fullmatch(lesson.name):
-            problem = "this name is taken" if lesson.name in found else "no address can hold this name"
+            problem = "this name is taken" if lesson.name in found else "this name cannot be part of a URL"
             raise ScenarioError(path.name, lesson.name, "a new file name of a-z, digits and -", problem)
         found[lesson.name] = lesson
     return found

@@ -45,7 +45,7 @@ class LessonStep(BaseModel):
     """A part of a run, and what to say about it."""
 
     title: str
-    run: int = Field(description="place in the lesson's scenarios")
+    run: int = Field(description="index in the lesson's scenarios")
     start: float
     end: float = Field(description="the same as `start`: nothing runs in this step")
     point: list[str] = Field(description="ids of the nodes that it is about")
@@ -53,19 +53,21 @@ class LessonStep(BaseModel):
     after: list[str] = Field(description="paragraphs to show once it has run")
     prediction: Prediction | None
     code: list[SourceLine]
-    source: LessonCode | None = Field(None, description="where `code` stands; null: the step shows none")
+    source: LessonCode | None = Field(
+        None, description="the location of `code`; null: the step shows no code"
+    )
 
 
 class Challenge(BaseModel):
     """What the student has to reach from the start of the last step on."""
 
     less_is_better: bool
-    best: "Result" = Field(description="of the lesson's own solution")
+    best: "Result" = Field(description="the result of the lesson's own solution")
     solution: dict[str, Any] = Field(description="the scenario with the commands of that solution")
 
 
 class Lesson(LessonTitle):
-    """A lesson, played once by the engine."""
+    """A lesson, with the results of simulating it once."""
 
     scenarios: list[dict[str, Any]] = Field(description="documents with every command of the steps")
     steps: list[LessonStep]
@@ -78,6 +80,6 @@ class Result(BaseModel):
     state: Literal["open", "solved", "refused", "other run"] = Field(
         description="refused: it has ended and not reached the goal; other run: not one of the challenge"
     )
-    value: float = Field(description="of what counts")
+    value: float = Field(description="the value of the measure that counts")
     text: str = Field(description="the same with its unit")
     reason: str = Field(description="why it was refused; **bold** and `code` as in Markdown")

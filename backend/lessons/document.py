@@ -192,13 +192,15 @@ class LessonFile:
     def _block(self, fence: str, language: str) -> None:
         first = self._at
         if language.lower() != "json":
-            raise self.error(first, "only a scenario can stand in a block", "```json")
+            raise self.error(first, "a code block may contain only a scenario", "```json")
         lines = self._fenced(fence)
         try:
             scenario = json.loads("\n".join(lines))
             check_tree(scenario)
         except json.JSONDecodeError as error:
-            raise self.error(first + error.lineno, f"no JSON: {error.msg}", "a scenario as JSON") from None
+            raise self.error(
+                first + error.lineno, f"invalid JSON: {error.msg}", "a scenario as JSON"
+            ) from None
         except RecursionError:
             raise self.error(first, "nested too deeply", f"at most {MAX_DEPTH} levels of nesting") from None
         except ValueError:
@@ -206,7 +208,7 @@ class LessonFile:
         except ScenarioError as error:
             raise self.error(first, f"{error.path}: {error.problem}", error.allowed, error.value) from None
         if not isinstance(scenario, dict):
-            raise self.error(first, "no scenario", "an object: a scenario, or what is to change in it")
+            raise self.error(first, "not a scenario", "an object: a scenario, or what is to change in it")
         self.steps[-1].scenario, self.steps[-1].scenario_line = scenario, first
 
     def _fenced(self, fence: str) -> list[str]:

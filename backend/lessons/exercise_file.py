@@ -20,7 +20,7 @@ KEYS = {
     "Promises": ("promises", f"some of {', '.join(Promise)}"),
     "Settle": ("settle_s", "seconds from a change until the promises hold, up to 600"),
     "Deliver": ("deliver_s", "seconds that a publication may take, up to 600"),
-    "Cases": ("cases", "how many random cases the checker plays, 1 to 1000"),
+    "Cases": ("cases", "how many random cases the checker runs, 1 to 1000"),
     "Networks": ("trees", "`trees` or `any`"),
     "Params": ("params", 'parameters as JSON, such as {"lease_s": 4}'),
     "Budget": ("budget", "the most messages that the scenario may take, as a whole number"),

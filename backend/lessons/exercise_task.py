@@ -61,7 +61,7 @@ class ExerciseTask(BaseModel):
                 raise _unusable(f"it needs the promise {missing[0]}", "this promise in the line `Promises:`")
             last = max(t for t in model.changes if t <= p.t + self.deliver_s)
             if p.t < last + self.settle_s:
-                problem = f"{p.node} publishes at {p.t:g} s, too near the change at {last:g} s"
+                problem = f"{p.node} publishes at {p.t:g} s, too close to the change at {last:g} s"
                 raise _unusable(problem, f"{self.settle_s:g} s to settle before each publication")
 
 
@@ -78,7 +78,7 @@ class Exercise(ExerciseTitle):
     """An exercise without its solution."""
 
     text: list[str] = Field(description="paragraphs; **bold** and `code` as in Markdown")
-    hints: list[list[str]] = Field(description="the paragraphs of each")
+    hints: list[list[str]] = Field(description="the paragraphs of each hint")
     start: str = Field(description="the code that the student begins with")
     from_s: float = Field(description="shortly before the scenario's first publication")
     task: ExerciseTask
@@ -86,7 +86,7 @@ class Exercise(ExerciseTitle):
 
 def _as_case(scenario: Scenario) -> Case:
     if scenario.clients or scenario.radio.kind != "ideal" or scenario.mobility.kind != "static":
-        raise _unusable("it has clients, a real radio or nodes that walk", "a scenario without these")
+        raise _unusable("it has clients, a realistic radio or mobile nodes", "a scenario without these")
     network = scenario.topology.build(scenario.seed, drawn=False)
     if network.n > CHECKED_NODES:
         raise _unusable(f"it has {network.n:,} nodes", f"at most {CHECKED_NODES}")

@@ -111,9 +111,9 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
     ),
     "time": ("seconds since the step began", lambda now: now.run.now - now.begin),
     "faults": ("faults since the step began", lambda now: sum(c.effect == "fault" for c in now.changes)),
-    "changes": ("commands since the step began, but for publications", lambda now: len(now.changes)),
+    "changes": ("commands since the step began, except publications", lambda now: len(now.changes)),
     "edits": (
-        "those that are neither faults nor repairs, such as subscriptions and new links",
+        "commands that are neither faults nor repairs, such as subscriptions and new links",
         lambda now: sum(c.effect == "change" for c in now.changes),
     ),
     "late": ("changes after the first publication of the step", _late),
@@ -123,32 +123,35 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
     ),
     "healing": ("seconds from the latest change until all was correct, or until now", _healing_s),
     "broken": ("seconds for which something has been wrong without a pause", _broken_s),
-    "ring": ("numbers on the ring", lambda now: sum(map(len, views.positions(now.run.simulation)))),
+    "ring": ("positions on the ring", lambda now: sum(map(len, views.positions(now.run.simulation)))),
     "subscribers": (
         "nodes that subscribe",
         lambda now: len(set[int]().union(*now.run.simulation.topics.subscribers.values())),
     ),
     "upkeep": (
-        "messages a second but for publications, of all nodes together",
+        "control overhead: messages per second of all nodes, except publications",
         lambda now: float(figures(now.run)["upkeep_per_s"] or 0),
     ),
     "publications": ("publications", lambda now: len(now.publications)),
     "expected": ("subscribers of the latest publication", lambda now: len(now.latest.expected)),
     "early": ("wrong variables when it was published; 0: all was correct", _early),
     "delivered": (
-        "how many of them have got it",
+        "how many subscribers have received the latest publication",
         lambda now: len(now.latest.expected & now.latest.delivered.keys()),
     ),
-    "receivers": ("their names", lambda now: now.names(now.latest.expected)),
-    "missing": ("names of those who have not got it", lambda now: now.names(now.latest.missing())),
+    "receivers": ("the names of these subscribers", lambda now: now.names(now.latest.expected)),
+    "missing": (
+        "the names of the subscribers that have not received it",
+        lambda now: now.names(now.latest.missing()),
+    ),
     "missed": ("subscribers in reach who will never get a publication, and did not leave meanwhile", _missed),
     "waiting": (
         "publications for subscribers who were out of reach, and have not got them yet",
         lambda now: sum(len(p.out_of_reach - p.delivered.keys()) for p in now.run.publications),
     ),
     "messages": ("messages of the latest publication", lambda now: now.latest.messages),
-    "sends": ("the same, by the page's word", lambda now: now.latest.messages),
-    "duplicates": ("how often somebody got it again", lambda now: now.latest.duplicates),
+    "sends": ("the same as `messages`, under the name that the web UI uses", lambda now: now.latest.messages),
+    "duplicates": ("duplicate deliveries of the latest publication", lambda now: now.latest.duplicates),
     "deliveries": (
         "how often it was delivered in all",
         lambda now: len(now.latest.delivered) + now.latest.duplicates,
@@ -206,7 +209,7 @@ def _did(now: Moment, name: str) -> int:
 
 
 OF_NODE: dict[str, tuple[str, Callable[[Moment, int], Value]]] = {
-    "positions": ("its numbers on the ring", _positions),
+    "positions": ("its positions on the ring", _positions),
     "parent": ("its parent in the tree", _parent),
     "neighbours": ("how many nodes it reaches", lambda now, v: len(now.run.simulation.sim.peers[v])),
     "kept": ("publications that it keeps for others", _kept),
@@ -318,7 +321,7 @@ class Comparison(NamedTuple):
         """Of its measure. Raises ScenarioError."""
         value = measure(self.name, now)
         if isinstance(value, str):
-            raise ScenarioError(self.name, self.name, "a measure that is a number", "this is no number")
+            raise ScenarioError(self.name, self.name, "a measure that is a number", "this is not a number")
         return value
 
     def admits(self, value: float) -> bool:
@@ -331,7 +334,7 @@ def comparison(text: str) -> Comparison:
     """Read one. Raises ScenarioError."""
     found = _COMPARISON.fullmatch(text := text.strip())
     if found is None:
-        raise ScenarioError(text, text, "a measure, one of = < > <= >=, and a number", "no condition")
+        raise ScenarioError(text, text, "a measure, one of = < > <= >=, and a number", "not a condition")
     return Comparison(found[1], found[2], float(found[3]))
 
 

@@ -204,7 +204,7 @@ class Player:
         self._attempt(text, lambda: check_tree(fields), fields=True)
         t = fields.pop("t", 0.0)
         if not isinstance(t, int | float):
-            raise self.file.error(text.line, "no time", "seconds since the step began, such as t=2")
+            raise self.file.error(text.line, "not a time", "seconds since the step began, such as t=2")
         if not 0 <= t <= MOST_S:
             raise self.file.error(text.line, "this time is outside the step", f"t=0 to t={MOST_S:g}")
         return text, float(t), fields
@@ -300,7 +300,9 @@ class Player:
         """The number that the goal compares a measure with. Raises ScenarioError."""
         numbers = {one.wanted.name: one.wanted.number for one in reversed(self.goal)}
         if name not in numbers:
-            raise ScenarioError("text", name, "a measure in a line `Goal:` of this step", "this is no goal")
+            raise ScenarioError(
+                "text", name, "a measure in a line `Goal:` of this step", "this is not a goal"
+            )
         return in_words(numbers[name]) if numbers[name] % 1 == 0 else f"{numbers[name]:g}"
 
     def _solve(self, step: Step, now: Moment) -> None:
@@ -348,7 +350,7 @@ class Player:
     def _result(self, now: Moment, ended: bool) -> Result:
         value = measure(self.score, now)
         if isinstance(value, str):
-            raise ScenarioError("Best", value, "a measure that is a number", "this is no number")
+            raise ScenarioError("Best", value, "a measure that is a number", "this is not a number")
         if self.file.format > 1:
             value = as_shown(self.score, value)
         text = quantity(self.score, value, self._words)

@@ -158,7 +158,7 @@ class Branches:
     def delete(self, branch: Branch) -> None:
         """Forget a branch for good. Raises ScenarioError for the current one."""
         if branch is self.current:
-            raise ScenarioError("branch", branch.id, "another branch", "the run goes on along this branch")
+            raise ScenarioError("branch", branch.id, "another branch", "the run is currently on this branch")
         self.undone = [other for other in self.undone if other is not branch]
         self._forget(branch)
 

@@ -20,8 +20,8 @@ def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
     changes = []
     if replayed and engine != ENGINE_VERSION:
         changes.append(
-            f"This run was made with engine {engine}; engine {ENGINE_VERSION} plays the same document, "
-            "perhaps differently."
+            f"This run was made with engine {engine}. Engine {ENGINE_VERSION} simulates the same "
+            "document, but the results may differ."
         )
     for name, origin in _origins(run).items():
         is_main = name == run.protocol.name
@@ -30,7 +30,8 @@ def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
         if stored != origin.digest:
             which = "This run" if is_main else "A compared run"
             changes.append(
-                f"{which} was played again with the plug-in {origin.file} as it is now, perhaps differently."
+                f"{which} was simulated again with the current version of the plug-in {origin.file}, "
+                "so the results may differ."
             )
     before = start.note or ""
     return (

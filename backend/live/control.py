@@ -68,8 +68,10 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
         seeks = isinstance(message, Seek)
         if (seeks or isinstance(message, ABOUT_MOMENT)) and session.must_wait(seeks=seeks):
             if not session.wait(lambda: handle(session, track, viewer, message)):
-                problem = "too many requests wait for the replay"
-                raise ScenarioError(message.type, session.run.now, "the same once it is done", problem)
+                problem = "too many requests are waiting for the replay"
+                raise ScenarioError(
+                    message.type, session.run.now, "another attempt when the replay has finished", problem
+                )
             return
         match message:
             case Play() | Pause():

@@ -144,7 +144,7 @@ class Comparison:
     def problems(self) -> list[str]:
         """In words, which runs of the document cannot be simulated."""
         return [
-            f"One of the runs to compare cannot be played: {run.problem}. The session keeps that run."
+            f"One of the runs to compare cannot be simulated: {run.problem}. The session keeps that run."
             for run in self._unavailable.values()
         ]
 

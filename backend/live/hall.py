@@ -83,7 +83,7 @@ class Hall:
             )
         if not self._is_answer(poll.asked, vote.answer):
             raise ScenarioError(
-                "vote.answer", vote.answer, f"one {poll.asked.about}", "no answer to this question"
+                "vote.answer", vote.answer, f"one {poll.asked.about}", "not an answer to this question"
             )
         self._answers[self._voters.setdefault(viewer, vote.voter)] = tuple(sorted(vote.answer))
         if len(self._answers) > MOST_VOTES:

@@ -106,7 +106,7 @@ class SessionHost(ABC, Generic[Live]):
     def _check_open(self) -> None:
         if self._closing:
             message = "the server is stopping"
-            raise Refusal(503, "server", None, "the same in a few seconds", message, retry_s=5)
+            raise Refusal(503, "server", None, "another attempt in a few seconds", message, retry_s=5)
 
     def _unwatched(self) -> list[tuple[float, str]]:
         """The sessions without a viewer, and since when; the longest first."""
@@ -143,8 +143,10 @@ class SessionHost(ABC, Generic[Live]):
             while len(self.live) + len(self._opening) > most:
                 id = next((id for id in self._to_park(newcomer) if id not in tried), None)
                 if id is None:
-                    message = f"all {most} places on this server are taken"
-                    raise Refusal(503, "sessions", most, "the same in a few minutes", message, retry_s=60)
+                    message = f"all {most} session slots on this server are taken"
+                    raise Refusal(
+                        503, "sessions", most, "another attempt in a few minutes", message, retry_s=60
+                    )
                 tried.add(id)
                 await self.park(id)
             yield

@@ -40,9 +40,7 @@ def build(scenario: Scenario, settings: Settings) -> Run:
     if movement is not None and movement.slots is not None:
         from engine.run.movement import MOST_NODES, SLOTS_FOR_ALL  # and numpy, which is here by now
 
-        allowed = (
-            f"at most {SLOTS_FOR_ALL} nodes, or `ringcast run` and sweeps, which play up to {MOST_NODES:,}"
-        )
+        allowed = f"at most {SLOTS_FOR_ALL} nodes, or `ringcast run` and sweeps, which simulate up to {MOST_NODES:,}"
         raise ScenarioError(
             "topology", f"{len(run.network.ids)} nodes", allowed, "too many moving nodes to watch"
         )
@@ -58,7 +56,7 @@ def _check_links(links: int, nodes: int, spec: ProtocolSpec) -> None:
             "topology",
             links,
             f"at most {most:,} links between {nodes:,} nodes, another protocol, or a sweep, which may be larger",
-            f"{spec.title} is too slow to watch with {links:,} links: each end keeps something about all nodes",
+            f"{spec.title} is too slow to watch with {links:,} links: each link end stores state for all nodes",
         )
 
 
@@ -72,5 +70,5 @@ def _check(nodes: int, spec: ProtocolSpec, settings: Settings) -> None:
         "topology",
         nodes,
         f"at most {most:,} nodes, another protocol, or a sweep, which may be larger",
-        f"{spec.title} is too slow to watch on {nodes:,} nodes: each may have to know any other",
+        f"{spec.title} is too slow to watch on {nodes:,} nodes: each node may store state for every other node",
     )

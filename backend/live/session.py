@@ -147,7 +147,7 @@ class Session(Actor):
             self.record.sound = False
             number = secrets.token_hex(4)
             log.error("error %s in %s", number, self.name, exc_info=error)
-            text = str(plugin_mistake(error) or f"the server made a mistake; its log calls it {number}")
+            text = str(plugin_mistake(error) or f"internal server error; its number in the log is {number}")
             self._dismiss(text, messages.Close.MISTAKE)
         finally:
             self._slices.busy(False)

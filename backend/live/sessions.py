@@ -148,10 +148,12 @@ class Sessions(SessionHost[Session]):
                 return await ask(session)
         except TimeoutError:
             message = "the run is still being replayed"
-            raise Refusal(503, "session", id, "the same in a few seconds", message, retry_s=2) from None
+            raise Refusal(
+                503, "session", id, "another attempt in a few seconds", message, retry_s=2
+            ) from None
         except Stopped:
-            message = "the session was just put on disk"
-            raise Refusal(503, "session", id, "the same in a moment", message, retry_s=1) from None
+            message = "the session has just been saved to disk"
+            raise Refusal(503, "session", id, "another attempt in a moment", message, retry_s=1) from None
 
     def _admit(self, session: Session) -> Session:
         """Let a session work, until it is parked or fails."""
@@ -206,7 +208,7 @@ class Sessions(SessionHost[Session]):
     # --- from memory to disk
 
     async def _park(self, id: str, live: Session) -> None:
-        await live.stop("the session is put on disk; open it again to go on", Close.GOING_AWAY)
+        await live.stop("the session was saved to disk; open it again to continue", Close.GOING_AWAY)
         if not await self.saving.park(live.record, snapshot=True):
             live.notice()  # better in memory than lost; the next try is a while off
             self._admit(live)
@@ -227,7 +229,7 @@ class Sessions(SessionHost[Session]):
         end = time.monotonic() + self.settings.stop_s
         sessions = sorted(self.live.values(), key=lambda s: len(s.run.network.ids))
         self.live.clear()
-        message = "the server stops; the session is kept and comes back with it"
+        message = "the server is stopping; the session is saved, and returns when the server restarts"
         await asyncio.gather(*(session.stop(message, Close.RESTARTING) for session in sessions))
         for session in sessions:
             await self.saving.park(session.record, snapshot=time.monotonic() < end)

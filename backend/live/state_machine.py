@@ -174,9 +174,9 @@ class Playback:
         """Raise ScenarioError if the trigger is illegal now."""
         first_replay = trigger is Trigger.SEEK and self.replaying and self.present is None
         if trigger not in TRANSITIONS[self.state] or first_replay:
-            problem, allowed = f"not possible while the run is {self.state.value}", "the same later"
+            problem, allowed = f"not possible while the run is {self.state.value}", "another attempt later"
             if self.replaying:
-                problem, allowed = "the run is being replayed", "the same once the replay is done"
+                problem, allowed = "the run is being replayed", "another attempt when the replay has finished"
             elif self.state is State.ENDED:
                 problem, allowed = (
                     "the session has used up its virtual time",

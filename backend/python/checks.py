@@ -17,9 +17,10 @@ from engine.documents.limits import MAX_SEED
 
 @dataclass(frozen=True)
 class CheckResult:
-    """What the checker found. It is true if the protocol passed all cases.
+    """The result of the checker. It is truthy if the protocol passed all cases.
 
-    passed: how many cases passed, by promise. counterexample, link: the smallest failing scenario, if there is one.
+    passed: how many cases passed, by promise.
+    counterexample, link: the smallest failing scenario and its share link, if a case failed.
     """
 
     ok: bool
@@ -40,9 +41,9 @@ def check(
     promises: str | Iterable[str] = (),
     params: Mapping[str, Any] | None = None,
 ) -> CheckResult:
-    """Test a protocol's promises on random cases, and shrink a failure to a smallest network.
+    """Test a protocol's promises on random cases, and shrink a failure to a minimal network.
 
-    promises: test these, whether the protocol makes them or not.
+    promises: test these promises, whether the protocol makes them or not.
     Raises: ScenarioError
     """
     cases, seed = _whole("cases", cases, 1, MAX_COUNT), _whole("seed", seed, 0, MAX_SEED)

@@ -24,14 +24,14 @@ EMBEDDED = "?embed=overlay,timeline,inspector"
 
 @dataclass(frozen=True)
 class LivePage:
-    """A run on the page of a server. A notebook shows it in a frame."""
+    """A run in the web UI of a server. A notebook shows it in a frame."""
 
     server: str
     fragment: str
 
     @property
     def url(self) -> str:
-        """The address of the whole page."""
+        """The URL of the run in the full web UI."""
         return f"{self.server}#{self.fragment}"
 
     def __repr__(self) -> str:
@@ -40,8 +40,9 @@ class LivePage:
     def _repr_html_(self) -> str:
         frame = escape(f"{self.server}{EMBEDDED}#{self.fragment}")
         return (
-            f'<iframe title="Ringcast" src="{frame}" width="100%" height="620" style="border:0"></iframe>'
-            f'<p><a href="{escape(self.url)}" target="_blank" rel="noopener">Open the whole page</a></p>'
+            f'<iframe title="Ringcast" src="{frame}" width="100%" height="620" '
+            f'style="border:0"></iframe><p><a href="{escape(self.url)}" target="_blank" '
+            'rel="noopener">Open the full web UI</a></p>'
         )
 
 
@@ -54,7 +55,7 @@ def show(fragment: str, wait: bool | None) -> LivePage:
         wait = not (is_notebook() or hasattr(sys, "ps1") or sys.flags.interactive)
     if wait:
         with suppress(KeyboardInterrupt):
-            sys.stderr.write(f"The run is at {page.url}\nCtrl-C goes on.\n")
+            sys.stderr.write(f"The run is at {page.url}\nPress Ctrl-C to continue.\n")
             while True:
                 time.sleep(3600)  # Ctrl-C interrupts this on Windows, too
     return page

@@ -22,7 +22,7 @@ class Mistake(BaseModel):
     line: int
     message: str
     remedy: str
-    detail: str = Field(description="Python's own words, if the message has others")
+    detail: str = Field(description="Python's own error message, if it differs from the message")
 
 
 class Printed(BaseModel):

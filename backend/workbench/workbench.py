@@ -62,7 +62,7 @@ class Workbench:
         """Check the loaded code, in place of any other check. Raises Refusal, ScenarioError."""
         self._checking = None
         if self._edited is None or self._edited.spec is None:
-            raise Refusal(409, "code", None, "code that loads without a mistake", "there is no code to check")
+            raise Refusal(409, "code", None, "code that loads without an error", "there is no code to check")
         self._edited.mistake = None
         self._checking = Checking(self._edited.spec.name, task)
         return self._checking

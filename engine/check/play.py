@@ -64,7 +64,10 @@ def play(
     try:
         kind, text = Kind.STORM, _advance(run, seen, interim, domains=domains)
     except TimeStands:
-        kind, text = Kind.STORM, "nodes send to themselves without end, and time stands still"
+        kind, text = (
+            Kind.STORM,
+            "nodes send messages to themselves endlessly, so virtual time does not advance",
+        )
     except NotLocal as error:
         kind, text = Kind.NOT_LOCAL, f"{_place(error)} uses {error} of another node"
     except PluginError as error:
@@ -114,7 +117,7 @@ def _advance(run: Run, seen: Observed, interim: Interim | None, *, domains: bool
         if not done:
             return f"messages multiply: {sent:,} within a second"
         if heavy_s == LASTING_S:
-            return f"messages do not die down: {sent:,} a second"
+            return f"messages do not die down: {sent:,} per second"
         if (most := max(copies.values(), default=0)) > 100 + 20 * pairs:
             return f"one publication has been sent {most:,} times"
     return ""

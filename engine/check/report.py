@@ -34,8 +34,8 @@ class PromiseResult(BaseModel):
     promise: str
     title: str = Field(description="ends the sentence `It delivers when`")
     state: Literal["ok", "failed", "not promised", "not tested"]
-    cases: int = Field(description="that passed")
-    deliveries: int = Field(description="that these cases owed")
+    cases: int = Field(description="the number of cases that passed")
+    deliveries: int = Field(description="the deliveries that these cases required")
     reason: str = Field(description="why it is not promised")
 
 
@@ -45,7 +45,7 @@ class FailingRun(BaseModel):
     kind: str
     scenario: dict[str, Any]
     from_s: float = Field(description="shortly before it goes wrong")
-    until_s: float = Field(description="it has gone wrong by then, or cannot be played further")
+    until_s: float = Field(description="it has gone wrong by then, or cannot be simulated further")
     link: str = Field(description="the fragment of a share link")
 
 

@@ -66,7 +66,7 @@ class Checker:
             except ScenarioError as error:
                 if not error.path.startswith("events"):
                     raise
-                problem = f"they refuse a case of the checker: {error.problem}"
+                problem = f"the checker cannot run a case with these parameters: {error.problem}"
                 raise ScenarioError(
                     "params", self.protocol.get("params", {}), error.allowed, problem
                 ) from error

@@ -37,5 +37,8 @@ class Task:
         if self.times is None:
             return ""
         if missing := [service for service in SERVICES if service not in spec.services]:
-            return f"The protocol takes no request to {missing[0]}. Put the layer SUBSCRIPTIONS below yours."
+            return (
+                f"The protocol does not handle requests to {missing[0]}. Put the layer "
+                "SUBSCRIPTIONS below your layer."
+            )
         return spared(spec) if Promise.CORRUPTION in self.promises else ""

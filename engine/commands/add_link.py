@@ -13,7 +13,7 @@ from engine.documents.field_types import Link
 
 
 class AddLink(Command):
-    """Two nodes have a link from now on. Where links follow from a range it is a cable: it holds at any distance."""
+    """Adds a link between two nodes. If links depend on a range, the new link acts as a cable and works at any distance."""
 
     title = "Link"
     wording = Wording("{link}", "are linked", "were linked", "links are added")
@@ -31,11 +31,11 @@ class AddLink(Command):
         if registry.link_quality is not None:
             allowed = "a radio without signal strength, such as unit-disk; or move a node closer"
             raise ScenarioError(
-                f"{path}.link", list(self.link), allowed, "here links follow from signal strength"
+                f"{path}.link", list(self.link), allowed, "links depend on signal strength in this scenario"
             )
         if registry.linked(*self.link):
             allowed = f"two nodes without a link; {registry.neighbours_of(self.link[0])}"
-            raise ScenarioError(f"{path}.link", list(self.link), allowed, "these are linked already")
+            raise ScenarioError(f"{path}.link", list(self.link), allowed, "these nodes are already linked")
 
     def check_state(self, simulation: World, path: str) -> None:
         simulation.check_room(path, [simulation.network.index(node) for node in self.link])
@@ -50,7 +50,7 @@ class AddLink(Command):
 
 
 class RemoveLink(Command):
-    """A link is gone for good; restoring all links does not bring it back."""
+    """Removes a link permanently; restoring all links does not bring it back."""
 
     title = "Remove"
     wording = Wording("{link}", "is removed", "was removed", "links are removed")
@@ -80,5 +80,5 @@ def _check_ends(registry: NodeRegistry, link: tuple[str, str], path: str) -> Non
         registry.check_node(node, path)
         registry.check_router(node, path)
     if registry.nodes_meet:
-        allowed = "a scenario without mobility; or fail-link, which parts two nodes for some time"
-        raise ScenarioError(path, list(link), allowed, "nodes that walk are linked by where they are")
+        allowed = "a scenario without mobility; or fail-link, which separates two nodes for some time"
+        raise ScenarioError(path, list(link), allowed, "the links of mobile nodes depend on their positions")

@@ -14,7 +14,7 @@ from engine.documents.limits import MAX_NODES, most_nodes
 
 
 class AddNode(Command):
-    """A node joins, last in the order; where links follow from a range, give no links."""
+    """Adds a node at the end of the node order. If links depend on a range, give no links."""
 
     title = "Add a node"
     wording = Wording("{id}", "joins", "joined", "nodes join")
@@ -26,7 +26,7 @@ class AddNode(Command):
     do: Literal["add-node"]
     id: NodeId = Field(description="an id that no node has or had")
     x: Coordinate = Field(description="its position; in metres where the network has them")
-    y: Coordinate = Field(description="grows downwards, as on a screen")
+    y: Coordinate = Field(description="the y coordinate, which increases downwards as on a screen")
     z: Coordinate | None = Field(default=None, description="height in metres; 0 if not given")
     links: tuple[NodeId, ...] = Field(
         default=(), max_length=MAX_NODES, description="the ids of its neighbours"

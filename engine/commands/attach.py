@@ -13,7 +13,7 @@ from engine.documents.field_types import NodeId
 
 
 class Attach(Command):
-    """A client is attached to another router from now on."""
+    """Attaches a client to another router."""
 
     title = "Attach to a router"
     wording = Wording("{node}", "moves to {to}", "moved to {to}", "clients move")
@@ -24,7 +24,7 @@ class Attach(Command):
     menu = Menu("node", "m", when="client")
 
     do: Literal["attach"]
-    node: NodeId = Field(description="the client; not one that walks")
+    node: NodeId = Field(description="the client, which must be static")
     to: NodeId = Field(description="its new router")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
@@ -33,7 +33,7 @@ class Attach(Command):
         registry.check_client(self.node, f"{path}.node")
         registry.check_router(self.to, f"{path}.to")
         if self.node in registry.moving:
-            allowed = "a client that stands, or another choice of nodes in the scenario's mobility"
+            allowed = "a static client, or another choice of nodes in the scenario's mobility"
             raise ScenarioError(
                 f"{path}.node", self.node, allowed, "this client changes its router by moving"
             )

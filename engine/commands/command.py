@@ -54,7 +54,7 @@ class Menu(NamedTuple):
 
 
 class Command(Part):
-    """Something that happens at `t` seconds of virtual time; equal times play in document order."""
+    """Something that happens at `t` seconds of virtual time; commands with equal times run in document order."""
 
     title: ClassVar[str]
     """On buttons and in menus."""

@@ -17,7 +17,7 @@ Value = Annotated[float | tuple[float, ...], NumberOrList(2**53)]
 
 
 class Corrupt(NodeCommand):
-    """A transient fault: random values, or the given one, in a node's variables."""
+    """A transient fault: writes random values, or the given value, to a node's variables."""
 
     title = "Corrupt"
     wording = Wording(
@@ -51,11 +51,11 @@ class Corrupt(NodeCommand):
         if self.field is None:
             if self.value is not None:
                 problem = "a value without a field"
-                raise ScenarioError(f"{path}.value", self.value, "a field beside it", problem)
+                raise ScenarioError(f"{path}.value", self.value, "a `field` together with the value", problem)
             return
         if self.layer == ANY:
             problem = "a field needs its layer"
-            raise ScenarioError(f"{path}.layer", ANY, "one layer beside a field", problem)
+            raise ScenarioError(f"{path}.layer", ANY, "a single layer together with `field`", problem)
         declared = fields(spec.layer(self.layer).state)
         known = [f.name for f in declared if not isinstance(f.kind, Input)]
         if self.field not in known:

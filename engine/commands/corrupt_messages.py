@@ -11,7 +11,7 @@ from engine.documents.field_types import Fraction
 
 
 class CorruptMessages(Command):
-    """This share of the messages in flight gets random fields."""
+    """Gives random field values to this share of the messages in flight."""
 
     title = "Corrupt messages"
     wording = Wording(

@@ -12,7 +12,7 @@ from engine.documents.field_types import Boolean, Link
 
 
 class FailLink(Command):
-    """Nothing crosses a link any more; with `oneway` only from its first node to its second."""
+    """The link stops carrying messages; with `oneway`, only from its first node to its second."""
 
     title = "Cut"
     wording = Wording("{link}", "fails", "failed", "links fail")

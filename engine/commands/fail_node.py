@@ -10,7 +10,7 @@ from engine.core.promises import Promise
 
 
 class FailNode(NodeCommand):
-    """A node stops: it neither sends nor hears."""
+    """A node stops: it neither sends nor receives."""
 
     title = "Switch off"
     wording = Wording("[{node}][{nodes}]", "fails", "failed", "nodes fail")

@@ -17,16 +17,16 @@ class _Walking(Command):
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         if not registry.moving:
             allowed = "a scenario with mobility"
-            raise ScenarioError(f"{path}.do", self.do, allowed, "nobody moves by themselves here")
+            raise ScenarioError(f"{path}.do", self.do, allowed, "this scenario has no mobile nodes")
 
     def apply(self, simulation: World, index: int) -> None:
         simulation.set_standing(self.stands)
 
 
 class Halt(_Walking):
-    """Everybody who moves stands still from now on."""
+    """Stops all mobile nodes."""
 
-    title = "Stop everybody"
+    title = "Stop all mobile nodes"
     wording = Wording("everybody", "stops", "stopped", "stops")
     symbol, effect, stands = "halt", "change", True
     covered_by = ()
@@ -35,10 +35,10 @@ class Halt(_Walking):
 
 
 class Go(_Walking):
-    """Everybody walks on from where they stand."""
+    """All mobile nodes continue from their current positions."""
 
-    title = "Let everybody walk"
-    wording = Wording("everybody", "walks on", "walked on", "starts")
+    title = "Let mobile nodes move"
+    wording = Wording("everybody", "moves again", "moved again", "starts")
     symbol, effect, stands = "move", "change", False
     covered_by = ()
 

@@ -46,7 +46,7 @@ class Inject(Command):
         registry.check_node(self.to, f"{path}.to")
         registry.check_node(self.from_, f"{path}.from")
         if self.to == self.from_ or not registry.linked(self.to, self.from_):
-            allowed, problem = registry.neighbours_of(self.to), f"no neighbour of {self.to!r}"
+            allowed, problem = registry.neighbours_of(self.to), f"not a neighbour of {self.to!r}"
             raise ScenarioError(f"{path}.from", self.from_, allowed, problem)
 
     def check_state(self, simulation: World, path: str) -> None:

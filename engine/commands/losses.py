@@ -76,7 +76,7 @@ class LossBurst(Command):
     link: Link | None = Field(default=None, description="only on this link")
     oneway: Boolean = Field(default=False, description="only from the first node of `link` to the second")
     nodes: NodeChoice | None = Field(
-        default=None, description="instead of `link`: only on the links of these nodes, both ways"
+        default=None, description="instead of `link`: only on the links of these nodes, in both directions"
     )
 
     @model_validator(mode="after")

@@ -13,7 +13,7 @@ from engine.documents.field_types import Coordinate, NodeId
 
 
 class MoveNode(Command):
-    """A node is somewhere else; where links follow from a range, its links change with it."""
+    """Moves a node to a new position. If links depend on a range, its links change accordingly."""
 
     title = "Move"
     wording = Wording("{node}", "moves", "moved", "nodes move")
@@ -24,15 +24,15 @@ class MoveNode(Command):
     menu = Menu("node", "m", when="router")
 
     do: Literal["move-node"]
-    node: NodeId = Field(description="the node; not one that walks")
+    node: NodeId = Field(description="the node, which must be static")
     x: Coordinate = Field(description="its new position; in metres where the network has them")
-    y: Coordinate = Field(description="grows downwards, as on a screen")
+    y: Coordinate = Field(description="the y coordinate, which increases downwards as on a screen")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         super().check_network(registry, path)
         if self.node in registry.moving:
-            allowed = "a node that stands, or another choice of nodes in the scenario's mobility"
-            raise ScenarioError(f"{path}.node", self.node, allowed, "this node moves by itself")
+            allowed = "a static node, or another choice of nodes in the scenario's mobility"
+            raise ScenarioError(f"{path}.node", self.node, allowed, "this node is mobile")
 
     def check_state(self, simulation: World, path: str) -> None:
         simulation.check_room(path)

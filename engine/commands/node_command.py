@@ -16,14 +16,14 @@ COUNT = NetworkSize(1, "nodes")
 
 
 class NodesByRole(Part):
-    """The nodes that have a role when the command plays. It does not depend on the protocol."""
+    """The nodes that have a role when the command runs. It does not depend on the protocol."""
 
     role: Role = Field(
         description="router: a working node that is no client, or for restore-node a failed one; "
         "centre: the default root of a tree; failed: switched off"
     )
     count: Annotated[int, COUNT] | None = Field(
-        default=None, description="at most so many of them, at random; default: all"
+        default=None, description="the maximum number of these nodes, chosen at random; default: all"
     )
 
     def chosen(self, registry: NodeRegistry, stream: Stream, *, failed: bool) -> list[str]:
@@ -71,7 +71,7 @@ class NodeCommand(Command):
     """It has an effect on nodes that are switched off, and on no others."""
 
     node: NodeId | None = Field(default=None, description="the node; give either this or `nodes`")
-    nodes: ChoiceOrRole | None = Field(default=None, description="instead of `node`: several")
+    nodes: ChoiceOrRole | None = Field(default=None, description="instead of `node`: several nodes")
 
     @model_validator(mode="after")
     def _one_choice(self) -> Self:

@@ -146,7 +146,7 @@ class NodeRegistry:
         if self.has(node):
             return
         if node in self.removed_nodes:
-            raise ScenarioError(path, node, "a node that was not removed", "this node is gone")
+            raise ScenarioError(path, node, "a node that was not removed", "this node has been removed")
         if node in self.later:
             k, t = self.later[node]
             allowed = f"a node that exists by then; events[{k}] adds this one at t = {t:g}"

@@ -10,9 +10,9 @@ from engine.documents.field_types import Text
 
 
 class Note(Command):
-    """Changes nothing. Where a protocol cannot take a command, a note in its place says why.
+    """Changes nothing. If a protocol does not support a command, a note replaces the command and says why.
 
-    The commands after it then keep their index, and so the random choices that follow from it.
+    Later commands thus keep their index, and with it their random choices.
     """
 
     title = "Note"

@@ -27,7 +27,9 @@ class Plant(Command):
     fault: Literal["one-way-link", "silent-node", "wrong-table"] = Field(
         description="a link fails one way, a node fails, or the layer with a node's routing table is corrupted"
     )
-    where: tuple[NodeId, ...] = Field(description="a node; of a link, the sender and who no longer hears it")
+    where: tuple[NodeId, ...] = Field(
+        description="a node; for a link, the sender and the node that no longer hears it"
+    )
 
     @model_validator(mode="after")
     def _fits(self) -> Self:
@@ -69,7 +71,7 @@ class Plant(Command):
 
 
 class Guess(Command):
-    """Where somebody thinks that the latest hidden fault is. It changes nothing in the network."""
+    """A guess at the location of the latest hidden fault. It changes nothing in the network."""
 
     title = "Guess"
     wording = Wording("an answer", "is given", "was given", "answers are given")

@@ -11,7 +11,7 @@ from engine.documents.field_types import Text
 
 
 class Publish(Request):
-    """A node publishes on a channel, or something with a content."""
+    """A node publishes an event on a channel, or an event with content attributes."""
 
     title = "Publish"
     wording = Wording(

@@ -13,7 +13,7 @@ from engine.documents.field_types import NodeId
 
 
 class RemoveNode(Command):
-    """A node is gone for good, and its links with it; it cannot be switched on again."""
+    """Removes a node and its links permanently; the node cannot be switched on again."""
 
     title = "Remove"
     wording = Wording("{node}", "is removed", "was removed", "nodes are removed")

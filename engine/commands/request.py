@@ -75,7 +75,9 @@ class Request(Command):
         super().check_protocol(spec, path)
         if self.channel_name is None and not spec.by_content:
             allowed = f"a channel with protocol {spec.name}, or another protocol"
-            raise ScenarioError(f"{path}.content", self.content, allowed, f"{spec.title} knows only channels")
+            raise ScenarioError(
+                f"{path}.content", self.content, allowed, f"{spec.title} supports only channels"
+            )
 
     def check_state(self, simulation: World, path: str) -> None:
         if not simulation.serves(simulation.network.index(self.node)):

@@ -40,10 +40,12 @@ T = TypeVar("T")
 
 
 class Storm(Command):
-    """A random schedule of faults, drawn from a seed. What fails works again within the storm, unless asked otherwise."""
+    """A fault storm: a random schedule of faults, drawn from a seed. By default, whatever fails recovers within the
+    storm.
+    """
 
     title = "Storm"
-    wording = Wording("a storm[ at {nodes}]", "begins, for {duration_s}", "began", "storms begin")
+    wording = Wording("a storm[ at {nodes}]", "begins, for {duration_s}", "began", "fault storms begin")
     symbol, effect = "storm", "fault"
     covered_by = ()  # its faults are commands of their own
 
@@ -52,17 +54,21 @@ class Storm(Command):
     seed: Annotated[int, WholeNumber(0, MAX_SEED)] | None = Field(
         default=None, description="the seed of its random choices; default: the scenario's"
     )
-    nodes: NodeChoice | None = Field(default=None, description="whom it hits, with their links; default: all")
+    nodes: NodeChoice | None = Field(
+        default=None, description="the nodes that the storm affects, with their links; default: all"
+    )
     link_flaps_per_s: Rate = Field(default=0.0, description="a link fails and works again after a while")
     crashes_per_s: Rate = Field(default=0.0, description="a node fails and runs again after a while")
     corruptions_per_s: Rate = Field(default=0.0, description="every variable of one node gets a random value")
-    joins_per_s: Rate = Field(default=0.0, description="a new node joins beside one that is there")
-    leaves_per_s: Rate = Field(default=0.0, description="a node goes for good")
+    joins_per_s: Rate = Field(default=0.0, description="a new node joins next to an existing node")
+    leaves_per_s: Rate = Field(default=0.0, description="a node is removed permanently")
     churn_per_s: Rate = Field(default=0.0, description="a subscription ends, and another node takes it up")
     repair_s: Annotated[float, Number(0.001, 10_000, "seconds")] = Field(
-        default=5.0, description="mean time until what failed works again"
+        default=5.0, description="mean time until a failed node or link recovers"
     )
-    repair_all: Boolean = Field(default=True, description="false: what is broken at the end stays so")
+    repair_all: Boolean = Field(
+        default=True, description="false: nodes and links that are down at the end stay down"
+    )
 
     @property
     def rates(self) -> dict[str, float]:

@@ -39,7 +39,7 @@ class _Subscription(Request):
 
 
 class Subscribe(_Subscription):
-    """A node starts to listen to a channel, or to whatever a filter matches."""
+    """A node subscribes to a channel, or to all events that match a filter."""
 
     title = "Subscribe"
     wording = Wording(
@@ -57,7 +57,7 @@ class Subscribe(_Subscription):
 
 
 class Unsubscribe(_Subscription):
-    """A node stops listening to a channel, or to whatever a filter matches."""
+    """A node unsubscribes from a channel or a filter."""
 
     title = "Unsubscribe"
     wording = Wording(

@@ -293,8 +293,8 @@ class CompiledSimulator:
             raise ProtocolBug(f"{self.spec.name}: {self._fault_message()}, in {self._where()}") from None
         except OverflowError:
             raise ProtocolBug(
-                f"{self.spec.name}: a number is stored beyond the domain that its field declares, in {self._where()}; "
-                "declare a wider domain, or play it on the interpreted engine"
+                f"{self.spec.name}: a number is stored beyond the domain that its field declares, in "
+                f"{self._where()}; declare a wider domain, or run it on the interpreted engine"
             ) from None
         except (IndexError, ZeroDivisionError) as error:  # indices: see `cache.compiled`
             raise ProtocolBug(f"{self.spec.name}: {error}, in {self._where()}") from None

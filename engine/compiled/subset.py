@@ -43,7 +43,7 @@ _OUTSIDE: dict[type, str] = {
     ast.Delete: "deletes; state has a fixed size",
     ast.Starred: "unpacks; name the values",
     ast.Match: "matches patterns; write conditions",
-    ast.Pow: "raises to a power, whose last bit depends on who works it out; multiply, or shift",
+    ast.Pow: "raises to a power, whose last bit differs between implementations; multiply or shift instead",
 }
 SENDING = frozenset(["broadcast", "unicast", "send", "after", "deliver"])
 EXACT = frozenset(["ceil", "copysign", "fabs", "floor", "isfinite", "isinf", "isnan", "sqrt", "trunc"])
@@ -124,7 +124,7 @@ def _call(node: ast.Call, name: str, f: FunctionType) -> Iterator[tuple[int, str
         if isinstance(f.__globals__[name], ModuleType):
             yield node.lineno, f"`{name}` is a module"
     elif name == "round" and len(node.args) > 1:
-        yield node.lineno, "`round` to digits depends on who works it out; round to whole numbers"
+        yield node.lineno, "`round` to digits differs between implementations; round to whole numbers"
     elif hasattr(builtins, name) and name not in BUILTINS:
         yield node.lineno, f"`{name}(…)` does not compile; allowed are {', '.join(sorted(BUILTINS))}"
     if any(isinstance(arg, ast.Starred) for arg in node.args):
@@ -149,7 +149,8 @@ def _inexact(node: ast.Call, called: object) -> Iterator[tuple[int, str]]:
     if getattr(called, "__module__", None) == "math" and getattr(called, "__name__", "") not in EXACT:
         yield (
             node.lineno,
-            f"`{ast.unparse(node.func)}` depends in its last bit on who works it out; exact are {', '.join(sorted(EXACT))}",
+            f"`{ast.unparse(node.func)}` differs in its last bit between implementations; the exact "
+            f"functions are {', '.join(sorted(EXACT))}",
         )
 
 

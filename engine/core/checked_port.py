@@ -37,7 +37,7 @@ class CheckedPort(Port):
         self._check_message(v, m)
         if not hasattr(m, "to"):
             remedy = "Give it a field `to`, or send it to a neighbour with net.unicast(v, j, m)"
-            raise ProtocolBug(f"net.send cannot tell whom {type(m).__name__} is for", remedy=remedy)
+            raise ProtocolBug(f"net.send cannot find the destination of {type(m).__name__}", remedy=remedy)
         super().send(v, m)
 
     def after(self, v: int, delay: float, m: Any) -> None:
@@ -68,7 +68,7 @@ class CheckedPort(Port):
         kind = self._sim.kinds.get(type(m))
         if kind is None:
             remedy = "Send an instance of a message class that has a rule: on={MessageClass: rule}"
-            raise ProtocolBug(f"{m!r:.60} is no message of this protocol", remedy=remedy)
+            raise ProtocolBug(f"{m!r:.60} is not a message of this protocol", remedy=remedy)
         numbers = (*m[:-1], *m[-1]) if self._sim.listed[kind] else m
         for x in (v, *numbers):
             if type(x) is not int or not -LARGEST <= x <= LARGEST:

@@ -432,7 +432,7 @@ class ProtocolSpec:
     def __post_init__(self) -> None:
         layers: Any = self.layers
         if not (isinstance(layers, tuple | list) and all(isinstance(layer, Layer) for layer in layers)):
-            remedy = "Write layers=(LOWER, UPPER), with a comma even after a single one"
+            remedy = "Write layers=(LOWER, UPPER), with a comma even after a single item"
             raise ProtocolBug("`layers` is not a tuple of Layer", remedy=remedy)
         if not isinstance(self.profile, Profile | None):
             raise ProtocolBug("`profile` is not a Profile", remedy='Write profile=Profile(full_name="…")')

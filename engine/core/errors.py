@@ -66,7 +66,7 @@ class PluginError(ScenarioError):
 
     def as_dict(self) -> dict[str, Any]:
         """The message says it all: readers would show the remedy as what is allowed."""
-        message = f"the plug-in has a mistake at {self.path}: {self.problem}. {self.allowed}"
+        message = f"the plug-in has an error at {self.path}: {self.problem}. {self.allowed}"
         return {"path": self.path, "value": "", "allowed": "", "message": message}
 
 

@@ -17,11 +17,12 @@ class Family(StrEnum):
 
 
 SUMMARIES = {
-    Family.RINGS: "A walk around a spanning tree numbers the nodes. Publications follow the numbers, and take shortcuts.",
-    Family.TREES: "What the rings are compared with: simpler ways to reach the same subscribers.",
-    Family.MESH: "Routers stand, and subscriptions are filters on content.",
-    Family.MOVING: "Nodes move, and publications have to follow them.",
-    Family.OTHERS: "What fits no other family, and plug-ins that name none.",
+    Family.RINGS: "A traversal of a spanning tree numbers the nodes. Publications follow these ring positions, "
+    "and take shortcuts.",
+    Family.TREES: "The baselines for the ring protocols: simpler ways to reach the same subscribers.",
+    Family.MESH: "Routers are static, and subscriptions are filters on content.",
+    Family.MOVING: "Nodes are mobile, and publications have to follow them.",
+    Family.OTHERS: "Protocols that fit no other family, and plug-ins that name no family.",
 }
 
 

@@ -43,14 +43,14 @@ TITLES = {
 MEANINGS = {
     Promise.QUIET: "Nothing fails. Nodes subscribe to several channels, also at 0 s, and unsubscribe.",
     Promise.BURST: "Many publications are under way at once.",
-    Promise.CHURN: "Others subscribe and unsubscribe. Nobody is skipped meanwhile.",
+    Promise.CHURN: "Nodes subscribe and unsubscribe. No other subscriber is skipped meanwhile.",
     Promise.LINK_FAILS: "Links fail, and may come back. The network stays connected.",
     Promise.ONE_WAY: "Links fail in one direction. The other links connect the network.",
     Promise.NODE_FAILS: "Nodes fail, also the root, the leader or a hub. The rest stays connected.",
     Promise.REBOOT: "Nodes start again with empty memory. Their applications still subscribe.",
     Promise.JOIN: "Nodes and links are added.",
-    Promise.PARTITION: "The network falls apart. Each part delivers within itself.",
-    Promise.MERGE: "The network falls apart, and its parts meet again.",
+    Promise.PARTITION: "The network splits into partitions. Publications are delivered within each partition.",
+    Promise.MERGE: "The network splits, and its partitions merge again.",
     Promise.CLIENT_MOVES: "Clients change their router.",
     Promise.CORRUPTION: "Variables and messages get arbitrary values.",
 }

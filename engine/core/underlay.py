@@ -19,7 +19,7 @@ from engine.core.declare import NONE
 # Of `travel`: messages sent by `net.send`, their hops between routers, and to or from clients.
 ROUTED, HOPS, ACCESS = range(3)
 ASSUMES_ROUTES = (
-    "Routing is given for free: a message to any node takes a shortest path, also right after a fault."
+    "Routing is assumed to be free: a message to any node takes a shortest path, even right after a fault."
 )
 
 

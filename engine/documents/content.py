@@ -66,7 +66,7 @@ def check_filter(content: Mapping[str, Any]) -> None:
             or isinstance(wanted[1], str)
             or wanted[0] > wanted[1]
         ):
-            raise invalid(f"{name} is no range", "one value, or a range [lowest, highest]")
+            raise invalid(f"{name} is not a range", "one value, or a range [lowest, highest]")
 
 
 def is_channel(content: object) -> bool:

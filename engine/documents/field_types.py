@@ -212,7 +212,7 @@ class Flag(FieldType):
     def check(self, value: object) -> object:
         """Refuse 0, 1, "yes" and the like."""
         if not isinstance(value, bool):
-            raise invalid("not a flag", self.allowed())
+            raise invalid("not a Boolean", self.allowed())
         return value
 
 

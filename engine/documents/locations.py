@@ -33,7 +33,7 @@ def local_name(given: str | os.PathLike[str], option: str, allowed: str = LOCAL)
         name = unquote(match[1])
         name = name[1:] if DRIVE.match(name, 1) else name
     if ADDRESS.match(name):
-        raise ScenarioError(option, without_secrets(name), allowed, "this address cannot be used")
+        raise ScenarioError(option, without_secrets(name), allowed, "this URL cannot be used")
     if DRIVE.match(name) and not windows:
         raise ScenarioError(option, without_secrets(name), allowed, "only Windows has drive letters")
     if "\0" in name:

@@ -53,7 +53,7 @@ def _decode(data: bytes, what: str) -> tuple[str, str]:
     except UnicodeDecodeError as e:
         place, found = f"{what}, byte {e.start}", f"0x{data[e.start]:02x}"
     if marked is not None:
-        raise ScenarioError(place, found, _SAVE, f"begins as {marked} but does not go on so")
+        raise ScenarioError(place, found, _SAVE, f"begins as {marked} but does not continue in that encoding")
     text = data.decode("cp1252", "replace")
     if _has_controls(text):
         raise ScenarioError(place, found, _SAVE, "binary data")

@@ -116,7 +116,7 @@ def kernel(function: Any) -> Any:
 def _mask(ways: Sequence[str]) -> int:
     for way in ways:
         if way not in WAYS:
-            raise ScenarioError("ways", way, ", ".join(WAYS), "no such way of delivery")
+            raise ScenarioError("ways", way, ", ".join(WAYS), "no such delivery method")
     return sum(1 << WAYS.index(way) for way in set(ways))
 
 

@@ -233,7 +233,7 @@ def table(st: AodvState, v: int, channel: int, now: float) -> dict[str, Any]:
     )
     wait_s = a.reboot_s[v] + delete_s(st) - now
     note = (
-        f"It has rebooted, and takes no part in searches for {wait_s:.0f} s."
+        f"The node has rebooted, and takes no part in route discovery for {wait_s:.0f} s."
         if 0 < wait_s <= delete_s(st)
         else ""
     )
@@ -245,7 +245,7 @@ AODV_LAYER = Layer(
     name="aodv",
     key="aodv",
     title="AODV",
-    summary="Nodes look for a route to another node when they need one.",
+    summary="Nodes discover a route to another node on demand.",
     state=Aodv,
     every={hello: "hello_s"},
     on={
@@ -262,26 +262,30 @@ AODV_LAYER = Layer(
     back=RETURNED,
     messages=(
         Message(Data, "DATA", "publication", "An event for one node.", shown=("target",), only_for="target"),
-        Message(Rreq, "RREQ", "structure", "Who knows a way?", shown=("origin", "target", "ttl")),
-        Message(Rrep, "RREP", "structure", "A way to a node.", shown=("target", "hops", "origin")),
-        Message(Rerr, "RERR", "structure", "Nodes to which there is no way any more."),
-        Message(Hello, "HELLO", "structure", "The sender is there."),
-        Message(Echo, "ECHO", "structure", "Does this link work both ways?"),
+        Message(
+            Rreq, "RREQ", "structure", "A request for a route to a node.", shown=("origin", "target", "ttl")
+        ),
+        Message(
+            Rrep, "RREP", "structure", "A reply with a route to a node.", shown=("target", "hops", "origin")
+        ),
+        Message(Rerr, "RERR", "structure", "A list of nodes that have become unreachable."),
+        Message(Hello, "HELLO", "structure", "Announces that the sender is alive."),
+        Message(Echo, "ECHO", "structure", "Tests whether a link works in both directions."),
         Message(Send, "send", "local", "An event for one node, from the layer above.", only_for="target"),
         Message(Arrived, "arrived", "local", "An event, to the layer above."),
-        Message(Search, "search", "local", "Look for a node."),
-        Message(Wait, "wait", "local", "The time for an answer is over."),
+        Message(Search, "search", "local", "Starts a route discovery."),
+        Message(Wait, "wait", "local", "The wait for a reply has timed out."),
     ),
     overlays={"queue": {"kept_for": "owed", "publication": "kept"}},
     facts=facts,
     table=table,
     params=(
-        Period("hello_s", 1.0, "Hello period", "How often a node says that it is there."),
+        Period("hello_s", 1.0, "Hello period", "How often a node announces that it is alive."),
         Param(
             "diameter",
             NET_DIAMETER,
             "Diameter",
-            "How many hops the longest route has. Unless it is set, it grows with the network.",
+            "The maximum length of a route, in hops. By default it grows with the network.",
             1,
             MOST_HOPS,
             size=Size(lambda demand: demand.nodes + demand.joins - 1),

@@ -27,26 +27,26 @@ class Aodv(NamedTuple):
     sent_s: Annotated[Table[float], "slot", Seconds("Last event sent to it", start=NEVER)]
     failed_s: Annotated[Table[float], "slot", Seconds("On the blacklist since", start=NEVER)]
     has_run: Annotated[Column[int], Input("has been switched on before")]
-    reboot_s: Annotated[Column[float], Seconds("Begin of the wait after a reboot", start=NEVER)]
+    reboot_s: Annotated[Column[float], Seconds("Start of the wait after a reboot", start=NEVER)]
     active_s: Annotated[Column[float], Seconds("Last event sent or received", start=NEVER)]
     broadcast_s: Annotated[Column[float], Seconds("Last request sent or passed on", start=NEVER)]
     own: Annotated[Column[int], Int("Own sequence number", 0, LARGEST)]
     request: Annotated[Column[int], Int("Own latest request", 0, LARGEST)]
     second: Annotated[
-        Column[float], Seconds("Begin of the second in which requests are counted", start=NEVER)
+        Column[float], Seconds("Start of the second in which requests are counted", start=NEVER)
     ]
-    requests: Annotated[Column[int], Int("Requests in it", 0, LARGEST)]
+    requests: Annotated[Column[int], Int("Requests in that second", 0, LARGEST)]
     next: Annotated[Table[int], "node", Slot("Next hop")]
     hops: Annotated[Table[int], "node", Hops("Hops")]
     number: Annotated[Table[int], "node", Int("Sequence number of the route", 0, LARGEST)]
     until: Annotated[Table[float], "node", Seconds("Valid until", start=NEVER)]
     used_s: Annotated[Table[float], "node", Seconds("Last used by a precursor", start=NEVER)]
     answered: Annotated[Table[int], "node", NodeId("Last told of the route")]
-    seen: Annotated[Table[int], "node", Int("Latest request seen of it", 0, LARGEST)]
-    seen_s: Annotated[Table[float], "node", Seconds("When that was", start=NEVER)]
+    seen: Annotated[Table[int], "node", Int("Latest request seen from this node", 0, LARGEST)]
+    seen_s: Annotated[Table[float], "node", Seconds("Time of that request", start=NEVER)]
     window: Annotated[Table[int], "node", Int("Requests seen up to that one, as bits", 0, LARGEST)]
-    radius: Annotated[Table[int], "node", Int("Hops within which it is looked for", 0, MOST_HOPS)]
-    retries: Annotated[Table[int], "node", Int("Repeated searches everywhere", 0, RREQ_RETRIES)]
+    radius: Annotated[Table[int], "node", Int("Search radius in hops", 0, MOST_HOPS)]
+    retries: Annotated[Table[int], "node", Int("Repeated network-wide searches", 0, RREQ_RETRIES)]
     due_s: Annotated[Table[float], "node", Seconds("Next step of the search", start=NEVER)]
     waiting: Annotated[Table[int], "node", Flag("Events may wait for it")]
     lost: Annotated[Table[int], "node", NodeId("No longer reached")]
@@ -96,7 +96,7 @@ class Data(NamedTuple):
 
 
 class Rreq(NamedTuple):
-    """Who knows a way to `target`, at least as new as `number`? NONE: the sender knows no number."""
+    """A request for a route to `target` that is at least as new as `number` (NONE: the sender knows no number)."""
 
     origin: Annotated[int, NodeId("from")]
     own: Annotated[int, NUMBER]
@@ -108,7 +108,7 @@ class Rreq(NamedTuple):
 
 
 class Rrep(NamedTuple):
-    """Node `target` is so many hops away. For `origin`."""
+    """A reply for `origin` with the number of hops to node `target`."""
 
     target: Annotated[int, NodeId("to")]
     number: Annotated[int, NUMBER]
@@ -118,14 +118,14 @@ class Rrep(NamedTuple):
 
 
 class Rerr(NamedTuple):
-    """The sender no longer has a way to these nodes."""
+    """The sender no longer has a route to these nodes."""
 
     size: Annotated[int, Int("nodes", 0, "n")]
     lost: Annotated[Ints, NodeId("node")]
 
 
 class Hello(NamedTuple):
-    """The sender is there."""
+    """Announces that the sender is alive."""
 
     number: Annotated[int, NUMBER]
 

@@ -9,13 +9,13 @@ from engine.core.errors import ScenarioError
 
 
 class Subscribe(NamedTuple):
-    """The application wants a channel."""
+    """The application subscribes to a channel."""
 
     channel: Annotated[int, Int("channel", 0, "channel")]
 
 
 class Unsubscribe(NamedTuple):
-    """The application has had enough of a channel."""
+    """The application unsubscribes from a channel."""
 
     channel: Annotated[int, Int("channel", 0, "channel")]
 
@@ -36,7 +36,7 @@ CHANNELS = Param(
     "channels",
     8,
     "Channels",
-    "How many channels there can be.",
+    "The maximum number of channels.",
     1,
     32,
     symbol="n_c",

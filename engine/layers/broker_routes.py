@@ -36,7 +36,7 @@ SEEN = Int("Event seen", NONE, LARGEST, NONE)
 NEXT = Slot("Next hop to it")
 TOLD = Int("Latest event sent there", NONE, LARGEST, NONE)
 CHANNELS = application.CHANNELS._replace(
-    help="How many channels there can be, if the scenario sets this. Filters by content do not count."
+    help="The maximum number of channels, if the scenario sets it. Content filters do not count."
 )
 
 
@@ -49,7 +49,7 @@ MEMORY = Param(
     "memory",
     1024,
     "Memory",
-    "How many events a node recognises when they come again. Unless it is set, it grows with the scenario.",
+    "How many events a node remembers in order to detect duplicates. By default it grows with the scenario.",
     1,
     65536,
     size=Size(events_under_way),

@@ -66,9 +66,9 @@ class Heartbeat(NamedTuple):
 
 
 class NewParent(NamedTuple):
-    """To the layer above: the parent is another one now."""
+    """To the layer above: the node's parent has changed."""
 
-    before: Annotated[int, Slot("parent before")]
+    before: Annotated[int, Slot("previous parent")]
 
 
 class OverlayState(StackState, Protocol):
@@ -213,7 +213,7 @@ def check(par: Any) -> list[str]:
     """Raises ScenarioError if brokers would be given up between two rounds."""
     if par["silence_s"] <= 1.2 * par["heartbeat_s"]:
         allowed = f"more than 1.2·heartbeat_s = {1.2 * par['heartbeat_s']:g} s"
-        problem = "brokers would be given up between two rounds"
+        problem = "brokers would time out between two heartbeats"
         raise ScenarioError("protocol.params.silence_s", par["silence_s"], allowed, problem)
     return []
 
@@ -222,13 +222,13 @@ BROKER_TREE = Layer(
     name="overlay",
     key="overlay",
     title="Brokers' tree",
-    summary="Brokers elect a leader, whose heartbeats make a tree. Clients attach to a broker that they hear.",
+    summary="Brokers elect a leader, whose heartbeats build a tree. Clients attach to a broker within range.",
     state=Overlay,
     every={pulse: "heartbeat_s"},
     on={Heartbeat: on_heartbeat},
     messages=(
         Message(Heartbeat, "HB", "structure", "The leader is alive.", shown=("leader", "round", "hops")),
-        Message(NewParent, "new parent", "local", "The parent is another one."),
+        Message(NewParent, "new parent", "local", "The node's parent has changed."),
     ),
     overlays={
         "brokers": {"is_broker": "brokers"},
@@ -242,15 +242,15 @@ BROKER_TREE = Layer(
             "brokers",
             ALL_NODES,
             "Brokers",
-            'Which nodes are brokers, such as "b*". All others are clients.'
-            ' "*" means all routers, also those that join.',
+            'Which nodes are brokers, such as "b*". All others are clients. "*" means all routers, '
+            "including routers that join later.",
         ),
         Period("heartbeat_s", 1.0, "Heartbeat period", "How often the leader begins a round."),
         Param(
             "silence_s",
             3.0,
             "Silence",
-            "How long a node waits for a broker, or for a round, before it gives it up.",
+            "How long a node waits for a broker or a heartbeat round before it considers the broker or leader lost.",
             0.2,
             300.0,
             "s",

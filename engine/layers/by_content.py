@@ -11,13 +11,13 @@ MOST = 1 << 20  # filters, events, or subscriptions
 
 
 class Subscribe(NamedTuple):
-    """The application wants whatever the filter matches."""
+    """The application subscribes to a filter."""
 
     filter: Annotated[int, Int("filter", 0, MOST)]
 
 
 class Unsubscribe(NamedTuple):
-    """The application no longer wants it."""
+    """The application unsubscribes from a filter."""
 
     filter: Annotated[int, Int("filter", 0, MOST)]
 

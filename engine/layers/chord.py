@@ -253,11 +253,11 @@ def on_found(st: ChordState, net: RoutedNet, v: int, j: int, m: Found) -> None:
 class RightCircle(NamedTuple):
     """The circle that follows from the ids of all peers."""
 
-    part: Annotated[Column[int], Int("part it was worked out for", NONE - 1, "n", NONE - 1)]
+    part: Annotated[Column[int], Int("component it was computed for", NONE - 1, "n", NONE - 1)]
     before: Annotated[Column[int], NodeId("right predecessor")]
-    id: Annotated[Column[int], Int("place on the circle", 0, SIZE)]
+    id: Annotated[Column[int], Int("position on the circle", 0, SIZE)]
     order: Annotated[Column[int], NodeId("nodes by their ids")]
-    last: Annotated[Column[int], NodeId("by part: the latest peer on the way around the circle")]
+    last: Annotated[Column[int], NodeId("by component: the latest peer on the way around the circle")]
 
 
 def works(st: ChordState, truth: Truth, w: int) -> bool:
@@ -307,9 +307,9 @@ def facts(st: ChordState, v: int, name: Callable[[int], str]) -> list[tuple[str,
     fingers = ", ".join(name(w) for w in dict.fromkeys(c.finger[v]) if w not in (v, NONE))
     return [
         (
-            "Place on the circle",
+            "Position on the circle",
             f"{100 * id_of(v) / SIZE:.1f} %",
-            "of the way around: the hash of its number",
+            "of the full circle: the hash of the node's number",
         ),
         ("Predecessor", name(c.predecessor[v]) if c.predecessor[v] != NONE else "none", ""),
         ("Fingers", fingers or "none", "the successor, and peers that are farther and farther ahead"),
@@ -325,11 +325,13 @@ CHORD = Layer(
     every={stabilise: "stabilise_s", search: "search_s", fix_fingers: "fix_s"},
     on={Join: on_join, Notify: on_notify, Here: on_here, Find: on_find, Found: on_found},
     messages=(
-        Message(Join, "JOIN", "structure", "Who comes after me?"),
-        Message(Notify, "NOTIFY", "structure", "I am before you."),
-        Message(Here, "HERE", "structure", "I am here, and this is my predecessor."),
-        Message(Find, "FIND", "structure", "Who is the first peer from this place on?"),
-        Message(Found, "FOUND", "structure", "I am that peer."),
+        Message(Join, "JOIN", "structure", "A peer asks for its successor."),
+        Message(Notify, "NOTIFY", "structure", "A peer tells its successor that it is the predecessor."),
+        Message(Here, "HERE", "structure", "A peer confirms that it is alive, and names its predecessor."),
+        Message(
+            Find, "FIND", "structure", "A peer asks for a finger: the first peer at or after a position."
+        ),
+        Message(Found, "FOUND", "structure", "The reply from that finger."),
     ),
     judge=Judge(at_node=wrong, update=update, truth=RightCircle),
     overlays={"chord": {"contacts": "finger"}},
@@ -337,13 +339,18 @@ CHORD = Layer(
     facts=facts,
     params=(
         Period("stabilise_s", 1.0, "Stabilise period", "How often a peer notifies its successor."),
-        Period("search_s", 2.0, "Search period", "How often a peer asks any node who comes after it."),
+        Period(
+            "search_s",
+            2.0,
+            "Search period",
+            "How often a peer asks an arbitrary node to look up its successor.",
+        ),
         Period("fix_s", 5.0, "Finger period", "How often a peer looks for its fingers."),
         Param(
             "silent_s",
             3.5,
             "Silence",
-            "A neighbour that was not heard for this long is gone.",
+            "A neighbour that has been silent for this long is considered lost.",
             0.2,
             300.0,
             "s",

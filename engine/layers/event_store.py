@@ -15,7 +15,7 @@ from typing import Any
 from engine.core.declare import NONE, Int, NodeId, Param
 
 LARGEST = (1 << 31) - 1  # publication number
-LATEST = Int("Place of the latest event kept", 0, LARGEST)
+LATEST = Int("Index of the latest event kept", 0, LARGEST)
 KEPT = Int("Event kept", NONE, LARGEST, NONE)
 TOPIC = Int("Its channel", 0, "channel")
 OWED = NodeId("Kept for")
@@ -23,7 +23,7 @@ STORE = Param(
     "store",
     1024,
     "Room for events",
-    "How many events a node keeps for others that it cannot reach. With more of them it loses the oldest.",
+    "How many events a node stores for unreachable subscribers. When the store is full, the oldest event is dropped.",
     1,
     65536,
 )

@@ -72,17 +72,17 @@ FLOOD = Message(
     Flood,
     "FLOOD",
     "publication",
-    "A publication that lost its way, passed on by everybody.",
+    "A publication without a usable route, which every node forwards.",
     shown=("hops",),
-    fallback="Where a node cannot trust its routes, it sends to everybody.",
+    fallback="A node that cannot trust its routes floods the publication.",
 )
 PARAMS = (
     Param(
         "memory",
         32,
         "Memory",
-        "Publications that a node can remember. It floods no others. 0: no floods."
-        " Unless it is set, it grows with the scenario.",
+        "How many publications a node can remember; it floods only those it can remember. 0 turns "
+        "flooding off. By default it grows with the scenario.",
         0,
         1024,
         size=Size(memory_needed, "a node does not flood what it cannot remember"),

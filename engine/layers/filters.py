@@ -204,6 +204,6 @@ def table(st: Any, v: int, event: int, now: float) -> dict[str, Any]:
     return record_table(st, st.filters, v, event, [("towards", "node")], cells)
 
 
-SUB = Message(Sub, "SUB", "subscription", "A filter, and who wants it.")
-UNSUB = Message(Unsub, "UNSUB", "subscription", "A filter, and who no longer wants it.")
+SUB = Message(Sub, "SUB", "subscription", "A subscription: a filter and its subscriber.")
+UNSUB = Message(Unsub, "UNSUB", "subscription", "An unsubscription: a filter and its former subscriber.")
 MESSAGE = Message(Pub, "PUB", "publication", "An event on its way over the tree.", shown=("hops",))

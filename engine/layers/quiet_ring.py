@@ -79,12 +79,17 @@ def on_numbers(st: QuietState, net: Net, v: int, j: int, m: Numbers) -> None:
 
 QUIET_RING = replace(
     VIRTUAL_RING,
-    summary="A walk around the tree numbers the nodes: counts go up (POS), positions come down (DCM).",
+    summary="A traversal of the tree numbers the nodes: counts go up (POS), positions come down (DCM).",
     every={number_in_turn: "number_s"},
     on={Dcm: on_dcm, Numbers: on_numbers},
     messages=(
-        Message(Dcm, "DCM", "structure", "Your first ring position."),
-        Message(Numbers, "POS", "structure", "My ring positions, and how many nodes are in my subtree."),
+        Message(Dcm, "DCM", "structure", "Tells a child its first ring position."),
+        Message(
+            Numbers,
+            "POS",
+            "structure",
+            "The sender's ring positions, and the number of nodes in its subtree.",
+        ),
     ),
 )
 LAYERS = (*quiet_tree.LAYERS, QUIET_RING)

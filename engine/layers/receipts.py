@@ -74,6 +74,8 @@ def on_timeout(st: Any, net: Net, v: int, j: int, m: Timeout) -> None:
 
 MESSAGES = (
     Message(Error, "ERROR", "subscription", "A notification has failed.", optional=True),
-    Message(Receipt, "RECEIPT", "subscription", "A client has got an event.", optional=True),
-    Message(Timeout, "timeout", "local", "The time for a receipt is over.", optional=True),
+    Message(
+        Receipt, "RECEIPT", "subscription", "A client confirms that it has received an event.", optional=True
+    ),
+    Message(Timeout, "timeout", "local", "The wait for a receipt has timed out.", optional=True),
 )

@@ -32,7 +32,8 @@ RENEWAL = Param(
     "renewal",
     "leases",
     "Renewal",
-    "Whether subscriptions are sent again and again. If not, one is lost if it is made before the layers below stand.",
+    "Whether subscriptions are renewed periodically. Without renewal, a subscription is lost if it "
+    "is made before the lower layers are stable.",
     choices=(
         ("leases", "nodes forget what is not renewed"),
         ("never", "sent once, as in the paper"),
@@ -45,7 +46,7 @@ RECORDS = Param(
     "records",
     0,
     "Room for subscriptions",
-    "How many subscriptions the network may have at once. 0: as many as the scenario has, and some more.",
+    "The maximum number of simultaneous subscriptions in the network. 0: the number in the scenario, plus a margin.",
     0,
     MOST,
     role=Role.RECORDS,
@@ -54,8 +55,7 @@ REMEMBERED = Param(
     "remembered",
     30,
     "Remembered publications",
-    "So many publications a node recognises when they come again, and delivers once."
-    " Unless it is set, it grows with the scenario.",
+    "How many publications a node remembers in order to deliver each only once. By default it grows with the scenario.",
     1,
     1000,
     size=Size(

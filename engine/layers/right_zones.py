@@ -17,16 +17,16 @@ BITS = SIDE.bit_length()  # of a place along one axis
 class RightZones(NamedTuple):
     """The zones that follow from the places of all peers; as joined, those that the peers have."""
 
-    x: Annotated[Column[int], Int("place it was worked out for", NONE, SIDE, NONE)]
-    y: Annotated[Column[int], Int("place it was worked out for", NONE, SIDE, NONE)]
-    part: Annotated[Column[int], Int("part it was worked out for", NONE, "n", NONE)]
+    x: Annotated[Column[int], Int("position it was computed for", NONE, SIDE, NONE)]
+    y: Annotated[Column[int], Int("position it was computed for", NONE, SIDE, NONE)]
+    part: Annotated[Column[int], Int("component it was computed for", NONE, "n", NONE)]
     left: Annotated[Column[int], Int("left edge", 0, SIDE)]
     right: Annotated[Column[int], Int("right edge", 0, SIDE)]
     top: Annotated[Column[int], Int("upper edge", 0, SIDE)]
     bottom: Annotated[Column[int], Int("lower edge", 0, SIDE)]
     needed: Annotated[Column[int], Int("contacts that it should have", 0, "n")]
     clashes: Annotated[Column[int], Int("those of them whose zones do not fit its own", 0, "n")]
-    key: Annotated[Column[int], Int("its place in Z-order", 0, 1 << 2 * BITS)]
+    key: Annotated[Column[int], Int("its index in Z-order", 0, 1 << 2 * BITS)]
     order: Annotated[Column[int], NodeId("nodes, sorted")]
 
 

@@ -128,7 +128,7 @@ def doubt_lost(st: RepairState, net: Net, v: int, j: int, m: Any) -> None:
 def facts(st: RepairState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """(label, value, help) for a reader."""
     if has_doubt(st, v):
-        return [("Routes", "in doubt", "they are renewed when the tree is calm")]
+        return [("Routes", "in doubt", "they are renewed when the tree has stopped changing")]
     renewed = st.repair.renewed[v]
     return [("Routes", "not in doubt", "" if renewed == NEVER else f"renewed at {renewed:.1f} s")]
 
@@ -147,7 +147,7 @@ ROUTE_REPAIR = Layer(
         Message(Renew, "RENEW", "structure", "Asks all subscribers to subscribe again.", shown=("h",)),
         Message(Poll, "POLL", "structure", "Asks a broker's clients to subscribe again."),
         Message(Doubt, "doubt", "local", "Routes may be wrong."),
-        Message(Calm, "calm", "local", "The tree may be calm again."),
+        Message(Calm, "calm", "local", "The tree may have stopped changing."),
         Message(Resubscribe, "resubscribe", "local", "The node subscribes again."),
     ),
     facts=facts,
@@ -158,7 +158,7 @@ ROUTE_REPAIR = Layer(
             "Repair",
             "What happens after several migrations at once, a merge, a restart or a lost message.",
             choices=(
-                ("renew", "subscribers subscribe again when the tree is calm"),
+                ("renew", "subscribers subscribe again when the tree has stopped changing"),
                 ("none", "nothing, as in the paper: routes may stay wrong"),
             ),
             voids=(

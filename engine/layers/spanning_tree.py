@@ -181,7 +181,11 @@ SPANNING_TREE = Layer(
     state=Tree,
     every={beacon: "beacon_s"},
     on={Beacon: on_beacon},
-    messages=(Message(Beacon, "BEACON", "structure", "My root, my distance to it, my parent."),),
+    messages=(
+        Message(
+            Beacon, "BEACON", "structure", "The sender's root, its distance to the root, and its parent."
+        ),
+    ),
     overlays={"tree": {"root": "root", "depth": "dist", "parent": "parent"}},
     judge=Judge(wrong, update=follow_parents),
     facts=facts,
@@ -192,8 +196,8 @@ SPANNING_TREE = Layer(
             "Who leads",
             "Which node is the root of tree and ring. If it fails, the next node takes over.",
             choices=(
-                ("dedicated", "the configured root; the smallest node of a part that is cut off from it"),
-                ("smallest", "the smallest node: the first in the document of those that can be reached"),
+                ("dedicated", "the configured root; in a partition without it, the smallest node"),
+                ("smallest", "the smallest node: the first reachable node in the document"),
             ),
             role=Role.LEADER,
         ),
@@ -204,7 +208,10 @@ SPANNING_TREE = Layer(
             "Which of the neighbours closest to the root a node takes as its parent.",
             choices=(
                 ("first", "the first in node order"),
-                ("sticky", "the present one, as long as no other is closer: the ring changes less"),
+                (
+                    "sticky",
+                    "the current parent, unless another neighbour is closer; the ring then changes less",
+                ),
             ),
         ),
         Period("beacon_s", 1.0, "Beacon period", "How often a node sends its distance to the root."),
@@ -213,8 +220,9 @@ SPANNING_TREE = Layer(
             "max_depth",
             0,
             "Deepest tree",
-            "How far away the root may be. This limit makes nodes forget a root that has failed. "
-            "0: twice the depth of the network's tree, plus 8; it rises when the tree outgrows it.",
+            "The maximum distance to the root. This limit makes nodes forget a root that has failed. "
+            "0: twice the depth of the network's tree, plus 8; the limit rises when the tree "
+            "outgrows it.",
             0,
             20000,
             "hops",

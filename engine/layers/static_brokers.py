@@ -29,13 +29,14 @@ REPORTED = Int("Its broker has been told everything", 0, MOST)
 SHARED = Int("Records sent to this broker", 0, MOST)
 SINCE = Seconds("When it got its parent", start=0.0)
 WEAKNESSES = {
-    Promise.LINK_FAILS: "It expects a static tree: routes keep to the failed link, though the tree heals (MFT §3.1, §5).",
+    Promise.LINK_FAILS: "It expects a static tree: routes still use the failed link, though the tree heals (MFT §3.1, §5).",
     Promise.ONE_WAY: "It expects a static tree, whose links work both ways (MFT §3.1, §5).",
-    Promise.NODE_FAILS: "It expects a static tree: routes keep to the failed broker, though the tree heals (MFT §3.1, §5).",
+    Promise.NODE_FAILS: "It expects a static tree: routes still use the failed broker, though the tree heals "
+    "(MFT §3.1, §5).",
     Promise.REBOOT: "A subscription is sent once, so a broker that starts again lacks it (MFT §3.1).",
     Promise.JOIN: "It expects a static tree: routes do not follow a new link that changes it (MFT §3.1, §5).",
-    Promise.PARTITION: "It expects a static tree: routes do not follow the new tree of a part (MFT §3.1, §5).",
-    Promise.MERGE: "A subscription is sent once, so the other part never hears of it (MFT §3.1, §5).",
+    Promise.PARTITION: "It expects a static tree: routes do not follow the new tree of a partition (MFT §3.1, §5).",
+    Promise.MERGE: "A subscription is sent once, so the other partition never hears of it (MFT §3.1, §5).",
     Promise.CORRUPTION: "A subscription is sent once, so a wrong entry stays (MFT §3.1).",
 }
 
@@ -48,7 +49,9 @@ class Sub(NamedTuple):
     s: Annotated[int, NodeId("subscriber")]
 
 
-SUB = Message(Sub, "SUB", "subscription", "Who wants a filter, or no longer.", shown=("s", "on"))
+SUB = Message(
+    Sub, "SUB", "subscription", "A subscription to a filter, or an unsubscription.", shown=("s", "on")
+)
 
 
 def on_subscribe(st: RoutesState, net: Net, v: int, j: int, m: Subscribe) -> None:

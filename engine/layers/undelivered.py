@@ -54,7 +54,7 @@ PARAMS = (
         "How often a broker sends an event that it kept.",
         choices=(
             ("again", "until it is acknowledged"),
-            ("once", "only once, at news of the subscriber, as in the paper"),
+            ("once", "only once, when the broker hears of the subscriber, as in the paper"),
         ),
     ),
     Period(
@@ -63,7 +63,15 @@ PARAMS = (
         "Retry period",
         "How often brokers try to reach subscribers that events are kept for.",
     ),
-    Param("pause_s", 0.2, "Pause", f"Between {AT_ONCE} kept events and the next.", 0.01, 10.0, "s"),
+    Param(
+        "pause_s",
+        0.2,
+        "Pause",
+        f"The pause between one batch of {AT_ONCE} kept events and the next.",
+        0.01,
+        10.0,
+        "s",
+    ),
 )
 
 
@@ -85,15 +93,15 @@ class Resend(NamedTuple):
     """To oneself: send what is kept for the next subscriber that waits, from s on."""
 
     s: Annotated[int, NodeId("subscriber")]
-    retry: Annotated[int, Flag("there are no news of it")]
+    retry: Annotated[int, Flag("there is no news of it")]
 
 
 REP = Message(
     Rep, "REP", "publication", "An event that was kept for a subscriber.", shown=("s",), only_for="s"
 )
 TO_ONESELF = (
-    Message(More, "more", "local", "More of what is kept."),
-    Message(Resend, "resend", "local", "What is kept for the next subscriber."),
+    Message(More, "more", "local", "Sends more of the events that were kept for a subscriber."),
+    Message(Resend, "resend", "local", "Sends the events that were kept for the next subscriber."),
 )
 
 

@@ -50,7 +50,7 @@ PARAMS = (
         "contacts",
         48,
         "Room for contacts",
-        "How many contacts a peer may have at once. Unless it is set, it grows with the scenario.",
+        "The maximum number of contacts of a peer. By default it grows with the scenario.",
         4,
         1000,
         size=Size(contacts_needed),

@@ -23,7 +23,7 @@ HANDOVER = Param(
     "handover",
     0.1,
     "Hand-over threshold",
-    "A client takes a new place when its router is farther from the old one than this share of the area's side.",
+    "A client takes a new position when its router is farther from the old position than this share of the area's side.",
     0.0,
     1.5,
 )

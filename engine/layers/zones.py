@@ -337,13 +337,13 @@ ZONES = Layer(
     name="zones",
     key="zones",
     title="Zones",
-    summary="Rectangles that tile the area: one for the peers of each place.",
+    summary="Rectangular zones tile the area. Peers at the same position share a zone.",
     state=Zones,
     every={greet: "hello_s", search: "search_s"},
     on={Join: on_join, Zone: on_zone, Grant: on_grant, Dissolve: on_dissolve},
     messages=(
-        Message(Join, "JOIN", "structure", "Who is at this place?"),
-        Message(Zone, "ZONE", "structure", "My place and my zone."),
+        Message(Join, "JOIN", "structure", "Asks which peer owns a position."),
+        Message(Zone, "ZONE", "structure", "The sender's position and zone."),
         Message(Grant, "GRANT", "structure", "A zone for a newcomer."),
         Message(Dissolve, "DISSOLVE", "structure", "The zones cannot be merged: all peers join anew."),
     ),
@@ -359,7 +359,7 @@ ZONES = Layer(
             "Zones",
             "What the zones depend on.",
             choices=(
-                ("places", "on the places of peers; they heal from any state"),
+                ("places", "on the positions of peers; they heal from any state"),
                 (
                     "joined",
                     "on the order in which peers joined, as in the paper; neighbours merge an empty zone",
@@ -367,9 +367,20 @@ ZONES = Layer(
             ),
         ),
         Period("hello_s", 1.0, "Hello period", "How often a peer tells its contacts its zone."),
-        Period("search_s", 2.0, "Search period", "How often a peer asks any node who is at its place."),
+        Period(
+            "search_s",
+            2.0,
+            "Search period",
+            "How often a peer asks an arbitrary node to look up the owner of its position.",
+        ),
         Param(
-            "silent_s", 2.5, "Silence", "A contact that was not heard for this long is gone.", 0.2, 300.0, "s"
+            "silent_s",
+            2.5,
+            "Silence",
+            "A contact that has been silent for this long is considered lost.",
+            0.2,
+            300.0,
+            "s",
         ),
         HANDOVER,
         *zone_sizes.PARAMS,

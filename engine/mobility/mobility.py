@@ -19,7 +19,7 @@ from engine.networks.network import Network
 Step = Annotated[
     float,
     Number(0.01, 10.0, "seconds"),
-    Field(description="how often the radio takes notice of where nodes are"),
+    Field(description="how often the radio model updates the positions of the nodes"),
 ]
 
 

@@ -10,8 +10,8 @@ from engine.networks.network import Network
 class Static(Mobility):
     """Nodes move only when an event says so."""
 
-    title = "Nobody moves"
-    presets = (Preset("Nobody moves", "Nodes stay where they are.", {}),)
+    title = "Static nodes"
+    presets = (Preset("Static nodes", "Nodes stay where they are.", {}),)
     moves = False
 
     kind: Literal["static"] = "static"

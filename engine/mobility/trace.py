@@ -21,9 +21,7 @@ class _Path(FieldType):
     """Stops in the order of time."""
 
     def allowed(self) -> str:
-        return (
-            "[seconds, x, y] for every place, in the order of time, such as [[0, 12.5, 40], [31.2, 80, 44.1]]"
-        )
+        return "[seconds, x, y] for every waypoint, in the order of time, such as [[0, 12.5, 40], [31.2, 80, 44.1]]"
 
     def check(self, value: object) -> object:
         if not isinstance(value, list | tuple) or not value:
@@ -34,7 +32,7 @@ class _Path(FieldType):
 
 
 class Trace(Mobility):
-    """Nodes are at given places at given times: they go straight from one to the next, and stay at the last."""
+    """Nodes are at given positions at given times. They move straight between these waypoints, and stay at the last."""
 
     title = "Recorded paths"
 
@@ -46,7 +44,7 @@ class Trace(Mobility):
     jumps: bool = Field(
         default=False,
         exclude_if=lambda jumps: not jumps,  # documents without it stay readable for older versions
-        description="nodes stay until the time of their next place and then jump there, as in Cooja",
+        description="nodes stay until the time of their next waypoint and then jump there, as in Cooja",
     )
 
     def ways(self, network: Network, seed: int) -> Ways:

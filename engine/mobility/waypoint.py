@@ -18,7 +18,7 @@ from engine.mobility.mobility import Leg, Mobility, Step, Ways
 from engine.networks.network import Network
 from engine.networks.node_choice import REST, NodeChoice, choose
 
-SPEED = Number(0.01, 100.0, "metres a second")
+SPEED = Number(0.01, 100.0, "metres per second")
 
 
 class _Speed(FieldType):
@@ -42,26 +42,26 @@ class _Speed(FieldType):
 
 
 class Waypoint(Mobility):
-    """Each node walks straight to a random place of the field, pauses there, and goes on to another."""
+    """Each node moves straight to a random point of the field, pauses there, and continues to another point."""
 
     title = "Random waypoint"
     presets = (
         Preset(
             "Random waypoint",
-            "Everybody walks to a random place, then to the next.",
+            "Each node moves to a random point, then to the next.",
             {"speed_m_per_s": 2.0, "width_m": 1000.0, "height_m": 1000.0},
         ),
     )
 
     kind: Literal["waypoint"]
     speed_m_per_s: Annotated[float | tuple[float, float], _Speed()] = Field(
-        description="one speed, or the slowest and the fastest: each leg has its own"
+        description="one speed, or a minimum and a maximum between which each leg's speed is drawn"
     )
-    pause_s: Time = Field(default=0.0, description="the rest at every place")
+    pause_s: Time = Field(default=0.0, description="the pause at every waypoint")
     width_m: Metres = Field(description="the width of the field, which begins at 0, 0")
     height_m: Metres = Field(description="the height of the field")
     nodes: NodeChoice = Field(
-        default=REST, description="who walks: a number of nodes, a share, a list, or the beginning of ids"
+        default=REST, description="the mobile nodes: a count, a share, a list of ids, or an id prefix"
     )
     step_s: Step = 0.1
 

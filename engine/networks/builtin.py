@@ -33,7 +33,7 @@ class CatalogueEntry(BaseModel):
     summary: str
     nodes: int
     links: int = Field(description="at the default range, where links follow from one")
-    components: int = Field(description="connected parts")
+    components: int = Field(description="connected components")
     source: str
     licence: str
     range_m: float | None = Field(None, description="default range, for networks that have positions only")
@@ -64,7 +64,7 @@ _ENTRIES = {
         "Bremen mesh", "The Freifunk network of Bremen: four gateways, some 200 routers each.", MESHNET_LAB
     ),
     "munich": _Entry(
-        "Munich mesh", "The Freifunk network of Munich: fifteen separate parts.", MESHNET_LAB
+        "Munich mesh", "The Freifunk network of Munich: fifteen separate components.", MESHNET_LAB
     ),
     "iotlab-grenoble": _Entry(
         "IoT-LAB Grenoble", "Sensor motes of the FIT IoT-LAB testbed in Grenoble, along its corridors.",
@@ -92,7 +92,7 @@ class Builtin(Source):
     )
     n: Annotated[int, WholeNumber(1, MAX_NODES)] | None = Field(
         default=None,
-        description="only so many of its nodes, drawn by the seed; for the networks that have positions only",
+        description="use only this many nodes, drawn with the seed; for the networks that have positions only",
     )
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
@@ -122,7 +122,7 @@ class Builtin(Source):
             raise ScenarioError(
                 "topology.range_m",
                 "nothing",
-                f"the reach of a radio in metres; {entry.range_m:g} suits {self.name} (positions only)",
+                f"the radio range in metres; {entry.range_m:g} suits {self.name} (positions only)",
                 "missing",
             )
         return _ranged(self.name, self.range_m, self.n, seed)

@@ -20,12 +20,14 @@ class NodeSpec(Part):
 
     id: NodeId = Field(description='how links and commands name the node; unique, and not "*"')
     name: Annotated[str, Id(200, printable=True)] | None = Field(
-        default=None, description="what people call it, where that is not the id"
+        default=None, description="a display name, if it differs from the id"
     )
     x: Coordinate | None = Field(
         default=None, description="its position, in metres with `range_m`; give both x and y, or neither"
     )
-    y: Coordinate | None = Field(default=None, description="grows downwards, as on a screen")
+    y: Coordinate | None = Field(
+        default=None, description="the y coordinate, which increases downwards as on a screen"
+    )
     z: Coordinate | None = Field(
         default=None, description="height in metres; counts only where links follow from a range"
     )

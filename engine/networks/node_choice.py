@@ -33,13 +33,13 @@ class NodeChoiceType(FieldType):
     """Refuses what is neither a number, nor a share, nor a list of nodes, nor the beginning of ids."""
 
     def allowed(self) -> str:
-        return 'a count, {"share": 0.2}, a list of node ids, or the beginning of ids such as "s*"'
+        return 'a count, {"share": 0.2}, a list of node ids, or an id prefix such as "s*"'
 
     def check(self, value: object) -> object:
         if isinstance(value, str):
             if value.endswith(REST) and len(value) <= MAX_ID:
                 return value
-            raise invalid("not the beginning of ids", self.allowed())
+            raise invalid("not an id prefix", self.allowed())
         if isinstance(value, bool) or not isinstance(value, int | dict | list | tuple | ShareOfNodes):
             raise invalid("not a choice of nodes", self.allowed())
         if isinstance(value, list | tuple) and not value:
@@ -87,7 +87,7 @@ def draw(
     if isinstance(choice, str):
         if nodes := [node for node in order if node.startswith(choice.removesuffix(REST))]:
             return nodes
-        allowed = f"the beginning of some of these: {listed(among)}"
+        allowed = f"a prefix of some of these ids: {listed(among)}"
         raise ScenarioError(path, choice, allowed, "no node has such an id")
     count = choice.count(len(order)) if isinstance(choice, ShareOfNodes) else choice
     if count > len(order):

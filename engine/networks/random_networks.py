@@ -52,7 +52,7 @@ class Geometric(Source):
     presets = (
         Preset(
             "Random geometric",
-            "Nodes scattered over a square hear each other within a range: what a radio network looks like.",
+            "Nodes are scattered over a square, and hear each other within a range, as in a radio network.",
             {"n": 100, "mean_degree": 8},
         ),
     )
@@ -64,7 +64,7 @@ class Geometric(Source):
         default=None,
         min_length=1,
         max_length=100,
-        description="instead of n: how many nodes, by the beginning of their ids",
+        description="instead of n: the number of nodes for each id prefix",
     )
     mean_degree: Degree | None = Field(default=None, description="links per node, on average")
     range_m: Metres | None = Field(
@@ -73,7 +73,7 @@ class Geometric(Source):
     side_m: Metres = Field(default=1000.0, description="side of the square")
     allow_disconnected: Boolean = Field(
         default=False,
-        description="take the first network drawn; otherwise draw until one is connected, unless nodes walk",
+        description="take the first network drawn; otherwise draw until one is connected, unless nodes are mobile",
     )
 
     @property

@@ -103,7 +103,7 @@ class Grid(Source):
 
 
 class Zones(Source):
-    """Z × Z zones, a router each, linked where zones share a side; clients hang on their zone's router."""
+    """Z × Z zones, a router each, linked where zones share a side; clients attach to their zone's router."""
 
     title = "Zones"
     presets = (

@@ -16,7 +16,10 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     (SyntaxError, "Correct the syntax of this line, or of the one before"),
     (ModuleNotFoundError, "A plug-in is one file: install that package, or move its code into this file"),
     (ImportError, "Import only names that the module has; ringcast.declare lists its own in __all__"),
-    (UnboundLocalError, "Give it a value before this line. What must last belongs in the layer's state"),
+    (
+        UnboundLocalError,
+        "Give it a value before this line. A value that must persist belongs in the layer's state",
+    ),
     (NameError, "Define or import that name, or correct its spelling"),
     (AttributeError, "Use declared names only: state is st.KEY.FIELD[v], and messages cannot be changed"),
     (IndexError, "Keep the index within its axis, whatever a message or a fault has written"),
@@ -29,7 +32,7 @@ REMEDIES: tuple[tuple[type[BaseException], str], ...] = (
     ),
     (EOFError, "Take input from a parameter: params=(Param(…),)"),
     (ProtocolBug, "Change the rule; docs/your-own-protocol.md says what rules may do"),
-    (BaseException, "Rules must not raise, whatever the state and the message: test for this case before"),
+    (BaseException, "Rules must not raise, whatever the state and the message: test for this case first"),
 )
 LISTENERS: list[Callable[[PluginError], None]] = []
 """Each is told of every mistake in a run, whoever plays it."""

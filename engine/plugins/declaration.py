@@ -67,7 +67,7 @@ def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
                 yield Mistake(f"`{name}` of layer {layer.name} is not a dictionary", remedy, layer.name)
     for name, given, kind, at in lists:
         if not (isinstance(given, tuple) and all(isinstance(x, kind) for x in given)):
-            remedy = f"Write {name}=({kind.__name__}(…),), with a comma even after a single one"
+            remedy = f"Write {name}=({kind.__name__}(…),), with a comma even after a single item"
             yield Mistake(f"`{name}` is not a tuple of {kind.__name__}", remedy, at)
 
 
@@ -75,7 +75,7 @@ def _names(spec: ProtocolSpec) -> Iterator[Mistake]:
     keys, params = [layer.key for layer in spec.layers], [p.name for p in spec.all_params()]
     for name in (*keys, *params):
         if not name.isidentifier() or iskeyword(name) or name.startswith("_"):
-            yield Mistake(f"rules cannot write {name!r} as a name", "Use letters, digits and _", name)
+            yield Mistake(f"{name!r} is not a valid Python name", "Use letters, digits and _", name)
     names = [layer.name for layer in spec.layers]
     for what, all_names in (
         ("key", ["env", "par", "content", *keys]),
@@ -112,21 +112,21 @@ def _types(spec: ProtocolSpec) -> Iterator[Mistake]:
             for axis in f.axes:
                 if not (type(axis) is str and (axis.isdigit() or axis in (*AXES, *sizes))):
                     remedy = f'Write in quotes {", ".join(AXES)}, a number such as "16", or an int parameter'
-                    yield Mistake(f"{axis!r} is no axis", remedy, layer.state, f.name)
+                    yield Mistake(f"{axis!r} is not an axis", remedy, layer.state, f.name)
             if _depth(hints[f.name]) != len(f.axes) + 1 or len(f.axes) > 2:
                 problem = f"the type of {f.name} does not fit its axes"
-                remedy = f"Write {CONTAINERS[0]} for a number a node, {CONTAINERS[1]} for a row, or {CONTAINERS[2]}"
+                remedy = f"Write {CONTAINERS[0]} for one number per node, {CONTAINERS[1]} for a row, or {CONTAINERS[2]}"
                 yield Mistake(problem, remedy, layer.state, f.name)
         if layer.gate and layer.gate not in hints:
-            yield Mistake(f"the gate {layer.gate!r} is no field", "Name a flag of this layer", layer.gate)
+            yield Mistake(f"the gate {layer.gate!r} is not a field", "Name a flag of this layer", layer.gate)
     for m in spec.messages:
         if m.shape not in SHAPES:
-            yield Mistake(f"{m.shape!r} is no shape of a message", f"Use {', '.join(SHAPES)}", m.shape)
+            yield Mistake(f"{m.shape!r} is not a message shape", f"Use {', '.join(SHAPES)}", m.shape)
         hints = get_type_hints(m.type)
         for name, hint in hints.items():
             if hint is not int and not (hint == Ints and name == list(hints)[-1] and "size" in hints):
                 remedy = "Declare it as int. Only the last field may be a list: Ints, after a field `size`"
-                yield Mistake(f"{m.type.__name__}.{name} is no whole number", remedy, m.type, name)
+                yield Mistake(f"{m.type.__name__}.{name} is not a whole number", remedy, m.type, name)
 
 
 def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
@@ -156,7 +156,7 @@ def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:
             yield from _takes(timer, "st, net, v", layer)
             if period not in periods:
                 remedy = 'Write every={rule: "tick_s"} and params=(Period("tick_s", 1.0),)'
-                yield Mistake(f"the period {period!r} is no parameter above 0", remedy, layer.name)
+                yield Mistake(f"the period {period!r} is not a parameter above 0", remedy, layer.name)
         for message in layer.back:
             if message not in handled:
                 remedy = f"Add {message.__name__} to `on`"

@@ -23,7 +23,10 @@ STRIDE = 1_000
 MOST_IN_RULE = 200_000
 MOST_ELSEWHERE = 2_000_000
 """Rounds in one call. A rule works for one node; a judge may look at all pairs of nodes."""
-REMEDY = "Change in each round what its condition reads. To wait, end the rule and go on with net.after(v, delay, m)"
+REMEDY = (
+    "Change a variable of the loop's condition in each iteration. To wait, end the rule and "
+    "continue with net.after(v, delay, m)"
+)
 
 
 def counted(tree: ast.Module) -> ast.Module:
@@ -93,5 +96,7 @@ class _Watch:
         here = depth, frame.f_lineno
         self._outermost = min(self._outermost, here)
         if self._rounds > most + (STRIDE if here == self._outermost else 2 * STRIDE):
-            raise ProtocolBug(f"this loop does not end: it was stopped after {most:,} rounds", remedy=REMEDY)
+            raise ProtocolBug(
+                f"this loop does not end: it was stopped after {most:,} iterations", remedy=REMEDY
+            )
         return 1

@@ -24,13 +24,13 @@ class Words(NamedTuple):
 NODE = "A field of the state has an entry for each node: write st.KEY.FIELD[v]"
 NUMBER = "'(int|float)'"
 TYPES = (
-    (rf"'list' and {NUMBER}|{NUMBER} and 'list'|can only concatenate list", "this takes a list for a number", NODE),
+    (rf"'list' and {NUMBER}|{NUMBER} and 'list'|can only concatenate list", "this uses a list as a number", NODE),
     (rf"{NUMBER} (object )?(is not (subscriptable|iterable|a container)|does not support item|has no len)",
-     "this takes a number for a list", "Leave out an index, or count with range(n)"),
+     "this uses a number as a list", "Leave out an index, or count with range(n)"),
     (r"indices must be integers|object cannot be interpreted as an integer", "this needs a whole number",
      "Divide with //, and take a number from a message as m.FIELD"),
     (r"'NoneType'", "this uses None as a value", "Let the function return a value in every case. For no node, write NONE"),
-    (r"object is not callable", "this calls something that is no function", "Write an index in square brackets: x[k]"),
+    (r"object is not callable", "this calls something that is not a function", "Write an index in square brackets: x[k]"),
 )  # fmt: skip
 """Words of a TypeError, the problem and the remedy."""
 SYNTAX = (
@@ -40,7 +40,7 @@ SYNTAX = (
     (r"unmatched|does not match opening", "this closing bracket has no partner", "Count the brackets up to here"),
     (r"unterminated .*string", "a text in quotes does not end", "Close it with the same quotes"),
     (r"forgot a comma", "a comma is missing here, or an operator", "Put one between the two values"),
-    (r"invalid (non-printable )?character", "this line has a character that Python does not know", "Type it anew"),
+    (r"invalid (non-printable )?character", "this line has a character that Python does not know", "Type the line again"),
     (r"expected an indented block", "the block that begins above is empty", "Indent this line, or write `pass`"),
     (r"unexpected indent", "this line is indented more than the one before", "Align the two"),
     (r"unindent does not match", "this line is aligned with no block above", "Indent by four spaces for each block"),
@@ -102,7 +102,7 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
         case IndexError():
             return _index(_failed(at), at)
         case KeyError() if at.tb_next is None:
-            return Words(f"there is no entry {text}", "Test for it before: `if key in …`")
+            return Words(f"there is no entry {text}", "Test for the key first: `if key in …`")
         case ZeroDivisionError():
             return Words("this divides by 0")
         case RecursionError():

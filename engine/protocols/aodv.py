@@ -1,23 +1,23 @@
-"""AODV as publish/subscribe: the publisher sends each event to every subscriber by itself.
+"""AODV as publish/subscribe: the publisher sends each event to every subscriber separately.
 
 Source: the baseline of MFT §6; routes as in RFC 3561 (engine/layers/aodv.py). In MFT, publishers know all subscribers
 from the beginning. Here the engine tells them of every subscription at once, which costs no message.
 
-An event takes as many messages as there are links on the ways to all subscribers, and the searches for these ways.
-Stabilises: no; the RFC does not claim it, and no judge looks at the routes. Corrupted routes expire like any others.
+An event costs one message per link on the route to each subscriber, plus the discovery of these routes.
+Stabilises: no; the RFC does not claim it, and no judge looks at the routes. Corrupted routes expire like any other routes.
 
 Deviations: a node that cannot pass on an event sends a RERR, but also keeps the event and searches like its publisher; the
 local repair of §6.12 tries once, nearby, and before the RERR. A RREP that changes no route is passed on once, with the
 node's own route; §6.7 drops it, so that two searches for the same node hinder each other. A RERR goes to all neighbours,
 without a rate limit, and they raise their sequence numbers themselves (§6.11). There are no routes without a sequence
-number (§6.5), and a node tells apart only the latest 31 requests of another. The radio's acknowledgements take the place of
-RREP-ACK; a lost event also puts a neighbour on the blacklist, and an echo takes it off (§6.8). Only next hops in use are
-watched for silence (§6.9). All timeouts are those for a diameter of 35 (§10). Only a reboot is followed by the wait of
+number (§6.5), and a node distinguishes only the latest 31 requests of another node. The radio's acknowledgements take the
+place of RREP-ACK; a lost event also puts a neighbour on the blacklist, and an echo takes it off (§6.8). Only next hops in
+use are watched for silence (§6.9). All timeouts assume a diameter of 35 (§10). Only a reboot is followed by the wait of
 §6.13, not the first start.
 
 Weaknesses, kept on purpose: publishers must know all subscribers, and searches flood the network. A node sends at most ten
-requests a second, so many subscribers are found slowly. After a reboot it routes nothing for 15 s. Each one-way link in the
-way can cost a search one of its three to seven requests. No route is longer than 255 hops.
+requests per second, so many subscribers are found slowly. After a reboot it routes nothing for 15 s. Each one-way link on
+the route can cost a search one of its three to seven requests. No route is longer than 255 hops.
 """
 
 from typing import Annotated, NamedTuple, Protocol
@@ -110,7 +110,7 @@ UNICASTS = Layer(
 AODV = ProtocolSpec(
     name="aodv",
     title="AODV",
-    summary="The publisher sends to each subscriber by itself, over routes that are looked for when needed.",
+    summary="The publisher sends a separate copy to each subscriber, over routes that are discovered on demand.",
     source="Perkins, Belding-Royer, Das: Ad hoc On-Demand Distance Vector (AODV) Routing, RFC 3561 (2003)",
     layers=(AODV_LAYER, UNICASTS),
     params=(application.CHANNELS,),
@@ -120,9 +120,9 @@ AODV = ProtocolSpec(
     profile=Profile(
         full_name="Ad hoc On-Demand Distance Vector (AODV)",
         family=Family.MOVING,
-        how="The publisher sends a copy of its own to each subscriber. If it has no route, it floods a request, "
-        "and the reply leaves a route on its way back. A broken route is reported, and looked for again "
-        "when it is needed.",
+        how="The publisher sends a separate copy to each subscriber. If it has no route, it "
+        "floods a request, and the reply sets up a route on its way back. A broken route is "
+        "reported, and discovered again when needed.",
         assumes=(
             "Publishers know all subscribers at once, and this costs no message.",
             "For quick repair, the radio tells a sender that a message was not acknowledged.",

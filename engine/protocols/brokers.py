@@ -1,13 +1,13 @@
 """Brokers with leases: every node keeps all subscriptions for a while, and subscribers renew them.
 
 Source: Mühl, Jaeger et al.: Self-stabilizing Publish/Subscribe Systems (2005), as the slides describe it. Stabilises: yes,
-by leases, above a stable tree: once the tree stands, one renewal writes every record anew, and what nobody renews is
-forgotten. Deviation: the paper takes the broker overlay as given; here it is the spanning tree, and every node is a broker.
+by leases, above a stable tree: once the tree is stable, one renewal rewrites every record, and records that are not renewed
+expire. Deviation: the paper takes the broker overlay as given; here it is the spanning tree, and every node is a broker.
 
   SUB    from the subscriber over every link of the tree; again every lease.
   PUB    over every link behind which a filter matches (engine.layers.filters).
 
-A SUB heard again within half a lease goes no farther. While the tree is being repaired it may have cycles, in which SUBs
+A SUB heard again within half a lease is not forwarded. While the tree is being repaired it may have cycles, in which SUBs
 would multiply.
 
 With `advertisements`, as on the slides, a SUB travels only towards publishers that may have events for it:
@@ -18,8 +18,8 @@ With `advertisements`, as on the slides, a SUB travels only towards publishers t
 Applications have no command to advertise. A node advertises what it has published since it was switched on. For one lease
 after its advertisement has grown it floods the new events, because subscriptions may still be on their way.
 
-Weaknesses, kept on purpose: every renewal costs n − 1 messages a subscription, and every node keeps all of them. After the
-last subscriber has gone, events still travel to it until its lease ends.
+Weaknesses, kept on purpose: every renewal costs n − 1 messages per subscription, and every node stores all subscriptions.
+After the last subscriber has gone, events still travel to it until its lease ends.
 """
 
 from typing import Annotated, Any, NamedTuple
@@ -218,7 +218,7 @@ LEASED_FILTERS = Layer(
     name="filters",
     key="filters",
     title="Filters",
-    summary="Every broker knows behind which link of the tree a filter is wanted, until the lease ends.",
+    summary="Every broker knows which links of the tree lead to subscribers of a filter, until the lease ends.",
     state=Leases,
     every={renew: "lease_s", clean: "clean_s"},
     on={
@@ -255,7 +255,7 @@ LEASED_FILTERS = Layer(
 BROKERS = ProtocolSpec(
     name="brokers",
     title="Brokers with leases",
-    summary="Subscriptions spread over the whole tree, again and again; events follow them back.",
+    summary="Subscriptions spread periodically over the whole tree, and events follow them back.",
     source="Mühl, Jaeger et al.: Self-stabilizing Publish/Subscribe Systems (2005)",
     layers=(*on_tree.LAYERS, LEASED_FILTERS),
     params=(on_tree.ROOT,),
@@ -265,9 +265,10 @@ BROKERS = ProtocolSpec(
     profile=Profile(
         full_name="Brokers with leases",
         family=Family.MESH,
-        how="Every node is a broker on a spanning tree, and keeps each subscription for a limited time: its "
-        "lease. Subscribers send their subscriptions over the whole tree again and again, and publications "
-        "follow them back. So missing entries return, and wrong ones expire.",
+        how="Every node is a broker on a spanning tree, and keeps each subscription for a "
+        "limited time: its lease. Subscribers send their subscriptions over the whole tree "
+        "periodically, and publications follow them back. Missing entries thus return, and "
+        "wrong entries expire.",
         assumes=(
             on_tree.ASSUMES_ROOT,
             "Every node has room for all subscriptions of the network.",

@@ -1,13 +1,15 @@
 """Flooding: every node passes every publication on, once.
 
-Source: the baseline of the slides. Stabilises: yes, by use: a node remembers the numbers of the last `memory` publications,
-and whatever a fault wrote there is overwritten by as many new ones. No structure, so none that could be wrong.
-A publication takes n messages: one broadcast by the publisher, one by each other node of its part, leaves included.
+Source: the baseline of the slides. Stabilises: yes, through use. A node remembers the numbers of the last `memory`
+publications, and whatever a fault wrote there is overwritten by as many new publications. There is no routing structure
+that could be wrong.
+A publication takes n messages: one broadcast by the publisher, and one by each other node of its partition, leaves
+included.
 
-Weaknesses, kept on purpose: the cost does not depend on how few subscribe. With more publications under way than the memory
-holds, a node takes an old one for new, passes it on again and delivers it twice. So the memory is sized from the
-scenario, unless it is set. A path without a circle has fewer than n hops: frames that made more are dropped, else such
-copies could breed for ever.
+Weaknesses, kept on purpose: the cost does not depend on the number of subscribers. With more publications in flight than
+the memory holds, a node treats an old publication as new, passes it on again and delivers it twice. So the memory is sized
+from the scenario, unless it is set. A path without a cycle has fewer than n hops, so frames that have made more hops are
+dropped; otherwise such copies could multiply for ever.
 """
 
 from collections.abc import Callable
@@ -30,7 +32,7 @@ class Flood(NamedTuple):
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     seen: Annotated[Table[int], "memory", Int("publication seen", NONE, LARGEST, NONE)]
-    next: Annotated[Column[int], Int("place for the next", 0, MOST - 1)]
+    next: Annotated[Column[int], Int("index of the next entry", 0, MOST - 1)]
 
 
 class Pub(NamedTuple):
@@ -101,7 +103,9 @@ FLOOD = Layer(
     state=Flood,
     every={},
     on={Subscribe: on_subscribe, Unsubscribe: on_unsubscribe, Publish: on_publish, Pub: on_pub},
-    messages=(Message(Pub, "PUB", "publication", "A publication, passed on by everybody.", shown=("hops",)),),
+    messages=(
+        Message(Pub, "PUB", "publication", "A publication, which every node forwards.", shown=("hops",)),
+    ),
     overlays={"subscriptions": {"wants": "wants"}},
     facts=facts,
     params=(
@@ -109,8 +113,8 @@ FLOOD = Layer(
             "memory",
             16,
             "Memory",
-            "Publications that a node remembers. With more of them under way at once it delivers duplicates."
-            " Unless it is set, it grows with the scenario.",
+            "How many publications a node remembers. With more in flight at once, it delivers "
+            "duplicates. By default it grows with the scenario.",
             1,
             MOST,
             size=Size(
@@ -139,7 +143,7 @@ FLOODING = ProtocolSpec(
         "broadcasts it once more, and delivers it if it subscribes. There are no routes that could be "
         "wrong, but each publication costs one message for every node.",
         assumes=(
-            "Each publication has a number of its own, and nodes remember all that are still under way.",
+            "Each publication has a unique number, and nodes remember all publications that are still in flight.",
         ),
     ),
 )

@@ -4,19 +4,20 @@ Source: Li, Zhang, Xia: Scalable Publish/Subscribe Service in Wireless Mesh Netw
 equal zones with a router each, numbered row by row. Messages go from zone to zone, x first, then y. In any other network a
 router is its zone, all zones are in one row, and messages take the routes of the underlay.
 
-  SUB    to the broker of the filter's key, which keeps who wants it, and at which router that client is.
+  SUB    to the broker of the filter's key, which stores the subscriber and the subscriber's router.
   COPY   from the broker to its side neighbours. One of them takes over when the broker fails.
   PUB    to the broker of each key of the event; it finds the filters that match.
   NOTE   from there to the routers of the subscribers; a link that several of them share is used once.
   EVENT  from a router to its client.
 
-With `lazy_unsubscribe` nobody sends an unsubscription (§III-C). When a notification fails, because its subscriber has lost
+With `lazy_unsubscribe` no unsubscriptions are sent (§III-C). When a notification fails, because its subscriber has lost
 interest or is gone, an ERROR returns to the brokers of the event, which drop the subscription (engine.layers.receipts).
 
-Deviations: a filter with several attributes is filed under the one with the smallest hash, so that unsubscribing meets the
-same broker. When a broker fails, the first of its neighbours takes over; in the paper it is whichever a message meets last,
-so a subscription and a publication could miss each other. Where the next zone does not answer, the underlay finds a way.
-If neither a broker nor its neighbours can be reached, which the paper leaves open, the next zone that can takes over.
+Deviations: a filter with several attributes is filed under the attribute with the smallest hash, so that unsubscribing
+reaches the same broker. When a broker fails, the first of its neighbours takes over; in the paper it is the neighbour that
+a message meets last, so a subscription and a publication could miss each other. Where the next zone does not answer, the
+underlay finds a route. If neither a broker nor its neighbours can be reached, which the paper leaves open, the next
+reachable zone takes over.
 
 Weakness, kept on purpose: a broker that comes back, or takes over without copies, is empty until the subscriptions are
 renewed.
@@ -105,7 +106,7 @@ class Broker(NamedTuple):
     heard: Annotated[Table[float], "records", Seconds("renewed")]
     due: Annotated[Table[int], "records", Int("targets of the next message", 0, "pairs")]
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
-    newest: Annotated[Column[int], Int("place of the latest", 0, MOST)]
+    newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
     receipt_s: Annotated[Table[float], "node", RECEIPT_S]
 
 
@@ -459,7 +460,7 @@ BROKER = Layer(
     params=(
         Param("copies", 1, "Copies", "1: the side neighbours of a broker keep copies.", 0, 1),
         RENEWAL,
-        Period("look_s", 1.0, "Look period", "How often a client looks whether it has moved."),
+        Period("look_s", 1.0, "Look period", "How often a client checks whether it has moved."),
         *application.LEASES,
         RECORDS,
         REMEMBERED,

@@ -1,33 +1,33 @@
-"""MFT-PubSub: brokers, subscribers and publishers all move. Events wait at brokers for whom they cannot reach.
+"""MFT-PubSub: brokers, subscribers and publishers all move. Brokers store events for unreachable subscribers.
 
 Source: MFT (Amozarrain, Larrea: Using publish/subscribe for message routing in mobile environments, 2023), Alg. 1 to 5.
 In the paper's words: R_i is `who`, `filters` and `next`, T_i(s) is `t` and `h`, N_i is `in_tree`, I_i is `is_open`,
 and Q_i is the event store.
 
-A subscriber counts its messages (t), which travel so many hops (h). Of two ways to a subscriber brokers take the newer
-one, and of equally new ones the shorter one.
+A subscriber numbers its messages (t), and each message counts its hops (h). Of two routes to a subscriber, brokers take the
+newer route, or the shorter route if both are equally new.
 
-  SUB     a subscriber wants a filter, or no longer; it floods the tree of brokers
-  MIG     a subscriber has another broker; it goes to the old one only
+  SUB     a subscription or an unsubscription; it floods the tree of brokers
+  MIG     a subscriber has moved to another broker; the message goes only to the old broker
   FILTERS the answer to the subscriber: what the broker knows of its filters
   PUB     an event, one copy for each next hop
   REP     an event that was kept, for one subscriber
-  BMIG    a broker has another parent: whom it leads to, and whom not
-  BQUERY, BSUB   ask a broker for a subscriber's filters, and tell them
+  BMIG    a broker has changed its parent; the message lists which subscribers it leads to and which it does not
+  BQUERY, BSUB   the request to a broker for a subscriber's filters, and the reply
 
-Stabilises: no. A broker with a number t that nobody sent refuses the news of that subscriber.
+Stabilises: no. A broker whose number t is higher than any that the subscriber has sent ignores that subscriber's updates.
 
 Deviations:
 - The lines that handle BMIG follow from §5: our text of the paper lacks them.
-- A migrating broker hands over the subscribers that it cannot reach, whatever its old parent. A way that is cut counts as
+- A migrating broker hands over the subscribers that it cannot reach, whatever its old parent. A broken route counts as
   infinitely long.
 - A broker may have applications too, and is then their broker.
 - t survives a restart of the subscriber, as its subscriptions do.
-- A subscriber with many filters gets a checksum in FILTERS, and answers a wrong one with a BSUB of all its filters.
-- Whatever is more than a single migration raises a doubt, and subscribers then subscribe again: see `route_repair`.
-  With `repair` = none they do not, as in the paper.
+- A subscriber with many filters gets a checksum in FILTERS, and answers a wrong checksum with a BSUB of all its filters.
+- Any change beyond a single migration marks the routes as doubtful, and subscribers then subscribe again: see
+  `route_repair`. With `repair` = none they do not, as in the paper.
 
-Weakness, kept on purpose: while brokers keep moving they have old routes, and events wait for newer ones.
+Weakness, kept on purpose: while brokers keep moving they have old routes, and events wait for newer routes.
 """
 
 from collections import Counter
@@ -150,7 +150,7 @@ class Mig(NamedTuple):
     """Subscriber s has another broker."""
 
     s: Annotated[int, NodeId("subscriber")]
-    old: Annotated[int, NodeId("broker before")]
+    old: Annotated[int, NodeId("previous broker")]
     t: Annotated[int, T]
     h: Annotated[int, Hops("hops")]
 
@@ -561,10 +561,18 @@ ROUTES = Layer(
     messages=(
         PUB,
         REP,
-        Message(Sub, "SUB", "subscription", "Who wants a filter, or no longer.", shown=("s", "t", "h")),
-        Message(Mig, "MIG", "subscription", "A subscriber has another broker.", shown=("s", "t", "h")),
+        Message(
+            Sub,
+            "SUB",
+            "subscription",
+            "A subscription to a filter, or an unsubscription.",
+            shown=("s", "t", "h"),
+        ),
+        Message(
+            Mig, "MIG", "subscription", "A subscriber has moved to another broker.", shown=("s", "t", "h")
+        ),
         Message(Filters, "FILTERS", "subscription", "What the broker knows of a subscriber."),
-        Message(Bmig, "BMIG", "structure", "A broker has another parent.", shown=("h",)),
+        Message(Bmig, "BMIG", "structure", "A broker has changed its parent.", shown=("h",)),
         Message(
             Bquery, "BQUERY", "structure", "Asks what a broker knows of a subscriber.", shown=("s", "t", "h")
         ),
@@ -583,9 +591,9 @@ ROUTES = Layer(
             "mode",
             "paper",
             "Migration",
-            "When a broker refuses the way that a migrating broker offers, if both are equally new.",
+            "When a broker refuses the route that a migrating broker offers, if both routes are equally new.",
             choices=(
-                ("paper", "if its own way is shorter"),
+                ("paper", "if its own route is shorter"),
                 ("access", "only if the subscriber is attached to it: other hop counts may be out of date"),
             ),
         ),
@@ -595,7 +603,7 @@ ROUTES = Layer(
             "list_room",
             384,
             "Room in a BMIG",
-            "Three numbers for each subscriber. Unless it is set, it grows with the scenario.",
+            "Three numbers for each subscriber. By default it grows with the scenario.",
             3,
             30000,
             size=Size(
@@ -626,13 +634,13 @@ MFT = ProtocolSpec(
     profile=Profile(
         full_name="MFT-PubSub: brokers move too",
         family=Family.MOVING,
-        how="Brokers elect a leader and keep rebuilding a tree under it while they move. A subscriber or a "
-        "broker with a new place in the tree reports it, and sequence numbers tell which route is the newer "
-        "one. A broker that cannot reach a subscriber keeps the publication, and sends it when there is a "
-        "route again.",
+        how="Brokers elect a leader and keep rebuilding a tree under it while they move. A "
+        "subscriber or a broker with a new position in the tree reports it, and sequence "
+        "numbers tell which route is newer. A broker that cannot reach a subscriber keeps "
+        "the publication, and sends it when there is a route again.",
         assumes=(
             ASSUMES_BROKERS,
-            "Links work both ways, and a subscriber keeps its sequence number when it restarts.",
+            "Links work in both directions, and a subscriber keeps its sequence number when it restarts.",
         ),
     ),
 )

@@ -1,19 +1,19 @@
-"""Phoenix: brokers stand, subscribers walk. The broker that one has left keeps its events until another one reports it.
+"""Phoenix: static brokers, mobile subscribers. A subscriber's old broker keeps its events until a new broker reports it.
 
 Source: MFT §3.2, after Salvador, Larrea, Lafuente: Phoenix: A protocol for seamless client mobility in publish/subscribe
 (2012). It is Simple Routing with two more messages:
 
-  SUB    a subscriber wants a filter, or no longer; it floods the tree of brokers
+  SUB    a subscription or an unsubscription; it floods the tree of brokers
   PUB    an event, one copy for each next hop
-  MIG    a subscriber has another broker; it goes to the old one, and turns the routes on its way
+  MIG    a subscriber has moved; the message goes to the old broker, and reverses the routes on its way
   REP    an event that was kept, for one subscriber
 
-Stabilises: no. Deviations: the paper's tree is given, and here the brokers elect its root. There a subscriber asks for the
-events since a time; here its broker knows which of them nobody acknowledged. The time tells which of two MIGs is newer: a
-broker answers the older one with the newer.
+Stabilises: no. Deviations: the paper's tree is given, and here the brokers elect its root. In the paper a subscriber asks
+for the events since a time; here its broker knows which events were not acknowledged. The time tells which of two MIGs is
+newer: a broker answers the older MIG with the newer MIG.
 
-Weakness, kept on purpose: brokers must stand, and their tree with them. Where the radio loses heartbeats, use a longer
-`silence_s`. `mft` mends that.
+Weakness, kept on purpose: the brokers and their tree must be static. Where the radio loses heartbeats, use a longer
+`silence_s`. `mft` supports mobile brokers.
 """
 
 from collections import Counter
@@ -150,7 +150,9 @@ ROUTES = Layer(
         SUB,
         PUB,
         REP,
-        Message(Mig, "MIG", "subscription", "A subscriber has another broker.", shown=("s", "moved")),
+        Message(
+            Mig, "MIG", "subscription", "A subscriber has moved to another broker.", shown=("s", "moved")
+        ),
         *undelivered.TO_ONESELF,
     ),
     overlays={"store": {"kept_for": "owed", "publication": "kept"}},
@@ -165,7 +167,7 @@ ROUTES = Layer(
 PHOENIX = ProtocolSpec(
     name="phoenix",
     title="Phoenix",
-    summary="Brokers stand and clients walk. The broker that a subscriber has left keeps its events.",
+    summary="Brokers are static and clients are mobile. A subscriber's old broker keeps its events.",
     source="Salvador, Larrea, Lafuente: Phoenix: A protocol for seamless client mobility in publish/subscribe (2012)",
     layers=(BROKER_TREE, ROUTES),
     params=(CHANNELS, RECORDS),
@@ -175,12 +177,13 @@ PHOENIX = ProtocolSpec(
     profile=Profile(
         full_name="Phoenix: clients move",
         family=Family.MOVING,
-        how="Subscriptions flood a tree of brokers once, and publications follow them back. When a subscriber "
-        "has walked away, its broker keeps the publications for it. The new broker reports it to the old "
-        "one, which turns the routes between them and brings what was kept.",
+        how="Subscriptions flood a tree of brokers once, and publications follow them back. When "
+        "a subscriber has moved away, its broker keeps the publications for it. The new "
+        "broker notifies the old broker; this reverses the routes between them, and the kept "
+        "publications follow.",
         assumes=(
             ASSUMES_BROKERS,
-            "Brokers stand, and their tree does not change.",
+            "Brokers are static, and their tree does not change.",
         ),
     ),
 )

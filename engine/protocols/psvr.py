@@ -2,22 +2,22 @@
 
 Source: PSVR §4, Alg. 1 (subscribing), Alg. 2 (publications), Alg. 3 (unsubscriptions). Stabilises: yes.
 Symbols: C_S = wants; RS[c, p] = (ns, heard, spare), printed as (ns, t_s, nstmp); δ_S = lease_s; T_wb = forget_s.
-Deviations, each an erratum of the print:
-  1. Alg. 1 updates RS for the channels a node subscribes to; it must be for those in the message: all nodes route. As
+Deviations, each an erratum of the printed paper:
+  1. Alg. 1 updates RS for the channels a node subscribes to; it must be for the message's channels, as all nodes route. As
      printed: `update = own-channels`.
-  2. Alg. 2 forwards from every own position; it must be from those between the position reached and the end point. The
-     printed rule can be chosen (`rule = as-printed`), and needs a hop limit.
+  2. Alg. 2 forwards from every own position; it must be from the positions between the position reached and the end point.
+     The printed rule can be chosen (`rule = as-printed`), and needs a hop limit.
   3. nstmp carries no time stamp and can come back long after: it is dropped whenever ns is renewed. As printed:
      `update = old-candidates`.
   4. A SUB also carries whether it is on its way down. While a tree is being repaired, nodes disagree about parents, and
-     without this SUBs multiply in circles; with it a SUB climbs, then descends, and ends.
+     without this SUBs multiply in cycles; with it a SUB climbs, then descends, and ends.
 
 The lease is constant, or follows from the length of the ring (§4.3). The paper gives no formula. With
 `lease_per_position_s`, δ_S is that time for each ring position, rounded to a multiple of `lease_s`, from 1 to 4,096 times.
 T_wb grows by the same factor. Each node uses the length that the ring layer has told it.
 
-Weaknesses: with very few subscribers a publication takes more messages than on a tree. After a fault, entries for old
-ring positions stay until they expire; `psvr2` mends that.
+Weaknesses: with very few subscribers a publication takes more messages than on a tree. After a fault, entries for old ring
+positions stay until they expire; `psvr2` fixes that.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol
@@ -57,8 +57,8 @@ LEASE_PER_POSITION = Param(
     "lease_per_position_s",
     0.0,
     "Lease per ring position",
-    "Longer rings renew less often: this time for each position, rounded to a multiple of the lease. "
-    "The times to forget and to heal grow in proportion. 0: the lease is constant.",
+    "Makes longer rings renew less often: the lease is this time per position, rounded to a multiple "
+    "of lease_s. The times to forget and to heal grow in proportion. 0: the lease is constant.",
     0.0,
     10.0,
     "s",
@@ -304,10 +304,10 @@ PSVR = ProtocolSpec(
     profile=Profile(
         full_name="PSVR: publish/subscribe on a virtual ring",
         family=Family.RINGS,
-        how="A walk around a spanning tree gives each node one or more positions on a ring. Subscribers send a "
-        "SUB over the tree again and again, so each node knows the next subscriber after each of its "
-        "positions. A PUB follows the ring, splits where a node has several positions, and takes shortcuts "
-        "that skip no subscriber.",
+        how="A traversal of a spanning tree gives each node one or more positions on a ring. "
+        "Subscribers send a SUB over the tree periodically, so each node knows the next "
+        "subscriber after each of its positions. A PUB follows the ring, splits where a node "
+        "has several positions, and takes shortcuts that skip no subscriber.",
         assumes=(on_tree.ASSUMES_ROOT,),
     ),
 )

@@ -1,30 +1,33 @@
 """PSVR 2: PSVR whose routing entries follow from what neighbours in the tree tell each other.
 
-Source: PSVR §4. Alg. 2 (publications) is kept as `psvr.py` has it. Alg. 1 and 3, which flood subscriptions and let them
+Source: PSVR §4. Alg. 2 (publications) is the same as in `psvr.py`. Alg. 1 and 3, which flood subscriptions and let them
 expire, are replaced. Stabilises: yes. Symbols: RS[c, p] = ns; C_S = wants.
 
 The rule: a node tells each neighbour in the tree how many steps the walk around the ring takes, from where it enters this
-side of their link, to the next subscriber here. So each node knows the next subscriber after every own position. Steps stay
-true when the ring is renumbered elsewhere, positions would not.
+side of their link, to the next subscriber here. So each node knows the next subscriber after every own position. Unlike
+positions, step counts stay correct when the ring is renumbered elsewhere.
 
-Steps are sent once. They are sent again if nobody acknowledges them, if the neighbour's CHECK shows that it has others, and
-after REFRESH periods. A CHECK has the same size for any number of channels.
+Steps are sent once. They are sent again if they are not acknowledged, if the neighbour's CHECK shows that it has different
+values, and after REFRESH periods. A CHECK has the same size for any number of channels.
 
-Proof of convergence. The layers below stabilise by themselves: let tree and ring be right. Let u and v be neighbours in the
-tree. Whatever its variables hold, u tells v either of nobody, or of a position on u's side of their link. So once they have
-heard each other, v never tells u what it has from u. From then on, what u tells v follows only from whether u subscribes,
-and from what its other neighbours told u about links farther away from v. The height of u's side is the number of links
-from u to its farthest leaf. With height 0 there is nobody else to ask, and u tells the truth. With height h it does so once
-all neighbours behind it do, whose height is at most h - 1. Wrong steps are told again. So after as many exchanges
-as the tree's longest path has links, and one more, every node knows the truth, and every entry of RS is right. The layers
-below need nothing of this, so there is no circle.
+Proof of convergence. The layers below stabilise by themselves: assume that the tree and the ring are correct. Let u and v
+be neighbours in the tree. Whatever its variables hold, u reports to v either no subscriber or a position on u's side of
+their link. So once they have heard each other, v never tells u what it has learned from u. From then on, what u tells v
+follows only from whether u subscribes, and from what its other neighbours told u about links farther away from v. The
+height of u's side is the number of links from u to its farthest leaf. With height 0 u has no other neighbour, so its report
+is correct. With height h its report is correct once the reports of all neighbours behind it, whose height is at most h - 1,
+are correct. Wrong steps are sent again. So after as many exchanges as the tree's longest path has links, and one more,
+every report and every entry of RS is correct. The layers below do not depend on this layer, so the argument is not
+circular.
 
-A publication that nobody acknowledged comes back, and goes to the next best neighbour: one that is ahead, but not as far.
-Each attempt covers less of the ring, so attempts end. No subscriber is passed: the next one lies beyond all of them.
-A node floods a publication if no neighbour is left, if it does not have the position that was meant, or if it is restless.
+A publication that was not acknowledged comes back, and goes to the next best neighbour: one that is ahead, but not as far.
+Each attempt covers less of the ring, so attempts end. No subscriber is skipped, because the next subscriber lies beyond all
+these neighbours.
+A node floods a publication if no neighbour is left, if it does not have the position that was meant, or if it is restless
+(its links keep changing).
 
 Weaknesses: where links keep changing, publications cost as much as with flooding. A wrong entry that no node notices still
-loses them.
+loses publications.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol
@@ -285,7 +288,7 @@ def table(st: Psvr2State, v: int, c: int, now: float) -> dict[str, Any]:
         told = (NONE, NONE) if j == NONE else (st.hood.peer[v][j], rs.steps[v][j][c])
         rows.append((k, p, (p, ns, *told)))
     columns = (("Position", ""), ("Next", "position"), ("Neighbour", "node"), ("Steps from there", ""))
-    note = "The neighbour that follows on the ring tells how far the next subscriber on its side is."
+    note = "The next neighbour on the ring reports the distance to the next subscriber on its side."
     return {"title": "Next subscriber, by position", "columns": columns, "rows": rows, "note": note}
 
 
@@ -308,8 +311,16 @@ PUBSUB = Layer(
     back={Pub: pub_back, Steps: steps_back},
     messages=(
         Message(Pub, "PUB", "publication", "A publication on its way.", shown=("from_pos", "goal", "ep")),
-        Message(Steps, "STEPS", "subscription", "So many steps to the next subscriber on my side."),
-        Message(Check, "CHECK", "subscription", "Checksums of the steps that I was told.", over="tree"),
+        Message(
+            Steps, "STEPS", "subscription", "The number of steps to the next subscriber on the sender's side."
+        ),
+        Message(
+            Check,
+            "CHECK",
+            "subscription",
+            "Checksums of the step counts that the sender has received.",
+            over="tree",
+        ),
         FLOOD,
     ),
     overlays={"subscriptions": {"wants": "wants"}},
@@ -321,7 +332,7 @@ PUBSUB = Layer(
             "tell_s",
             0.25,
             "Period",
-            "How often a node looks whether its neighbours should know something new.",
+            "How often a node checks whether it has something new to tell its neighbours.",
         ),
         *fallback_flood.PARAMS,
     ),
@@ -344,9 +355,10 @@ PSVR2 = ProtocolSpec(
     profile=Profile(
         full_name="PSVR 2: PSVR with quick repair",
         family=Family.RINGS,
-        how="The ring and the way of a publication are those of PSVR. Nothing has to expire: neighbours in "
-        "the tree tell each other how many steps away the next subscriber is, whenever that changes. A "
-        "node floods a publication if it finds no way on, or if its links keep changing.",
+        how="The ring and the route of a publication are the same as in PSVR. Nothing has to "
+        "expire: neighbours in the tree tell each other how many steps away the next "
+        "subscriber is, whenever that changes. A node floods a publication if it finds no "
+        "next hop, or if its links keep changing.",
         assumes=(
             on_tree.ASSUMES_ROOT,
             "For quick repair, the radio tells a sender that a message was not acknowledged.",

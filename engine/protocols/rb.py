@@ -1,17 +1,18 @@
 """RB: subscriptions and events meet at the peer that the hash of an attribute leads to. Stabilises: yes, by leases.
 
 Source: the rendezvous-based system that SPINE is compared with: Briones, Koldehofe, Rothermel: SPINE (I2CS 2008), §V. Peers
-form a Chord circle; the rendezvous of an attribute is the first peer from its hash on.
+form a Chord circle; the rendezvous of an attribute is the first peer at or after its hash.
 
   SUB   from finger to finger to the rendezvous of each attribute of the filter.
-  PUB   the same way to the rendezvous of each attribute of the event.
-  NOTE  from there to the subscribers: to each directly, or back along the ways of the SUBs, which then share links
+  PUB   in the same manner to the rendezvous of each attribute of the event.
+  NOTE  from there to the subscribers: to each directly, or back along the routes of the SUBs, which then share links
         (`delivery`).
 
-Deviations: only the rendezvous of the attribute with the smallest hash notifies, so that nobody gets an event twice. The
-paper does not say how to avoid that; this way is the cheapest. Subscriptions are not handed over to a peer that joins.
+Deviations: only the rendezvous of the attribute with the smallest hash notifies, so that no subscriber gets an event twice.
+The paper does not say how to avoid that; this method is the cheapest. Subscriptions are not handed over to a peer that
+joins.
 
-Weaknesses, kept on purpose: each attribute costs a message more, and neighbours on the circle may be far apart in the
+Weaknesses, kept on purpose: each attribute costs one more message, and neighbours on the circle may be far apart in the
 network. A new rendezvous knows no subscription before it is renewed.
 """
 
@@ -76,13 +77,13 @@ class Rendezvous(NamedTuple):
     full: Annotated[Column[int], TooSmall(parameter="records")]
     who: Annotated[Table[int], "records", NodeId("subscriber")]
     filter: Annotated[Table[int], "records", Int("filter", 0, MOST)]
-    back: Annotated[Table[int], "records", NodeId("next peer on the way to the subscriber")]
+    back: Annotated[Table[int], "records", NodeId("next peer on the route to the subscriber")]
     heard: Annotated[Table[float], "records", Seconds("renewed")]
     due: Annotated[Table[int], "records", NodeId("subscribers that still have to get an event")]
     way: Annotated[Table[int], "records", NodeId("next peers on the way to them")]
     targets: Annotated[Table[int], "records", NodeId("targets of the next message")]
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
-    newest: Annotated[Column[int], Int("place of the latest", 0, MOST)]
+    newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
 
 
 class Sub(NamedTuple):
@@ -346,7 +347,7 @@ RENDEZVOUS = Layer(
             "How events get from the rendezvous to subscribers.",
             choices=(
                 ("direct", "a message to each subscriber"),
-                ("tree", "back along the ways of the subscriptions"),
+                ("tree", "back along the routes of the subscriptions"),
             ),
         ),
         RENEWAL,
@@ -369,9 +370,10 @@ RB = ProtocolSpec(
     profile=Profile(
         full_name="Rendezvous on a Chord ring (RB)",
         family=Family.MESH,
-        how="All nodes form a Chord ring, ordered by the hashes of their numbers. Subscriptions and "
-        "publications travel along it to the node that the hash of an attribute leads to: the rendezvous. "
-        "That node notifies the subscribers, however far from them it stands in the network.",
+        how="All nodes form a Chord ring, ordered by the hashes of their numbers. Subscriptions "
+        "and publications travel along it to the node that the hash of an attribute leads "
+        "to: the rendezvous. That node notifies the subscribers, however far from them it is "
+        "in the network.",
         assumes=(
             ASSUMES_ROUTES,
             "Every node can ask some other node to let it join the ring.",

@@ -4,15 +4,15 @@ Source: slides, from "Self-stabilizing Publish/Subscribe Layer" on; PSVR §4.2 a
 no pseudo-code; this follows their description. Stabilises: yes, above a stable ring, if SUBs come around.
 Symbols: C_S = wants; fPos of a position = ns, the next subscriber on the ring; renewals every lease_s; expiry = forget_s.
 
-  SUB    Once a lease and channel, from the first position through all others: each node notes, by own position, the next
-         subscriber. What was not renewed in time is deleted.
+  SUB    Once per lease and channel, from the first position through all others: each node stores the next subscriber for
+         each of its positions. Entries that are not renewed in time are deleted.
   PUB    One walk: to the neighbour position farthest along, but not beyond the next subscriber, until the next hop would
          reach or pass the position where the publication began. Where no subscriber is known, to the next position.
 
-Weaknesses, kept on purpose: the walk goes on behind the last subscriber, and may come to a node several times (PSVR
-§4.2 improves on both); a SUB takes L - 1 messages for each channel, and all of its way is lost with one of them.
-Deviations: a subscriber delivers at the first of its positions on the way only, so once. Walks count their hops, which ends
-them while positions are out of order.
+Weaknesses, kept on purpose: the walk continues beyond the last subscriber, and may come to a node several times (PSVR §4.2
+improves on both); a SUB takes L - 1 messages for each channel, and losing one message loses the rest of its walk.
+Deviations: a subscriber delivers only at the first of its positions on the route, and therefore once. Walks count their
+hops, which ends them while positions are out of order.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol
@@ -206,7 +206,13 @@ PUBSUB = Layer(
     every={renew: "lease_s", clean: "clean_s"},
     on={Subscribe: on_subscribe, Unsubscribe: on_unsubscribe, Publish: on_publish, Sub: on_sub, Pub: on_pub},
     messages=(
-        Message(Pub, "PUB", "publication", "A publication on its walk.", shown=("from_pos", "goal", "start")),
+        Message(
+            Pub,
+            "PUB",
+            "publication",
+            "A publication on its way around the ring.",
+            shown=("from_pos", "goal", "start"),
+        ),
         Message(Sub, "SUB", "subscription", "A subscriber's positions on their way around the ring."),
     ),
     overlays={"subscriptions": {"wants": "wants"}},
@@ -236,9 +242,10 @@ RINGPS = ProtocolSpec(
     profile=Profile(
         full_name="RingPS: one walk around the ring",
         family=Family.RINGS,
-        how="A walk around a spanning tree gives each node one or more positions on a ring. Each subscriber's "
-        "SUB goes around the ring again and again, so every position knows the next subscriber. A "
-        "publication makes one round without splitting, and takes shortcuts that skip no subscriber.",
+        how="A traversal of a spanning tree gives each node one or more positions on a ring. "
+        "Each subscriber's SUB goes around the ring periodically, so every position knows "
+        "the next subscriber. A publication goes around once without splitting, and takes "
+        "shortcuts that skip no subscriber.",
         assumes=(on_tree.ASSUMES_ROOT,),
     ),
 )

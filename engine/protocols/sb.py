@@ -1,19 +1,20 @@
 """SB: subscriptions are flooded; events take the reverse paths. Stabilises: yes, by leases; the paper has none (`renewal`).
 
 Source: Zheng, Cao, Liu, Wang: Efficient Event Delivery in Publish/Subscribe Systems for Wireless Mesh Networks (2007), as
-Li, Zhang and Xia compare it with Hash (§IV). Deviation, as there: no geographic routing and no prediction of movement.
+Li, Zhang and Xia compare it with Hash (§IV). Deviation: as in that comparison, there is no geographic routing and no
+prediction of movement.
 
-  SUB, UNSUB   to every node. Each keeps the subscription, and the neighbour from which it heard of it first.
+  SUB, UNSUB   to every node. Each node stores the subscription, and the neighbour from which it heard of it first.
   CBR          from the publisher, which finds the matching subscriptions itself, back to the subscribers. A link that
                several of them share is used once.
 
 A flood takes n messages if each node broadcasts once. If nodes send over every link but the one it came from, it takes
 more: (3Z − 1)(Z − 1) on a lattice of Z × Z.
 
-A node remembers a subscription that ends right after its SUB. Else it would take a late copy of the SUB for a new one, and
-SUB and UNSUB would chase each other for ever.
+A node remembers a subscription that ends right after its SUB. Otherwise it would treat a late copy of the SUB as a new
+subscription, and SUB and UNSUB would chase each other for ever.
 
-Weakness, kept on purpose: every node keeps every subscription, and hears of it, however few events there are.
+Weakness, kept on purpose: every node receives and stores every subscription, however few events there are.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol
@@ -286,7 +287,7 @@ PATHS = Layer(
             "endings",
             16,
             "Remembered unsubscriptions",
-            "How many subscriptions a node remembers that have just ended. Unless it is set, it grows with the scenario.",
+            "How many subscriptions a node remembers that have just ended. By default it grows with the scenario.",
             1,
             MOST,
             size=Size(

@@ -1,18 +1,18 @@
 """SF, subscription forwarding: a subscription is sent once over every link of the tree; events follow it back.
 
 Source: Castelli, Costa, Picco: Modeling the Communication Costs of Content-based Routing (2008), the SF of SPINE §4.
-Stabilises: no. Deviation: the paper computes the tree in advance; here it is the spanning tree, and
-subscriptions wait until that first stands.
+Stabilises: no. Deviation: the paper computes the tree in advance; here it is the spanning tree, and subscriptions wait
+until the tree is first complete.
 
   SUB, UNSUB   over every link of the tree, away from the subscriber.
   PUB          over every link behind which a filter matches (engine.layers.filters).
 
 With `covering` a filter goes over a link once in each direction, however many nodes want it: a node subscribes at its
-neighbours in its own name for all that are behind it. Nor does a filter go where another one covers it, as weather/# covers
-weather/+; it follows when that one ends.
+neighbours in its own name for all subscribers behind it. Nor does a filter go where another filter covers it, as weather/#
+covers weather/+; it is sent when the covering filter ends.
 
-Weakness, kept on purpose: nothing is said twice. After a lost SUB or a change of the tree, the tables
-stay wrong. `brokers` mends that with leases.
+Weakness, kept on purpose: no subscription is sent twice. After a lost SUB or a change of the tree, the tables stay wrong.
+`brokers` fixes that with leases.
 """
 
 from typing import Any
@@ -207,12 +207,13 @@ SF = ProtocolSpec(
     profile=Profile(
         full_name="Subscription forwarding (SF)",
         family=Family.MESH,
-        how="A subscription is sent once over every link of a spanning tree. Each node notes the link that it "
-        "came from, and passes publications over the links where a filter matches. Nothing is ever sent "
-        "again, so there is no upkeep of subscriptions and no repair.",
+        how="A subscription is sent once over every link of a spanning tree. Each node notes the "
+        "link that it came from, and passes publications over the links where a filter "
+        "matches. Nothing is ever sent again, so there is no control overhead for "
+        "subscriptions, and no repair.",
         assumes=(
             on_tree.ASSUMES_ROOT,
-            "Nodes are told when the tree first stands. After that it does not change, and no SUB gets lost.",
+            "Nodes are told when the tree is first complete. After that it does not change, and no SUB gets lost.",
         ),
     ),
 )

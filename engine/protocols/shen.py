@@ -8,12 +8,13 @@ follows their description. Stabilises: no.
   TABLE  "Regular exchange of neighbouring routing tables", the only repair. Each node sends a tree neighbour what its
          table says of either side of their link: `mine` replaces the entry there, `yours` reminds a subscriber of itself.
 
-Weakness, kept on purpose: subscriptions are not renewed ("no renewal of routing tables"). A subscriber's own entry is
-part of its table and can be lost like any other. Its neighbours then remind it. When they have lost theirs at the same
-time, nobody can, and the subscriber gets no publications any more (PSVR §2: "the concurrent loss of routing entries").
-Deviations: the papers say nothing about the end of a subscription: it leaves the own entry, and then, table by table, the
-others. A node that is switched on subscribes again to what its applications want. SUBs carry whether they are on their
-way down, so that they end while nodes disagree about parents.
+Weakness, kept on purpose: subscriptions are not renewed ("no renewal of routing tables"). A subscriber's own entry is part
+of its table and can be lost like any other. Its neighbours then remind it. If they lose their entries at the same time, no
+node can restore the entry, and the subscriber gets no publications any more (PSVR §2: "the concurrent loss of routing
+entries").
+Deviations: the papers say nothing about the end of a subscription: here it is removed from the node's own entry, and then
+from the other tables in turn. A node that is switched on subscribes again to what its applications want. SUBs carry whether
+they are on their way down, so that they end while nodes disagree about parents.
 """
 
 from collections.abc import Callable
@@ -204,8 +205,8 @@ PUBSUB = Layer(
     name="pubsub",
     key="pubsub",
     title="Pub/sub",
-    summary="Each node stores which tree neighbours lead to subscribers. Neighbours repair each other's tables, "
-    "but not what several lose at once.",
+    summary="Each node stores which tree neighbours lead to subscribers. Neighbours repair each "
+    "other's tables, but cannot restore an entry that several nodes lose at once.",
     state=PubSub,
     every={exchange: "exchange_s"},
     on={
@@ -219,7 +220,9 @@ PUBSUB = Layer(
     messages=(
         Message(Pub, "PUB", "publication", "A publication on its way down a branch.", shown=("hops",)),
         Message(Sub, "SUB", "subscription", "A subscription floods the tree.", over="tree"),
-        Message(Tables, "TABLE", "structure", "What my routing table holds for your side and mine."),
+        Message(
+            Tables, "TABLE", "structure", "What the sender's routing table holds for both sides of the link."
+        ),
     ),
     overlays={"subscriptions": {"wants": "wants"}},
     judge=replace(branches.JUDGE, at_node=wrong),
@@ -240,7 +243,8 @@ PUBSUB = Layer(
 SHEN = ProtocolSpec(
     name="shen",
     title="Shen",
-    summary="Publish/subscribe on the spanning tree. Needs few messages, but what several nodes lose at once stays lost.",
+    summary="Publish/subscribe on the spanning tree. It needs few messages, but entries that "
+    "several nodes lose at once stay lost.",
     source="Z. Shen: Techniques for building a scalable and reliable distributed content-based pub/sub system (2007)",
     layers=(*on_tree.LAYERS, PUBSUB),
     params=(on_tree.ROOT, application.CHANNELS),
@@ -255,9 +259,10 @@ SHEN = ProtocolSpec(
     profile=Profile(
         full_name="Shen's routing tables on a tree",
         family=Family.TREES,
-        how="A subscription floods the spanning tree once, and each node notes the branch that it came from. "
-        "Publications go only into the branches that are noted. Neighbours exchange their tables regularly, "
-        "which mends what one of them has lost, but not what both have lost.",
+        how="A subscription floods the spanning tree once, and each node notes the branch that "
+        "it came from. Publications go only into the branches that are noted. Neighbours "
+        "exchange their tables regularly, which restores an entry that one of them has lost, "
+        "but not an entry that both have lost.",
         assumes=(on_tree.ASSUMES_ROOT,),
     ),
 )

@@ -2,14 +2,14 @@
 
 Source: MFT §3.1, after Banavar et al.: An efficient multicast protocol for content-based publish-subscribe systems (1999).
 
-  SUB    a subscriber wants a filter, or no longer; it floods the tree of brokers
+  SUB    a subscription or an unsubscription; it floods the tree of brokers
   PUB    an event, one copy for each next hop
 
 Stabilises: no. Deviations: the paper's tree is given, and here the brokers elect its root. Entries name the subscriber.
 A broker may join as a leaf of the tree.
 
-Weakness, kept on purpose: brokers must stand, and clients stay with their first broker. Nobody hears of a client that has
-walked to another one, and events for it are lost. `phoenix` mends that for clients, `mft` for brokers, too.
+Weakness, kept on purpose: brokers must be static, and clients stay with their first broker. A client that moves to another
+broker is not reported, and its events are lost. `phoenix` supports mobile clients, and `mft` also supports mobile brokers.
 """
 
 from typing import Annotated, Any, NamedTuple
@@ -103,7 +103,7 @@ ROUTES = Layer(
 SIMPLE_ROUTING = ProtocolSpec(
     name="simple-routing",
     title="Simple Routing",
-    summary="Brokers that stand know every subscription, and send events over the links of a tree.",
+    summary="Static brokers know every subscription, and send events over the links of a tree.",
     source="Banavar et al.: An efficient multicast protocol for content-based publish-subscribe systems (1999)",
     layers=(BROKER_TREE, ROUTES),
     params=(CHANNELS, RECORDS),
@@ -112,19 +112,19 @@ SIMPLE_ROUTING = ProtocolSpec(
     promises=Promises(
         {
             **static_brokers.WEAKNESSES,
-            Promise.CLIENT_MOVES: "A client is bound to one broker for good (MFT §3.1).",
+            Promise.CLIENT_MOVES: "A client is bound to one broker permanently (MFT §3.1).",
         },
         settle_s=10.0,
     ),
     profile=Profile(
-        full_name="Simple Routing: nobody moves",
+        full_name="Simple Routing: static nodes",
         family=Family.MOVING,
-        how="Brokers form a tree, and each client attaches to a broker that it hears. A subscription floods the "
-        "tree once, so every broker knows the next hop to every subscriber. Publications follow these "
-        "routes, which stay as they are when somebody moves.",
+        how="Brokers form a tree, and each client attaches to a broker that it hears. A "
+        "subscription floods the tree once, so every broker knows the next hop to every "
+        "subscriber. Publications follow these routes, which do not change when a node moves.",
         assumes=(
             ASSUMES_BROKERS,
-            "Brokers stand, their tree does not change, and clients stay with their first broker.",
+            "Brokers are static, their tree does not change, and clients stay with their first broker.",
         ),
     ),
 )

@@ -1,13 +1,13 @@
 """T_S: publications over the one spanning tree, only into branches with subscribers.
 
-Source: PSVR §5 (T_S). Stabilises: yes, above a stable tree. The paper says what T_S costs, not how nodes know the
-branches. Here each node sends every tree neighbour, every period, the channels that are wanted on its side of that link.
-This depends only on links farther away, and a tree has no circles: after as many periods as its longest path has hops, all
-tables are right, whatever they held. They are soft state: a node keeps only the latest message of each tree neighbour, and
-forgets it when the link leaves the tree.
+Source: PSVR §5 (T_S). Stabilises: yes, above a stable tree. The paper says what T_S costs, not how nodes know the branches.
+Here each node sends every tree neighbour, every period, the channels that are wanted on its side of that link. This depends
+only on links farther away, and a tree has no cycles: after as many periods as its longest path has hops, all tables are
+correct, whatever they held. They are soft state: a node keeps only the latest message of each tree neighbour, and forgets
+it when the link leaves the tree.
 
 A publication takes as many messages as the smallest subtree with the publisher and all subscribers has links.
-Weakness, kept on purpose: the tree is rooted in one place, so the way between two neighbours can lead through the root.
+Weakness, kept on purpose: the tree is rooted in one place, so the route between two neighbours can lead through the root.
 """
 
 from collections.abc import Callable
@@ -138,7 +138,9 @@ BRANCHES = Layer(
     },
     messages=(
         Message(Pub, "PUB", "publication", "A publication on its way over the tree.", shown=("hops",)),
-        Message(Wanted, "WANTED", "subscription", "These channels are wanted on my side of the link."),
+        Message(
+            Wanted, "WANTED", "subscription", "The channels that are wanted on the sender's side of the link."
+        ),
     ),
     overlays={"subscriptions": {"wants": "wants"}},
     judge=branches.JUDGE,
@@ -168,9 +170,9 @@ SINGLE_TREE = ProtocolSpec(
     profile=Profile(
         full_name="One spanning tree for all (T_S)",
         family=Family.TREES,
-        how="All nodes share one spanning tree. Each keeps telling its neighbours in the tree which channels "
-        "are wanted on its side. A publication goes only into branches with subscribers, and never uses a "
-        "link outside the tree.",
+        how="All nodes share one spanning tree. Each node periodically tells its tree neighbours "
+        "which channels are wanted on its side. A publication goes only into branches with "
+        "subscribers, and never uses a link outside the tree.",
         assumes=(on_tree.ASSUMES_ROOT,),
     ),
 )

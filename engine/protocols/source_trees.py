@@ -5,13 +5,14 @@ distance vectors and are pruned by what children want. Any node may publish at a
 
 - grow: each node sends its distance to every source (DIST). The parent towards a source is the first neighbour, in node
   order, that is closest to it. Distances that a fault made too small, or to a source that is gone, rise with every period
-  and are given up at n: so after O(n) periods all are right, as with any distance vector.
+  and are discarded at n, so after O(n) periods all distances are correct, as with any distance vector.
 - prune: each node sends for every source its parent and the channels that it, or a child in that source's tree, wants
-  (WANTED). Parents forward only to children that want something. Right from the leaves up once the trees are.
+  (WANTED). Parents forward only to children that want something. Once the trees are correct, this state becomes correct
+  from the leaves up.
 
-All of it is sent again every period: soft state. A publication takes as many messages as the publisher's own tree, cut down
-to the subscribers, has links. Weakness, kept on purpose: the memory of a node and the messages of every period grow with
-the number of nodes, 2·n numbers a frame, which no sensor radio would carry beyond a few dozen.
+All of this is soft state, which is sent again every period. A publication takes as many messages as the publisher's own
+tree, cut down to the subscribers, has links. Weakness, kept on purpose: the memory of a node and the messages of every
+period grow with the number of nodes, 2·n numbers per frame, which no sensor radio would carry beyond a few dozen nodes.
 """
 
 from collections.abc import Callable, Iterator
@@ -270,7 +271,7 @@ def facts(st: SourceTreesState, v: int, name: Callable[[int], str]) -> list[tupl
             f"{len(known)}, up to {farthest} hops away",
             "other nodes, each the root of a tree",
         ),
-        ("Trees forwarded", str(serving), "sources whose publications somebody below wants"),
+        ("Trees forwarded", str(serving), "sources whose publications a node in the subtree wants"),
     ]
 
 
@@ -282,7 +283,10 @@ def table(st: SourceTreesState, v: int, c: int, now: float) -> dict[str, Any]:
             w, behind = st.hood.peer[v][j], st.pubsub.behind[v][j]
             rows.append((j, w, (w, sum(behind[s] >> c & 1 for s in range(st.env.n)))))
     columns = (("Neighbour", "node"), ("Sources it wants by me", ""))
-    note = "In the trees of so many sources it is a child of this node, with subscribers in its subtree."
+    note = (
+        "The number of sources in whose tree this neighbour is a child of the node and has "
+        "subscribers in its subtree."
+    )
     return {"title": "Children in the trees of all sources", "columns": columns, "rows": rows, "note": note}
 
 
@@ -310,9 +314,12 @@ TREES = Layer(
             shown=("source", "hops"),
         ),
         Message(
-            Wanted, "WANTED", "subscription", "For every source: my parent, and the channels wanted below."
+            Wanted,
+            "WANTED",
+            "subscription",
+            "For every source: the sender's parent, and the channels that its subtree wants.",
         ),
-        Message(Dist, "DIST", "structure", "My distance to every source."),
+        Message(Dist, "DIST", "structure", "The sender's distance to every source."),
     ),
     overlays={"subscriptions": {"wants": "wants"}},
     facts=facts,
@@ -343,9 +350,10 @@ SOURCE_TREES = ProtocolSpec(
     profile=Profile(
         full_name="A tree for each publisher (T_D)",
         family=Family.TREES,
-        how="Each node keeps telling its neighbours its distance to every other node, which gives each "
-        "publisher a tree of shortest paths. Children tell their parents which channels are wanted below "
-        "them. A publication goes down its publisher's tree, only into branches with subscribers.",
-        assumes=("Nodes know how many nodes there are, and a message has room for two numbers about each.",),
+        how="Each node periodically tells its neighbours its distance to every other node, which "
+        "gives each publisher a tree of shortest paths. Children tell their parents which "
+        "channels are wanted below them. A publication goes down its publisher's tree, only "
+        "into branches with subscribers.",
+        assumes=("Nodes know how many nodes there are, and a message has room for two numbers per node.",),
     ),
 )

@@ -3,16 +3,17 @@
 Source: Briones, Koldehofe, Rothermel: SPINE (I2CS 2008), Fig. 6 and 7. Stabilises: yes, by leases; the paper has none
 (`renewal`). In the paper's words: Lt is `own`, Rt are the records, next(d) is `next[v][d]`.
 
-  SUB    from the subscriber to the left and to the right, zone by zone, and to all other peers of each zone. They all note
-         who told them (`back`).
-  UNSUB  the same way.
+  SUB    from the subscriber to the left and to the right, zone by zone, and to all other peers of each zone. Each peer
+         stores the peer that it received the SUB from (`back`).
+  UNSUB  along the same route.
   PUB    from the publisher up and down; every peer on the way looks for records that match.
-  CBR    back to the subscribers, from each peer to whoever told it; one message for all targets on the same way.
-  RENEW  the way of a SUB, for all subscriptions of a peer.
+  CBR    back to the subscribers, from each peer to the peer that the SUB came from; one message serves all targets on the
+         same route.
+  RENEW  along the route of a SUB, for all subscriptions of a peer.
 
-Deviations: by Fig. 7 a CBR goes to all but the one it came from, so that it bounces between the peers of a zone. Here it
+Deviations: by Fig. 7 a CBR goes to all peers except the sender, so that it bounces between the peers of a zone. Here it
 names its targets. Fig. 6 leaves out the copies for the zone, which the text has. At a hand-over a peer leaves its old
-place at once, not after a delay. Its old paths expire, and the peers of its new zone learn of it by the renewals.
+position at once, not after a delay. Its old paths expire, and the peers of its new zone learn of it by the renewals.
 
 Weakness, kept on purpose: routes are long, because rows and columns ignore the links of the network.
 """
@@ -85,7 +86,7 @@ class Paths(NamedTuple):
     due: Annotated[Table[int], "records", NodeId("subscribers that still have to get an event")]
     targets: Annotated[Table[int], "records", NodeId("targets of the next message")]
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
-    newest: Annotated[Column[int], Int("place of the latest", 0, MOST)]
+    newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
 
 
 class Sub(NamedTuple):
@@ -409,7 +410,7 @@ def facts(st: SpineState, v: int, name: Callable[[int], str]) -> list[tuple[str,
             following or "none",
             "subscriptions go to the left and right, publications up and down",
         ),
-        *record_facts(p, v, "their way passes here"),
+        *record_facts(p, v, "their route passes through this node"),
     ]
 
 
@@ -419,7 +420,9 @@ def table(st: SpineState, v: int, event: int, now: float) -> dict[str, Any]:
     def cells(k: int) -> tuple[Any, ...]:
         return st.paths.back[v][k], application.renewed(now - st.paths.heard[v][k], st.par.lease_s)
 
-    note = "An event that a subscription matches turns here, towards the peer that told of it."
+    note = (
+        "An event that matches a subscription turns here, towards the peer that the subscription came from."
+    )
     return record_table(st, st.paths, v, event, [("told by", "node"), ("renewed", "")], cells) | {
         "note": note
     }
@@ -476,12 +479,13 @@ SPINE = ProtocolSpec(
     profile=Profile(
         full_name="SPINE: rows meet columns",
         family=Family.MESH,
-        how="The nodes divide the area into rectangular zones, by where they stand. A subscription runs along "
-        "its row of zones and a publication along its column, so the two always cross. From the crossing "
-        "the publication follows the subscription's way back.",
+        how="The nodes divide the area into rectangular zones, according to their positions. A "
+        "subscription runs along its row of zones and a publication along its column, so the "
+        "two always cross. From the crossing the publication follows the subscription's "
+        "route back.",
         assumes=(
             ASSUMES_ROUTES,
-            "Every node knows where its router stands, and can ask some other node to let it join.",
+            "Every node knows the position of its router, and can ask some other node to let it join.",
         ),
     ),
 )

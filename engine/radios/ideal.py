@@ -25,7 +25,7 @@ class IdealRadio(Radio):
     presets = (
         Preset(
             "Ideal",
-            "Every message arrives, always after the same time: only the protocol is seen.",
+            "Every message arrives after the same delay, so the results show only the protocol's behaviour.",
             {"delay_s": 0.12},
         ),
         Preset(
@@ -42,7 +42,8 @@ class IdealRadio(Radio):
     )
     order: Order = Field(
         default="fifo",
-        description="Frames arrive in the order they were sent, or as an unfair scheduler likes, within worst_delay_s.",
+        description="Frames arrive in the order they were sent, or in an order that an unfair "
+        "scheduler chooses, within worst_delay_s.",
     )
     worst_delay_s: Annotated[float, Number(0.0001, 10, "seconds")] = Field(
         default=0.1, description="the longest delay, where the order is not fifo"

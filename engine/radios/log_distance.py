@@ -39,20 +39,23 @@ class LogDistance(Propagation):
     presets = (
         Preset(
             "IEEE 802.15.4",
-            "The standard’s channel access, ACKs and bit errors, checked against ns-3. Reaches 85 m. Needs metres.",
+            "The standard’s channel access, ACKs and bit errors, checked against ns-3. The range is "
+            "85 m. Needs positions in metres.",
             {"mac": standard.NAME},
         ),
         Preset(
             "IEEE 802.15.4 at low power",
-            "The same at −24 dBm, reaching 8.5 m: for dense test beds such as IoT-LAB.",
+            "The same radio at −24 dBm, with a range of 8.5 m: for dense test beds such as IoT-LAB.",
             {"mac": standard.NAME, "tx_dbm": -24.0},
         ),
         Preset(
             "Simple CSMA",
-            "No standard: Castalia’s signals, as in the papers’ figures, with long backoffs. Reaches 37 m.",
+            "Not a standard: Castalia’s signal model, as in the papers’ figures, with long backoffs. The range is 37 m.",
             {},
         ),
-        Preset("Simple CSMA at low power", "The same at −24 dBm, reaching 3.7 m.", {"tx_dbm": -24.0}),
+        Preset(
+            "Simple CSMA at low power", "The same radio at −24 dBm, with a range of 3.7 m.", {"tx_dbm": -24.0}
+        ),
     )
 
     kind: Literal["log-distance"]

@@ -19,7 +19,8 @@ class Measured(Radio):
     presets = (
         Preset(
             "As measured",
-            "Links lose what the routers measured, each way; messages to one neighbour are repeated, as in Wi-Fi.",
+            "Links have the loss that the routers measured in each direction. Unicast messages are "
+            "retransmitted, as in Wi-Fi.",
             {"delay_s": 0.12},
         ),
     )
@@ -32,7 +33,7 @@ class Measured(Radio):
         default=0.01, description="the time that a frame takes over a link"
     )
     retries: Annotated[int, WholeNumber(0, 100)] = Field(
-        default=3, description="send a message to one neighbour again this often when it was lost"
+        default=3, description="the maximum number of retransmissions of a lost unicast message"
     )
 
     @property

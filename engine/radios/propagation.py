@@ -70,7 +70,7 @@ class Propagation(SharedMedium):
 
     tx_dbm: Power = Field(default=0.0, description="the power with which every node sends")
     shadowing_db: Decibels = Field(
-        default=4.0, description="standard deviation of the shadowing, which is fixed for a pair of places"
+        default=4.0, description="standard deviation of the shadowing, which is fixed for a pair of positions"
     )
     fading_db: Decibels = Field(
         default=0.0, description="standard deviation of the fading, which is drawn anew every coherence time"
@@ -81,7 +81,7 @@ class Propagation(SharedMedium):
     noise_dbm: Power = Field(default=-100.0, description="the noise floor at every receiver")
     sensitivity_dbm: Power = Field(default=-95.0, description="a weaker frame is not received")
     carrier_sense_dbm: Power = Field(
-        default=-95.0, description="the medium is busy from this received power on"
+        default=-95.0, description="the received power at which the medium counts as busy"
     )
     bandwidth_hz: Annotated[float, Number(1.0, 1e9, "hertz")] = Field(
         default=194_000.0,

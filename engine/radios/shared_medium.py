@@ -24,7 +24,7 @@ class SharedMedium(Radio):
         default=0.0,
         description="the probability that a receiver misses a frame, besides what the medium loses",
     )
-    bitrate_bps: Annotated[float, Number(1_000.0, 1e9, "bits a second")] = Field(
+    bitrate_bps: Annotated[float, Number(1_000.0, 1e9, "bits per second")] = Field(
         default=BITRATE_BPS, description="sets how long a frame is on the air"
     )
     overhead_bytes: Annotated[int, WholeNumber(0, 1_000, "bytes")] = Field(
@@ -46,14 +46,14 @@ class SharedMedium(Radio):
     )
     acks: Boolean = Field(default=True, description="acknowledge unicast frames")
     retries: Annotated[int, WholeNumber(0, 100)] = Field(
-        default=3, description="send a frame again this often when no ACK comes"
+        default=3, description="the maximum number of retransmissions when no ACK arrives"
     )
     ack_bytes: Annotated[int, WholeNumber(1, 1_000, "bytes")] = Field(
         default=11, description="the size of an ACK without its preamble"
     )
     turnaround_s: Seconds = Field(default=0.000192, description="the pause between a frame and its ACK")
     queue: Annotated[int, WholeNumber(1, 10_000)] = Field(
-        default=64, description="frames that a node keeps waiting"
+        default=64, description="the length of a node's transmit queue, in frames"
     )
 
     @property

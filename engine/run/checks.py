@@ -76,6 +76,6 @@ def check_later_events(grown: Scenario, event: Command, network: Network, now: f
     try:
         check_events(grown, network)
     except ScenarioError as error:
-        allowed = f"the same after {last_s:g} s, or in a scenario without {error.path.split('.')[0]}"
+        allowed = f"this command after {last_s:g} s, or in a scenario without {error.path.split('.')[0]}"
         problem = "a later event of this scenario would no longer be possible"
         raise ScenarioError("event.do", event.do, allowed, problem) from None

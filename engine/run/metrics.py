@@ -216,17 +216,17 @@ def _bytes_for(results: Results) -> Mapping[str, int]:
 METRICS = (
     Metric(
         "delivery_ratio", "delivery ratio", "Outcome", "more", ratio=("delivered", "expected"), unit="%",
-        counted=False, help="Of those who should get a publication, how many did.",
+        counted=False, help="The share of expected deliveries that took place.",
     ),
     Metric(
         "delivery_of_published", "delivery to all subscribers", "Outcome", "more",
         ratio=("received", "subscribed"), unit="%", counted=False,
-        help="Of all subscribers, those out of reach too.",
+        help="The share of all subscribers that were reached, counting unreachable subscribers too.",
     ),
     Metric(
         "delivery_of_routed", "delivery to known subscribers", "Outcome", "more",
         ratio=("received", "routed"), unit="%", counted=False, of_routed=True,
-        help="Of the subscribers that a broker on the way of a publication knew.",
+        help="The share that was reached of the subscribers known to a broker on the publication's route.",
     ),
     Metric(
         "delay_s", "time until delivery", "Outcome", "less", _mean_delay, unit="s", counted=False,
@@ -238,7 +238,7 @@ METRICS = (
     ),
     Metric(
         "late_ratio", "late deliveries", "Outcome", "less", _late, unit="%", counted=False,
-        help=f"More than {LATE_S:g} s after publication: somebody kept the event until there was a way.",
+        help=f"More than {LATE_S:g} s after publication: a node stored the event until there was a route.",
         of_delivered=True,
     ),
     Metric(
@@ -246,36 +246,36 @@ METRICS = (
         of_delivered=True,
     ),
     Metric(
-        "most_hops", "most hops of a delivery", "Outcome", "less", _most_hops, help="The longest way of all.",
+        "most_hops", "most hops of a delivery", "Outcome", "less", _most_hops, help="The longest route of any delivery.",
         of_delivered=True,
     ),
     Metric(
         "messages_per_publication", "messages per publication", "Cost", "less",
-        ratio=("messages", "publications"), help="All that were sent.",
+        ratio=("messages", "publications"), help="The total number sent.",
     ),
     Metric(
         "transmissions_per_delivery", "transmissions per delivery", "Cost", "less",
-        ratio=("transmissions", "delivered"), help="Sends of publications only.",
+        ratio=("transmissions", "delivered"), help="Only transmissions of publications count.",
     ),
     Metric(
         "messages", "messages", "Cost", "less", lambda r: sum(r.run.counts.values()),
-        help="All that were sent, of every kind.",
+        help="All messages sent, of every kind.",
     ),
     Metric(
         "sent_by", "messages sent by a node ({})", "Cost", "less", _sent_by, family="senders",
-        help="A message to a far node is one at every hop. A broadcast counts once.",
+        help="A multi-hop message counts at every hop. A broadcast counts once.",
     ),
     Metric(
         "upkeep", "transmissions for {}", "Cost", "less", _upkeep, family="purpose", unit="a second",
-        help="Of a node on average. A message to a far node is one at every hop.",
+        help="The average per node. A multi-hop message counts at every hop.",
     ),
     Metric(
         "memory", "numbers kept for {}", "Cost", "less", _memory, family="purpose", on_request=True,
-        help="Of a node on average, at the end.",
+        help="The average per node, at the end of the run.",
     ),
     Metric(
         "bytes", "bytes sent", "Cost", "less", lambda r: sum(r.radio_use.bytes), unit="B",
-        help="By all nodes, with headers, retries and ACKs. A message to a far node counts at every hop.",
+        help="By all nodes, with headers, retries and ACKs. A multi-hop message counts at every hop.",
     ),
     Metric(
         "bytes_for", "bytes sent for {}", "Cost", "less", _bytes_for, family="traffic", unit="B",
@@ -283,7 +283,7 @@ METRICS = (
     ),
     Metric(
         "air_time_s", "air time", "Cost", "less", lambda r: fsum(r.radio_use.air_time_s), unit="s",
-        counted=False, help="For how long all nodes together have sent.",
+        counted=False, help="The total transmission time of all nodes.",
     ),
     Metric(
         "energy_j", "energy use", "Cost", "less", lambda r: fsum(r.radio_use.energy_j), unit="J",
@@ -315,7 +315,7 @@ METRICS = (
     Metric("transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions")),
     Metric("hops", "hops of all deliveries", "Outcome", "less", _tally("hops")),
     Metric("events", "engine events", "Cost", "less", lambda r: r.run.events),
-    Metric("end_s", "virtual time played", "Cost", "", lambda r: r.run.now, unit="s", counted=False),
+    Metric("end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False),
     Metric(
         "healed_s", "time to heal", "Healing", "less", lambda r: r.healed_s, unit="s", counted=False,
         help="From the last fault until all layers are correct.", null_is_worst=True,
@@ -338,7 +338,7 @@ METRICS = (
     Metric("sent", "{} messages", "Messages", "less", lambda r: r.run.counts, family="message"),
     Metric(
         "records", "subscriptions kept by a node ({})", "Cost", "less", _records, family="nodes",
-        help="For others, at the end.",
+        help="Subscriptions stored for other nodes, at the end of the run.",
     ),
     Metric("travel", "{} messages", "Messages", "less", _costs, family="cost"),
     Metric(

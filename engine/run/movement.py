@@ -49,7 +49,7 @@ class Movement:
                 problem = "this network has no positions in metres"
                 raise ScenarioError("mobility.kind", "nodes that move", allowed, problem)
             if network.n > MOST_NODES:
-                allowed = f"at most {MOST_NODES:,} nodes where some of them move, or mobility static"
+                allowed = f"at most {MOST_NODES:,} nodes if some of them are mobile, or mobility static"
                 raise ScenarioError("topology", f"{network.n:,} nodes", allowed, "too many nodes to move")
         self.step_s, self.corners = ways.step_s, ways.corners
         self.steps = 0  # that everybody has walked
@@ -125,4 +125,6 @@ def _check_clients(ways: Ways, network: Network, has_brokers: bool) -> None:
     for v in ways.legs:
         if network.ids[v] not in clients:
             allowed = f"clients, such as {clients[0]}"
-            raise ScenarioError("mobility", network.ids[v], allowed, "routers stand where there are clients")
+            raise ScenarioError(
+                "mobility", network.ids[v], allowed, "routers are static in a network with clients"
+            )

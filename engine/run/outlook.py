@@ -18,7 +18,7 @@ from engine.networks.network import components
 from engine.run.state import RunState
 from engine.scenario.schedule import Schedule
 
-LOST = "It need not make up for lost messages."
+LOST = "The protocol does not promise to recover lost messages."
 LOSSY = "Promises hold only on a radio that loses nothing."
 
 State: TypeAlias = Literal["promised", "unpromised", "lossy", "overdue"]
@@ -63,7 +63,7 @@ def _outside_promises(run: RunState) -> str:
     """Which setting of the scenario may keep any protocol from healing; empty: none."""
     radio, depth = run.scenario.radio, run.protocol.name_of(Role.MAX_DEPTH)
     if radio.constant_delay_s is None and radio.slow_hop_s > run.round_s:
-        return "Messages may be later than its timers allow."
+        return "Messages may arrive later than the protocol's timers allow."
     limit = run.scenario.protocol.params.get(depth)
     if limit and max(run.simulation.trees().dist) > run.params[depth]:
         return f"The tree is deeper than {depth} = {limit}."

@@ -30,13 +30,13 @@ def differences(link: Shared) -> str | None:
     """Why this program may play the link differently; None if it has the same engine and plug-ins."""
     notes = []
     if link.engine != ENGINE_VERSION:
-        ours = f"Engine {ENGINE_VERSION} plays the same document as it is, perhaps differently."
+        ours = f"Engine {ENGINE_VERSION} simulates the same document, but the results may differ."
         notes.append(f"This link was made with engine {link.engine}. {ours}")
     for name, (file, digest) in link.plugins.items():
         if name not in protocols():
             notes.append(f"This link needs the plug-in {file}, with the protocol {name}.")
         elif digest_of(name) != digest:
             notes.append(
-                f"This link was made with another version of the plug-in {file}. It may play differently."
+                f"This link was made with another version of the plug-in {file}. The results may differ."
             )
     return " ".join(notes) or None

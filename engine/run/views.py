@@ -262,11 +262,11 @@ def warnings(simulation: Simulation, *, fixed_depth: bool = True) -> list[str]:
         )
         if free < cut:
             found.append(
-                f"{neighbours} = {most} cuts the network into {cut} parts; without this limit there would be {free}"
+                f"{neighbours} = {most} cuts the network into {cut} partitions; without this limit there would be {free}"
             )
     lost = sum(dist > deepest for dist in simulation.trees().dist)
     if lost and fixed_depth and simulation.overlay("tree", "depth") is not None:
         found.append(
-            f"{depth} = {deepest} is less than the tree is deep: {lost} of the nodes are farther from their root"
+            f"{depth} = {deepest} is less than the depth of the tree: {lost} of the nodes are farther from their root"
         )
     return found

@@ -173,7 +173,10 @@ class _SearchSpace:
         for k, start in enumerate(starts):
             if found["error"][k] is not None:
                 raise ScenarioError(
-                    "scenario", found["error"][k], "one that can be played", "a start cannot be played"
+                    "scenario",
+                    found["error"][k],
+                    "a start that can be simulated",
+                    "a start cannot be simulated",
                 )
             took = [
                 (found[f"stabilised_rounds.{name}"][k], found[f"stabilised_s.{name}"][k])

@@ -101,7 +101,7 @@ def _moving(form: MovementFormat, content: Content) -> OpenedFile:
         format=form.choice,
         columns=content.columns,
     )
-    note = f"this is a movement file, {form.title}: its nodes begin at their first places"
+    note = f"this is a movement file, {form.title}: its nodes start at their initial positions"
     return _with_notes(OpenedFile(found.network, found.mobility), [note])
 
 

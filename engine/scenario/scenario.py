@@ -44,7 +44,7 @@ class ProtocolChoice(Part):
 
 
 class Variant(Part):
-    """What a run that is compared with the document's own has instead: its protocol, its radio, or both."""
+    """How a compared run differs from the document's own run: in its protocol, its radio, or both."""
 
     protocol: ProtocolChoice | None = Field(
         default=None, description="its protocol; default: the document's own"
@@ -74,13 +74,15 @@ class Scenario(Part):
     events: tuple[AnyCommand, ...] = Field(
         default=(),
         max_length=MAX_EVENTS,
-        description="the commands; they play in the order of time, equal times as written",
+        description="the commands; they run in time order, and in document order at equal times",
     )
     duration_s: Annotated[float, Number(0, MAX_TIME_S, "seconds", open_low=True)] = Field(
         description="the virtual time at which a run ends on the command line and in a sweep"
     )
     compare: tuple[Variant, ...] = Field(
-        default=(), max_length=3, description="runs that a session plays beside its own"
+        default=(),
+        max_length=3,
+        description="runs that a session simulates alongside its own, for comparison",
     )
 
     def network(self, *, drawn: bool = True) -> Network:

@@ -101,8 +101,8 @@ class Schedule:
         total = self._planned + len(events)
         if total > MAX_EVENTS:
             path = "workload" if of is None else f"events[{of}]"
-            allowed = f"at most {MAX_EVENTS:,} commands in workload and storms together"
-            raise ScenarioError(path, f"{total:,} commands", allowed, "too much to do")
+            allowed = f"at most {MAX_EVENTS:,} commands in workload and fault storms together"
+            raise ScenarioError(path, f"{total:,} commands", allowed, "too many commands")
         for event in events:
             if isinstance(event, AddNode):
                 self.registry.reserved.add(event.id)

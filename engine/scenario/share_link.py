@@ -152,9 +152,7 @@ def normal(fragment: str) -> str:
 def _body(fragment: str) -> bytes:
     """The deflated bytes, with their checksum verified."""
     if re.match(r"c\d{1,9}\.", fragment, re.ASCII):
-        allowed = (
-            "open it in the page, download the code there, and run that with --plugin FILE.py if you trust it"
-        )
+        allowed = "open it in the web UI, download the code there, and run that with --plugin FILE.py if you trust it"
         raise ScenarioError(
             "link", _shortened(fragment), allowed, "this link has code, which only a browser runs"
         )

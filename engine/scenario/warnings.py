@@ -9,9 +9,9 @@ from engine.documents.content import values
 from engine.documents.topic_filters import has_wildcards, is_valid_filter, is_valid_name
 from engine.scenario.scenario import Scenario
 
-_AFTER_THE_END = "{} comes after the end of the run. Raise duration_s to play it"
+_AFTER_THE_END = "{} comes after the end of the run. Raise duration_s to include it"
 _NO_WILDCARDS = (
-    "{}: this protocol has no wildcards, so this is a plain name. Use one by content, such as hash"
+    "{}: this protocol has no wildcards, so this is a plain name. Use a content-based protocol, such as hash"
 )
 _INVALID_FILTER = "{}: a wildcard must be a whole level, and # the last one. Elsewhere + and # are plain text"
 _INVALID_NAME = "{}: a published topic has no wildcards, so + and # are plain text"

@@ -36,9 +36,9 @@ class Workload(Part):
     """
 
     publishers: NodeChoice = Field(
-        default=1, description="who publishes: a number of nodes, a share, a list, or the beginning of ids"
+        default=1, description="the publishers: a count, a share, a list of ids, or an id prefix"
     )
-    subscribers: NodeChoice = Field(default=1, description="who subscribes; a node may also publish")
+    subscribers: NodeChoice = Field(default=1, description="the subscribers; a subscriber may also publish")
     channels: Annotated[int, WholeNumber(1, MAX_CHANNELS)] = Field(
         default=1, description="how many channels; they are named c1, c2, …"
     )
@@ -115,7 +115,7 @@ def expand(workload: Workload, network: Network, seed: int, duration_s: float) -
     commands += len(subscribers) * workload.subscriptions
     if commands > MAX_EVENTS:
         allowed = f"at most {MAX_EVENTS:,} commands: lower rates, fewer publishers, or a smaller end_s"
-        raise ScenarioError("workload", f"about {commands:,.0f} commands", allowed, "too much to do")
+        raise ScenarioError("workload", f"about {commands:,.0f} commands", allowed, "too many commands")
     subjects = workload.subjects()
     subscriptions: dict[Subject, list[str]] = {(("channel", name),): [] for name in workload.names}
     events: list[Command] = []

@@ -27,7 +27,7 @@ Path = Annotated[
 ]
 Bound = Annotated[int | float, Number(-1e12, 1e12)]
 Label = Annotated[str, Text(100, 1, printable=True)]
-RANGE = "either values, or from and to with step or count"
+RANGE = "either `values`, or `from` and `to` with `step` or `count`"
 
 
 class Steps(Part):
@@ -65,9 +65,11 @@ class Steps(Part):
 
     def _check_range(self, start: float, to: float) -> None:
         if self.scale == "log" and (start <= 0 or to <= 0):
-            raise invalid("a log range that is not positive", "from and to above 0 with scale log")
+            raise invalid("a log range that is not positive", "`from` and `to` above 0 with scale log")
         if self.count == 1 and start != to:
-            raise invalid("one value from two ends", "a count of 2 or more, or from equal to to")
+            raise invalid(
+                "one value from two ends", "a count of 2 or more, or equal values for `from` and `to`"
+            )
         if self.count is not None and self.count > 1 and start == to:
             raise invalid(
                 f"{self.count:,} values from {start:g} to {to:g}", "ends that differ, or a count of 1"
@@ -77,7 +79,7 @@ class Steps(Part):
         if self.scale == "log" and (self.step <= 0 or self.step == 1):
             raise invalid("a factor that leads nowhere", "a step above 0 that is not 1 with scale log")
         if self.step == 0:
-            raise invalid("a step of 0", "a step that leads from from to to")
+            raise invalid("a step of 0", "a step that leads from `from` to `to`")
         upwards = self.step > 1 if self.scale == "log" else self.step > 0
         if (to - start) * (1 if upwards else -1) < 0:
             raise invalid(f"empty: a step of {self.step:g} never leads from {start:g} to {to:g}", RANGE)
@@ -257,7 +259,10 @@ def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
         if len(set(sizes)) > 1:
             counted = " and ".join(f"{size:,}" for size in sizes)
             raise ScenarioError(
-                f"axes[{k}].zip", f"{counted} values", "equally many of each field", "out of step"
+                f"axes[{k}].zip",
+                f"{counted} values",
+                "equally many of each field",
+                "the lists have different lengths",
             )
         result.append(Axis(tuple(columns)))
     return tuple(result)
@@ -266,7 +271,7 @@ def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
 def _check_path(path: str, at: str, before: dict[str, str]) -> None:
     if path == "seed":
         allowed = "any other field; seeds are first_seed and repetitions"
-        raise ScenarioError(f"{at}.path", path, allowed, "the seed is no axis")
+        raise ScenarioError(f"{at}.path", path, allowed, "the seed cannot be an axis")
     for other, where in before.items():
         if other == path:
             raise ScenarioError(

@@ -29,21 +29,26 @@ class SweepDocument(Part):
 
     version: Literal[1]
     name: Annotated[str, Text(200)] = ""
-    base: dict[str, JsonValue] = Field(description="a scenario document; its seed counts for nothing")
-    axes: tuple[Steps | Zip, ...] = Field(default=(), max_length=20, description="crossed with each other")
+    base: dict[str, JsonValue] = Field(description="a scenario document; its seed is ignored")
+    axes: tuple[Steps | Zip, ...] = Field(
+        default=(), max_length=20, description="the axes; every combination of their values is a point"
+    )
     repetitions: Annotated[int, WholeNumber(1, 1_000_000, "seeds")] = Field(
         default=1, description="runs of every point, with seeds first_seed, first_seed + 1, …"
     )
     first_seed: Annotated[int, WholeNumber(0, MAX_SEED)] = 1
     compare: Path | None = Field(default=None, description="the axis whose values are compared in pairs")
     metrics: tuple[Annotated[str, Text(100, 1)], ...] = Field(
-        default=(), max_length=100, description="columns of a batch and ratios of them; none: the usual ones"
+        default=(),
+        max_length=100,
+        description="the metrics to measure, and ratios of them; if empty, the default metrics",
     )
     method: Literal["auto", "compiled", "interpreted", "routes"] = Field(
         default="auto", description="auto: compiled where the protocol can be; routes: static kernels"
     )
     timeout_s: Annotated[float, Number(0, 86_400, "seconds", open_low=True)] = Field(
-        default=60.0, description="real time after which a run is given up and becomes a row with its error"
+        default=60.0,
+        description="the wall-clock time after which a run is aborted; its row then reports the error",
     )
     plugins: dict[Name, Name] = Field(
         default={}, max_length=1000, description="the hash of each plug-in's source; Ringcast fills this in"

@@ -59,7 +59,7 @@ def check_routes(scenario: Scenario) -> None:
 
 
 def _unsupported(path: str, value: object, allowed: str) -> ScenarioError:
-    problem = "static kernels (method routes) count on legitimate networks without faults"
+    problem = "static kernels (method routes) assume legitimate networks without faults"
     return ScenarioError(path, value, f"{allowed}; or method compiled", problem)
 
 

@@ -197,9 +197,9 @@ def test_a_long_way_is_played_by_the_compiled_engine(
 @pytest.mark.hosts("local")  # it looks into the session
 def test_a_run_that_cannot_go_on_holds_up_nobody(server: Serving, monkeypatch: pytest.MonkeyPatch) -> None:
     async def refuse(self: Follower, until: float) -> bool:
-        raise ScenarioError("workload", 1, "less", "too much to do")
+        raise ScenarioError("workload", 1, "less", "too many commands")
 
     with two(server) as runs:
         monkeypatch.setattr(Follower, "_advance", refuse)
         play_to(runs.owner, 5.0)
-        assert runs.owner.all("compared")[-1]["runs"][0]["problem"] == "too much to do"
+        assert runs.owner.all("compared")[-1]["runs"][0]["problem"] == "too many commands"

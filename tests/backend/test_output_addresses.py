@@ -67,7 +67,9 @@ def test_a_drive_letter_is_a_path_only_on_windows(given, name, monkeypatch):
 def test_commands_refuse_an_address_before_they_work(command, capsys):
     with pytest.raises(SystemExit, match="2"):
         parser().parse_args([*command, "s3://key:hidden@bucket/x"])
-    said = f'{command[-1]}: this address cannot be used (found "s3://…@bucket/x"); allowed: a path on this machine'
+    said = (
+        f'{command[-1]}: this URL cannot be used (found "s3://…@bucket/x"); allowed: a path on this machine'
+    )
     assert said in capsys.readouterr().err
 
 
@@ -77,12 +79,12 @@ def test_benchmarks_refuse_an_address(capsys):
     for part in writing:
         with pytest.raises(SystemExit, match="2"):
             bench.parser(part).parse_args(["--write", "gs://bucket/x"])
-        assert "--write: this address cannot be used" in capsys.readouterr().err
+        assert "--write: this URL cannot be used" in capsys.readouterr().err
 
 
 def test_the_data_folder_is_local(tmp_path):
     assert Settings.from_env({"RINGCAST_DATA": tmp_path.as_uri()}).data == tmp_path
-    with pytest.raises(ScenarioError, match="RINGCAST_DATA: this address cannot be used"):
+    with pytest.raises(ScenarioError, match="RINGCAST_DATA: this URL cannot be used"):
         Settings.from_env({"RINGCAST_DATA": "s3://bucket/data"})
 
 

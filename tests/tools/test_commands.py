@@ -37,12 +37,12 @@ def test_a_taken_port_is_named_with_a_way_out() -> None:
 def test_what_is_no_port_is_refused(port: str) -> None:
     done = call("./run", f"--port={port}")
     assert done.returncode == 2
-    assert "is no port; allowed are 0 to 65535" in done.stderr
+    assert "is not a port number; use 0 to 65535" in done.stderr
 
 
 def test_an_address_of_another_machine_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("socket.socket.bind", Mock(side_effect=OSError(errno.EADDRNOTAVAIL, "")))
-    with pytest.raises(Stop, match=r"^--host 192\.0\.2\.1 is no address of this machine"):
+    with pytest.raises(Stop, match=r"^--host 192\.0\.2\.1 is not an address of this machine"):
         _check_port("192.0.2.1", 0)
 
 

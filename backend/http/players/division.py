@@ -127,7 +127,9 @@ class Players(SessionHost[PlayerProcess]):
             elif (process := await self._process_for(where, id)) is not None:
                 response = await process.request(request)
         except Ended as ended:
-            path, allowed = ("session", "the same in a moment") if id else ("scenario", "a smaller scenario")
+            path, allowed = (
+                ("session", "another attempt in a moment") if id else ("scenario", "a smaller scenario")
+            )
             problem = Problem(path=path, value="", allowed=allowed, message=str(ended))
             response = answer(503, problem, 1) if id else answer(422, problem)
         await response(scope, receive, send)

@@ -26,7 +26,7 @@ log = logging.getLogger("ringcast")
 PING_S = 1.0
 PATIENCE_S = 2.0
 """Beyond `Settings.stop_s`, for a process that puts its session on disk."""
-ON_DISK = "the session was just put on disk"
+ON_DISK = "the session has just been saved to disk"
 TOO_LARGE = "this run needs more than {:,g} MB of memory, so the server has ended it"
 NO_MEMORY = 507
 """The status of an answer that needed too much."""
@@ -84,7 +84,7 @@ class PlayerProcess:
             self.fault = self._too_large
         elif self._process.exitcode and not (self._stopping or self.fault):
             self.fault = f"the process of this run has died ({self._process.exitcode})"
-            log.error("player %s has died: exit code %s", self.pid, self._process.exitcode)
+            log.error("session process %s has died: exit code %s", self.pid, self._process.exitcode)
         await self._pipe.close()
         self._process.close()
         for future in self._requests.values():
@@ -120,7 +120,7 @@ class PlayerProcess:
         """Kill it. Its viewers are told why."""
         if not (self.fault or self.task.done()):
             self.fault, self._close_code = fault, close_code
-            log.error("player %s was killed: %s", self.pid, fault)
+            log.error("session process %s was killed: %s", self.pid, fault)
             self._process.kill()
 
     async def park(self) -> bool:

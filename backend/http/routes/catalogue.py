@@ -46,7 +46,7 @@ FILE_BODY = {"requestBody": {"required": True, "description": "the file as it is
 
 @router.get("/health", Where.SERVER, Cost.FREE)
 async def health(server: Server, request: Request) -> Health:
-    """The server is up, and how busy it is."""
+    """Check that the server is up, and see how busy it is."""
     viewers = server.session_host.viewers_by_session()
     lan = lan_host(server.host)
     return Health(
@@ -64,7 +64,7 @@ async def health(server: Server, request: Request) -> Health:
 
 @router.get("/networks", Where.SERVER, Cost.FREE)
 async def all_networks() -> list[CatalogueEntry]:
-    """The networks that ship with the product."""
+    """The built-in networks."""
     return await asyncio.to_thread(catalogue)
 
 
@@ -75,7 +75,7 @@ async def network(
     name: Name,
     range_m: Annotated[float | None, Query(gt=0, le=MAX_COORDINATE)] = None,
 ) -> networks.BuiltinNetwork:
-    """One of them, written out."""
+    """One built-in network, with all its nodes and links."""
     if range_m is None and name in server.networks:
         return server.networks[name]
     server.rates.take(request.scope)
@@ -87,7 +87,7 @@ async def network(
 
 @router.get("/formats", Where.SERVER, Cost.FREE)
 async def formats() -> list[file_formats.NetworkFormat]:
-    """The formats that POST /api/networks reads. POST /api/mobility reads those of movements."""
+    """The formats that POST /api/networks reads. POST /api/mobility reads the movement formats."""
     return file_formats.listed()
 
 
@@ -96,14 +96,18 @@ async def read_network(
     server: Server,
     request: Request,
     filename: Annotated[
-        str, Query(max_length=255, description="tells the format, where the content does not")
+        str, Query(max_length=255, description="the file name, which helps to detect the format")
     ] = "",
     format: Annotated[
-        str, Query(max_length=100, description="a name from GET /api/formats; default: recognised")
+        str,
+        Query(max_length=100, description="a name from GET /api/formats; default: detected from the content"),
     ] = "",
     columns: Annotated[
         str,
-        Query(max_length=2_000, description="what the columns of a table are, in order, such as `id,-,x,y`"),
+        Query(
+            max_length=2_000,
+            description="the meaning of each column of a table, in order, such as `id,-,x,y`",
+        ),
     ] = "",
 ) -> networks.UploadedNetwork:
     """Read a network file, in any format of GET /api/formats."""
@@ -117,7 +121,7 @@ async def read_network(
 
 @router.post("/mobility", Where.SHARED, Cost.COUNTED, responses=refusals(413))
 async def read_movements(server: Server, file: MovementFile) -> networks.UploadedNetwork:
-    """Read a movement file: how nodes move, and the network that they form at first."""
+    """Read a movement file: how nodes move, and their initial network."""
     limits = server.settings
     return await asyncio.to_thread(
         networks.read_movement_file,
@@ -139,13 +143,13 @@ async def all_protocols() -> list[Protocol]:
 
 @router.get("/protocols/{name}/demos", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def protocol_demos(name: Name) -> demos.Demos:
-    """Small runs that show a protocol and that break it, and its promises."""
+    """A protocol's promises, and small runs that demonstrate it and break it."""
     return demos.of(known_protocol(name))
 
 
 @router.get("/protocols/{name}/editable", Where.SERVER, Cost.FREE, responses=refusals(403, 404))
 async def editable(server: Server, name: Name) -> Code:
-    """A plug-in to start from: a copy of the protocol under a name of its own; for `template`, a short one."""
+    """A plug-in to start from: a copy of the protocol under a new name, or a short protocol for `template`."""
     if name == "template":
         return Code(**template()._asdict())
     spec = known_protocol(name)
@@ -174,9 +178,9 @@ def known_protocol(name: str) -> ProtocolSpec:
 
 @router.post("/protocols/{name}/check", Where.SERVER, Cost.FREE, responses=refusals(404, 413))
 async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
-    """Warnings about these parameters; a refusal where they cannot work together.
+    """Validate a protocol's parameters. The response has warnings, or is an error if the values conflict.
 
-    Parameters that name a node are taken as they are: which nodes there are, only a scenario says.
+    Parameters that name a node are not checked, because only a scenario defines the nodes.
     """
     spec = known_protocol(name)
     nodes = [
@@ -191,20 +195,20 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
 
 @router.post("/radio", Where.SERVER, Cost.FREE, responses=refusals(413))
 async def check_radio(body: RadioAsked) -> RadioSummary:
-    """What these settings of a radio amount to, such as its reach; a refusal where they cannot work together."""
+    """Describe these radio settings, such as the resulting range. The response is an error if they conflict."""
     radio = load_radio(body.radio)
     return RadioSummary(summary=radio.summary(), range_m=radio.range_m())
 
 
 @router.get("/examples", Where.SERVER, Cost.FREE)
 async def all_examples(server: Server) -> list[examples.Example]:
-    """Scenarios to start from, the one for a first visit first, and sweeps if there may be any."""
+    """The example scenarios, beginning with the default for a first visit, and example sweeps if sweeps are allowed."""
     return examples.listed(sweeps=server.settings.max_sweeps > 0)
 
 
 @router.get("/examples/{name}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def example(name: Name) -> Document:
-    """The document of one of them."""
+    """The document of one example."""
     return examples.document(name)
 
 
@@ -221,6 +225,6 @@ def named(text: str, names: list[str]) -> list[str]:
 
 @router.post("/scenarios/check", Where.SHARED, Cost.COUNTED, responses=refusals(413))
 async def check(server: Server, scenario: Document) -> Checked:
-    """Whether a scenario can be run; a refusal says why not."""
+    """Validate a scenario. If it cannot be run, the error says why."""
     run = await asyncio.to_thread(lambda: build(load_scenario(scenario), server.settings))
     return Checked(nodes=len(run.network.ids), links=len(run.network.links), events=len(run.scenario.events))

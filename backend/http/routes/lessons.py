@@ -20,13 +20,13 @@ Name = Annotated[str, Path(max_length=100, description="from GET /api/lessons")]
 
 @router.get("/lessons", Where.SERVER, Cost.FREE)
 async def all_lessons(server: Server) -> list[LessonTitle]:
-    """The lessons, the first one first."""
+    """The lessons, in order."""
     return await asyncio.to_thread(lessons.titles, server.settings.lessons)
 
 
 @router.get("/lessons/{name}", Where.SERVER, Cost.COUNTED, responses=refusals(404))
 async def lesson(server: Server, name: Name) -> Lesson:
-    """A lesson with the numbers of its runs. The first time, the engine plays it, which takes about a second."""
+    """A lesson with the results of its runs. The first request simulates the lesson, which takes about a second."""
     return (await asyncio.to_thread(lessons.played, name, server.settings.lessons)).lesson
 
 
@@ -40,7 +40,7 @@ async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: N
 
 @router.post("/lessons/{name}/results", Where.SHARED, Cost.COUNTED, responses=refusals(404, 413))
 async def judge_link(server: Server, name: Name, body: FragmentBody) -> Result:
-    """The same of a run that somebody shared as a link."""
+    """Whether the run in a share link has solved the challenge of a lesson, and how well."""
 
     def judge() -> Result:
         shared = share_link.decode(body.fragment)
@@ -51,11 +51,11 @@ async def judge_link(server: Server, name: Name, body: FragmentBody) -> Result:
 
 @router.get("/exercises", Where.SERVER, Cost.FREE)
 async def all_exercises(server: Server) -> list[ExerciseTitle]:
-    """The exercises, the first one first."""
+    """The exercises, in order."""
     return await asyncio.to_thread(lessons.exercise_titles, server.settings.lessons)
 
 
 @router.get("/exercises/{name}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def exercise(server: Server, name: Annotated[str, Path(max_length=100)]) -> Exercise:
-    """An exercise without its solution. The page runs and checks its code, never the server."""
+    """An exercise without its solution. Its code runs and is checked in the browser, never on the server."""
     return (await asyncio.to_thread(lessons.exercise, name, server.settings.lessons)).exercise

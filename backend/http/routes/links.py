@@ -26,13 +26,13 @@ async def unlink(body: FragmentBody) -> Unlinked:
 
 @router.post("/moments", Where.SHARED, Cost.COUNTED, responses=refusals(413))
 async def moment(body: MomentAsked) -> SharedLink:
-    """A link to the last moment of another link: it plays from three seconds before, and shows a question."""
+    """Make a link to the last moment of another link. It starts three seconds earlier, and shows a question."""
     return await asyncio.to_thread(share_links.moment_link, body.fragment, body.question)
 
 
 @router.post("/links", Where.SERVER, Cost.COUNTED, status_code=201, responses=refusals(413, 503))
 async def shorten(server: Server, body: FragmentBody) -> ShortLink:
-    """Keep a fragment under a short name: the same fragment, the same name, for ever the same content."""
+    """Store a fragment under a short name. The same fragment always gets the same name, whose content never changes."""
     await asyncio.to_thread(share_links.unlink, body.fragment)  # only what can be opened is kept
     name = await asyncio.to_thread(server.store.keep_link, body.fragment, server.settings.links_mb * 1e6)
     return ShortLink(hash=name, path=f"/s/{name}", kept_until=_until(server.settings))
@@ -45,7 +45,7 @@ async def expand(server: Server, hash: Annotated[str, Path(max_length=100)]) -> 
     if fragment is None:
         days = f"{server.settings.keep_links_days:g}"
         allowed = f"a link made on this server; links are kept for {days} days after they were last opened"
-        raise Refusal(404, "hash", hash, allowed, "this short link is not known here (any more)")
+        raise Refusal(404, "hash", hash, allowed, "this short link is unknown or has expired")
     return StoredLink(fragment=fragment, kept_until=_until(server.settings))
 
 

@@ -33,7 +33,7 @@ router = Router(prefix="/api/work", tags=["operator"], dependencies=[Depends(_ch
 
 @router.get("", Where.SERVER, Cost.FREE, responses=refusals(403))
 async def all_work(server: Server) -> list[Work]:
-    """Sessions and sweeps. Sessions are read from disk, since one that hangs would not answer."""
+    """List the sessions and sweeps. Sessions are read from disk, because a session that hangs would not answer."""
     found = []
     for id, viewers in server.session_host.viewers_by_session().items():
         if (saved := await asyncio.to_thread(server.store.load, id, False)) is not None:
@@ -51,8 +51,8 @@ async def end(server: Server, id: Annotated[str, Path(max_length=100)]) -> str:
     """Cancel a sweep, or end a session and delete it. The answer says which."""
     if id in server.jobs.all:
         await server.jobs.cancel(id)
-        return "The sweep is stopped. Its finished runs are kept."
+        return "The sweep has been stopped. Its finished runs are kept."
     if not await asyncio.to_thread(server.store.has_session, id):
         raise Refusal(404, "id", id, "an id from `ringcast list`", "there is no such session or sweep")
     await server.session_host.delete(id, "the operator of the server has ended this run")
-    return "The session is ended and deleted."
+    return "The session has been ended and deleted."

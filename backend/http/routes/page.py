@@ -38,9 +38,9 @@ NOTICE = """<!doctype html>
 """
 MISSING = NOTICE.format(
     head="",
-    body="""<h1>The page has not been built yet</h1>
-<p>The server is up: its API answers at <a href="./api/health">api/health</a>. The files of the page are missing.</p>
-<p>Stop the server and start it with <code>./run</code>, which builds the page first, or build it yourself:</p>
+    body="""<h1>The web UI has not been built yet</h1>
+<p>The server is up: its API answers at <a href="./api/health">api/health</a>. The files of the web UI are missing.</p>
+<p>Stop the server and start it with <code>./run</code>, which builds the web UI first, or build it yourself:</p>
 <pre>npm ci &amp;&amp; npm run build</pre>
 <p>Help: <a href="./docs/">the documentation</a>.</p>""",
 )
@@ -161,7 +161,7 @@ def _page_file(server: State) -> FilePath:
             404,
             "/ringcast.html",
             "",
-            "the page as a file, a minute after `./run` has started, or after `make page`",
+            "the standalone HTML file, which is ready a minute after `./run` has started, or after `make page`",
             "it has not been built",
         )
     return path
@@ -243,7 +243,7 @@ async def _file(
     except (OSError, ValueError):
         exists = False
     if not exists:
-        allowed = f"the page at {settings.public_path('/')}, the API at {settings.public_path('/api')}"
+        allowed = f"the web UI at {settings.public_path('/')}, the API at {settings.public_path('/api')}"
         raise Refusal(404, f"/{path}"[:200], "", allowed, "there is nothing here")
     never_changes = target.is_relative_to(folder / immutable)
     headers = {"Cache-Control": "public, max-age=31536000, immutable" if never_changes else "no-cache"}

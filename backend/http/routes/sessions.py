@@ -53,13 +53,13 @@ def from_s(start_s: float | None, most_s: float) -> float | None:
     """The time to play to first, if any. Raises ScenarioError."""
     if start_s is not None and start_s > most_s:
         allowed = f"at most {most_s:,g} virtual seconds on this server"
-        raise ScenarioError("from_s", start_s, allowed, "too far to be played to")
+        raise ScenarioError("from_s", start_s, allowed, "too late a time to start at")
     return start_s or None
 
 
 @router.get("/{id}", Where.SESSION_OR_DISK, Cost.FREE, responses=refusals(404))
 async def info(server: Server, id: Id) -> SessionInfo:
-    """What anybody may know about a session. Does not wake a parked one."""
+    """The public information about a session. This does not load a parked session from disk."""
     session = await server.sessions.look(id)
     if isinstance(session, Track):
         run, playback = session.run, session.shared.playback
@@ -90,7 +90,7 @@ async def info(server: Server, id: Id) -> SessionInfo:
 
 @router.get("/{id}/scenario", Where.SESSION_OR_DISK, Cost.FREE, responses=refusals(404))
 async def scenario(server: Server, id: Id) -> Document:
-    """The document so far, every command in it. Does not wake a parked session."""
+    """The scenario document with every command so far. This does not load a parked session from disk."""
     session = await server.sessions.look(id)
     return session.document if isinstance(session, Track) else session.scenario
 
@@ -104,13 +104,13 @@ async def report(server: Server, id: Id) -> Report:
 
 @router.get("/{id}/figures", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def figures(server: Server, id: Id) -> Figures:
-    """What the run costs and achieves up to the moment shown, for comparing it with another."""
+    """The metrics of the run up to the moment shown, for comparison with another run."""
     return Figures.model_validate(await server.sessions.on(id, lambda session: run_figures(session.run)))
 
 
 @router.get("/{id}/comparison", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def comparison(server: Server, id: Id) -> ComparisonFigures:
-    """The figures of all tracks, once they show the same moment."""
+    """The metrics of all compared runs (tracks), once they show the same moment."""
 
     def count(tracks: list[Track]) -> dict[str, object]:
         found = compared_figures([track.run for track in tracks])
@@ -143,16 +143,19 @@ async def origin(
     server: Server,
     id: Id,
     node: str,
-    layer: Annotated[str, Query(description="of a fact")] = "",
-    fact: Annotated[str, Query(description="its label")] = "",
+    layer: Annotated[str, Query(description="the layer of the fact")] = "",
+    fact: Annotated[str, Query(description="the label of the fact")] = "",
     entry: Annotated[int | None, Query(description="instead of a fact: the key of a routing entry")] = None,
-    channel: Annotated[str, Query(description="of the routing table")] = "",
-    t: Annotated[float | None, Query(description="when; by default the moment shown")] = None,
+    channel: Annotated[str, Query(description="the channel of the routing table")] = "",
+    t: Annotated[float | None, Query(description="the virtual time; default: the moment shown")] = None,
     node_id: Annotated[
-        str | None, Query(description="replaces the node of the path, where clients drop ids such as `..`")
+        str | None,
+        Query(
+            description="replaces the node in the path, for ids such as `..` that HTTP clients remove from URLs"
+        ),
     ] = None,
 ) -> Origin:
-    """Who set what a node shows, and what had caused that."""
+    """Which node or command set a value that a node shows, and what caused that."""
     shown = (layer, fact) if entry is None else entry
     search = await server.sessions.on(
         id, lambda session: who_set(session, node_id or node, shown, channel, t)
@@ -162,6 +165,6 @@ async def origin(
 
 @router.get("/{id}/layers/{layer}/messages", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
 async def layer_messages(server: Server, id: Id, layer: str, t: float) -> LayerMessages:
-    """What the nodes said in one layer in the second after time t."""
+    """The messages that nodes sent in one layer during the second after time t."""
     search = await server.sessions.on(id, lambda session: what_was_said(session, layer, t))
     return LayerMessages.model_validate(await server.sessions.answers.find(search))

@@ -50,7 +50,7 @@ async def socket(server: Server, websocket: WebSocket, id: str) -> None:
             code = Close.UNKNOWN_SESSION if refusal.status == 404 else Close.FULL
             raise Closing(str(refusal), code) from None
         except ScenarioError as error:
-            raise Closing(f"the session cannot be brought back: {error}", Close.UNKNOWN_SESSION) from None
+            raise Closing(f"the session cannot be restored: {error}", Close.UNKNOWN_SESSION) from None
         if hello.token is not None and not secrets.compare_digest(
             hello.token.encode(), session.token.encode()
         ):
@@ -81,7 +81,7 @@ async def _hello(websocket: WebSocket, settings: Settings) -> Hello:
     version = _field(text, "v")
     if _field(text, "type") == "hello" and version not in (None, messages.VERSION):
         page = shown(version, 20)
-        problem = f"this server speaks version {messages.VERSION}, the page {page}: reload the page"
+        problem = f"this server uses protocol version {messages.VERSION}, but the web UI uses {page}; reload the page"
         raise Closing(problem, Close.VERSION)
     with contextlib.suppress(ValidationError):
         message = messages.parse_client.validate_json(text)
@@ -128,7 +128,7 @@ async def _serve(websocket: WebSocket, viewer: Viewer, session: Session, track: 
         elif error is not None and not isinstance(error, WebSocketDisconnect | RuntimeError):
             raise error
         elif session.task.done() and not pump.done():
-            viewer.dismiss("the session was put on disk; open it again to go on", Close.GOING_AWAY)
+            viewer.dismiss("the session was saved to disk; open it again to continue", Close.GOING_AWAY)
             await pump
     finally:
         for task in (pump, listen):

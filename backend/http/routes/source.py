@@ -39,7 +39,10 @@ def _note(spec: ProtocolSpec, show_plugins: bool) -> str:
     if not spec.origin.text:
         return "This plug-in was not loaded from a file of its own, so its source is not shown."
     if not show_plugins:
-        return "This server keeps the source of plug-ins to itself. To show it, start it with RINGCAST_SHOW_PLUGINS=1."
+        return (
+            "This server hides the source of plug-ins. To show the source, start the server with "
+            "RINGCAST_SHOW_PLUGINS=1."
+        )
     return ""
 
 

@@ -40,7 +40,7 @@ from engine.sweeps import Folder
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
 
-KNOWN = {"model": Job, "description": "The same sweep is here already."}
+KNOWN = {"model": Job, "description": "The same sweep already exists on this server."}
 MESSAGE_INTERVAL_S = 0.2
 """Least time between two messages on the socket."""
 FREE_CHUNKS = 32
@@ -49,7 +49,7 @@ FREE_CHUNKS = 32
 
 @router.post("/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503) | REFUSED)
 async def estimate(server: Server, document: SweepDocument, may_sweep: MaySweep) -> SweepEstimate:
-    """Check a sweep and estimate what it takes. Also starts Spark, unless the server's key is missing."""
+    """Validate a sweep and estimate its cost. This also starts Spark, unless the request lacks the server's key."""
     sweep = await load_within_limits(document, server.settings)
     scheduler, advice = server.jobs.scheduler, spark_advice()
     if advice is None and may_sweep:
@@ -66,7 +66,7 @@ async def estimate(server: Server, document: SweepDocument, may_sweep: MaySweep)
 async def values(
     server: Server,
     document: SweepDocument,
-    path: Annotated[str, Query(max_length=200, description="of the axis")],
+    path: Annotated[str, Query(max_length=200, description="the path of the axis")],
 ) -> SweepValues:
     """Try the values of an axis, so that a form offers only those that work."""
     return await try_values(document, path, server.settings)
@@ -83,7 +83,7 @@ async def values(
 async def create(
     server: Server, request: Request, response: Response, document: SweepDocument, visitor: Visitor = None
 ) -> Job:
-    """Queue a sweep. The same document gives the same sweep, which one engine version does not run twice."""
+    """Queue a sweep. The same document gives the same sweep, which is run only once per engine version."""
     sweep = await load_within_limits(document, server.settings)
     owner = ensure_id(visitor, request, response)
     job, new = await server.jobs.submit(sweep, estimates.megabytes(sweep), owner)
@@ -263,7 +263,7 @@ async def live(server: Server, websocket: WebSocket, id: str, visitor: Visitor =
         try:
             job = server.jobs.find(id)
             if job.watchers >= server.settings.max_viewers:
-                await websocket.close(Close.FULL, "too many watch this sweep")
+                await websocket.close(Close.FULL, "too many viewers are watching this sweep")
                 return
         except Refusal as refusal:
             await websocket.close(Close.UNKNOWN_SESSION, close_reason(str(refusal)))
@@ -304,6 +304,8 @@ async def _send_changes(server: Server, websocket: WebSocket, job: SweepJob, vis
                 await websocket.close(1000, "the sweep has ended")
                 return
             if server.jobs.closing:
-                await websocket.close(Close.RESTARTING, "the server stops; the sweep goes on with it")
+                await websocket.close(
+                    Close.RESTARTING, "the server is stopping; the sweep continues when the server restarts"
+                )
                 return
             await asyncio.sleep(MESSAGE_INTERVAL_S)

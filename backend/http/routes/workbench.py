@@ -17,7 +17,7 @@ def router_for(sessions: Sessions) -> Router:
 
     @router.post("/code", Where.SERVER, Cost.FREE)
     async def load(code: Code) -> Loaded:
-        """Load a plug-in in place of the earlier one, whose sessions end."""
+        """Load a plug-in that replaces the previous plug-in, and end that plug-in's sessions."""
         return await workbench.load(code)
 
     @router.get("/output", Where.SERVER, Cost.FREE)
@@ -32,7 +32,7 @@ def router_for(sessions: Sessions) -> Router:
 
     @router.post("/check/next", Where.SERVER, Cost.FREE)
     async def next_cases() -> CheckState:
-        """Play the next few cases."""
+        """Simulate the next few cases."""
         return _state(workbench.continue_check())
 
     @router.delete("/check", Where.SERVER, Cost.FREE, status_code=204)

@@ -88,7 +88,7 @@ def _read(content: Content, draft: Draft) -> None:
         _read_places(content, draft, HIGH)
     elif _sizes(content, _numbers(content)) == [HIGH]:
         draft.notes.append(
-            "the file lacks the line #3D, but its times fit only with time, x, y and z for every place"
+            "the file lacks the line #3D, but its times fit only with time, x, y and z for every waypoint"
         )
         _read_places(content, draft, HIGH)
     else:
@@ -103,8 +103,8 @@ def _read_places(content: Content, draft: Draft, size: int) -> None:
     for k, (where, fields) in enumerate(lines_of(content)):
         node = draft.node(str(k), where)
         if len(fields) % size:
-            allowed = ("time, x, y and z" if size == HIGH else "time, x and y") + " for every place"
-            raise ScenarioError(where, f"{len(fields):,} numbers", allowed, "a place is not complete")
+            allowed = ("time, x, y and z" if size == HIGH else "time, x and y") + " for every waypoint"
+            raise ScenarioError(where, f"{len(fields):,} numbers", allowed, "a waypoint is incomplete")
         numbers = [number(cell, where) for cell in fields]
         for i in range(0, len(numbers), size):
             draft.stop(node, Stop(*numbers[i : i + 3]), where)

@@ -33,8 +33,11 @@ def _is_certain(content: Content) -> bool:
         return False
     titles = titles_against(content, ORDER)
     if titles and not table_of(content).titles:
-        allowed = f"the titles alone in the line above the numbers; --columns; or --format {COOJA.choice} for {COOJA.title}"
-        problem = "ambiguous: the numbers fit Cooja, but the titles do not"
+        allowed = (
+            "only the header in the line above the numbers; --columns; or --format "
+            f"{COOJA.choice} for {COOJA.title}"
+        )
+        problem = "ambiguous: the numbers fit Cooja, but the header does not"
         raise UnclearFormat(
             content.name, " ".join(titles)[:60], allowed, problem, (COOJA.choice, "movement-table")
         )
@@ -73,7 +76,7 @@ def _read(content: Content, draft: Draft) -> None:
     latest, late, has_heights = 0.0, 0, False
     for where, fields in lines_of(content):
         if len(fields) not in FIELDS:
-            raise ScenarioError(where, " ".join(fields)[:60], "mote, time, x and y", "not a place of a mote")
+            raise ScenarioError(where, " ".join(fields)[:60], "mote, time, x and y", "not a mote position")
         t, x, y, *height = (number(cell, where) for cell in fields[1:])
         draft.stop(draft.node(fields[0], where), Stop(t, x, y), where)
         has_heights |= bool(height)
@@ -83,11 +86,11 @@ def _read(content: Content, draft: Draft) -> None:
         draft.notes.append("the fifth column was left out, as Cooja does")
     if late:
         draft.notes.append(
-            f"lines that count at their own time, although Cooja plays them after a later one: {late:,}"
+            f"lines that are applied at their own time, although Cooja applies them after a later line: {late:,}"
         )
     if latest:
         draft.notes.append(
-            f"motes jump from place to place; after {latest:g} s they stay, whereas Cooja starts the file again"
+            f"motes jump between positions; after {latest:g} s they stay, whereas Cooja starts the file again"
         )
 
 

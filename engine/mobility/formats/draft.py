@@ -92,7 +92,7 @@ class Draft:
             raise ScenarioError(where, f"{stop.t:g}", allowed, "a step back in time")
         if not max(abs(stop.x), abs(stop.y)) <= MAX_COORDINATE:
             allowed = f"metres within ±{MAX_COORDINATE:,.0f}"
-            raise ScenarioError(where, f"{stop.x:g} {stop.y:g}", allowed, "not a place")
+            raise ScenarioError(where, f"{stop.x:g} {stop.y:g}", allowed, "not a position")
         stops.append(stop)
 
     def finish(self, kind: str, name: str) -> MovementFile:

@@ -94,7 +94,7 @@ def _follow(node: int, commands: list[_Command], draft: Draft) -> None:
         start |= timed.pop(0)[1].to
     if len(start) < 2:
         if timed:
-            allowed = f"a start place: $node_({node}) set X_ … and set Y_ …"
+            allowed = f"an initial position: $node_({node}) set X_ … and set Y_ …"
             raise ScenarioError(timed[0][1].where, str(node), allowed, "unknown node")
         return
     draft.stop(node, Stop(0.0, start["X"], start["Y"]), commands[0].where)
@@ -108,7 +108,7 @@ def _follow(node: int, commands: list[_Command], draft: Draft) -> None:
             dx, dy = x - here.x, y - here.y
             draft.stop(node, Stop(t + sqrt(dx * dx + dy * dy) / speed, x, y), where)
         elif speed < 0:
-            raise ScenarioError(where, f"{speed:g}", "metres a second, from 0 on", "not a speed")
+            raise ScenarioError(where, f"{speed:g}", "a speed of 0 or more metres per second", "not a speed")
 
 
 def _turn(stops: list[Stop], t: float) -> Stop:

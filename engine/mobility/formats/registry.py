@@ -42,7 +42,7 @@ def _named(name: str) -> Format:
         if name.lower() in (form.name, form.choice):
             return form
     allowed = one_of(name, [form.choice for form in FORMATS])
-    raise ScenarioError("format", name, allowed, "not a format of movements")
+    raise ScenarioError("format", name, allowed, "not a movement format")
 
 
 def _candidates(content: Content) -> list[Format]:

@@ -88,11 +88,11 @@ def _read(content: Content, draft: Draft) -> None:
     columns = _columns(content, table)
     if columns is None or not table.rows:
         found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
-        allowed = "rows of time, id, x and y (or latitude and longitude), named by titles or by --columns"
+        allowed = "rows of time, id, x and y (or latitude and longitude), named by a header or by --columns"
         raise ScenarioError(content.name, found[:60], allowed, "not a table of movements")
     draft.notes += table.notes
     if columns is UNTITLED:
-        draft.notes.append("no titles: the columns were read as time, id, x, y")
+        draft.notes.append("no header: the columns were read as time, id, x, y")
     cells = [table.cells(row, columns)["id"] for row in table.rows]
     ids = table.ids(cells)
     wheres = [table.where(row) for row in table.rows]
@@ -104,7 +104,7 @@ def _read(content: Content, draft: Draft) -> None:
             draft.stop(nodes[k], Stop(0.0, *places[k]), wheres[k])
         draft.stop(nodes[k], Stop(times[k], *places[k]), wheres[k])
     if len(places) < len(table.rows):
-        draft.notes.append(f"rows without a place left out: {len(table.rows) - len(places):,}")
+        draft.notes.append(f"rows without a position left out: {len(table.rows) - len(places):,}")
     draft.notes += table.left_out(columns.values())
 
 
@@ -117,7 +117,7 @@ def _places(
     if "x" in columns:
         return {k: (at[0], at[1]) for k, at in enumerate(positions_in(table, columns)) if at}
     places = {k: place for k, place in enumerate(places_in(table, columns)) if place}
-    notes.append("latitude and longitude became metres from the middle of all places")
+    notes.append("latitude and longitude were converted to metres from the centre of all positions")
     return dict(zip(places, flat(list(places.values())), strict=True)) if places else {}
 
 

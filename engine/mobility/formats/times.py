@@ -135,7 +135,7 @@ def _scale(table: Table, column: int, first: float, notes: list[str]) -> float:
         if 5e8 <= first * scale < 5e9:  # the years 1985 to 2128
             notes.append(f"the times were read as {name} since 1970")
             return scale
-    allowed = f"a title such as time (ms), with {allowed}; or dates such as 2024-03-01 14:05:30"
+    allowed = f"a column name such as time (ms), with {allowed}; or dates such as 2024-03-01 14:05:30"
     raise ScenarioError(table.name, f"{first:.0f}"[:60], allowed, "unknown unit of time")
 
 

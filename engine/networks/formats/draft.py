@@ -162,7 +162,9 @@ class Draft:
         if in_metres and (globe := on_globe(list(self.places.values()))):
             for node, point in zip(self.places, globe, strict=True):
                 self.nodes[node] = self.nodes[node].model_copy(update=dict(zip("xyz", point, strict=True)))
-            self.notes.append("the places are too far apart for a flat map: they stand on a globe")
+            self.notes.append(
+                "the positions are too far apart for a flat map, so they were placed on a globe"
+            )
             return
         points = flat(list(self.places.values()))
         few = len(self.places) < max(2, len(self.nodes) / 4)
@@ -173,7 +175,7 @@ class Draft:
                 else "most nodes would lie on one another"
             )
             self.notes.append(
-                f"latitude and longitude were left aside ({reason}): the drawing follows the links"
+                f"latitude and longitude were ignored ({reason}): the drawing follows the links"
             )
             return
         unit = 1 if in_metres else 1_000

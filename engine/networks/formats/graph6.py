@@ -69,7 +69,7 @@ def _read(content: Content) -> NetworkFile:
         import networkx as nx
     except ImportError:
         allowed = "the file as GraphML or an edge list; or the installed Ringcast, which reads it"
-        problem = "this is graph6 or sparse6, which the page without a server does not read"
+        problem = "this is graph6 or sparse6, which the standalone HTML file does not read"
         raise ScenarioError(content.name, "graph6", allowed, problem) from None
     data: Any = first[
         line.start("sparse") :

@@ -45,7 +45,7 @@ def read_graph(
     numbers = {end for _, link in links for end in (link["source"], link["target"]) if type(end) is int}
     by_index = graph.by_index or _count_places(numbers, draft, has_ids=has_ids)
     if by_index and has_ids and not graph.by_index and not is_map_data:
-        draft.notes.append("the numbers in links were read as places in the list of nodes, from 0")
+        draft.notes.append("the numbers in links were read as indices into the list of nodes, from 0")
     indexed = tuple(draft.ids) if by_index else None
     for where, link in links:
         if link["source"] is None or link["target"] is None:
@@ -110,7 +110,7 @@ def _end(draft: Draft, raw: Any, indexed: tuple[str, ...] | None, where: str) ->
     if indexed is None or type(raw) is not int:
         return draft.end(raw, where)
     if not 0 <= raw < len(indexed):
-        allowed = f"an id, or a place in the list of nodes from 0 to {len(indexed) - 1:,}"
+        allowed = f"an id, or an index into the list of nodes from 0 to {len(indexed) - 1:,}"
         raise ScenarioError(where, raw, allowed, "no such node")
     return indexed[raw]
 

@@ -18,10 +18,12 @@ def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
         [node.z or 0.0 for node in nodes],
     )
     reason = (
-        "a fifth more than the shortest that joins all nodes" if joined else "longer ones give too many links"
+        "a fifth more than the shortest range that connects all nodes"
+        if joined
+        else "longer ranges give too many links"
     )
     if offer > MAX_COORDINATE:
-        offer, reason = MAX_COORDINATE, "the longest that is allowed"
+        offer, reason = MAX_COORDINATE, "the longest range that is allowed"
     return offer, f"positions only: links follow from a range, {offer:g} m to begin with ({reason})"
 
 

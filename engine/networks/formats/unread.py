@@ -68,7 +68,7 @@ def _name(content: Content) -> str | None:
     if name := next((name for name, form in _LINES.items() if re.search(form, start)), None):
         return name
     if _is_other_yaml(content, start):
-        return "YAML, but no topology of OTNS"
+        return "YAML, but not an OTNS topology"
     return "a file in the Trivial Graph Format (TGF)" if _is_tgf(content) else None
 
 

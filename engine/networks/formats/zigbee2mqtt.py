@@ -44,7 +44,7 @@ def _read(content: Content) -> NetworkFile:
             draft.without_end += 1
         else:
             draft.link(draft.end(source, f"{where}.source"), draft.end(target, f"{where}.target"), where)
-    draft.notes.append("types of devices, routes and link qualities left out: an LQI is no delivery ratio")
+    draft.notes.append("types of devices, routes and link qualities left out: an LQI is not a delivery ratio")
     if failed:
         draft.notes.append(f"devices that did not answer the scan, and may have more links: {failed:,}")
     return draft.finish("zigbee2mqtt", content.name)

@@ -15,7 +15,7 @@ from engine.run.why.table_watch import Look
 LOST = {
     "loss": "It got lost on the radio.",
     "fading": "The signal was too weak.",
-    "collision": "Another message destroyed it.",
+    "collision": "It collided with another message.",
     "busy": "The channel was never free.",
     "dead-link": "The link had failed.",
     "dead-node": "{to} was off.",

@@ -45,7 +45,10 @@ def _cause_unknown(case: Case, v: int) -> Reason:
 
 def left(case: Case, v: int) -> Reason | None:
     """The subscriber failed or unsubscribed while the publication was on its way, and had not missed it before."""
-    ways = (("off", "went off", case.left.off), ("unsubscribed", "unsubscribed", case.left.unsubscribed))
+    ways = (
+        ("off", "was switched off", case.left.off),
+        ("unsubscribed", "unsubscribed", case.left.unsubscribed),
+    )
     found = [(kind, did, by_node[v]) for kind, did, by_node in ways if v in by_node]
     if not found:
         return None
@@ -61,7 +64,7 @@ def holder_went_off(case: Case, v: int) -> Reason | None:
     departure = case.left.holder.get(v)
     if departure is None:
         return None
-    title = f"{case.names[departure.node]} went off with the copy for {case.names[v]}."
+    title = f"{case.names[departure.node]} was switched off while it held the copy for {case.names[v]}."
     text = f"The copy waited there for a route. {_when(departure)}"
     return Reason("holder-off", title, text, (departure.node,))
 
@@ -120,14 +123,16 @@ def kept(case: Case, v: int) -> Reason | None:
     if case.waiting.get(v) is not DeliveryState.KEPT:
         return None
     name = case.names[v]
-    return Reason("kept", f"It is kept for {name}.", f"A node stores it until there is a way to {name}.")
+    return Reason("kept", f"It is kept for {name}.", f"A node stores it until there is a route to {name}.")
 
 
 def cut_short(case: Case, v: int) -> Reason | None:
     """The rules below need the whole story."""
     if not case.is_cut_short:
         return None
-    return Reason("cut-short", f"{case.names[v]} missed it.", "The replay would take too long to tell why.")
+    return Reason(
+        "cut-short", f"{case.names[v]} missed it.", "The replay that would find the reason takes too long."
+    )
 
 
 def flooded(case: Case, v: int) -> Reason | None:
@@ -149,9 +154,9 @@ def circle(case: Case, v: int) -> Reason | None:
         return None  # both are below the same circle
     names = [case.names[w] for w in around]
     if len(around) == 2:
-        text = f"{names[0]} and {names[1]} each took the other for the way to the root."
+        text = f"{names[0]} and {names[1]} each took the other as the next hop to the root."
     else:
-        text = f"The way to the root ran in a circle: {', '.join(names)}."
+        text = f"The route to the root formed a loop: {', '.join(names)}."
     return Reason("circle", f"{case.names[v]} was cut off.", text, tuple(around))
 
 
@@ -196,9 +201,7 @@ def not_passed_on(case: Case, v: int) -> Reason | None:
     hops = [k for k, hop in enumerate(case.story.hops) if (hop.node, hop.to) == (node, to)]
     if hops:
         return lost(case, v, hops[-1])
-    text = (
-        f"{case.names[node]} did not send it to {case.names[to]}, the next one on the way to {case.names[v]}."
-    )
+    text = f"{case.names[node]} did not send it to {case.names[to]}, the next hop towards {case.names[v]}."
     looks = [look for look in case.looks.values() if look.node == node]
     found = [(look, key) for look in looks[-1:] for key, entry in look.entries.items() if entry.place == to]
     if looks and not found:
@@ -213,7 +216,7 @@ def no_route(case: Case, v: int) -> Reason | None:
     """The protocol tells whom its nodes knew how to reach, and v is not among them."""
     if case.routed is None or v in case.routed:
         return None
-    return Reason("no-route", f"No node knew the way to {case.names[v]}.", "")
+    return Reason("no-route", f"No node had a route to {case.names[v]}.", "")
 
 
 def lost_to_it(case: Case, v: int) -> Reason | None:

@@ -379,7 +379,7 @@ export const COMMANDS = {
     "menu": null
   },
   "halt": {
-    "title": "Stop everybody",
+    "title": "Stop all mobile nodes",
     "subject": "everybody",
     "present": "stops",
     "past": "stopped",
@@ -391,10 +391,10 @@ export const COMMANDS = {
     "menu": null
   },
   "go": {
-    "title": "Let everybody walk",
+    "title": "Let mobile nodes move",
     "subject": "everybody",
-    "present": "walks on",
-    "past": "walked on",
+    "present": "moves again",
+    "past": "moved again",
     "many": "starts",
     "symbol": "move",
     "effect": "change",
@@ -407,7 +407,7 @@ export const COMMANDS = {
     "subject": "a storm[ at {nodes}]",
     "present": "begins, for {duration_s}",
     "past": "began",
-    "many": "storms begin",
+    "many": "fault storms begin",
     "symbol": "storm",
     "effect": "fault",
     "service": false,

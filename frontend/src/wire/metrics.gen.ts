@@ -8,7 +8,7 @@ export const METRICS = {
     "better": "more",
     "unit": "%",
     "counted": false,
-    "help": "Of those who should get a publication, how many did.",
+    "help": "The share of expected deliveries that took place.",
     "family": "",
     "of_delivered": false
   },
@@ -18,7 +18,7 @@ export const METRICS = {
     "better": "more",
     "unit": "%",
     "counted": false,
-    "help": "Of all subscribers, those out of reach too.",
+    "help": "The share of all subscribers that were reached, counting unreachable subscribers too.",
     "family": "",
     "of_delivered": false
   },
@@ -28,7 +28,7 @@ export const METRICS = {
     "better": "more",
     "unit": "%",
     "counted": false,
-    "help": "Of the subscribers that a broker on the way of a publication knew.",
+    "help": "The share that was reached of the subscribers known to a broker on the publication's route.",
     "family": "",
     "of_delivered": false
   },
@@ -58,7 +58,7 @@ export const METRICS = {
     "better": "less",
     "unit": "%",
     "counted": false,
-    "help": "More than 1 s after publication: somebody kept the event until there was a way.",
+    "help": "More than 1 s after publication: a node stored the event until there was a route.",
     "family": "",
     "of_delivered": true
   },
@@ -78,7 +78,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "The longest way of all.",
+    "help": "The longest route of any delivery.",
     "family": "",
     "of_delivered": true
   },
@@ -88,7 +88,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "All that were sent.",
+    "help": "The total number sent.",
     "family": "",
     "of_delivered": false
   },
@@ -98,7 +98,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "Sends of publications only.",
+    "help": "Only transmissions of publications count.",
     "family": "",
     "of_delivered": false
   },
@@ -108,7 +108,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "All that were sent, of every kind.",
+    "help": "All messages sent, of every kind.",
     "family": "",
     "of_delivered": false
   },
@@ -118,7 +118,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "A message to a far node is one at every hop. A broadcast counts once.",
+    "help": "A multi-hop message counts at every hop. A broadcast counts once.",
     "family": "senders",
     "of_delivered": false
   },
@@ -128,7 +128,7 @@ export const METRICS = {
     "better": "less",
     "unit": "a second",
     "counted": true,
-    "help": "Of a node on average. A message to a far node is one at every hop.",
+    "help": "The average per node. A multi-hop message counts at every hop.",
     "family": "purpose",
     "of_delivered": false
   },
@@ -138,7 +138,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "Of a node on average, at the end.",
+    "help": "The average per node, at the end of the run.",
     "family": "purpose",
     "of_delivered": false
   },
@@ -148,7 +148,7 @@ export const METRICS = {
     "better": "less",
     "unit": "B",
     "counted": true,
-    "help": "By all nodes, with headers, retries and ACKs. A message to a far node counts at every hop.",
+    "help": "By all nodes, with headers, retries and ACKs. A multi-hop message counts at every hop.",
     "family": "",
     "of_delivered": false
   },
@@ -168,7 +168,7 @@ export const METRICS = {
     "better": "less",
     "unit": "s",
     "counted": false,
-    "help": "For how long all nodes together have sent.",
+    "help": "The total transmission time of all nodes.",
     "family": "",
     "of_delivered": false
   },
@@ -323,7 +323,7 @@ export const METRICS = {
     "of_delivered": false
   },
   "end_s": {
-    "title": "virtual time played",
+    "title": "virtual time simulated",
     "group": "Cost",
     "better": "",
     "unit": "s",
@@ -398,7 +398,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "For others, at the end.",
+    "help": "Subscriptions stored for other nodes, at the end of the run.",
     "family": "nodes",
     "of_delivered": false
   },

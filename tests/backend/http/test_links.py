@@ -139,7 +139,7 @@ def test_no_more_than_so_much_waits_for_a_replay(server: Serving, monkeypatch: p
     with server.viewer(session) as viewer:
         viewer.send(type="step", what="event")
         answer = viewer.command(1, do="fail-node", node="2")
-        assert answer["message"] == "too many requests wait for the replay"
+        assert answer["message"] == "too many requests are waiting for the replay"
         viewer.until(lambda m: isinstance(m, Frame) and m.kind == 2)
         assert refused(server.http.get(f"/api/sessions/{session['id']}/report"), 503)["path"] == "session"
         assert server.http.get("/api/health").status_code == 200

@@ -228,7 +228,7 @@ def test_some_sweeps_run_side_by_side_and_the_rest_wait_their_turn(
     for id in (a, b):
         until(server, id, "running")
     assert [job(server, id)["queue_place"] for id in (c, d)] == [1, 2]
-    assert job(server, c)["reason"] == "other sweeps run"
+    assert job(server, c)["reason"] == "other sweeps are running"
     assert server.http.post(f"/api/sweeps/{c}/cancel").json()["state"] == "cancelled"
     assert job(server, d)["queue_place"] == 1
     go(server, b)
@@ -296,7 +296,7 @@ def test_a_process_that_cannot_start_is_not_started_for_ever(
     server = own_server()
     reason = until(server, post(server)["id"], "failed")["reason"]
     words = "No module named nowhere (exit status 1)"
-    assert reason == f"the batch process cannot be started; its last words: {words}"
+    assert reason == f"the batch process cannot be started; its last output: {words}"
 
 
 def test_a_sweep_that_fails_says_why_and_can_be_resumed(own_server: Callable[..., Serving]) -> None:
@@ -318,7 +318,7 @@ def test_a_disk_that_fills_up_ends_what_runs_with_words(
         full = SimpleNamespace(free=7_000_000)
         patched.setattr(shutil, "disk_usage", lambda path: full)
         failed = until(server, id, "failed")
-        assert failed["reason"] == "the disk is nearly full: 7 MB are left; make room, then resume"
+        assert failed["reason"] == "the disk is nearly full: 7 MB are left; free some space, then resume"
         assert failed["done"] == 1
         assert server.http.post(f"/api/sweeps/{id}/resume").status_code == 503, "still full"
     go(server, id)

@@ -264,7 +264,7 @@ def test_before_any_run_there_is_an_empty_summary_and_no_run(
     assert pq.read_table(io.BytesIO(server.http.get(f"/api/sweeps/{id}/rows.parquet").content)).num_rows == 0
     assert "not been played yet" in refused(server.http.get(f"/api/sweeps/{id}/runs/0"), 404)["message"]
     full = refused(server.http.post("/api/sweeps", json=changed(repetitions=4)), 503)
-    assert (full["path"], full["message"]) == ("queue", "1 sweeps wait already")
+    assert (full["path"], full["message"]) == ("queue", "1 sweeps are already waiting")
 
 
 # --- the description
@@ -345,7 +345,7 @@ def test_limits_of_the_server_are_told(own_server: Callable[..., Serving]) -> No
     assert "4 nodes" in refused(server.http.post("/api/sweeps", json=SWEEP), 422)["allowed"]
     server = own_server(max_sweeps=0)
     small = changed(repetitions=1)
-    assert "no sweeps can be made" in refused(server.http.post("/api/sweeps", json=small), 503)["message"]
+    assert "sweeps are disabled" in refused(server.http.post("/api/sweeps", json=small), 503)["message"]
 
 
 def test_a_server_without_spark_says_how_to_install_it(
@@ -403,7 +403,7 @@ def test_an_estimate_follows_from_the_runs_tried() -> None:
     assert few.seconds is not None
     assert lots.seconds > few.seconds
     assert any("One seed" in warning for warning in few.warnings)
-    assert any("could not be played" in warning for warning in lots.warnings)
+    assert any("trial runs failed" in warning for warning in lots.warnings)
 
 
 def test_a_run_too_big_to_be_tried_has_an_estimate_without_a_time(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -416,7 +416,7 @@ def test_a_run_too_big_to_be_tried_has_an_estimate_without_a_time(monkeypatch: p
     found = asyncio.run(estimate.estimate_in_thread(load_sweep(SWEEP), "", False))
     held.set()
     assert (found.seconds, found.runs) == (None, 18)
-    assert "not known" in found.warnings[0]
+    assert "cannot be estimated" in found.warnings[0]
 
 
 @pytest.mark.parametrize(

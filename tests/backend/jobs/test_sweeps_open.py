@@ -82,4 +82,4 @@ def test_a_moment_that_cannot_be_reached_is_refused(
 def test_a_link_brings_its_own_moment(server: Serving) -> None:
     response = server.http.post("/api/sessions", json={"link": "s1.x", "from_s": 3})
     assert response.status_code == 422
-    assert "no from_s beside a link" in response.json()["error"]["allowed"]
+    assert "no from_s together with a link" in response.json()["error"]["allowed"]

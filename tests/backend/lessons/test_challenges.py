@@ -122,10 +122,10 @@ def test_a_refusal_may_have_words_of_its_own():
         ("Fails: publish node=0 channel=news", "", 13, "a challenge without Fails"),
         ("Goal: delivered = 1 and delay < 1", "", 13, "a challenge without Goal"),
         ("Best: fewest sends", "", 16, "Goal outside a challenge"),
-        ("delivered = 1 and delay < 1", "Be quick.", 16, "no condition"),
+        ("delivered = 1 and delay < 1", "Be quick.", 16, "not a condition"),
         ("delay < 1", "delay < 1 and sents < 9", 16, "there is no such measure"),
         ("delay < 1", "delay < 1\nGoal: nodes = 4, else: {nods}.", 17, "there is no such measure"),
-        ("{goal delay}", "{goal sends}", 21, "this is no goal"),
+        ("{goal delay}", "{goal sends}", 21, "this is not a goal"),
         ("Format: 2", "Format: 3", 1, "unknown format"),
     ],
 )

@@ -33,7 +33,7 @@ def line_of(words):
         ("quiet burst", "quiet loud", "Promises:", "wrong value"),
         ("quiet burst", "quiet link-fails", "Networks:", "link-fails needs cycles"),
         ("Cases: 48", "Cases: 2", "Cases:", "too few cases"),
-        ("Settle: 8", "Settle: 20", "```json", "a publishes at 10 s, too near the change at 1 s"),
+        ("Settle: 8", "Settle: 20", "```json", "a publishes at 10 s, too close to the change at 1 s"),
         ('"do": "publish"', '"do": "subscribe"', "```json", "no publication has a subscriber"),
         ('"subscribe", "node": "b", "channel": "news"', '"corrupt", "node": "b", "layer": "*"', "```json", "corruption"),
         ('"subscribe", "node": "b", "channel": "news"', '"fail-node", "nodes": 2', "```json", "cannot follow"),
@@ -73,7 +73,7 @@ def test_the_page_carries_each_exercise_without_its_solution(path):
     [
         ("", "", 0, "The solution passes, with 33 of 40 messages."),
         ("Budget: 40", "Budget: 32", 2, "the solution fails: Every promise holds, but"),
-        (START, SOLUTION, 2, "the start solves the exercise"),
+        (START, SOLUTION, 2, "the starting code already solves the exercise"),
         ("if k != j:", "if k != j", 2, f"mine.md:{line_of('if k != j')}: "),
     ],
     ids=["right", "budget", "start", "syntax"],
@@ -103,7 +103,11 @@ def test_a_server_offers_it_without_running_it_or_telling_the_solution(own_serve
 
 @pytest.mark.parametrize(
     ("file", "problem"),
-    [("shortcuts.md", "this name is taken"), ("a b.md", "no address"), ("notes.txt", "there is no lesson")],
+    [
+        ("shortcuts.md", "this name is taken"),
+        ("a b.md", "part of a URL"),
+        ("notes.txt", "there is no lesson"),
+    ],
 )
 def test_a_wrong_folder_is_refused(tmp_path, file, problem):
     (tmp_path / file).write_text(TEXT, "utf-8")
@@ -159,4 +163,4 @@ def test_an_exercise_from_a_file_takes_no_other_promise(tmp_path):
     (tmp_path / "mine.md").write_text(TEXT.replace("Budget: 40", "Budget: 20"), "utf-8")
     words = ["check", "flooding", "--exercise", "mine.md", "--cases", "3"]
     assert "and the budget is 20." in ringcast(tmp_path, *words).stdout
-    assert "an exercise fixes this" in ringcast(tmp_path, *words, "--promise", "quiet").stderr
+    assert "the exercise sets this option itself" in ringcast(tmp_path, *words, "--promise", "quiet").stderr

@@ -218,7 +218,7 @@ WRONG = {
         "Cube[int]", "Cube[float]", ', Int("wanted behind it", 0, 3)', "", "[j] = 3", "[j] = -1.0", "] > 0", "] < 0",
     ),
     "takes no subscriptions": (
-        "no request to subscribe", FLOOD, "start", "SUBSCRIPTIONS, FLOOD)", "FLOOD,), requests=REQUESTS[2:]",
+        "does not handle requests to subscribe", FLOOD, "start", "SUBSCRIPTIONS, FLOOD)", "FLOOD,), requests=REQUESTS[2:]",
         LAST, "from ringcast.declare import REQUESTS\n" + LAST,
     ),
 }  # fmt: skip

@@ -108,7 +108,7 @@ def test_a_session_survives_a_restart_of_the_server(tmp_path: Path, processes: b
             bye, code = watcher.until_closed()
             assert code == Close.RESTARTING
             assert bye is not None
-            assert "comes back" in bye["message"]
+            assert "returns when the server restarts" in bye["message"]
     with serving(settings_for(tmp_path, processes=processes)) as server:
         assert server.http.get("/api/health").json()["sessions"] == 0
         with server.viewer(session) as viewer:

@@ -101,7 +101,10 @@ def test_only_a_changed_plugin_gives_a_note(visit, tmp_path, document):
     register(written(tmp_path, DELIVER, "pass"))
     for _ in range(2):
         with visit() as (_, welcome):
-            assert welcome["note"].count("mine.py as it is now, perhaps differently") == 1
+            assert (
+                welcome["note"].count("current version of the plug-in mine.py, so the results may differ")
+                == 1
+            )
 
 
 def test_a_replayed_session_without_a_stored_hash_gets_the_note(visit, tmp_path):
@@ -112,4 +115,4 @@ def test_a_replayed_session_without_a_stored_hash_gets_the_note(visit, tmp_path)
         parked.snapshot = None
         del parked.extra["plugins"]
     with visit() as (_, welcome):
-        assert "perhaps differently" in welcome["note"]
+        assert "the results may differ" in welcome["note"]

@@ -147,14 +147,14 @@ def test_help_tells_of_all(argv: list[str], capsys: pytest.CaptureFixture[str]) 
 @pytest.mark.parametrize(
     ("argv", "expected"),
     [
-        (["moving", "--nodes", "0"], "--nodes: '0'; allowed are whole numbers from 1 to"),
-        (["moving", "--repeat", "few"], "--repeat: 'few'; allowed are whole numbers from 1 to"),
-        (["kernels", "--prove", "0"], "--prove: '0'; allowed are whole numbers from 1 to"),
-        (["kernels", "--prove", "9" * 30], "allowed are whole numbers from 1 to 10,000,000"),
+        (["moving", "--nodes", "0"], "--nodes: '0'; use a whole number from 1 to"),
+        (["moving", "--repeat", "few"], "--repeat: 'few'; use a whole number from 1 to"),
+        (["kernels", "--prove", "0"], "--prove: '0'; use a whole number from 1 to"),
+        (["kernels", "--prove", "9" * 30], "use a whole number from 1 to 10,000,000"),
         (["kernels", "--way", "ringps"], "--way: the benchmark always measures all routing schemes"),
-        (["radio", "--stretch", "0"], "--stretch: '0'; allowed are more than 0 and at most"),
-        (["radio", "--stretch", "nan"], "--stretch: 'nan'; allowed are more than 0 and at most"),
-        (["spark", "--runs", "1.5"], "--runs: '1.5'; allowed are whole numbers from 1 to"),
+        (["radio", "--stretch", "0"], "--stretch: '0'; the value must be above 0 and at most"),
+        (["radio", "--stretch", "nan"], "--stretch: 'nan'; the value must be above 0 and at most"),
+        (["spark", "--runs", "1.5"], "--runs: '1.5'; use a whole number from 1 to"),
     ],
 )
 def test_numbers_that_make_no_sense_are_refused(

@@ -114,10 +114,10 @@ def test_worst_writes_a_scenario_that_run_replays(tmp_path: Path, capsys: pytest
     ("arguments", "words"),
     [
         (["study", "convergency"], "invalid choice"),
-        (["study", "convergence", "--cases", "0"], "whole numbers from 1"),
+        (["study", "convergence", "--cases", "0"], "a whole number from 1"),
         (["study", "exactly-once", "--protocol", "token-ring"], "it has no subscribe and publish"),
         (["study", "convergence", "--protocol", "psv"], "unknown protocol"),
-        (["worst", "-", "--seed", "x"], "whole numbers from 0"),
+        (["worst", "-", "--seed", "x"], "a whole number from 0"),
         (["worst", "no-such-file.json"], "no such file"),
     ],
 )

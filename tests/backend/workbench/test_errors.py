@@ -34,8 +34,8 @@ MISTAKES = [
     (SEND, "net.broadcast(m)", 31, "net.broadcast is given too few", "net.broadcast(v, m)"),
     (SEND, "net.broadcast(v, Pub(1, 2, 3))", 31, "Pub is given too many", "Pub(channel, publication)"),
     ("is_subscribed(st, v,", "is_subscribed(v,", 29, "is_subscribed is given too few", "is_subscribed(st, v, "),
-    (SEND, "st.flood.seen + 1", 31, "a list for a number", "st.KEY.FIELD[v]"),
-    (SEND, "k[0]", 31, "a number for a list", "index"),
+    (SEND, "st.flood.seen + 1", 31, "a list as a number", "st.KEY.FIELD[v]"),
+    (SEND, "k[0]", 31, "a number as a list", "index"),
     (SEND, "raise SystemExit", 31, "SystemExit", "return"),
     (FIRST, "on_pub(st, net, v, j, m); k = 0", 26, "on_pub is called again and again", "net.after"),
     # What would never end.

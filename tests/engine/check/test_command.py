@@ -53,10 +53,13 @@ def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
     ("words", "problem"),
     [
         (["psrv"], "unknown protocol"),
-        (["psvr", "--cases", 0], "whole numbers from 1"),
+        (["psvr", "--cases", 0], "a whole number from 1"),
         (["psvr", "--param", "rule"], "NAME=VALUE"),
         (["psvr", "--param", "lease_s=soon"], "not a number"),
-        (["psvr", "--param", "channels=1"], "params: they refuse a case of the checker: too many channels"),
+        (
+            ["psvr", "--param", "channels=1"],
+            "params: the checker cannot run a case with these parameters: too many channels",
+        ),
         (["psvr", "--out", __file__], "this is a file"),
     ],
 )

@@ -76,7 +76,7 @@ def test_each_kind_of_failure_is_named(wrong, kind, words, mutate):
         ("net.broadcast(v, m)", "one publication has been sent"),
         ("net.broadcast(v, m); net.broadcast(v, m)", "messages multiply"),
         ("net.broadcast(v, Pub(0, 0, 0)); return", "do not die down"),
-        ("net.after(v, 0.0, m)", "time stands still"),
+        ("net.after(v, 0.0, m)", "virtual time does not advance"),
     ],
 )
 def test_a_storm_is_stopped(line, words, mutate):

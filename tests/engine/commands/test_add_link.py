@@ -75,13 +75,13 @@ def test_both_engines_agree_on_new_links() -> None:
 @pytest.mark.parametrize(
     ("event", "more", "says"),
     [
-        ({"do": "add-link", "link": ["0", "1"]}, {}, "linked already"),
+        ({"do": "add-link", "link": ["0", "1"]}, {}, "already linked"),
         ({"do": "remove-link", "link": ["0", "2"]}, {}, "no such link"),
         ({"do": "add-link", "link": ["0", "2"]}, {"radio": {"kind": "log-distance"}}, "signal strength"),
         (
             {"do": "add-link", "link": ["0", "2"]},
             {"mobility": WALK},
-            "where they are",
+            "depend on their positions",
         ),
     ],
 )
@@ -103,7 +103,7 @@ def test_a_removed_node_takes_its_links_along() -> None:
     run.command({"do": "remove-node", "node": "2"})
     assert working(run) == {"01", "34"}
     for again in (run, Run(run.scenario, saved=run.snapshot())):
-        with pytest.raises(ScenarioError, match="this node is gone"):
+        with pytest.raises(ScenarioError, match="this node has been removed"):
             again.command({"do": "restore-node", "node": "2"})
         with pytest.raises(ScenarioError, match="already taken"):
             again.command({"do": "add-node", "id": "2", "x": 0, "y": 0})

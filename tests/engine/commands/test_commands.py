@@ -228,7 +228,7 @@ def test_corrupting_one_variable_with_a_value() -> None:
             "event.field",
             "no such variable",
         ),
-        ({"do": "inject", "to": "0", "from": "3", "message": "PUB"}, "event.from", "no neighbour"),
+        ({"do": "inject", "to": "0", "from": "3", "message": "PUB"}, "event.from", "not a neighbour"),
         ({"do": "inject", "to": "0", "from": "1", "message": "NOPE"}, "event.message", "unknown message"),
         (
             {"do": "inject", "to": "0", "from": "1", "message": "UCM", "fields": {"x": 1}},

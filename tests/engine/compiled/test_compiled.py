@@ -88,7 +88,7 @@ OUTSIDE = [
     (mapping, "builds a dictionary"),
     (generator, "is a generator"),
     (power, "raises to a power"),
-    (logarithm, r"`math\.log` depends in its last bit"),
+    (logarithm, r"`math\.log` differs in its last bit"),
     (fraction, r"nothing compiled does setitem\(.*float64\)"),
     (by_module, "by way of its module"),
     # The source check cannot see that.
@@ -152,7 +152,7 @@ def test_a_rule_that_sends_without_end_is_stopped(fault: int, words: str) -> Non
 
 def test_a_number_beyond_its_domain_says_what_to_do() -> None:
     run = Run(load_scenario(document("straying", fault=odd.TOO_LARGE)), engine="compiled")
-    words = r"straying: a number .* beyond the domain .*, in `stray` of node 1 at .*; declare a wider domain, or play"
+    words = r"straying: a number .* beyond the domain .*, in `stray` of node 1 at .*; declare a wider domain, or run"
     with pytest.raises(ProtocolBug, match=words):
         run.advance(10.0)
 

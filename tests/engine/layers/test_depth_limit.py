@@ -124,7 +124,7 @@ def test_nodes_that_walk_into_a_winding_line_get_one_tree():
 def test_a_limit_that_the_user_sets_stays():
     run = play(document([HUB_FAILS], params={"max_depth": 10}))
     assert deliveries(run) == [0, 0]
-    assert "max_depth = 10 is less than the tree is deep: 3 of the nodes" in run.warnings()[0]
+    assert "max_depth = 10 is less than the depth of the tree: 3 of the nodes" in run.warnings()[0]
 
 
 def test_no_warning_names_a_limit_that_is_about_to_rise():

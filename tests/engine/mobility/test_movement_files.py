@@ -193,7 +193,7 @@ def test_a_cooja_simulation_without_a_unit_disk_offers_a_range() -> None:
         ('$ns_ at 2 "$node_(0) setdest 1 1 1"', "x, line 1", "set X_"),
         ("$node_($i) set X_ 1", "x, line 1", "number of a node"),
         (NS2 + '$ns_ at -4 "$node_(1) setdest 1 1 1"', "x, line 11", "seconds from 0"),
-        (NS2 + '$ns_ at 40 "$node_(0) setdest 1 1 -1"', "x, line 11", "metres a second"),
+        (NS2 + '$ns_ at 40 "$node_(0) setdest 1 1 -1"', "x, line 11", "metres per second"),
         (NS2 + '$ns_ at 40 "$node_(0) set X_ [expr 1 + 2]"', "x, line 11", "set X_ 8.0"),
         (NS2 + '$ns_ at 40 "$node_(0) setdest 1 1"', "x, line 11", "speed"),
         (NS2 + '$ns_ at 40 "$node_(0) setdest 1 1 0.000001"', "x, line 11", "seconds from 0"),
@@ -249,7 +249,7 @@ def test_a_table_names_nodes_by_id_or_counts_them():
     assert set(read_movements(data, "x", ["2", "1", "0"]).mobility.paths) == {"0", "1"}
     found = read_movements(data, "x", ["a", "b"])
     assert found.mobility.paths == {"a": ((0, 7, 7),), "b": ((0, 5, 5), (9, 6, 6))}
-    assert found.notes[1:] == ("rows without a place left out: 1", "columns left out: speed")
+    assert found.notes[1:] == ("rows without a position left out: 1", "columns left out: speed")
     with pytest.raises(ScenarioError, match=r"line 3: unknown node.*did you mean 'barn'"):
         read_movements(b"time,id,x,y\n0,barn,1,1\n5,barm,2,2\n", "x", ["barn", "well"])
 

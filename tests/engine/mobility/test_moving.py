@@ -181,10 +181,10 @@ def test_a_node_that_joins_stands_and_can_be_moved() -> None:
 
 
 def test_a_node_that_moves_by_itself_cannot_be_moved() -> None:
-    with pytest.raises(ScenarioError, match="this node moves by itself"):
+    with pytest.raises(ScenarioError, match="this node is mobile"):
         play(line([{"t": 5, "do": "move-node", "node": "c", "x": 1, "y": 1}]))
     run = play(line([]), 5.0)
-    with pytest.raises(ScenarioError, match="this node moves by itself"):
+    with pytest.raises(ScenarioError, match="this node is mobile"):
         run.command({"do": "move-node", "node": "c", "x": 1, "y": 1})
     run.command({"do": "move-node", "node": "a", "x": 1, "y": 1})
 

@@ -67,7 +67,7 @@ def test_all_clients_walk_by_default_and_no_router() -> None:
     ("more", "says"),
     [
         ({"protocol": {"name": "psvr"}}, "here a client keeps its router"),
-        ({"mobility": WALK | {"nodes": ["r1"]}}, "routers stand where there are clients"),
+        ({"mobility": WALK | {"nodes": ["r1"]}}, "routers are static in a network with clients"),
         ({"events": [{"t": 1, "do": "attach", "node": "c1", "to": "r2"}]}, "changes its router by moving"),
         ({"events": [{"t": 1, "do": "fail-link", "link": ["r0", "r3"]}]}, "no such link"),
     ],

@@ -37,7 +37,7 @@ def test_clients_are_where_the_document_says() -> None:
     ("clients", "topology", "path", "words"),
     [
         ({}, GEOMETRIC, "clients", "neither count nor at"),
-        ({"at": "home"}, GEOMETRIC, "clients.at", "beginning of ids"),
+        ({"at": "home"}, GEOMETRIC, "clients.at", "id prefix"),
         ({"at": ["99"]}, GEOMETRIC, "clients.at[0]", "unknown node"),
         ({"count": 20_000}, GEOMETRIC, "clients.count", "too many"),
         ({"count": 1}, {"kind": "zones", "Z": 2, "clients": 3}, "clients", "clients already"),

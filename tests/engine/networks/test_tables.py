@@ -227,7 +227,7 @@ def test_the_format_the_columns_or_the_extension_settle_it():
         ("a b\n", {"columns": ["-", "source", "target"]}, "too many columns"),
         ("a b\n", {"format": "gml", "columns": ["id"]}, "GML has no columns to name"),
         ("id,x,y\na,10,5,20,5\n", {}, "too many fields"),
-        ('id,x,y\na,"1,200",3\n', {}, "thousands or a fraction"),
+        ('id,x,y\na,"1,200",3\n', {}, "ambiguous: a thousands separator or a decimal separator"),
         ("source,target\n1,2\n\nid,x\n1,0\n", {}, "a second table"),
         ("id,lat,lon\na,148,3\n", {}, "not a latitude"),
         ('source,target,note\na,b,"open\nb,c,x\n', {}, "broken quotes"),

@@ -185,7 +185,7 @@ def test_brokers_are_the_nodes_that_the_parameter_means(brokers: Any, chosen: li
 
 
 @pytest.mark.parametrize(
-    ("brokers", "says"), [("x*", "no node has such an id"), ("b1", "beginning of ids"), (["c"], "brokers")]
+    ("brokers", "says"), [("x*", "no node has such an id"), ("b1", "id prefix"), (["c"], "brokers")]
 )
 def test_a_choice_of_no_node_is_refused(brokers: Any, says: str) -> None:
     with pytest.raises(ScenarioError, match=says):

@@ -98,14 +98,15 @@ CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
 
 @pytest.mark.parametrize("protocol", ["psvr2", "aodv", "mft", "hash"])
 @pytest.mark.parametrize(
-    ("do", "did"), [("unsubscribe", "unsubscribed"), ("fail-node", "went off"), ("remove-node", "went off")]
+    ("do", "did"),
+    [("unsubscribe", "unsubscribed"), ("fail-node", "was switched off"), ("remove-node", "was switched off")],
 )
 def test_a_subscriber_leaves_while_the_message_travels(protocol: str, do: str, did: str) -> None:
     publisher, v, more = ("c0", "c2", CLIENTS) if protocol == "mft" else ("0", "5", {})
     events = at(15, "subscribe", v) + at(47, "publish", publisher) + at(47.1, do, v)
     right = f"{v} {did}. That was 0.1 s after the publication."
     if protocol == "mft" and do != "unsubscribe":
-        right = "It is kept for c2. A node stores it until there is a way to c2."
+        right = "It is kept for c2. A node stores it until there is a route to c2."
     assert on_grid(protocol, events, 80, **more) == {v: right}
 
 
@@ -130,7 +131,8 @@ def test_a_node_fails_while_a_copy_waits_for_a_route(until: float) -> None:
     events = at(15, "subscribe", "3", "5", "7") + at(40, "publish", "0") + at(40.2, "fail-node", "1")
     events += at(42, "publish", "0") + at(47, "publish", "0") + at(47.15, "fail-node", "0")
     assert on_grid("aodv", events, until)["5"] == (
-        "0 went off with the copy for 5. The copy waited there for a route. That was 0.1 s after the publication."
+        "0 was switched off while it held the copy for 5. The copy waited there for a route. "
+        "That was 0.1 s after the publication."
     )
 
 
@@ -200,7 +202,7 @@ def test_old_numbers_and_a_tree_in_a_circle() -> None:
         run.network.names[v]: f"{reason.title} {reason.text}" for v, reason in answer.reasons.items()
     } == {
         "R174": "R174 had a new number. The message went to its old number, 131, which was R164 by then.",
-        "R34": "R34 was cut off. R2 and R53 each took the other for the way to the root.",
+        "R34": "R34 was cut off. R2 and R53 each took the other as the next hop to the root.",
     }
     facts = Facts(answer, start)
     facts.check_hops()

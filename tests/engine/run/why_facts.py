@@ -15,20 +15,20 @@ from engine.run.why.origin import Start
 PERHAPS = r"(A message was lost, perhaps one for others: (?P<a>.+) sent it to (?P<b>.+?)\. (?P<how>.+))?"
 SENTENCES = {
     "unsubscribed": r"(?P<v>.+) unsubscribed\. That was (?P<s>[\d.]+) s after the publication\.",
-    "holder-off": r"(?P<a>.+) went off with the copy for (?P<v>.+)\. The copy waited there for a route\. "
+    "holder-off": r"(?P<a>.+) was switched off while it held the copy for (?P<v>.+)\. The copy waited there for a route\. "
     r"That was (?P<s>[\d.]+) s after the publication\.",
     "stuck": r"It did not get beyond (?P<a>.+)\. The message for (?P<v>.+) came there, but (?P=a) did not send it on\.",
-    "off": r"(?P<v>.+) went off\. That was (?P<s>[\d.]+) s after the publication\.",
+    "off": r"(?P<v>.+) was switched off\. That was (?P<s>[\d.]+) s after the publication\.",
     "forgotten": r"(?P<v>.+) had lost its subscription\. The message from (?P<a>.+) came, "
     r"but .+ did not know that it subscribes\.",
     "not-delivered": r"(?P<v>.+) did not deliver it\. The message from (?P<a>.+) came\.",
     "lost": r"The message (to|for) (?P<v>.+) was lost( on its way)?\. (?P<a>.+) sent it to (?P<b>.+?)\. (?P<how>.+)",
     "on-its-way": r"It has not reached (?P<v>.+) yet\. "
     r"(Messages are still on their way|(?P<held>A node) may still send it on)\.",
-    "kept": r"It is kept for (?P<v>.+?)\. A node stores it until there is a way to .+\.",
+    "kept": r"It is kept for (?P<v>.+?)\. A node stores it until there is a route to .+\.",
     "flooded": r"The flood missed (?P<v>.+?)\. (?P<a>.+) flooded it, but no copy got that far\.",
-    "circle": r"(?P<v>.+) was cut off\. (?P<a>.+) and (?P<b>.+) each took the other for the way to the root\."
-    r"|(?P<v2>.+) was cut off\. The way to the root ran in a circle: (?P<around>.+)\.",
+    "circle": r"(?P<v>.+) was cut off\. (?P<a>.+) and (?P<b>.+) each took the other as the next hop to the root\."
+    r"|(?P<v2>.+) was cut off\. The route to the root formed a loop: (?P<around>.+)\.",
     "apart": r"(?P<v>.+) was in another tree\. Its tree ended at (?P<a>.+), that of (?P<p>.+) at (?P<b>.+)\.",
     "old-number": r"(?P<v>.+) had a new number\. The message went to its old number, (?P<x>\d+)"
     r"(, which was (?P<b>.+) by then)?\.",
@@ -39,9 +39,9 @@ SENTENCES = {
     r"but it sent nothing there\.",
     "unknown": r"(?P<a>.+) did not know of (?P<v>.+?)\. Its table had (no|(?P<x>\d+) as the next) subscriber after "
     r"(?P<p>\d+), but .+ was at (?P<q>\d+)\.",
-    "not-passed-on": r"It did not get beyond (?P<a>.+?)\. .+ did not send it to (?P<b>.+), the next one on the way to "
+    "not-passed-on": r"It did not get beyond (?P<a>.+?)\. .+ did not send it to (?P<b>.+), the next hop towards "
     r"(?P<v>.+?)\.( Its table had no entry for .+\.| Its entry for .+ was wrong\.)?",
-    "no-route": r"No node knew the way to (?P<v>.+)\. ",
+    "no-route": r"No node had a route to (?P<v>.+)\. ",
     "passed-through": r"No copy for (?P<v>.+) came\. All messages that came there were for others\. ?"
     + PERHAPS,
     "relayed": r"(?P<v>.+) only passed it on\. " + PERHAPS,

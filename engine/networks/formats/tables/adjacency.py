@@ -44,7 +44,7 @@ def blocks_in(table: Table) -> list[Row] | None:
 def read_lists(content: Content) -> NetworkFile:
     """A line a node."""
     table = table_of(content)
-    notes = [f"titles left out: {', '.join(table.titles)[:60]}"] if table.titles else []
+    notes = [f"header left out: {', '.join(table.titles)[:60]}"] if table.titles else []
     return _network(table, lists_in(table), "adjlist", notes)
 
 

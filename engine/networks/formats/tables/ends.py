@@ -28,7 +28,7 @@ def odd_end(table: Table, columns: tuple[int, int]) -> UnclearFormat | None:
     if _ends_with_remark(pairs):
         row, allowed = table.rows[-1], "the table without this line; or --format edgelist if it is a link"
         return UnclearFormat(
-            table.where(row), " ".join(row.cells)[:60], allowed, "a remark or a link", ["edgelist"]
+            table.where(row), " ".join(row.cells)[:60], allowed, "ambiguous: a remark or a link", ["edgelist"]
         )
     return None
 
@@ -36,13 +36,13 @@ def odd_end(table: Table, columns: tuple[int, int]) -> UnclearFormat | None:
 def _why_odd(cell: str, cells: set[str]) -> tuple[str, str] | None:
     """The problem and the advice."""
     if cell.lower() in _NOTHING:
-        return "a node or no value", "an empty cell"
+        return "ambiguous: a node or a missing value", "an empty cell"
     words, parts = cell.split(), cell.split(", ")
     has_nodes = (len(words) > 1 and cells.issuperset(words)) or (
         len(parts) > 1 and not cells.isdisjoint(parts)
     )
     return (
-        ("a node or a list of nodes", "a row for each link")
+        ("ambiguous: a node or a list of nodes", "a row for each link")
         if has_nodes or _LIST.fullmatch(cell[:200])
         else None
     )

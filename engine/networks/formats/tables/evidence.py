@@ -24,7 +24,7 @@ from engine.networks.formats.tables.tossim import is_tossim
 LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
 LIST_EXTENSIONS = (".adjlist",)
 
-_TITLES = "titles such as source, target or id, x, y"
+_TITLES = "column names such as source, target or id, x, y"
 _WORD = re.compile(r"\D{2,}")
 _NETWORKX = re.compile(r"#.*\n# GMT ")
 _NO_TABLES = re.compile(r"\.(py|js|ts|c|h|cc|cpp|java|go|rs|sh|sql|log|md|rst|ini|cfg|conf|toml|ya?ml)")
@@ -99,7 +99,9 @@ def _lists(table: Table, is_networkx: bool) -> Evidence:
     for row in rows:
         if DATA in row.cells or (is_networkx and not nodes.issuperset(row.cells)):
             allowed = "a line for each node, and a delimiter that is in no name; or --format adjlist"
-            return Evidence((), _doubt(table, row, allowed, "neighbours or parts of names", "adjlist"))
+            return Evidence(
+                (), _doubt(table, row, allowed, "ambiguous: neighbours or parts of names", "adjlist")
+            )
     return Evidence(("adjlist",))
 
 
@@ -130,7 +132,7 @@ def _by_shape(table: Table, is_edge_list: bool) -> Evidence:
     doubt = _odd_row(table)
     if doubt is None and begins_with_counts(table):
         allowed = "the file without this line if it counts the nodes and links; else --format edgelist"
-        doubt = _doubt(table, table.rows[0], allowed, "counts or a link", "edgelist")
+        doubt = _doubt(table, table.rows[0], allowed, "ambiguous: counts or a link", "edgelist")
         return Evidence((), doubt)
     start = first_end(table)
     if doubt is None and is_edge_list:
@@ -176,7 +178,9 @@ def _with_other_titles(table: Table) -> Evidence:
     ):
         return _links(table, start, start + 1)
     allowed = f"{_TITLES} or id, latitude, longitude; or --columns"
-    return Evidence((), UnclearFormat(table.name, titles, allowed, "unknown titles", ("edgelist", "csv")))
+    return Evidence(
+        (), UnclearFormat(table.name, titles, allowed, "unknown column names", ("edgelist", "csv"))
+    )
 
 
 def _is_tree(table: Table) -> bool:
@@ -252,7 +256,9 @@ def _odd_words(table: Table) -> UnclearFormat | None:
             table, rows[0], allowed, "no network format recognised: words, perhaps not links", "edgelist"
         )
     if _may_be_titles(pairs, rows[0].cells[start + 2 :], table.divider):
-        return _doubt(table, rows[0], f"{allowed}, if it is a link", "titles or a link", "edgelist")
+        return _doubt(
+            table, rows[0], f"{allowed}, if it is a link", "ambiguous: a header or a link", "edgelist"
+        )
     return None
 
 

@@ -134,10 +134,10 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
         names = None if content.columns else untitled_columns(table)
         if names is None:
             found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
-            allowed = "columns called x and y, or latitude and longitude, by titles or by --columns"
+            allowed = "columns called x and y, or latitude and longitude, by a header or by --columns"
             raise ScenarioError(content.name, found[:60], allowed, "not a table of positions")
         known = {name: k for k, name in enumerate(names)}
-        notes.append(f"no titles: the columns were read as {', '.join(names)}")
+        notes.append(f"no header: the columns were read as {', '.join(names)}")
     if "x" in known and "y" in known and not content.columns:
         known = with_degrees(table, known, is_told, notes)
     place = _AXES if "x" in known and "y" in known else tuple(_DEGREES)
@@ -174,11 +174,11 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
         return known
     if not is_titled and max(far_x, far_y) <= 90:
         allowed = (
-            "titles, or --columns, that say which is latitude and which longitude, or x and y for metres"
+            "a header or --columns that says which is latitude and which longitude, or x and y for metres"
         )
         row = table.rows[0]
         raise UnclearFormat(
-            table.where(row), " ".join(row.cells)[:60], allowed, "degrees without titles", ["csv"]
+            table.where(row), " ".join(row.cells)[:60], allowed, "degrees without a header", ["csv"]
         )
     east, north = (y, x) if far_y > 90 else (x, y)
     notes.append(f"degrees: {table.title(east)} was read as longitude, {table.title(north)} as latitude")
@@ -192,7 +192,7 @@ def _scale(table: Table, column: int, units: dict[str, float]) -> float:
     if unit and unit not in units:
         known = "m, km, cm, mm, in, ft, yd or mi" if units is _LENGTHS else "deg or rad"
         raise ScenarioError(
-            table.name, table.title(column), f"a title with {known}, or with no unit", "unknown unit"
+            table.name, table.title(column), f"a column name with {known}, or with no unit", "unknown unit"
         )
     return units.get(unit, 1.0)
 
@@ -205,7 +205,9 @@ def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
         if marked and is_rival and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
             row, cell = marked[0]
             allowed = f"{cell.replace(mark, '')} or {cell.replace(mark, '.')}0"
-            raise ScenarioError(table.where(row), cell, allowed, "thousands or a fraction")
+            raise ScenarioError(
+                table.where(row), cell, allowed, "ambiguous: a thousands separator or a decimal separator"
+            )
 
 
 def _metres(table: Table, row: Row, column: int, scale: float) -> float:

@@ -167,7 +167,7 @@ def _take_titles(table: Table, cells: list[str], captions: Sequence[Row], rows: 
     table.titles, table.columns = titles, columns_of(titles)
     table.rows = [row for row in rows if row.cells != cells]
     _note(table, "lines above the table left out", captions)
-    _note(table, "repeated titles left out", [row for row in rows if row.cells == cells])
+    _note(table, "repeated headers left out", [row for row in rows if row.cells == cells])
 
 
 def _sort_out_comments(table: Table, rows: list[Row]) -> None:
@@ -223,7 +223,7 @@ def _refuse_second_table(table: Table) -> None:
     for above, row in pairwise(table.rows if table.columns else ()):
         if row.line > above.line + 1 and "id" in (found := columns_of(row.cells)) and len(found) > 1:
             raise ScenarioError(
-                table.where(row), ", ".join(row.cells)[:60], "one table a file", "a second table"
+                table.where(row), ", ".join(row.cells)[:60], "one table per file", "a second table"
             )
 
 
