@@ -42,14 +42,18 @@ class BuiltinNetwork(BaseModel):
 
     name: str
     title: str
-    topology: dict[str, Any] = Field(description="of kind `explicit`, ready for a scenario document")
+    topology: dict[str, Any] = Field(
+        description="a topology of kind `explicit`, ready for a scenario document"
+    )
     facts: NetworkFacts
 
 
 class UploadedNetwork(BaseModel):
     """A network file, read; of a scenario, the network it starts on."""
 
-    topology: dict[str, Any] = Field(description="of kind `explicit`, ready for a scenario document")
+    topology: dict[str, Any] = Field(
+        description="a topology of kind `explicit`, ready for a scenario document"
+    )
     facts: NetworkFacts
     format: str = Field(description="recognised by the content")
     preview: FilePreview
@@ -66,7 +70,7 @@ class UploadedNetwork(BaseModel):
     )
     mobility: dict[str, Any] | None = Field(
         default=None,
-        description="of a movement file: how nodes move, of kind `trace`, ready for a scenario document",
+        description="for a movement file: the mobility, of kind `trace`, ready for a scenario document",
     )
 
 

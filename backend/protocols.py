@@ -31,7 +31,7 @@ class Param(Declared):
     hi: float
     unit: str
     symbol: str = Field(description="the symbol used in the paper")
-    role: str = Field(description="what it means to those who run the protocol; empty: nothing special")
+    role: str = Field(description="what the parameter means to users of the protocol; empty: nothing special")
     multiple_of: str = Field(
         description="a parameter with a shorter time, which must pass several times meanwhile; empty: none"
     )

@@ -90,7 +90,7 @@ def _claim(out: Path, names: set[str]) -> None:
         if (out / name).exists():
             allowed = "another folder, or this folder after you have moved the file away"
             raise ScenarioError(
-                "--out", str(out / name), allowed, "a file that Ringcast has not written is in the way"
+                "--out", str(out / name), allowed, "this would overwrite a file that Ringcast did not write"
             )
     out.mkdir(parents=True, exist_ok=True)
     part = mark.with_name(f"{MARK}.part")

@@ -18,8 +18,8 @@ def check_packages(*names: str) -> None:
         is_package = path.stem == "__init__"
         if not (is_package and (path.parents[1] / "ringcast" / "_packages.py").exists()):
             raise ImportError(
-                f"{path.parent if is_package else path} is in the way: Ringcast has a package {name!r} of its own. "
-                "Rename yours, or start Python in another folder.",
+                f"{path.parent if is_package else path} hides Ringcast's own package {name!r}. Rename "
+                "your file or folder, or start Python in another folder.",
                 name=name,
                 path=origin,
             )

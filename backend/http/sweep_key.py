@@ -16,8 +16,8 @@ ABOUT = "the key for sweeps, if the server has one"
 REFUSED: dict[int | str, dict[str, Any]] = {
     403: {
         "model": ErrorBody,
-        "description": f"The header `{HEADER}` is missing or wrong, or the sweep is somebody else's. "
-        "After many wrong keys the answer is 429.",
+        "description": f"The header `{HEADER}` is missing or wrong, or the sweep belongs to another user. After "
+        "many wrong keys the answer is 429.",
     }
 }
 """For the description of a route that reads the key."""

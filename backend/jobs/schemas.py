@@ -59,7 +59,7 @@ class SweepEstimate(BaseModel):
 
 
 class SweepValues(BaseModel):
-    """Which values of an axis can be played."""
+    """Which values of an axis can be simulated."""
 
     problems: list[str | None] = Field(
         description="for each value, why no run can start with it; null: a run can start, or the "

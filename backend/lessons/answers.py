@@ -81,5 +81,5 @@ class Result(BaseModel):
         description="refused: it has ended and not reached the goal; other run: not one of the challenge"
     )
     value: float = Field(description="the value of the measure that counts")
-    text: str = Field(description="the same with its unit")
+    text: str = Field(description="the value with its unit")
     reason: str = Field(description="why it was refused; **bold** and `code` as in Markdown")

@@ -186,7 +186,9 @@ class Comparison:
         variants = [variant for variant in variants if variant not in unavailable]
         if len(variants) > (room := messages.MAX_COMPARED - len(self._unavailable)):
             allowed = f"at most {room} here; or a server that can simulate all runs of this session"
-            problem = "too many runs to compare, with those that the session keeps but cannot simulate now"
+            problem = (
+                "too many runs to compare, including the runs that the session keeps but cannot simulate now"
+            )
             raise ScenarioError("runs", len(variants), allowed, problem)
         before, followers = list(self.followers), list[Follower]()
         for variant in variants:

@@ -40,6 +40,6 @@ class Output(BaseModel):
 
 
 class Loaded(Output):
-    """The protocol of a file, or its mistake. After a mistake the earlier code stays."""
+    """The protocol of a file, or its error. After an error the previous code stays loaded."""
 
     protocol: Protocol | None

@@ -75,7 +75,7 @@ class Edited:
         self._printed.append((sys._getframe(1).f_lineno, _shown(text.getvalue())))
 
     def _input(self, prompt: object = "") -> str:
-        raise EOFError("nobody can type an answer here")
+        raise EOFError("input() is not available here")
 
 
 def _shown(text: str) -> str:

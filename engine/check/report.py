@@ -24,12 +24,12 @@ class CheckProgress(BaseModel):
     """What a check does next."""
 
     stage: Literal["cases", "budget", "shrinking"]
-    done: int = Field(description="cases that have passed")
+    done: int = Field(description="the number of cases that have passed")
     total: int
 
 
 class PromiseResult(BaseModel):
-    """One promise. It is ok only if all its cases were played."""
+    """One promise. It is ok only if all its cases were run."""
 
     promise: str
     title: str = Field(description="ends the sentence `It delivers when`")
@@ -65,10 +65,10 @@ class CheckReport(BaseModel):
     sentence: str
     protocol: str | None
     title: str | None
-    sha256: str | None = Field(description="of the plug-in's text in UTF-8, with line ends as on Linux")
+    sha256: str | None = Field(description="the hash of the plug-in's text in UTF-8, with Unix line endings")
     exercise: str | None
     seed: int
-    cases: int = Field(description="that were asked for")
+    cases: int = Field(description="the number of cases that were requested")
     promises: list[PromiseResult]
     failure: FailingRun | None = None
     messages: MessageCount | None = None

@@ -19,8 +19,9 @@ class NodesByRole(Part):
     """The nodes that have a role when the command runs. It does not depend on the protocol."""
 
     role: Role = Field(
-        description="router: a working node that is no client, or for restore-node a failed one; "
-        "centre: the default root of a tree; failed: switched off"
+        description="router: a working node that is not a client (for restore-node, a failed "
+        "router); centre: the default root of a tree; failed: a node that is "
+        "switched off"
     )
     count: Annotated[int, COUNT] | None = Field(
         default=None, description="the maximum number of these nodes, chosen at random; default: all"

@@ -50,7 +50,7 @@ class Storm(Command):
     covered_by = ()  # its faults are commands of their own
 
     do: Literal["storm"]
-    duration_s: Duration = Field(description="how long the storm lasts")
+    duration_s: Duration = Field(description="how long the fault storm lasts")
     seed: Annotated[int, WholeNumber(0, MAX_SEED)] | None = Field(
         default=None, description="the seed of its random choices; default: the scenario's"
     )
@@ -90,12 +90,12 @@ class Storm(Command):
         """Refuse a storm in which nothing happens, or far too much."""
         if not self.rates:
             raise invalid(
-                "nothing happens in this storm", "at least one rate above 0, such as link_flaps_per_s"
+                "this fault storm has no faults", "at least one rate above 0, such as link_flaps_per_s"
             )
         faults = self.duration_s * sum(self.rates.values())
         if faults > MAX_STORM:
             allowed = f"at most {MAX_STORM:,} faults: lower rates, or a shorter duration_s"
-            raise invalid(f"about {readable(round(faults))} faults in one storm", allowed)
+            raise invalid(f"about {readable(round(faults))} faults in one fault storm", allowed)
         return self
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:

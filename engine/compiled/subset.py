@@ -141,7 +141,7 @@ def _call_in_module(node: ast.Call, func: ast.Attribute, f: FunctionType) -> Ite
     if isinstance(called, FunctionType):
         yield (
             node.lineno,
-            f"`{ast.unparse(func)}` is called by way of its module; import `{func.attr}` by its name",
+            f"`{ast.unparse(func)}` is called through its module; import `{func.attr}` by its name",
         )
 
 

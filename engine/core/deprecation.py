@@ -113,7 +113,9 @@ def takes_old_arguments(declare: T) -> T:
         is_old, convert = import_module(DECLARATIONS).CALLS[name]
         if not is_old(args[own:], given):
             return current(*args, **given)
-        deprecated(f"{name} with the arguments of 1.0.0", "those of docs/your-own-protocol.md")
+        deprecated(
+            f"{name} with the arguments of 1.0.0", "the arguments described in docs/your-own-protocol.md"
+        )
         return current(*args[:own], **convert(*args[own:], **given))
 
     if own:

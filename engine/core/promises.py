@@ -42,7 +42,7 @@ TITLES = {
 """Each ends the sentence "It delivers when"."""
 MEANINGS = {
     Promise.QUIET: "Nothing fails. Nodes subscribe to several channels, also at 0 s, and unsubscribe.",
-    Promise.BURST: "Many publications are under way at once.",
+    Promise.BURST: "Many publications are in flight at once.",
     Promise.CHURN: "Nodes subscribe and unsubscribe. No other subscriber is skipped meanwhile.",
     Promise.LINK_FAILS: "Links fail, and may come back. The network stays connected.",
     Promise.ONE_WAY: "Links fail in one direction. The other links connect the network.",

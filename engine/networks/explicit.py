@@ -49,7 +49,7 @@ class Explicit(Source):
     links: tuple[Link, ...] = Field(
         default=(),
         max_length=MAX_LINKS,
-        description="pairs of node ids, each link once; a link works both ways",
+        description="pairs of node ids, each link once; a link works in both directions",
     )
     range_m: Metres | None = Field(
         default=None, description="links follow from positions in metres; then give no links"

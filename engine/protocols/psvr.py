@@ -228,7 +228,7 @@ def table(st: PsvrState, v: int, c: int, now: float) -> dict[str, Any]:
         age = renewed(now - rs.heard[v][c][k], st.par.lease_s * factor) if ns != NONE else None
         rows.append((k, p, (p, ns, age, spare)))
     columns = (("Position", ""), ("Next", "position"), ("Renewed", ""), ("Candidate", "position"))
-    note = f"An entry not renewed for {st.par.forget_s * factor:g} s gives way to its candidate."
+    note = f"An entry that is not renewed for {st.par.forget_s * factor:g} s is replaced by its candidate."
     return {"title": "Next subscriber, by position", "columns": columns, "rows": rows, "note": note}
 
 

@@ -57,7 +57,7 @@ class Scenario(Part):
 
     version: Literal[1] = Field(description="the version of the document's format")
     name: Annotated[str, Text(200)] = Field(
-        default="", description="a title for people; it does not change the run"
+        default="", description="a title for readers; it does not affect the run"
     )
     seed: Annotated[int, WholeNumber(0, MAX_SEED)] = Field(
         default=1,

@@ -53,13 +53,16 @@ def test_a_file_in_the_way_is_named_and_not_run(file, code, named, tmp_path):
     (tmp_path / file).parent.mkdir(exist_ok=True)
     (tmp_path / file).write_text("print('was run')")
     done = python(f"import ringcast; {code}", tmp_path)
-    assert f"ImportError: {tmp_path / named} is in the way" in done.stderr
+    assert f"ImportError: {tmp_path / named} hides Ringcast's own package" in done.stderr
     assert done.stdout == ""
 
 
 def test_a_module_of_the_users_that_is_already_imported_is_named(tmp_path):
     (tmp_path / "engine.py").touch()
-    assert f"{tmp_path / 'engine.py'} is in the way" in python("import engine, ringcast", tmp_path).stderr
+    assert (
+        f"{tmp_path / 'engine.py'} hides Ringcast's own package"
+        in python("import engine, ringcast", tmp_path).stderr
+    )
 
 
 def test_plain_folders_of_these_names_disturb_nothing(tmp_path):

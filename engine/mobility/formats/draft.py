@@ -72,7 +72,9 @@ class Draft:
             return [numbers[node] for node in ids]
         # Some ids of the network beside unknown ones are a mistake, unless the file counts from 0.
         if all(node.isdigit() for node in ids) and ("0" in ids or not any(node in numbers for node in ids)):
-            self.notes.append("the ids are not those of the network: 0 was read as its first node, and so on")
+            self.notes.append(
+                "the file's ids are not the network's ids, so 0 was read as the first node, 1 as the second, and so on"
+            )
             return [self.node(node, where) for node, where in zip(ids, wheres, strict=True)]
         node, where = next(pair for pair in zip(ids, wheres, strict=True) if pair[0] not in numbers)
         raise ScenarioError(where, node[:60], one_of(node, list(numbers)), "unknown node")

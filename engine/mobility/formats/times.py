@@ -113,7 +113,7 @@ def _check_midnight(
         goes_back |= t < latest.get(node, t)
         latest[node] = t
     if goes_back:
-        notes.append("the rows are not in the order of time; all times were read as those of one day")
+        notes.append("the rows are not in time order; all times were read as times of the same day")
 
 
 def _unit(title: str) -> str:

@@ -19,7 +19,7 @@ MISTAKES = [
     ("Pub: on_pub}", "Pub: onpub}", 34, "the name onpub is not known", "Write on_pub"),
     ("stabilises=True", "stabilises=true", 35, "the name true is not known", "Write True"),
     ("stabilises=True", "title=7", 35, "cannot be shown", "in quotes"),
-    ("class Flood", "input()\nclass Flood", 8, "nobody can type", "parameter"),
+    ("class Flood", "input()\nclass Flood", 8, "input() is not available", "parameter"),
     ("class Flood", "while True: pass\nclass Flood", 8, "this loop does not end", "condition"),
     ("is_subscribed(st,", "is_subscibed(st,", 29, "is_subscibed is not known", "Write is_subscribed"),
     (FIRST, "k += 1", 26, "k has no value yet", "before this line"),

@@ -90,7 +90,7 @@ OUTSIDE = [
     (power, "raises to a power"),
     (logarithm, r"`math\.log` differs in its last bit"),
     (fraction, r"nothing compiled does setitem\(.*float64\)"),
-    (by_module, "by way of its module"),
+    (by_module, "through its module"),
     # The source check cannot see that.
     (row_as_number, r"`st.odd.small\[v\] = st.odd.peer\[v\]`: nothing compiled does setitem\("),
 ]
