@@ -10,7 +10,7 @@ import tempfile
 from typing import Any
 
 from engine.sweeps import Folder, load_sweep
-from spark_batch.java import JAVA_OPTIONS, class_archive
+from spark_batch.java import JAVA_OPTIONS, class_archive, quoted
 from spark_batch.job import Job
 from spark_batch.session import Session, connect
 from spark_batch.statistics import by_point, differences
@@ -38,7 +38,7 @@ def main() -> int:
     part = path.with_suffix(f".{os.getpid()}")
     written = False
     try:
-        options = f"{JAVA_OPTIONS} -XX:ArchiveClassesAtExit={part}"
+        options = f"{JAVA_OPTIONS} {quoted(f'-XX:ArchiveClassesAtExit={part}')}"
         session = connect("local[2]", {"spark.driver.extraJavaOptions": options})
         _load_classes(session)
         _stop(session)

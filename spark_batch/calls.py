@@ -7,11 +7,12 @@ Out: {"is": "ready"}, then for each line {"results": […]} in the order of the 
 import json
 import os
 import sys
-from collections.abc import Mapping, Sequence
-from functools import cache
+from collections.abc import Callable, Mapping, Sequence
+from functools import cache, partial
 from typing import Any
 
 from spark_batch import shipping, tasks
+from spark_batch.broadcast import broadcast
 from spark_batch.errors import reason
 from spark_batch.session import Session, connect
 from spark_batch.worker_check import check_workers
@@ -24,12 +25,18 @@ def call_on_spark(
     session: Session, program: shipping.Program | None, function: str, arguments: Sequence[Any]
 ) -> list[Any]:
     """The results of a function for each of `arguments`, in their order."""
+    return _call(session, partial(tasks.call_task, program=program), function, arguments)
+
+
+def _call(
+    session: Session, make_task: Callable[..., tasks.Task], function: str, arguments: Sequence[Any]
+) -> list[Any]:
     texts = tuple(json.dumps(each) for each in arguments)
     count = min(len(texts), TASKS_PER_SLOT * session.slots)
     if not count:
         return []
     indices = session.spark.range(0, len(texts), 1, count)
-    rows = indices.mapInArrow(tasks.call_task(function, texts, program), "call long, result string").collect()
+    rows = indices.mapInArrow(make_task(function, texts), "call long, result string").collect()
     return [json.loads(row.result) for row in sorted(rows, key=lambda row: int(row.call))]
 
 
@@ -53,12 +60,13 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
         answer(error=reason(error))
         return 2
     program = None if session.local else tasks.ship("")
-    answer(**{"is": "ready"})
-    for line in sys.stdin:
-        request = json.loads(line)
-        try:
-            answer(results=call_on_spark(session, program, request["function"], request["arguments"]))
-        except Exception as error:
-            answer(error=reason(error))
+    with broadcast(session, partial(tasks.call_task, program=program)) as make_task:
+        answer(**{"is": "ready"})
+        for line in sys.stdin:
+            request = json.loads(line)
+            try:
+                answer(results=_call(session, make_task, request["function"], request["arguments"]))
+            except Exception as error:
+                answer(error=reason(error))
     session.stop()
     return 0

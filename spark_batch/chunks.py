@@ -9,8 +9,10 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 
 from engine.core.deprecation import deprecated
-from engine.sweeps import Folder, Sweep
+from engine.sweeps import Folder, Plan, Sweep
+from engine.sweeps.damage import CHECKSUM_KEY, PLACEHOLDER, matches_checksum, with_checksum
 from engine.sweeps.files import LocalFiles
+from engine.sweeps.folder import chunk_name
 from engine.sweeps.rows import row_columns
 from spark_batch.play import Player
 
@@ -46,20 +48,36 @@ def play_runs(sweep: Sweep, first: int, end: int) -> pa.Table:
 
 
 def to_parquet(table: pa.Table) -> bytes:
-    """A table as a Parquet file."""
+    """A table as a Parquet file with a checksum."""
     file = pa.BufferOutputStream()
-    pq.write_table(table, file, compression="zstd")
-    return bytes(file.getvalue())
+    with pq.ParquetWriter(file, table.schema, compression="zstd") as writer:
+        writer.write_table(table)
+        writer.add_key_value_metadata({CHECKSUM_KEY: PLACEHOLDER})
+    return with_checksum(bytes(file.getvalue()))
 
 
-def read_runs(folder: Folder, numbers: Iterable[int]) -> Iterator[pa.Table]:
-    """The rows of these chunks, one chunk at a time."""
-    for data in folder.read_chunks(numbers):
-        yield pq.ParquetFile(pa.BufferReader(data)).read(use_threads=False)
+def decode(folder: Folder, name: str, data: bytes) -> pa.Table:
+    """The table in a Parquet file of the folder. Raises: DamagedFile"""
+    with folder.decoding(name, data):
+        table = pq.ParquetFile(pa.BufferReader(data)).read(use_threads=False)
+        table.validate(full=True)
+        return table.replace_schema_metadata()
+
+
+def read_runs(folder: Folder, numbers: Iterable[int], plan: Plan | None = None) -> Iterator[pa.Table]:
+    """The rows of these chunks, one chunk at a time. Raises: DamagedFile, also for runs that `plan` does not list."""
+    numbers = list(numbers)
+    for number, data in zip(numbers, folder.read_chunks(numbers), strict=True):
+        table = decode(folder, chunk_name(number), data)
+        if plan is not None:
+            folder.check_runs(plan, number, table["run"].to_pylist())
+        yield table
 
 
 def count_failed(data: bytes) -> int | None:
     """The number of runs with an error in a chunk's file. None if the file is damaged."""
+    if matches_checksum(data) is False:
+        return None
     try:
         return int(pq.read_metadata(pa.BufferReader(data)).metadata[FAILED])
     except (OSError, KeyError, TypeError, ValueError):

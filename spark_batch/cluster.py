@@ -21,7 +21,7 @@ import psutil
 from engine.compiled.cache import home
 from engine.core.errors import ScenarioError
 from engine.documents.locations import output_path
-from spark_batch.java import java_home, java_options, spark_home
+from spark_batch.java import java_home, java_options, locale_variables, spark_home
 
 HOST = "127.0.0.1"
 START_TIMEOUT_S = 60.0
@@ -139,6 +139,7 @@ class Cluster:
 
     def _launch(self, name: str, java_class: str, *arguments: str) -> int:
         env = {key: value for key, value in os.environ.items() if key != "SPARK_HOME"} | {
+            **locale_variables(),
             "JAVA_HOME": str(java_home()),
             "PYSPARK_PYTHON": sys.executable,
             "SPARK_DAEMON_JAVA_OPTS": f"{os.environ.get('SPARK_DAEMON_JAVA_OPTS', '')} {java_options()}".strip(),

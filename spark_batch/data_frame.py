@@ -17,12 +17,15 @@ from uuid import uuid4
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
+from engine.sweeps.folder import chunk_name
+from spark_batch import launch
 from spark_batch.chunks import read_runs
 from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job, reason
+from spark_batch.masters import is_local
 from spark_batch.progress_bar import ProgressBar
-from spark_batch.session import DEFAULT_MASTER, Session, borrow, connect
-from spark_batch.summary import read_rows
+from spark_batch.session import DEFAULT_MASTER, Session, borrow, check_version, connect
+from spark_batch.summary import is_readable, read_rows
 from spark_batch.upload import upload
 
 if TYPE_CHECKING:
@@ -43,14 +46,22 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
             bar.close()
-    return _rows(session, sweep, folder).orderBy("run")
+        return _rows(session, sweep, folder).orderBy("run")
 
 
 def _rows(session: Session, sweep: Sweep, folder: Folder) -> DataFrame:
     """Spark on this machine reads a local folder when it needs the rows. Any other gets them now."""
-    if folder.local and session.master.startswith("local"):
+    local, numbers = is_local(session.master), sorted(folder.chunks())
+    # Spark would read every file below `rows`, also a copy that somebody has made of a chunk.
+    if (
+        local
+        and folder.local
+        and is_readable(folder.rows)
+        and set(folder.names("rows")) == set(map(chunk_name, numbers))
+    ):
         return read_rows(session.spark, sweep, [folder.rows])
-    rows = upload(session.spark, read_runs(folder, sorted(folder.chunks())), lambda action: action())
+    tables = read_runs(folder, numbers, folder.plan())
+    rows = upload(session.spark, tables, lambda action: action(), replicated=not local)
     assert rows is not None  # a sweep has runs
     return rows
 
@@ -66,6 +77,7 @@ def _folder(out: str | os.PathLike[str] | None) -> Folder:
 
 def _session(spark: SparkSession | None) -> Session:
     """The given session, the running one, or a new local one. Asking Spark for a new one would change a running one."""
+    check_version()
     from pyspark import SparkContext
     from pyspark.errors import PySparkRuntimeError
     from pyspark.sql import SparkSession
@@ -81,7 +93,7 @@ def _session(spark: SparkSession | None) -> Session:
         )
     before = dict(os.environ)
     try:
-        session = connect(DEFAULT_MASTER)
+        session = connect(launch.submitted_master() or DEFAULT_MASTER)
     finally:
         for name in os.environ.keys() - before.keys():
             del os.environ[name]

@@ -9,6 +9,7 @@ from engine.documents.locations import LOCAL, local_path
 from engine.sweeps import Folder, Sweep
 from engine.sweeps.folder import VERSIONS
 from spark_batch import s3_address
+from spark_batch.ownership import owned
 from spark_batch.s3 import connect
 
 ALLOWED = f"{LOCAL}, or {s3_address.FORM}"
@@ -25,15 +26,17 @@ def open_folder(given: str | os.PathLike[str], option: str = "out") -> Folder:
 
 @contextmanager
 def claimed(folder: Folder, sweep: Sweep) -> Iterator[None]:
-    """Claim the folder. If it was free and the sweep never gets a plan, it is free again afterwards.
+    """Own and claim the folder. If it was free and the sweep never gets a plan, it is free again afterwards.
 
-    Raises: ScenarioError
+    Raises: ScenarioError, also if another writer owns the folder.
     """
-    was_free = folder.claim(sweep)
-    try:
-        yield
-    finally:
-        with suppress(OSError, ScenarioError):  # the reason why it never began matters more
-            if was_free and folder.plan() is None:
-                folder.remove(VERSIONS)
-                folder.remove("sweep.json")
+    with owned(folder, "claim") as ownership:
+        was_free = folder.claim(sweep)
+        try:
+            yield
+        finally:
+            with suppress(OSError, ScenarioError):  # the reason why it never began matters more
+                if was_free and not folder.begun:
+                    ownership.check()
+                    folder.remove(VERSIONS)
+                    folder.remove("sweep.json")

@@ -6,8 +6,10 @@ Javas print a warning. So a script calls Java without that argument.
 
 import os
 import re
+import shlex
 import shutil
 import subprocess
+import sys
 import tempfile
 from contextlib import suppress
 from importlib.metadata import PackageNotFoundError, version
@@ -31,7 +33,7 @@ arguments=()
 for argument in "$@"; do
   [ "$argument" = "--add-modules=jdk.incubator.vector" ] || arguments+=("$argument")
 done
-exec "{java}" "${{arguments[@]}}"
+exec {java} "${{arguments[@]}}"
 """
 
 
@@ -93,7 +95,28 @@ def class_archive() -> Path:
 def java_options() -> str:
     """Options for all Java processes of Spark on this machine."""
     archive = class_archive()
-    return f"{JAVA_OPTIONS} -XX:SharedArchiveFile={archive}" if archive.exists() else JAVA_OPTIONS
+    return (
+        f"{JAVA_OPTIONS} {quoted(f'-XX:SharedArchiveFile={archive}')}" if archive.exists() else JAVA_OPTIONS
+    )
+
+
+def quoted(option: str) -> str:
+    """An option for a list of Java options. Spark splits such a list at spaces, and removes quotes and backslashes."""
+    return '"' + option.replace("\\", "\\\\").replace('"', '\\"') + '"'
+
+
+def locale_variables() -> dict[str, str]:
+    """What Java needs in its environment to read file names as Python does.
+
+    Under the C locale, or a locale that is not installed, Python uses UTF-8, but Java on Linux uses ASCII.
+    """
+    if sys.platform != "linux" or sys.getfilesystemencoding() != "utf-8":
+        return {}
+    with suppress(OSError, subprocess.SubprocessError):
+        done = subprocess.run(["locale", "charmap"], capture_output=True, check=True, timeout=30)
+        if done.stdout.strip() == b"UTF-8" and not done.stderr:
+            return {}
+    return {"LC_ALL": "C.UTF-8"}
 
 
 def _version(java: Path) -> int:
@@ -109,11 +132,11 @@ def _version(java: Path) -> int:
 def _wrap(java: Path) -> Path:
     """A JAVA_HOME whose `java` is the script for this Java. It lies with the compiled code."""
     folder = home() / "ringcast-java"
-    script, text = folder / "bin" / "java", SCRIPT.format(java=java)
-    if not script.exists() or script.read_text() != text:
+    script, text = folder / "bin" / "java", os.fsencode(SCRIPT.format(java=shlex.quote(str(java))))
+    if not os.access(script, os.X_OK) or script.read_bytes() != text:
         script.parent.mkdir(parents=True, exist_ok=True)
         handle, part = tempfile.mkstemp(dir=script.parent)
-        with os.fdopen(handle, "w") as file:
+        with os.fdopen(handle, "wb") as file:
             file.write(text)
         os.chmod(part, 0o755)
         os.replace(part, script)

@@ -2,24 +2,27 @@
 
 The driver never holds the grid. Chunks follow from the plan by arithmetic, Spark plays them in waves, and the driver
 writes each chunk as it arrives. Workers never touch the folder. Finished chunks are never played again, so a resumed sweep
-has the same rows as an undisturbed one.
+has the same rows as an undisturbed one. A job owns its folder while it runs, and first repairs what is damaged there.
 """
 
 import json
 import shutil
 import threading
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 from typing import TypeVar
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
+from engine.sweeps.damage import DamagedFile
 from engine.sweeps.rows import disk_bytes
-from spark_batch import shipping, tasks
+from spark_batch import repair, shipping, tasks
 from spark_batch.calibration import calibrate, plan_for
 from spark_batch.errors import Cancelled as Cancelled
 from spark_batch.errors import reason as reason
+from spark_batch.ownership import Ownership, owned
 from spark_batch.progress import ChunkCounter, Progress
 from spark_batch.session import WAITING, Session
 from spark_batch.summary import Summaries
@@ -72,7 +75,10 @@ class Job:
         Raises: Cancelled, ScenarioError, and Spark's errors, which `reason` turns into a sentence.
         """
         try:
-            self._play()
+            sweep = self.folder.sweep()
+            self._report(Progress(0, 0, sweep.runs, doing="starting"))
+            with owned(self.folder, "job") as ownership:
+                self._play(sweep, ownership)
         except Exception:
             if self._cancelled.is_set():
                 raise Cancelled from None
@@ -80,46 +86,66 @@ class Job:
         finally:
             self._ended.set()
 
-    def _play(self) -> None:
-        sweep = self.folder.sweep()
-        self._report(Progress(0, 0, sweep.runs, doing="starting"))
+    def _play(self, sweep: Sweep, ownership: Ownership) -> None:
         self.folder.begin()
-        complete = self.folder.done
-        if not complete:
-            check_disk(sweep, self.folder)
-            check_workers(self.session, self.tag, self._report_step, self._cancelled.is_set)
-        counter = self._count_chunks(sweep)
-        if complete and counter.done == sweep.runs:
-            self._report(counter.progress())
+        found = repair.survey(self.folder, self._stop_if_cancelled)
+        if repair.is_complete(self.folder, sweep, found):
+            failed = sum(chunk.failed for chunk in found.values() if chunk is not None)
+            self._report(Progress(sweep.runs, failed, sweep.runs))
             self._on_summary()
             return
-        program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
-        waves = Waves(self.session, sweep, counter.plan, self.tag, program)
-        summaries = Summaries(self.session, sweep, self.folder, counter.plan, self.tag)
+        ownership.check()
+        self.folder.remove("_done")
+        plan = repair.restore_plan(self.folder, sweep, found)
+        check_disk(sweep, self.folder)
+        check_workers(self.session, self.tag, self._report_step, self._cancelled.is_set)
+        if plan is None:
+            run_s = self._in_thread(lambda: calibrate(sweep, self._report_step, self._cancelled.is_set).mean)
+            plan = plan_for(sweep, run_s, self.session.slots)
+            ownership.check()
+            self.folder.write_plan(plan)
+        ownership.check()
+        counter = ChunkCounter(self.folder, plan, found=repair.remove_unusable(self.folder, plan, found))
+        summaries = Summaries(self.session, sweep, self.folder, plan, self.tag)
+        if counter.done < sweep.runs:
+            program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
+            with Waves(self.session, sweep, plan, self.tag, program) as waves:
+                self._play_missing(waves, summaries, counter, ownership)
+        self._report(counter.progress("summarising"))
+        ownership.check()
+        summaries.write_final(counter.done, counter.failed)
+        self._on_summary()
+        ownership.check()
+        self.folder.finish()
+        self._report(counter.progress())
+
+    def _play_missing(
+        self, waves: Waves, summaries: Summaries, counter: ChunkCounter, ownership: Ownership
+    ) -> None:
+        """Simulate the missing chunks, the small ones first, and report progress until they are done."""
+
+        def store(number: int, data: bytes) -> None:
+            ownership.check()
+            counter.store(number, data)
+
+        def poll() -> None:
+            self._report(counter.update())
+            self._stop_if_cancelled()
+
         self._report(counter.progress())
         first_chunks = [number for number in counter.plan.firsts() if number not in counter.chunks]
         if first_chunks:
             done, begin = counter.done, time.monotonic()
-            self._play_chunks(waves, first_chunks, counter)
+            waves.play(first_chunks, store, poll)
             run_s = (time.monotonic() - begin) / max(1, counter.done - done)
-            if run_s * (sweep.runs - counter.done) > SHORT_S:
+            if run_s * (counter.plan.runs - counter.done) > SHORT_S:
                 self._summarise(summaries, counter, pairs=False)
         with _PartialSummaries(self, summaries, counter):
-            self._play_chunks(waves, self._missing(counter), counter)
-        self._report(counter.progress("summarising"))
-        summaries.write_final(counter.done, counter.failed)
-        self._on_summary()
-        self.folder.write("_done", b"")
-        self._report(counter.progress())
+            waves.play(self._missing(counter), store, poll)
 
-    def _count_chunks(self, sweep: Sweep) -> ChunkCounter:
-        """Count the finished chunks. Makes the plan if there is none yet."""
-        plan = self.folder.plan()
-        if plan is None:
-            run_s = self._in_thread(lambda: calibrate(sweep, self._report_step, self._cancelled.is_set).mean)
-            plan = plan_for(sweep, run_s, self.session.slots)
-            self.folder.write_plan(plan)
-        return ChunkCounter(self.folder, plan)
+    def _stop_if_cancelled(self) -> None:
+        if self._cancelled.is_set():
+            raise Cancelled
 
     def _pack_program(self, sweep: Sweep) -> shipping.Program:
         """The program for workers on other machines."""
@@ -140,24 +166,13 @@ class Job:
         thread.start()
         while thread.is_alive():
             thread.join(0.1)
-            if self._cancelled.is_set():
-                raise Cancelled
+            self._stop_if_cancelled()
         if errors:
             raise errors[0]
         return results[0]
 
     def _missing(self, counter: ChunkCounter) -> Iterator[int]:
         return (number for number in counter.plan.order() if number not in counter.chunks)
-
-    def _play_chunks(self, waves: Waves, numbers: Iterable[int], counter: ChunkCounter) -> None:
-        """Play these chunks into the folder, and report progress until they are done."""
-
-        def poll() -> None:
-            self._report(counter.update())
-            if self._cancelled.is_set():
-                raise Cancelled
-
-        waves.play(numbers, counter.store, poll)
 
     def _summarise(self, summaries: Summaries, counter: ChunkCounter, *, pairs: bool = True) -> None:
         if summaries.write_partial(counter.done, counter.failed, pairs=pairs):
@@ -199,9 +214,11 @@ def check_disk(sweep: Sweep, folder: Folder) -> None:
     """Raises: ScenarioError if the missing results do not fit on the disk."""
     if not folder.local:
         return
-    done, plan = 0, folder.plan()
-    if plan is not None:
-        done = sum(end - first for first, end in map(plan.chunk, folder.chunks()))
+    done = 0
+    with suppress(DamagedFile):
+        if (plan := folder.plan(sweep.runs)) is not None:
+            numbers = filter(range(plan.chunks).__contains__, folder.chunks())
+            done = sum(end - first for first, end in map(plan.chunk, numbers))
     needed = disk_bytes(sweep) * (sweep.runs - done) // sweep.runs
     free = shutil.disk_usage(folder.path).free
     if needed + SPARE_BYTES > free:

@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 
 from engine.core.errors import ScenarioError
 from spark_batch.errors import without_tokens
-from spark_batch.java import java_home, java_options
-from spark_batch.masters import is_on_this_machine
+from spark_batch.java import java_home, java_options, locale_variables
+from spark_batch.masters import is_local, is_on_this_machine
 
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession
@@ -59,6 +59,7 @@ def submitted_master() -> str | None:
 def set_environment(master: str) -> None:
     """Set the variables that Spark's launcher reads."""
     os.environ["JAVA_HOME"] = str(java_home())
+    os.environ.update(locale_variables())
     os.environ.pop("SPARK_HOME", None)  # it may name another Spark than the installed package
     os.environ["PYSPARK_DRIVER_PYTHON"] = sys.executable
     if is_on_this_machine(master):
@@ -70,15 +71,15 @@ def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
     if master in ("local", "local[*]") or (master.startswith("local[") and "," not in master):
         slots = master.removeprefix("local").strip("[]") or "1"
         master = f"local[{slots},{MAX_TRIES}]"
-    logging = Path(__file__).parent / "log4j2.properties"
+    logging = (Path(__file__).absolute().parent / "log4j2.properties").as_uri()
     settings = {
         "spark.master": master,
         "spark.app.name": "ringcast",
         "spark.driver.memory": "900m",
-        "spark.driver.extraJavaOptions": f"-Dlog4j2.configurationFile=file:{logging} {java_options()}",
+        "spark.driver.extraJavaOptions": f"-Dlog4j2.configurationFile={logging} {java_options()}",
         "spark.ui.showConsoleProgress": "false",
     }
-    if master.startswith("local"):
+    if is_local(master):
         settings |= {"spark.driver.host": "127.0.0.1", "spark.driver.bindAddress": "127.0.0.1"}
         settings |= {"spark.python.daemon.module": "spark_batch.daemon"}
     # Elsewhere our choice of a garbage collector could clash with the site's, and the class archive is missing.
@@ -92,7 +93,7 @@ def start_submitted(master: str, conf: Mapping[str, str]) -> SparkSession:
     if late := [name for name in conf if name.startswith(JAVA_START_SETTINGS)]:
         allowed = "the same as an option of spark-submit, before the script"
         raise ScenarioError("--conf", ", ".join(late), allowed, "Java has started already")
-    python = sys.executable if master.startswith("local") else "python3"
+    python = sys.executable if is_local(master) else "python3"
     return _start(master, conf, {"spark.log.level": "ERROR"}, python)
 
 

@@ -1,5 +1,6 @@
 """The address of a Spark master: what it means, and whether anybody answers there."""
 
+import re
 import socket
 from contextlib import suppress
 from urllib.parse import urlsplit
@@ -10,15 +11,21 @@ from spark_batch.errors import without_tokens
 CONNECT_TIMEOUT_S = 10.0
 """For a master to accept a connection."""
 DEFAULT_PORTS = {"spark": 7077, "sc": 15002, "https": 443, "http": 80}
+LOCAL = re.compile(r"local(\[(\*|[0-9]+)(\s*,\s*[0-9]+)?\])?|local-cluster\[[0-9,\s]+\]")
+
+
+def is_local(master: str) -> bool:
+    """Whether Spark runs without a cluster. `localhost:7077` is not such a master."""
+    return LOCAL.fullmatch(master) is not None
 
 
 def addresses(master: str) -> list[tuple[str, int]]:
     """The hosts and ports of a master. None for `local` and `yarn`. Raises: ScenarioError"""
-    if master.startswith(("local", "yarn")):
+    if is_local(master) or master == "yarn":
         return []
     kind, _, rest = master.partition("://")
     if kind not in ("spark", "sc", "k8s"):
-        allowed = "local[*], spark://…, sc://…, yarn, k8s://…"
+        allowed = "local[*], spark://HOST:PORT, sc://…, yarn, k8s://…; other masters through spark-submit"
         raise ScenarioError("master", without_tokens(master), allowed, "no Spark master")
     if kind == "k8s":  # without a scheme of its own it means https
         kind, _, rest = (
@@ -57,4 +64,4 @@ def is_on_this_machine(master: str) -> bool:
     """Whether it is local, or a standalone master on loopback. A port of Kubernetes there may be a tunnel."""
     if master.startswith("spark://"):
         return all(host in ("127.0.0.1", "localhost") for host, _ in addresses(master))
-    return master.startswith("local")
+    return is_local(master)

@@ -1,15 +1,15 @@
 """The progress of a sweep, counted from the chunks in its folder."""
 
-import sys
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 from engine.core.deprecation import deprecated
 from engine.sweeps import Folder, Plan
 from spark_batch.chunks import count_failed
+from spark_batch.repair import Chunk, remove_unusable, survey
 
 RATE_WINDOW_S = 30.0
 
@@ -27,25 +27,31 @@ class Progress:
 
 
 class ChunkCounter:
-    """Counts the runs in finished chunks: those that the folder has at first, and those that are stored through it."""
+    """Counts the runs in finished chunks: those that the folder has at first, and those that are stored through it.
 
-    def __init__(self, folder: Folder, plan: Plan, clock: Callable[[], float] = time.monotonic) -> None:
+    `found`: the usable chunks of the folder, if they are known already.
+    """
+
+    def __init__(
+        self,
+        folder: Folder,
+        plan: Plan,
+        clock: Callable[[], float] = time.monotonic,
+        found: Mapping[int, Chunk] | None = None,
+    ) -> None:
         self.folder, self.plan, self._clock = folder, plan, clock
         self.chunks: set[int] = set()
         self.done = self.failed = 0
         self._lock = threading.Lock()
         self._history: deque[tuple[float, int]] = deque()
-        self._count_folder()
+        self._count_folder(found)
         self._note_time()
 
-    def _count_folder(self) -> None:
-        numbers = [number for number in self.folder.chunks() if number not in self.chunks]
-        for number, data in zip(numbers, self.folder.read_chunks(numbers), strict=True):
-            if (failed := count_failed(data)) is None:
-                sys.stderr.write(f"chunk {number} in {self.folder} is damaged and will be played again\n")
-                self.folder.remove_chunk(number)
-            else:
-                self._add(number, failed)
+    def _count_folder(self, found: Mapping[int, Chunk] | None = None) -> None:
+        if found is None:
+            found = remove_unusable(self.folder, self.plan, survey(self.folder))
+        for number, chunk in found.items():
+            self._add(number, chunk.failed)
 
     def store(self, number: int, data: bytes) -> None:
         """Write a chunk and count it. Several threads may call this."""

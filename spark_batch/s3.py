@@ -17,6 +17,7 @@ from pyarrow import fs
 from engine.core.errors import ScenarioError
 from engine.sweeps.files import Files
 from spark_batch.s3_address import S3Address
+from spark_batch.s3_proxy import proxy_for
 
 TIMEOUT_S = 10.0
 """For a connection, and for a transfer that stalls. pyarrow tries a request three times."""
@@ -24,11 +25,15 @@ READ_AHEAD = 8
 KEYS = "keys that may list, read, write and delete there, in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
 
 
+class KeysRefused(ScenarioError):
+    """The store has answered with 401 or 403."""
+
+
 class S3Files(Files):
     """A folder in a store. Raises: FileNotFoundError for a missing file, ScenarioError for all other trouble."""
 
-    def __init__(self, store: fs.FileSystem, address: S3Address, option: str) -> None:
-        self._store, self._address, self._option = store, address, option
+    def __init__(self, store: fs.FileSystem, address: S3Address, option: str, proxy: str = "") -> None:
+        self._store, self._address, self._option, self._proxy = store, address, option, proxy
 
     def __str__(self) -> str:
         return str(self._address)
@@ -49,14 +54,16 @@ class S3Files(Files):
         """pyarrow's error as a sentence. Only its code is repeated: a store's own words may quote the key."""
         address = self._address
         store = f"the store at {address.scheme}://{address.endpoint}" if address.endpoint else "AWS S3"
+        store += f", through the proxy {self._proxy}," if self._proxy else ""
         match = re.search(r"AWS Error ([A-Z_]+(?: \(HTTP status \d+\))?)", text)
         code = match[1] if match else "no code"
+        kind = ScenarioError
         if code == "NO_SUCH_BUCKET":
             problem, allowed = f"{store} has no bucket {address.bucket}", "a bucket that exists"
         elif re.search("configured region|PermanentRedirect|AuthorizationHeaderMalformed|status 301", text):
             problem, allowed = "the bucket is in another region", "its region in AWS_REGION"
         elif re.search("ACCESS|SIGNATURE|TOKEN|status 40[13]", code):
-            problem, allowed = f"{store} refuses the keys", KEYS
+            problem, allowed, kind = f"{store} refuses the keys", KEYS, KeysRefused
         elif code == "NETWORK_CONNECTION" and re.search("curlCode: (35|51|58|60|77)\\b", text):
             problem = f"no secure connection to {store}"
             allowed = "a certificate that this machine trusts, or http:// in AWS_ENDPOINT_URL"
@@ -64,15 +71,24 @@ class S3Files(Files):
             problem, allowed = f"{store} does not answer", "a running store; AWS_ENDPOINT_URL names another"
         else:
             problem, allowed = f"{store} reports an error: {code}", "an S3 store that works and has room"
-        return ScenarioError(self._option, str(self), allowed, problem)
+        allowed += "; or the store's host in NO_PROXY, to reach it directly" if self._proxy else ""
+        return kind(self._option, str(self), allowed, problem)
 
     def _list(self, key: str, *, recursive: bool = False) -> list[fs.FileInfo]:
         with self._explained():
             return list(self._store.get_file_info(fs.FileSelector(key, True, recursive)))
 
     def _type(self, key: str) -> fs.FileType:
-        with self._explained():
-            return self._store.get_file_info(key).type
+        try:
+            with self._explained():
+                return self._store.get_file_info(key).type
+        except KeysRefused:
+            return self._listed_type(key)
+
+    def _listed_type(self, key: str) -> fs.FileType:
+        """Keys that may list only one folder can get 403 instead of 404 for a missing name. The listing tells."""
+        entries = self._list(key.rpartition("/")[0] or key)
+        return next((entry.type for entry in entries if entry.path == key), fs.FileType.NotFound)
 
     def check(self) -> None:
         """Raises: ScenarioError unless the store answers, takes the keys and has the bucket."""
@@ -85,8 +101,9 @@ class S3Files(Files):
             raise self._error("AWS Error NO_SUCH_BUCKET")
 
     def create(self) -> None:
-        if self._address.path and self._has_object(self._address.root):
-            raise ScenarioError(self._option, str(self), "an empty or a new folder", "this is a file")
+        with suppress(KeysRefused):  # keys for PATH/* may not ask about PATH itself
+            if self._address.path and self._has_object(self._address.root):
+                raise ScenarioError(self._option, str(self), "an empty or a new folder", "this is a file")
 
     def _has_object(self, key: str) -> bool:
         """One request. Asking for the type of a missing name takes three."""
@@ -95,10 +112,17 @@ class S3Files(Files):
                 return True
         except FileNotFoundError:
             return False
+        except KeysRefused:
+            return self._listed_type(key) == fs.FileType.File
 
     def read(self, name: str) -> bytes:
-        with self._explained(), self._store.open_input_file(self._key(name)) as file:
-            return bytes(file.read())
+        try:
+            with self._explained(), self._store.open_input_file(self._key(name)) as file:
+                return bytes(file.read())
+        except KeysRefused:
+            if self._listed_type(self._key(name)) == fs.FileType.File:
+                raise
+        raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT), f"{self}/{name}")
 
     def read_each(self, names: Iterable[str]) -> Iterator[bytes]:
         with ThreadPoolExecutor(READ_AHEAD) as pool:
@@ -128,11 +152,19 @@ class S3Files(Files):
 
     def remove(self, name: str) -> None:
         kind = self._type(key := self._key(name))
-        with suppress(FileNotFoundError), self._explained():
-            if kind == fs.FileType.Directory:
+        if kind == fs.FileType.File:
+            self._delete(key)
+        elif kind == fs.FileType.Directory:
+            # One by one: for `delete_dir`, pyarrow omits the Content-MD5 that older stores demand.
+            for entry in self._list(key, recursive=True):
+                if entry.is_file:
+                    self._delete(entry.path)
+            with suppress(OSError, pa.ArrowException):  # only empty markers of folders are left
                 self._store.delete_dir(key)
-            elif kind == fs.FileType.File:
-                self._store.delete_file(key)
+
+    def _delete(self, key: str) -> None:
+        with suppress(FileNotFoundError), self._explained():
+            self._store.delete_file(key)
 
     def entries(self) -> list[str]:
         return [entry.base_name for entry in self._list(self._address.root)]
@@ -153,6 +185,7 @@ def connect(address: S3Address, option: str) -> S3Files:
         raise ScenarioError(option, str(address), "pyarrow from PyPI", "this pyarrow has no S3") from None
     # One request for a small file instead of three.
     newer = {"allow_delayed_open": True} if int(pa.__version__.partition(".")[0]) >= 21 else {}
+    proxy = proxy_for(address, option)
     store = S3FileSystem(
         access_key=address.access_key,
         secret_key=address.secret_key,
@@ -161,8 +194,9 @@ def connect(address: S3Address, option: str) -> S3Files:
         endpoint_override=address.endpoint,
         connect_timeout=TIMEOUT_S,
         request_timeout=TIMEOUT_S,
+        proxy_options=proxy,
         **newer,
     )
-    files = S3Files(store, address, option)
+    files = S3Files(store, address, option, f"{proxy['host']}:{proxy['port']}" if proxy else "")
     files.check()
     return files

@@ -20,13 +20,15 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from engine.core.errors import ScenarioError
 from spark_batch import launch
 from spark_batch.errors import spark_message, without_tokens
-from spark_batch.masters import check_master
+from spark_batch.masters import check_master, is_local
 
 if TYPE_CHECKING:
     from pyspark.sql import SparkSession
 
 MASTER_VARIABLE = "RINGCAST_MASTER"
 DEFAULT_MASTER = "local[*]"
+MIN_SPARK = 4
+"""Earlier versions can neither take nor return Arrow tables."""
 START_TIMEOUT_S = 90.0
 """For a session to start. It needs no executor for that, except on YARN."""
 YARN_START_S = 15.0
@@ -74,7 +76,7 @@ class Session:
     ) -> None:
         self.spark, self.master = spark, without_tokens(master)
         self.connect = master.startswith("sc://")
-        self.local = master.startswith("local") and not borrowed and not submitted
+        self.local = is_local(master) and not borrowed and not submitted
         self.configurable = not borrowed
         self._slots, self._counted_at = 0, -math.inf
 
@@ -97,7 +99,7 @@ class Session:
             plan = self.spark.sql("explain select * from range(1)").collect()[0][0]
             splits = re.search(r"splits=(\d+)", plan)
             slots = int(splits[1]) if splits else 1
-        elif self.master.startswith("local"):
+        elif is_local(self.master):
             slots = self._slots or int(self.spark.sparkContext.defaultParallelism)
         else:  # defaultParallelism is 2 without any executor
             context = self.spark.sparkContext._jsc.sc()
@@ -190,12 +192,26 @@ class Session:
             self.spark.stop()
 
 
+def check_version(spark: SparkSession | None = None) -> None:
+    """Check PySpark, and the Spark of a session. `spark-submit` and notebooks bring their own. Raises: ScenarioError"""
+    import pyspark
+
+    for name, version in (("PySpark", pyspark.__version__), ("Spark", spark.version if spark else "")):
+        if (major := re.match(r"[0-9]+", version)) and int(major[0]) < MIN_SPARK:
+            allowed = (
+                f"Spark {MIN_SPARK}.0 or newer. Without such a cluster, run the sweep without spark-submit or a "
+                "session of your own: it then uses the Spark that comes with ringcast[spark], on this machine"
+            )
+            raise ScenarioError("spark", version, allowed, f"this {name} is too old for sweeps")
+
+
 def borrow(spark: SparkSession) -> Session:
     """Somebody else's session, classic or Connect. Raises: ScenarioError"""
     if not (hasattr(spark, "createDataFrame") and hasattr(spark, "stop")):
         raise ScenarioError("spark", type(spark).__name__, "a SparkSession, or None", "not a Spark session")
     if _is_stopped(spark):
         raise ScenarioError("spark", "a stopped session", "a running one, or None", "this session has ended")
+    check_version(spark)
     return Session(spark, "sc://" if _is_connect(spark) else str(spark.sparkContext.master), borrowed=True)
 
 
@@ -217,13 +233,17 @@ def connect(
     `on_wait` is called every second while YARN keeps the application in its queue.
     Raises: ScenarioError without Java, and if the master does not answer or refuses.
     """
+    check_version()
     submitted = launch.submitted_master()
     if submitted and master and master != submitted:
         allowed = "--master as an option of spark-submit, before the script"
         problem = f"spark-submit has chosen {without_tokens(submitted)}"
         raise ScenarioError("--master", without_tokens(master), allowed, problem)
     master = submitted or master or os.environ.get(MASTER_VARIABLE) or DEFAULT_MASTER
-    check_master(master)
+    if not submitted or master.startswith(
+        ("spark://", "sc://")
+    ):  # vendors add masters that only their Spark knows
+        check_master(master)
     if master.startswith("sc://"):
         start_spark = launch.start_connect
     elif submitted:
@@ -237,7 +257,8 @@ def connect(
     def start() -> None:
         try:
             session = Session(start_spark(master, conf or {}), master, submitted=bool(submitted))
-            session.count_slots()  # a Connect server's first answer
+            check_version(session.spark)  # a Connect server's first answer
+            session.count_slots()
             sessions.append(session)
         except BaseException as error:
             errors.append(error)

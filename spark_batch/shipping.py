@@ -2,16 +2,21 @@
 
 The zip holds the sources of `engine`, `ringcast` and `spark_batch`, and their compiled code. The folder of the sources is
 named by a hash of its content. Workers need a Python of the same version with the packages of requirements.lock.
+
+The folders are temporary files, which cleaners delete one by one. So every task compares them with the zip first.
 """
 
+import importlib
 import io
 import json
+import marshal
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
 import zipfile
+import zlib
+from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import blake2b
 from pathlib import Path
@@ -19,6 +24,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 PACKAGES = ("engine", "ringcast", "spark_batch")
 ZIP_TIME = (2020, 1, 1, 0, 0, 0)
+PYC_HEADER = 16
 COMPILE = """
 import json, sys
 from engine.compiled import cache
@@ -74,7 +80,7 @@ def program_for(document: str) -> Program:
 
 
 def unpack(sources: bytes) -> Path:
-    """The folder with these sources on this machine. The first process that needs it unpacks them."""
+    """The folder with these sources on this machine. Files that are missing or damaged there are unpacked."""
     if sys.platform == "win32":
         user = 0  # each has a temporary folder there
     else:
@@ -85,20 +91,54 @@ def unpack(sources: bytes) -> Path:
     if sys.platform != "win32" and (status.st_uid != user or status.st_mode & 0o022):
         raise PermissionError(f"{parent} can be written by others")  # who could change the code that runs
     folder = parent / blake2b(sources, digest_size=8).hexdigest()
-    if not folder.exists():
-        _unzip(sources, folder)
+    changed = _restore(sources, folder)
+    if changed or str(folder) not in sys.path:
+        _remove_bad_bytecode(folder, every=changed)
+        importlib.invalidate_caches()
     return folder
 
 
-def _unzip(data: bytes, folder: Path) -> None:
-    """Unzip into a temporary folder and rename it."""
-    part = Path(tempfile.mkdtemp(prefix=".", dir=folder.parent))
+def _restore(data: bytes, folder: Path) -> bool:
+    """Write the files of a zip that the folder lacks or has with other content. Returns whether there were any."""
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        archive.extractall(part)
+        wrong = [info for info in archive.infolist() if _crc(folder / info.filename) != info.CRC]
+        for info in wrong:
+            path = folder / info.filename
+            path.parent.mkdir(parents=True, exist_ok=True)
+            handle, part = tempfile.mkstemp(prefix=".", dir=path.parent)
+            try:
+                with os.fdopen(handle, "wb") as file:
+                    file.write(archive.read(info))
+                os.replace(part, path)  # other processes may be reading or restoring it
+            except OSError as error:
+                os.unlink(part)
+                raise OSError(error.errno, error.strerror, str(path)) from None
+    return bool(wrong)
+
+
+def _crc(path: Path) -> int | None:
     try:
-        part.rename(folder)
-    except OSError:  # another process was faster
-        shutil.rmtree(part, ignore_errors=True)
+        return zlib.crc32(path.read_bytes())
+    except OSError:
+        return None
+
+
+def _remove_bad_bytecode(folder: Path, *, every: bool) -> None:
+    """Python fails on a cached module that is cut short, instead of compiling its source again."""
+    for directory, _, names in os.walk(folder):
+        for path in (
+            Path(directory, name) for name in names if name.endswith(f"{sys.implementation.cache_tag}.pyc")
+        ):
+            if every or not _is_bytecode(path):
+                with suppress(OSError):
+                    path.unlink()
+
+
+def _is_bytecode(path: Path) -> bool:
+    try:
+        return hasattr(marshal.loads(path.read_bytes()[PYC_HEADER:]), "co_code")
+    except Exception:
+        return False
 
 
 def install(program: Program) -> None:
@@ -107,8 +147,7 @@ def install(program: Program) -> None:
     cache = folder.with_name("compiled")
     cache.mkdir(exist_ok=True)
     for name, data in program.compiled.items():
-        if not (cache / name).exists():
-            _unzip(data, cache / name)
+        _restore(data, cache / name)
     if str(folder) not in sys.path:
         sys.path.insert(0, str(folder))
         os.environ["RINGCAST_CACHE"] = str(cache)

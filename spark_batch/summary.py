@@ -44,6 +44,15 @@ def spark_path(path: Path) -> str:
     return "file:/" + path.resolve().as_posix().lstrip("/")
 
 
+def is_readable(path: Path) -> bool:
+    """Whether Spark can be trusted with this path.
+
+    Hadoop takes a colon for the end of a scheme, and a Java that we did not start may know only ASCII file names.
+    """
+    name = path.resolve().as_posix().removeprefix(path.resolve().drive)
+    return name.isascii() and name.isprintable() and not set(name) & set(":\\")
+
+
 def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataFrame:
     """The rows in these chunks, or in all chunks of this folder. Only for a Spark that runs on this machine."""
     schema = ", ".join(f"`{name}` {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
@@ -72,7 +81,7 @@ class Summaries:
         first, end = points.start * each, min(points.stop * each, self.sweep.runs)
         numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
         names = list(dict.fromkeys(("run", "point", "seed", *self.sweep.types, *self.metrics)))
-        for table in read_runs(self.folder, filter(finished.__contains__, numbers)):
+        for table in read_runs(self.folder, filter(finished.__contains__, numbers), self.plan):
             error = pc.utf8_slice_codeunits(table["error"], 0, 0)  # its text does not matter
             rows = table.select(names).append_column("error", error)
             yield rows.filter((pc.field("run") >= first) & (pc.field("run") < end))
@@ -136,6 +145,7 @@ class Summaries:
         finished = set(self.folder.chunks())
         for name in ("_done", TABLE, f".{TABLE}"):  # an interrupted job may have left them
             self.folder.remove(name)
+        self.folder.check_chunks(self.plan, finished)
         head, paired = None, list[dict[str, Any]]()
         for part, first in enumerate(range(0, self.sweep.points, MAX_POINTS)):
             table, pairs = self._compute(finished, range(first, first + MAX_POINTS), done, pairs=first == 0)

@@ -11,6 +11,7 @@ from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
 from engine.sweeps.folder import other_engine
 from engine.sweeps.rows import disk_bytes, row_columns
+from spark_batch import repair
 from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
 from spark_batch.folders import claimed, open_folder
@@ -49,13 +50,13 @@ def run(args: Namespace) -> int:
 
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
-    if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder):
+    if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder, sweep):
         advice = "To play it with this engine, give --out a new folder."
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
         _print_outcome(sweep, folder)
         return 0
     folder.check_engine()
-    if folder.plan() is not None and not args.resume:
+    if folder.begun and not args.resume:
         allowed = "another folder, or --resume to continue it"
         raise ScenarioError("--out", str(folder), allowed, "this sweep has been started there")
     check_disk(sweep, folder)
@@ -84,9 +85,8 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     return 0
 
 
-def _is_complete(folder: Folder) -> bool:
-    plan = folder.plan()
-    return folder.done and plan is not None and set(plan.order()) <= set(folder.chunks())
+def _is_complete(folder: Folder, sweep: Sweep) -> bool:
+    return folder.done and repair.is_complete(folder, sweep, repair.survey(folder))
 
 
 def _print_outcome(sweep: Sweep, folder: Folder) -> None:

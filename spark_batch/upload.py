@@ -32,13 +32,18 @@ def batches(tables: Iterable[pa.Table]) -> Iterator[pa.Table]:
         yield pa.concat_tables(held).combine_chunks()
 
 
-def upload(spark: SparkSession, tables: Iterable[pa.Table], run: Run) -> DataFrame | None:
+def upload(
+    spark: SparkSession, tables: Iterable[pa.Table], run: Run, *, replicated: bool = False
+) -> DataFrame | None:
     """The rows of these tables, which have one schema. None if there are none.
 
     A single batch is part of the query. Of several, each goes to the disk of an executor before the next is read. Spark
-    deletes them when the DataFrame is garbage. They are lost with their executor: see `is_lost`.
+    deletes them when the DataFrame is garbage. They are lost with their executor: see `is_lost`. If they are
+    `replicated`, a second executor keeps a copy.
     """
     from pyspark import StorageLevel
+
+    level = StorageLevel.DISK_ONLY_2 if replicated else StorageLevel.DISK_ONLY
 
     def frame(batch: pa.Table) -> DataFrame:
         nullable = pa.schema(field.with_nullable(True) for field in batch.schema)  # as Spark reads files
@@ -46,7 +51,7 @@ def upload(spark: SparkSession, tables: Iterable[pa.Table], run: Run) -> DataFra
 
     def stored(batch: pa.Table) -> DataFrame:
         rows = frame(batch).coalesce(1)
-        return run(lambda: rows.localCheckpoint(eager=True, storageLevel=StorageLevel.DISK_ONLY))
+        return run(lambda: rows.localCheckpoint(eager=True, storageLevel=level))
 
     rest = batches(tables)
     head = list(islice(rest, 2))

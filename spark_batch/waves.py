@@ -7,13 +7,15 @@ one result for each task, however many attempts it has started.
 
 import json
 from collections.abc import Callable, Iterable
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from itertools import islice
 from queue import Empty, SimpleQueue
+from typing import Self
 
 from engine.sweeps import Plan, Sweep
 from engine.sweeps.rows import run_bytes
 from spark_batch import tasks
+from spark_batch.broadcast import broadcast
 from spark_batch.session import Session
 from spark_batch.shipping import Program
 
@@ -39,12 +41,24 @@ def wave_shape(slots: int, chunk_bytes: int, *, local: bool) -> tuple[int, int]:
 
 
 class Waves:
-    """Plays chunks of one sweep. `program`: None where it is installed."""
+    """Plays chunks of one sweep. `program`: None where it is installed.
+
+    Inside a `with` block, the program, the document and the plug-ins go to the workers once instead of with each wave.
+    """
 
     def __init__(self, session: Session, sweep: Sweep, plan: Plan, tag: str, program: Program | None) -> None:
         self._session, self._plan, self._tag = session, plan, tag
         self._chunk_bytes = plan.size * run_bytes(sweep)
         self._task = tasks.rows_task(json.dumps(sweep.plain), program)
+        self._sent = ExitStack()
+
+    def __enter__(self) -> Self:
+        self._sent.callback(setattr, self, "_task", self._task)
+        self._task = self._sent.enter_context(broadcast(self._session, self._task))
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._sent.close()
 
     def play(self, numbers: Iterable[int], store: Store, poll: Callable[[], None] = lambda: None) -> None:
         """Play these chunks, in about this order. After an error, the other waves are cancelled.

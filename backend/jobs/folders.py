@@ -14,6 +14,7 @@ from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
+from engine.sweeps.damage import DamagedFile
 
 log = logging.getLogger("ringcast")
 
@@ -100,10 +101,14 @@ def _entry_of(path: Path) -> Entry | None:
         if folder.sweep_id() != document_id(path.name):
             return None
         sweep, made = folder.sweep(), (path / "sweep.json").stat().st_mtime
-        summary = folder.read_summary() or {}
     except (OSError, ValueError, ScenarioError):
         return None
     entry = Entry(path.name, sweep.name, "done", made, made, sweep.runs, sweep.points, sweep.runs)
+    try:
+        summary = folder.read_summary() or {}
+    except (OSError, DamagedFile):
+        entry.state, entry.reason, entry.done = "failed", "summary.json is damaged", 0
+        return entry
     entry.failed = int(summary.get("runs_failed", 0))
     if not folder.done:
         entry.state, entry.reason = "cancelled", "it was found on the disk, unfinished"
@@ -125,14 +130,9 @@ def megabytes(root: Path) -> tuple[float, float]:
 
 
 def read_summary(root: Path, id: str) -> bytes | None:
-    """The latest summary as JSON. None if there is none yet."""
-    folder = Folder(root / id)
-    if folder.versions().format == 1 and (summary := current_summary(folder)) is not None:
-        return json.dumps(summary).encode()
-    try:
-        return folder.summary.read_bytes()
-    except FileNotFoundError:
-        return None
+    """The latest summary as JSON. None if there is none yet. Raises DamagedFile."""
+    summary = current_summary(Folder(root / id))
+    return None if summary is None else json.dumps(summary, ensure_ascii=False).encode()
 
 
 def read_document(root: Path, id: str) -> bytes:

@@ -26,6 +26,7 @@ from backend.jobs.table import Entry, Table
 from backend.settings import Settings
 from backend.store import Store
 from engine.sweeps import Sweep, sweep_id
+from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import other_engine
 
 log = logging.getLogger("ringcast")
@@ -116,9 +117,13 @@ class Jobs:
 
     async def read(self, id: str, reader: Callable[..., T], *args: Any) -> T:
         """Read a sweep's results in a thread. Raises Refusal if there is no such sweep."""
-        self.find(id)
+        job = self.find(id)
         try:
             return await self._in_thread(self._readers, reader, self.root, id, *args)
+        except DamagedFile as error:
+            if job.entry.state == "done" and not job.outdated:  # only a failed sweep can be resumed
+                self.scheduler.set_state(job, "failed", f"{error.problem}; resume the sweep to repair it")
+            raise
         except FileNotFoundError:
             self.find(id)  # it may have been deleted meanwhile
             raise

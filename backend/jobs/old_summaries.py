@@ -29,12 +29,12 @@ class Corrections:
         metrics = [m for m in self._sweep.metrics if m in WRONG_WORST or declaration(m).null_is_worst]
         if metrics and self._readable:
             for number in sorted(folder.chunks()):
-                self._add(folder.chunk(number), metrics)
+                self._add(folder, number, metrics)
 
-    def _add(self, chunk: Path, metrics: list[str]) -> None:
+    def _add(self, folder: Folder, number: int, metrics: list[str]) -> None:
         from backend.jobs import parquet
 
-        columns = parquet.read(chunk, ["run", "point", "error", *metrics])
+        columns = parquet.read(parquet.chunk(folder, None, number), ["run", "point", "error", *metrics])
         stride, specs = self._sweep.protocol_axis
         for metric in metrics:
             sign = -1 if declaration(metric).better == "more" else 1

@@ -5,6 +5,7 @@ Loading pyarrow takes half a second, so functions in worker threads import this 
 
 import io
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -14,15 +15,39 @@ import pyarrow.csv as pa_csv
 import pyarrow.parquet as pq
 
 from backend.jobs.csv_cells import FORMULA
+from engine.sweeps import Folder, Plan
 from engine.sweeps.axes import RowType
-from engine.sweeps.folder import UNRECORDED_ENGINE
+from engine.sweeps.damage import matches_checksum
+from engine.sweeps.folder import UNRECORDED_ENGINE, chunk_name
 
 TYPES = {"int64": pa.int64(), "double": pa.float64(), "bool": pa.bool_(), "string": pa.string()}
 GROUP_ROWS = 100_000
 """The size of a row group in an export."""
 
 
-def _table(path: Path, columns: Sequence[str]) -> pa.Table:
+Source = Path | pa.BufferReader
+
+
+@contextmanager
+def opened(folder: Folder, name: str, data: bytes) -> Iterator[pa.BufferReader]:
+    """The content of a Parquet file of the folder, for the functions below. Raises DamagedFile."""
+    with folder.decoding(name, data):
+        source = pa.BufferReader(data)
+        if not matches_checksum(data):  # it has none, so only decoding all of it shows damage
+            pq.ParquetFile(source).read().validate(full=True)
+        yield source
+
+
+def chunk(folder: Folder, plan: Plan | None, number: int) -> pa.BufferReader:
+    """The content of a chunk that is intact and has the runs of the plan. Raises DamagedFile, FileNotFoundError."""
+    with opened(folder, chunk_name(number), folder.read_chunk(number)) as source:
+        runs = pq.ParquetFile(source).read(columns=["run"])["run"].to_pylist()
+    if plan is not None:
+        folder.check_runs(plan, number, runs)
+    return source
+
+
+def _table(path: Source, columns: Sequence[str]) -> pa.Table:
     """Some columns of a chunk. An old chunk lacks `engine`, and metrics that have become default ones since."""
     table = pq.ParquetFile(path).read(columns=list(columns))
     for name in set(columns) - set(table.column_names):
@@ -31,7 +56,7 @@ def _table(path: Path, columns: Sequence[str]) -> pa.Table:
     return table.select(list(columns))
 
 
-def read(path: Path, columns: Sequence[str], indices: Sequence[int] | None = None) -> dict[str, list[Any]]:
+def read(path: Source, columns: Sequence[str], indices: Sequence[int] | None = None) -> dict[str, list[Any]]:
     """Some columns of a chunk as lists. `indices`: only these rows. Raises OSError."""
     table = _table(path, columns)
     if indices is not None:
@@ -39,21 +64,21 @@ def read(path: Path, columns: Sequence[str], indices: Sequence[int] | None = Non
     return {name: table.column(name).to_pylist() for name in columns}
 
 
-def rows(path: Path) -> Iterator[dict[str, Any]]:
+def rows(path: Source) -> Iterator[dict[str, Any]]:
     """All rows of a file."""
     for batch in pq.ParquetFile(path).iter_batches():
         yield from batch.to_pylist()
 
 
-def may_have_values(path: Path, column: str) -> bool:
+def may_have_values(path: Source, column: str) -> bool:
     """Whether a column of a chunk may have values, according to the file's metadata."""
     metadata = pq.ParquetFile(path).metadata
     for k in range(metadata.num_row_groups):
         group = metadata.row_group(k)
         for c in range(group.num_columns):
-            chunk = group.column(c)
-            if chunk.path_in_schema == column:
-                statistics = chunk.statistics
+            part = group.column(c)
+            if part.path_in_schema == column:
+                statistics = part.statistics
                 if (
                     statistics is None
                     or not statistics.has_null_count

@@ -4,7 +4,7 @@ Chunks are numbered in the order of their runs, and the plan gives the runs of e
 """
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +17,8 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan
+from engine.sweeps.damage import DamagedFile
+from engine.sweeps.folder import chunk_name
 from engine.sweeps.rows import row_columns
 
 STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
@@ -28,9 +30,19 @@ MAX_FILES = 1_500
 
 
 def finished_chunks(folder: Folder) -> tuple[Plan | None, list[int]]:
-    """The plan and the numbers of the finished chunks, in the order of their runs."""
-    plan = folder.plan()
-    return plan, sorted(folder.chunks()) if plan is not None else []
+    """The plan and the numbers of the finished chunks, in the order of their runs. Raises DamagedFile."""
+    done, numbers = folder.done, sorted(folder.chunks())  # in this order, because a writer may be at work
+    plan = _plan(folder, begun=done or bool(numbers))
+    if plan is not None and (done or (numbers and numbers[-1] >= plan.chunks)):
+        folder.check_chunks(plan, numbers)
+    return plan, numbers
+
+
+def _plan(folder: Folder, *, begun: bool) -> Plan | None:
+    plan = folder.plan(folders.sweep_of(folder.path.parent, folder.path.name).runs)
+    if plan is None and begun:
+        raise DamagedFile(str(folder), "plan.json", "it is missing")
+    return plan
 
 
 # --- dots
@@ -55,7 +67,7 @@ def dots(root: Path, id: str, metric: str, limit: int) -> SweepDots:
         if number in sizes and (number in rows or len(rows) < MAX_FILES):
             rows[number].add(run - plan.chunk(number)[0])
     for number in sorted(rows):
-        _add_dots(answer, folder.chunk(number), metric, sorted(rows[number]))
+        _add_dots(answer, folder, plan, number, metric, sorted(rows[number]))
     return answer
 
 
@@ -90,10 +102,12 @@ def _notable_runs(folder: Folder, metric: str, limit: int) -> list[int]:
     return runs
 
 
-def _add_dots(answer: SweepDots, path: Path, metric: str, indices: list[int]) -> None:
+def _add_dots(
+    answer: SweepDots, folder: Folder, plan: Plan, number: int, metric: str, indices: list[int]
+) -> None:
     from backend.jobs import parquet
 
-    columns = parquet.read(path, ["run", "point", "seed", metric], indices)
+    columns = parquet.read(parquet.chunk(folder, plan, number), ["run", "point", "seed", metric], indices)
     for run, point, seed, value in zip(*columns.values(), strict=True):
         if value is not None:
             answer.run.append(run)
@@ -110,15 +124,16 @@ def run(root: Path, id: str, number: int) -> SweepRun:
     from backend.jobs import parquet
 
     sweep, folder = folders.sweep_with_run(root, id, number), Folder(root / id)
-    plan = folder.plan()
+    done = folder.done
+    unfinished = Refusal(404, "run", number, "the same later", "this run has not been played yet")
+    if (plan := _plan(folder, begun=done)) is None:
+        raise unfinished
+    chunk = plan.chunk_of(number)
     try:
-        if plan is None:
-            raise FileNotFoundError
-        chunk = plan.chunk_of(number)
-        index = number - plan.chunk(chunk)[0]
-        columns = parquet.read(folder.chunk(chunk), list(row_columns(sweep)), [index])
+        source = parquet.chunk(folder, plan, chunk)
     except FileNotFoundError:
-        raise Refusal(404, "run", number, "the same later", "this run has not been played yet") from None
+        raise (DamagedFile(str(folder), chunk_name(chunk), "it is missing") if done else unfinished) from None
+    columns = parquet.read(source, list(row_columns(sweep)), [number - plan.chunk(chunk)[0]])
     row = {name: column[0] for name, column in columns.items()}
     return SweepRun(
         run=number,
@@ -142,11 +157,12 @@ def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:
 
     folder = Folder(root / id)
     failed: list[SweepFailure] = []
-    for number in finished_chunks(folder)[1]:
-        path = folder.chunk(number)
-        if not parquet.may_have_values(path, "error"):
+    plan, numbers = finished_chunks(folder)
+    for number in numbers:
+        source = parquet.chunk(folder, plan, number)
+        if not parquet.may_have_values(source, "error"):
             continue
-        columns = parquet.read(path, ["run", "point", "seed", "error"])
+        columns = parquet.read(source, ["run", "point", "seed", "error"])
         failed += [
             SweepFailure(run=run, point=point, seed=seed, error=error)
             for run, point, seed, error in zip(*columns.values(), strict=True)
@@ -165,7 +181,10 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
     from backend.jobs import parquet
 
     sweep, folder = folders.sweep_of(root, id), Folder(root / id)
-    paths = [folder.chunk(number) for number in finished_chunks(folder)[1]]
+    plan, numbers = finished_chunks(folder)
+    for number in numbers:  # an error during the download could only cut the file short
+        parquet.chunk(folder, plan, number)
+    paths = [folder.chunk(number) for number in numbers]
     if form == "csv":
         return parquet.as_csv(paths, row_columns(sweep))
     return parquet.as_parquet(paths, row_columns(sweep), dump(sweep.plain))
@@ -173,12 +192,15 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:
     """The statistics as CSV, a line for each point and metric, in parts."""
-    axes = list(folders.sweep_of(root, id).types)
-    names = ("point", *axes, "metric", *STATISTICS)
     folder = Folder(root / id)
+    return _summary_lines(folder, list(folders.sweep_of(root, id).types), _statistics(folder))
+
+
+def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any]]) -> Iterator[bytes]:
+    names = ("point", *axes, "metric", *STATISTICS)
     folder_format, engine = folder.versions()
     yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine"])
-    for row in _statistics(folder):
+    for row in rows:
         if folder_format == 1:
             row.update(corrections(folder.path).of(row["point"], row["metric"]))
         percentiles = [None if row["q"] is None else row["q"][k] for k in PERCENTILES]
@@ -194,14 +216,20 @@ def export_summary(root: Path, id: str) -> Iterator[bytes]:
 
 
 def _statistics(folder: Folder) -> Iterator[dict[str, Any]]:
-    """A row for each point and metric: from summary.json, or from the table if that has not all points."""
+    """A row for each point and metric: from summary.json, or from the table if that has not all points.
+
+    Raises DamagedFile at once, not during the iteration.
+    """
     summary = folder.read_summary() or {}
-    if summary.get("truncated") and folder.done and folder.summary_table.is_dir():
+    if summary.get("truncated") and folder.done and (names := folder.summary_parts()):
         from backend.jobs import parquet
 
-        for path in sorted(folder.summary_table.glob("*.parquet")):
-            yield from parquet.rows(path)
-        return
-    for point in summary.get("points", []):
-        for metric, statistics in point["metrics"].items():
-            yield {"point": point["point"], **point["values"], "metric": metric, **statistics}
+        for name in names:
+            with parquet.opened(folder, name, folder.read_summary_file(name)):
+                pass
+        return (row for name in names for row in parquet.rows(folder.path / name))
+    return (
+        {"point": point["point"], **point["values"], "metric": metric, **statistics}
+        for point in summary.get("points", [])
+        for metric, statistics in point["metrics"].items()
+    )

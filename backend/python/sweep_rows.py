@@ -1,19 +1,28 @@
 """The rows of a sweep, from its folder or from a Parquet file that the page exported."""
 
-from collections.abc import Iterable
+import warnings
+from collections import Counter
 from pathlib import Path
 
+import numpy as np
 import pyarrow as pa
 import pyarrow.parquet as pq
 
+from backend.jobs.parquet import opened
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, load_sweep
+from engine.sweeps.damage import REPAIR, DamagedFile
+from engine.sweeps.folder import chunk_name
 
 ALLOWED = "the folder of a sweep, or the file from its page: Export, All runs, Parquet"
 
 
 def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
-    """The sweep, and its finished rows in the order of their runs. `folder` may be the file. Raises: ScenarioError"""
+    """The sweep, and its finished rows in the order of their runs. `folder` may be the file.
+
+    Each run has one row at most. Warns if the folder has a run twice, or is marked as complete although it lacks runs.
+    Raises: ScenarioError
+    """
     name = str(folder)
     if folder.local and folder.path.is_file():
         return _read_export(folder.path)
@@ -21,23 +30,44 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
         exists = folder.path.exists() if folder.local else folder.files.entries()
         problem = "this folder has no sweep.json" if exists else "no such file or folder"
         raise ScenarioError("path", name, ALLOWED, problem)
+    done = folder.done  # before the listing, because a writer may be at work
     if not (numbers := list(folder.chunks())):
         raise ScenarioError("path", name, "a sweep with results", "no run has been played")
-    table = _table(map(pa.BufferReader, folder.read_chunks(numbers)), name)
-    return folder.sweep(), table.sort_by("run")
+    sweep, table = folder.sweep(), _read_chunks(folder, numbers)
+    runs, firsts = np.unique(table["run"].to_numpy(), return_index=True)
+    firsts = firsts[(runs >= 0) & (runs < sweep.runs)]
+    surplus, missing = table.num_rows - len(firsts), sweep.runs - len(firsts)
+    if surplus or (done and missing):
+        problem = (
+            f"{missing:,} of its {sweep.runs:,} runs are missing, and {surplus:,} surplus rows were left out"
+        )
+        warnings.warn(f"The sweep in {name} is damaged: {problem}. Run {REPAIR}.", stacklevel=4)
+    return sweep, table.take(firsts)
+
+
+def _read_chunks(folder: Folder, numbers: list[int]) -> pa.Table:
+    tables = {}
+    try:
+        for name, data in zip(map(chunk_name, numbers), folder.read_chunks(numbers), strict=True):
+            with opened(folder, name, data) as source:
+                tables[name] = pq.ParquetFile(source).read().replace_schema_metadata()
+    except OSError as error:
+        problem = f"{error.filename}: {error.strerror}"
+        raise ScenarioError("path", str(folder), "files that can be read", problem) from None
+    [(usual, _)] = Counter(table.schema for table in tables.values()).most_common(1)
+    for name, table in tables.items():
+        if table.schema != usual or "run" not in table.column_names:
+            raise DamagedFile(str(folder), name, "it does not have the columns of the sweep")
+    return pa.concat_tables(tables.values())
 
 
 def _read_export(path: Path) -> tuple[Sweep, pa.Table]:
     name = str(path)
-    table = _table([path], name)
+    try:
+        table = pq.ParquetFile(path).read()
+    except (OSError, pa.ArrowException) as error:
+        raise ScenarioError("path", name, ALLOWED, "not readable as Parquet") from error
     document = (table.schema.metadata or {}).get(b"sweep")
     if document is None or "run" not in table.column_names:
         raise ScenarioError("path", name, ALLOWED, "this file holds no sweep document")
     return load_sweep(document, name, checked=True), table.sort_by("run")
-
-
-def _table(files: Iterable[Path | pa.BufferReader], name: str) -> pa.Table:
-    try:
-        return pa.concat_tables(pq.ParquetFile(file).read() for file in files)
-    except (OSError, pa.ArrowException) as error:
-        raise ScenarioError("path", name, ALLOWED, "not readable as Parquet") from error

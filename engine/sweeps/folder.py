@@ -5,9 +5,10 @@
     plan.json                               how its runs are divided into chunks
     rows/chunk=000042/part.parquet          the rows of a chunk, always complete
     summary.json, summary.parquet/          statistics by point
-    _done                                   exists when all chunks and their summary are complete
+    _done                                   exists when all chunks and their summary are complete; it holds the
+                                            checksums of the summary files, or is empty (2.1.0 and earlier)
 
-A file is complete or absent. Temporary names begin with a dot.
+A file is complete or absent. Temporary names and locks begin with a dot. `spark_batch.ownership` admits one writer.
 
 A folder holds the results of one engine version. Other versions read it and never add to it. Format 1 has no
 versions.json, no column `engine` and no count of unhealed runs.
@@ -15,8 +16,8 @@ versions.json, no column `engine` and no count of unhealed runs.
 
 import json
 import re
-from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -25,12 +26,14 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.locations import local_path
 from engine.scenario.scenario import dump
+from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
 from engine.sweeps.document import Sweep, load_sweep, sweep_id
 from engine.sweeps.files import Files, LocalFiles
 from engine.sweeps.plan import Plan
 
 PART = "part.parquet"
 CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
+SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
 FORMAT = 2
 VERSIONS = "versions.json"
 UNRECORDED_ENGINE = "2.0.1 or older"
@@ -115,29 +118,41 @@ class Folder:
 
     def _check_nothing_is_in_the_way(self) -> None:
         """A sweep.json may be the user's own. Results are ours only beside a plan, which is written before them."""
-        with suppress(TypeError, ValueError):
+        with suppress(DamagedFile):
             if self.plan() is not None:
                 return
+        if self.exists(VERSIONS) and self.begun:  # our plan is damaged or lost
+            return
         for name in ("plan.json", "rows", "summary.json", "summary.parquet", ".summary.parquet", "_done"):
             if self.exists(name):
                 raise ScenarioError("out", str(self), "an empty or a new folder", f"its {name} is in the way")
 
+    @property
+    def begun(self) -> bool:
+        """Whether the folder has a plan, even a damaged one, or a chunk."""
+        return self.exists("plan.json") or next(self.chunks(), None) is not None
+
     def versions(self) -> Versions:
         """What wrote the folder. Raises: ScenarioError if that is unreadable, or the format is a newer one."""
-        try:
-            recorded = json.loads(self.read(VERSIONS))
-        except FileNotFoundError:
-            return Versions(1, UNRECORDED_ENGINE)
-        except (OSError, ValueError):
-            recorded = None
-        match recorded:
+        match self._json(VERSIONS):
             case {"format": int(number)} if number > FORMAT:
                 allowed = f"up to {FORMAT}; this folder needs a newer Ringcast"
                 raise ScenarioError(VERSIONS, number, allowed, "a newer folder format")
             case {"format": int(number), "engine": str(engine)}:
                 return Versions(number, engine)
-        path = str(self.path / VERSIONS) if self.local else f"{self}/{VERSIONS}"
-        raise ScenarioError("out", path, "a new folder, to play the sweep again", "this file is damaged")
+        match self._json("summary.json"):  # since format 2, it names the engine too
+            case {"engine": str(engine)}:
+                return Versions(2, engine)
+        if not self.exists(VERSIONS):
+            return Versions(1, UNRECORDED_ENGINE)
+        raise DamagedFile(str(self), VERSIONS, allowed="a new folder, to run the sweep again")
+
+    def _json(self, name: str) -> Any:
+        """The content of a JSON file. None if it is missing or unreadable."""
+        try:
+            return json.loads(self.read(name))
+        except (OSError, ValueError, RecursionError):
+            return None
 
     @property
     def engine(self) -> str:
@@ -156,8 +171,8 @@ class Folder:
         """Record that this engine plays the runs. Raises: ScenarioError if other code has played some."""
         self.check_engine()
         self.sweep().check_plugins()
-        if self.versions() != (current := Versions(FORMAT, ENGINE_VERSION)):
-            self.write(VERSIONS, json.dumps(current._asdict()).encode())
+        if self._json(VERSIONS) != (current := Versions(FORMAT, ENGINE_VERSION)._asdict()):
+            self.write(VERSIONS, json.dumps(current).encode())
 
     def sweep_id(self) -> str | None:
         """The id of the sweep in this folder. None if there is none. Raises: ScenarioError if it is unreadable."""
@@ -170,16 +185,27 @@ class Folder:
         except OSError as error:
             allowed = "a folder with a sweep.json"
             raise ScenarioError("out", str(self), allowed, error.strerror or str(error)) from None
-        if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
-            return replace(sweep, metrics=tuple(points[0]["metrics"]))  # the default metrics may have changed
+        with suppress(DamagedFile):  # the rows stay readable
+            if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
+                return replace(sweep, metrics=tuple(points[0]["metrics"]))  # the defaults may have changed
         return sweep
 
-    def plan(self) -> Plan | None:
-        """The division into chunks. None if it has not been decided."""
+    def plan(self, runs: int | None = None) -> Plan | None:
+        """The division into chunks. None if it has not been decided.
+
+        Raises: DamagedFile, also if it is not a plan for this number of `runs`.
+        """
         try:
-            return Plan(**json.loads(self.read("plan.json")))
+            values = json.loads(self.read("plan.json"))
+            plan = Plan(**values)
         except FileNotFoundError:
             return None
+        except (TypeError, ValueError, RecursionError):
+            raise DamagedFile(str(self), "plan.json") from None
+        valid = all(type(value) is int and value > 0 for value in values.values())
+        if not valid or plan.regions > plan.runs or runs not in (None, plan.runs):
+            raise DamagedFile(str(self), "plan.json")
+        return plan
 
     def write_plan(self, plan: Plan) -> None:
         """Write the division into chunks."""
@@ -187,7 +213,33 @@ class Folder:
 
     def chunks(self) -> Iterator[int]:
         """The numbers of the finished chunks, in no order."""
-        return (int(match[1]) for name in self.names("rows") if (match := CHUNK.fullmatch(name)))
+        for name in self.names("rows"):
+            if (match := CHUNK.fullmatch(name)) and chunk_name(int(match[1])) == name:
+                yield int(match[1])
+
+    def check_chunks(self, plan: Plan, numbers: Iterable[int]) -> None:
+        """Raises: DamagedFile unless `numbers` are exactly the chunks of the plan."""
+        count = plan.chunks
+        if wrong := set(numbers).symmetric_difference(range(count)):
+            why = "it is missing" if min(wrong) < count else "it is not in plan.json"
+            raise DamagedFile(str(self), chunk_name(min(wrong)), why)
+
+    def check_runs(self, plan: Plan, number: int, runs: Sequence[int]) -> None:
+        """Raises: DamagedFile unless `runs` are the runs that the plan gives to this chunk."""
+        if (span := span_of(runs)) is None or not plan.has(number, span):
+            raise DamagedFile(str(self), chunk_name(number), "its runs are not those that plan.json lists")
+
+    @contextmanager
+    def decoding(self, name: str, data: bytes) -> Iterator[None]:
+        """Surrounds the decoding of a Parquet file. Raises: DamagedFile for a wrong checksum and for any failure."""
+        if matches_checksum(data) is False:
+            raise DamagedFile(str(self), name, "its checksum does not match")
+        try:
+            yield
+        except ScenarioError:
+            raise
+        except Exception as error:  # pyarrow raises many kinds of error for damaged files
+            raise DamagedFile(str(self), name, "it is not readable as Parquet") from error
 
     def read_chunk(self, number: int) -> bytes:
         """The Parquet file of a chunk. Raises: FileNotFoundError"""
@@ -226,17 +278,68 @@ class Folder:
         return self.files.names(under)
 
     def read_summary(self) -> dict[str, Any] | None:
-        """The latest statistics. None if there are none yet."""
+        """The latest statistics. None if there are none yet. Raises: DamagedFile"""
         try:
-            summary: dict[str, Any] = json.loads(self.read("summary.json"))
+            summary = json.loads(self.read_summary_file("summary.json"))
         except FileNotFoundError:
             return None
-        return summary
+        except (ValueError, RecursionError):
+            summary = None
+        match summary:
+            case {"points": list(points)} if all(map(_is_point, points)):
+                return dict(summary)
+        raise DamagedFile(str(self), "summary.json")
+
+    def summary_parts(self) -> list[str]:
+        """The names of the files that summary.parquet has or should have, in the order of their points."""
+        names = self._checksums() or self.names("summary.parquet")
+        return sorted(name for name in names if name.endswith(".parquet"))
+
+    def read_summary_file(self, name: str) -> bytes:
+        """summary.json or a part of summary.parquet. Raises: FileNotFoundError, DamagedFile"""
+        recorded = self._checksums().get(name)
+        try:
+            data = self.read(name)
+        except FileNotFoundError:
+            if recorded is not None and self.done:
+                raise DamagedFile(str(self), name, "it is missing") from None
+            raise
+        # A writer removes _done before it changes a summary, so a second look tells damage from a change.
+        if recorded not in (None, checksum(data)) and self._checksums().get(name) == recorded:
+            raise DamagedFile(str(self), name, "its checksum is not the one in _done")
+        return data
+
+    def _checksums(self) -> dict[str, Any]:
+        """The checksums of the summary files of a complete sweep, by name. Empty if they are not known."""
+        recorded = self._json("_done")
+        valid = isinstance(recorded, dict) and all(map(SUMMARY_FILE.fullmatch, recorded))
+        return dict(recorded) if valid else {}
+
+    def finish(self) -> None:
+        """Mark the sweep as complete."""
+        names = ["summary.json", *self.summary_parts()]
+        checksums = dict(zip(names, map(checksum, self.files.read_each(names)), strict=True))
+        self.write("_done", json.dumps(checksums).encode())
 
     @property
     def done(self) -> bool:
-        """Whether the sweep is complete."""
+        """Whether the sweep was marked as complete. Its files may have been damaged since."""
         return self.exists("_done")
+
+
+def _is_point(point: Any) -> bool:
+    match point:
+        case {"point": int(), "values": dict(), "metrics": dict(metrics)}:
+            return all(isinstance(statistics, dict) for statistics in metrics.values())
+    return False
+
+
+def span_of(runs: Sequence[int]) -> tuple[int, int] | None:
+    """The first run and the end (exclusive) of consecutive run numbers. None for any other numbers."""
+    if not runs or not isinstance(runs[0], int):
+        return None
+    first, end = runs[0], runs[0] + len(runs)
+    return (first, end) if list(runs) == list(range(first, end)) else None
 
 
 def chunk_name(number: int) -> str:

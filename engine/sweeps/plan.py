@@ -7,9 +7,12 @@ a resumed sweep uses the same chunks.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from math import gcd
+
+MAX_REGIONS = 2_000
+"""The most regions that `Plan.fitting` tries. A plan has two regions for each slot of its cluster."""
 
 
 @dataclass(frozen=True)
@@ -26,6 +29,27 @@ class Plan:
         """A plan with values limited to the number of runs."""
         regions = max(1, min(regions, runs))
         return Plan(runs, max(1, per_chunk), max(1, min(per_small, runs // regions)), regions)
+
+    @staticmethod
+    def fitting(runs: int, chunks: Mapping[int, tuple[int, int]]) -> Plan | None:
+        """A plan that has all these chunks, which are given by number as (first run, end). None if none is found."""
+        if not chunks:
+            return None
+        lengths = sorted({end - first for first, end in chunks.values()})
+        last_first = sorted(chunks, reverse=True)  # the last chunk refutes most candidates
+        for regions in range(1, min(runs, MAX_REGIONS, last_first[0] + 1) + 1):
+            for small in [chunks[0][1]] if 0 in chunks else lengths:
+                plan = Plan.of(runs, lengths[-1], small, regions)
+                if all(plan.has(number, chunks[number]) for number in last_first):
+                    return plan
+        return None
+
+    def has(self, number: int, runs: tuple[int, int]) -> bool:
+        """Whether there is a chunk with this number, and it consists of these runs: first and end (exclusive)."""
+        try:
+            return self.chunk(number) == runs
+        except IndexError:
+            return False
 
     def _begin(self, region: int) -> int:
         return self.runs * region // self.regions

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from functools import cache
-from operator import itemgetter
 from statistics import fmean
 from typing import NamedTuple
 
@@ -47,14 +46,16 @@ def _a_node_a_second(name: str) -> Callable[[Row], float]:
 
 COLUMNS = {
     "delivered": Column("delivered, %", 1, _scaled("delivery_ratio", 100), more_is_better=True),
-    "upkeep": Column("upkeep, B/s a node", 0, _a_node_a_second("bytes_for.upkeep")),
+    "upkeep": Column("overhead, B/s/node", 0, _a_node_a_second("bytes_for.upkeep")),
     "publication": Column(
-        "bytes a publication", 0, lambda row: row["bytes_for.publications"] / row["publications"]
+        "bytes per publication", 0, lambda row: row["bytes_for.publications"] / row["publications"]
     ),
-    "total": Column("in all, B/s a node", 0, _a_node_a_second("bytes")),
+    "total": Column("total, B/s/node", 0, _a_node_a_second("bytes")),
     "delay_ms": Column("delay, ms", 0, _scaled("delay_s", 1_000)),
-    "memory": Column("numbers a node", 0, lambda row: row["memory.structure"] + row["memory.subscriptions"]),
-    "healed_s": Column("healed after, s", 1, lambda row: row["healed_s"]),
+    "memory": Column(
+        "numbers per node", 0, lambda row: row["memory.structure"] + row["memory.subscriptions"]
+    ),
+    "healed_s": Column("recovery time, s", 1, lambda row: row["healed_s"]),
 }
 
 
@@ -100,14 +101,16 @@ class Runs:
 
     def read(self, file: str, folder: Folder) -> None:
         """Take the results of `ringcast sweep`. Raises ScenarioError unless they are all those of this sweep."""
-        import pyarrow.parquet as pq  # of the extra `spark`, which playing the figure does not need
+        from backend.jobs import parquet, results  # pyarrow is optional, and simulating does not need it
 
         if folder.sweep_id() != sweep_id(sweep(file)) or not folder.done:
             allowed = f"all results of examples/sweeps/{file}.json"
             raise ScenarioError("folder", str(folder.path), allowed, "not the results of this sweep")
         folder.check_engine()
-        tables = (pq.read_table(folder.chunk(number), partitioning=None) for number in folder.chunks())
-        self.add(file, sorted((row for table in tables for row in table.to_pylist()), key=itemgetter("run")))
+        plan, numbers = results.finished_chunks(folder)
+        self.add(
+            file, (row for number in numbers for row in parquet.rows(parquet.chunk(folder, plan, number)))
+        )
 
     def of(self, point: Point) -> list[Row]:
         """A system that tuning leaves as it is has the same runs in both variants."""
