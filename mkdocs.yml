@@ -73,8 +73,27 @@ extra:
   # Old URL: new URL, both relative to docs/. A merged page passes on any anchor that has no line here.
   redirects:
     README.md#the-systems: systems/README.md#the-protocols-by-family
+    api.md#code: api.md#the-server-never-accepts-code
+    api.md#requests: api.md#endpoints
+    architecture.md#from-a-scenario-to-an-event: architecture.md#the-main-classes-of-the-engine
+    architecture.md#the-way-of-a-click: architecture.md#from-a-click-to-the-screen
+    architecture.md#the-way-of-a-sweep: architecture.md#from-a-sweep-document-to-a-chart
+    architecture.md#the-way-of-an-edit: architecture.md#from-edited-code-to-a-run
+    architecture.md#what-the-page-may-say: architecture.md#where-statements-about-a-run-come-from
+    checker.md#check-on-the-page: checker.md#check-in-the-web-ui
+    checker.md#promises-on-the-page: checker.md#promises-in-the-web-ui
+    checker.md#what-it-reports: checker.md#kinds-of-failure
+    comparison.md#all-systems-compared: comparison.md#all-protocols-compared
+    comparison.md#clients-walk: comparison.md#mobile-clients
+    comparison.md#everybody-walks: comparison.md#all-nodes-mobile
+    comparison.md#play-it-again: comparison.md#reproduce-the-results
+    comparison.md#what-is-played: comparison.md#the-simulated-settings
     embedding.md: share.md#embed-a-run
     embedding.md#a-run-in-your-slides-or-course-page: share.md#embed-a-run
+    engine.md#moving-nodes: engine.md#mobile-nodes
+    engine.md#why-somebody-missed-a-publication: engine.md#why-a-subscriber-missed-a-publication
+    extending.md#a-panel-of-the-page: extending.md#a-panel-of-the-web-ui
+    extending.md#a-picture-of-what-a-protocol-builds: extending.md#an-overlay-view
     glossary.md#runs-and-protocols: glossary.md#networks-and-protocols
     glossary.md#server-and-page: glossary.md#server-and-web-ui
     in-class.md#ask-the-hall: in-class.md#ask-the-audience
@@ -84,6 +103,14 @@ extra:
     no-server.md#browsers: no-server.md#limits
     no-server.md#how-the-one-file-works: no-server.md#how-it-works
     no-server.md#one-file: no-server.md#the-standalone-html-file
+    performance.md#a-class: performance.md#a-class-of-students
+    performance.md#a-realistic-radio: performance.md#comparison-with-ns-3
+    performance.md#a-whole-protocol: performance.md#a-complete-protocol-on-a-realistic-radio
+    performance.md#how-to-read-them: performance.md#how-to-read-the-tables
+    performance.md#moments-of-the-past: performance.md#seeking-in-the-timeline
+    performance.md#moving-nodes: performance.md#mobile-nodes
+    performance.md#python-in-the-page: performance.md#python-in-the-browser
+    performance.md#ten-times-the-nodes: performance.md#how-each-protocol-scales
     platforms.md: install.md#windows-and-macos
     platforms.md#firefox: install.md#firefox
     platforms.md#folders: install.md#folders
@@ -92,8 +119,20 @@ extra:
     platforms.md#what-was-tried: install.md#what-is-tested-on-each-platform
     platforms.md#windows: install.md#windows
     platforms.md#windows-python-under-wine: install.md#windows-under-wine
+    psvr2.md#walking-nodes-many-channels-and-upkeep: psvr2.md#mobile-nodes-and-many-channels
+    psvr2.md#what-psvr-loses-and-where: psvr2.md#why-psvr-loses-publications
+    python.md#names-that-are-taken: python.md#reserved-module-names
+    reference.md#spelling: reference.md#accepted-spellings
+    reference.md#which-nodes: reference.md#selecting-nodes
+    side-by-side.md#compare-runs-side-by-side: side-by-side.md#compare-protocols-side-by-side
+    side-by-side.md#figures-and-verdicts: side-by-side.md#the-table-of-metrics
+    side-by-side.md#look-into-one-track: side-by-side.md#inspect-one-track
     sources.md: systems/README.md#papers
     sources.md#sources: systems/README.md#papers
+    trust.md#how-far-to-trust-it: trust.md#how-far-to-trust-the-results
+    wire.md#messages-of-the-browser: wire.md#messages-from-the-client
+    wire.md#messages-of-the-server: wire.md#messages-from-the-server
+    wire.md#runs-that-are-compared: wire.md#compared-runs
     write-a-lesson.md#final-figures: write-a-lesson.md#final-results
 
 plugins: [search, offline]
