@@ -133,6 +133,7 @@ extra:
     wire.md#messages-of-the-browser: wire.md#messages-from-the-client
     wire.md#messages-of-the-server: wire.md#messages-from-the-server
     wire.md#runs-that-are-compared: wire.md#compared-runs
+    write-a-lesson.md#before-you-are-done: write-a-lesson.md#from-a-file-to-the-web-ui
     write-a-lesson.md#final-figures: write-a-lesson.md#final-results
 
 plugins: [search, offline]
