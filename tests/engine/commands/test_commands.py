@@ -319,7 +319,7 @@ def test_a_command_leaves_room_for_the_channels_that_the_document_still_needs() 
 
 
 def test_a_note_changes_nothing() -> None:
-    note = {"t": 3.0, "do": "note", "text": "has no faults"}
+    note = {"t": 3.0, "do": "note", "text": "nothing happens"}
     plain, noted = (play(scenario(LINE, [subscribe("1", "a"), *more]), 20.0) for more in ([], [note]))
     assert noted.applied == [0, 1]
     assert (noted.events, noted.counts, noted.recoveries.last.t) == (plain.events, plain.counts, 0.0)
