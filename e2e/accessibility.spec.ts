@@ -85,7 +85,7 @@ const VIEWS: Record<string, (page: Page) => Promise<void>> = {
   },
 }
 
-test('no view has anything that axe finds wrong', async ({ page }) => {
+test('no view has anything that axe finds wrong @slow', async ({ page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openMesh(page)
@@ -100,7 +100,7 @@ test('no view has anything that axe finds wrong', async ({ page }) => {
   }
 })
 
-test('nor has the preview of a file', async ({ page }) => {
+test('nor has the preview of a file @slow', async ({ page }) => {
   await openMesh(page)
   await openNetworks(page)
   await page.getByRole('button', { name: 'Open a file' }).click()

@@ -131,7 +131,7 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await expect(marks).toHaveText(['net.broadcast(v, Pub(m.channel, m.publication, 1))'])
 })
 
-test('the code is that of the compared run that is inspected', async ({ page }) => {
+test('the code is that of the compared run that is inspected @slow', async ({ page }) => {
   await openSession(page, { ...LINE, compare: [{ protocol: { name: 'psvr' } }] })
   await page.keyboard.press('v')
   const view = viewOf(page)
@@ -141,7 +141,9 @@ test('the code is that of the compared run that is inspected', async ({ page }) 
   await expect(view.getByRole('textbox')).toContainText('PSVR: self-stabilising publish/subscribe')
 })
 
-test('a lesson marks its function only, and fits with code and map on every screen', async ({ page }) => {
+test('a lesson marks its function only, and fits with code and map on every screen @slow', async ({
+  page,
+}) => {
   await page.goto('/#lesson.leases')
   const lesson = page.getByRole('complementary', { name: 'Lessons' })
   await expect(lesson.getByRole('heading', { name: 'The battery is empty' })).toBeVisible({ timeout: 60_000 })
@@ -180,7 +182,7 @@ test('a lesson marks its function only, and fits with code and map on every scre
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('one reads and steps, and long lines wrap', async ({ page }) => {
+  test('one reads and steps, and long lines wrap @slow', async ({ page }) => {
     await openSession(page, LINE)
     await page.getByRole('navigation', { name: 'Sections' }).getByRole('button', { name: 'Code' }).tap()
     await stepTo(page, `Node ${MIDDLE} got PUB from a.`)

@@ -115,7 +115,7 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
   await expect(friend.getByRole('button', { name: 'End comparison' })).toHaveCount(0)
 })
 
-test('each compared run tells why, and what its nodes know', async ({ page }) => {
+test('each compared run tells why, and what its nodes know @slow', async ({ page }) => {
   await openMesh(page)
   await speed(page, 20)
   await until(page, () => window.ringcast.t > 25)
@@ -168,7 +168,7 @@ const TWO_TRACKS = {
   duration_s: 600,
 }
 
-test('the second run has its own ring, events, messages and inspector', async ({ page }) => {
+test('the second run has its own ring, events, messages and inspector @slow', async ({ page }) => {
   await openSession(page, TWO_TRACKS)
   await page.getByRole('button', { name: 'Play' }).click()
   await speed(page, 20)
@@ -232,7 +232,7 @@ const FOUR_TRACKS = {
   events: [{ t: 0, do: 'subscribe', node: '2', channel: 'news' }],
 }
 
-test('four runs fit the table, the projector and a phone', async ({ page }) => {
+test('four runs fit the table, the projector and a phone @slow', async ({ page }) => {
   await openSession(page, FOUR_TRACKS)
   const columns = page.getByTestId('figures').getByRole('columnheader')
   await expect(columns.nth(3)).toBeInViewport({ ratio: 1 })
@@ -255,7 +255,7 @@ test('four runs fit the table, the projector and a phone', async ({ page }) => {
 test.describe(() => {
   test.use({ expectedErrors: [/WebSocket|ERR_CONNECTION|Failed to load resource/] })
 
-  test('the inspector stays on its run when the server restarts', async ({ page, ownServer }) => {
+  test('the inspector stays on its run when the server restarts @slow', async ({ page, ownServer }) => {
     await ownServer.up()
     await openSession(page, FOUR_TRACKS, ownServer.url)
     await page.getByRole('button', { name: 'Stop comparing with PSVR' }).click()

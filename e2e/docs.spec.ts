@@ -26,7 +26,7 @@ test('the page links to the documentation, where systems run @static', async ({ 
   await findAndRun(page)
 })
 
-test('search and runs work from the disk', async ({ page, staticHost }) => {
+test('search and runs work from the disk @slow', async ({ page, staticHost }) => {
   await page.goto(new URL('docs/index.html', staticHost.file).href)
   await findAndRun(page)
 })
@@ -40,7 +40,7 @@ const MOVED = {
   'no-server.html#one-file': 'no-server.html#the-standalone-html-file',
 }
 
-test('old URLs redirect and keep their fragment, on a server and from the disk', async ({
+test('old URLs redirect and keep their fragment, on a server and from the disk @slow', async ({
   page,
   server,
   staticHost,

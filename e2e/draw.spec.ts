@@ -107,7 +107,7 @@ test(
   },
 )
 
-test('a network is drawn by keys alone, outlasts Escape and a reload, and gets no links from a radio', async ({
+test('a network is drawn by keys alone, outlasts Escape and a reload, and gets no links from a radio @slow', async ({
   page,
 }) => {
   await openSession(page, {
@@ -180,7 +180,7 @@ test('a network is drawn by keys alone, outlasts Escape and a reload, and gets n
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a finger draws, moves, renames and deletes', async ({ page, context }) => {
+  test('a finger draws, moves, renames and deletes @slow', async ({ page, context }) => {
     const device = await context.newCDPSession(page)
     async function swipe(from: Point, to: Point): Promise<void> {
       const half = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }

@@ -182,7 +182,10 @@ test.describe('without Python', () => {
   // Its download never ends, which spares the test its start.
   test.beforeEach(({ context }) => context.route('**/page/', () => undefined))
 
-  test('drafts survive a reload, a second tab, a reset and a newer original', async ({ page, context }) => {
+  test('drafts survive a reload, a second tab, a reset and a newer original @slow', async ({
+    page,
+    context,
+  }) => {
     await openSession(page, GRID)
     await openEditor(page)
     await expect(page.getByTestId('python')).toContainText('Loading Python')

@@ -82,7 +82,7 @@ test('a removed node is gone until that is undone', async ({ page }) => {
 test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('links are added and removed', async ({ page }) => {
+  test('links are added and removed @slow', async ({ page }) => {
     await openSession(page, MOTES)
     const [a, c] = [await at(page, 'a'), await at(page, 'c')]
     await page.touchscreen.tap(a.x, a.y)

@@ -32,7 +32,7 @@ test('an unclear file shows its first lines, and a choice of the format settles 
   await expect(panel.getByRole('button', { name: 'Start' })).toHaveCount(0)
 })
 
-test('the columns of a table can be named', async ({ page }) => {
+test('the columns of a table can be named @slow', async ({ page }) => {
   const panel = await openFile(page, 'hof.csv', 'Ost;Ding;Nord\n0;barn;0\n10;well;0\n10;gate;10\n')
   await panel.getByText('Say which column is which').click()
   for (const [k, role] of ['x', 'id', 'y'].entries())
@@ -44,7 +44,7 @@ test('the columns of a table can be named', async ({ page }) => {
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['barn', 'well', 'gate'])
 })
 
-test('recorded paths arrive in any encoding, with notes and the same choice', async ({ page }) => {
+test('recorded paths arrive in any encoding, with notes and the same choice @slow', async ({ page }) => {
   await openMesh(page)
   const panel = await openCondition(page, 'Movement')
   await panel.getByRole('button', { name: /Recorded paths/ }).click()

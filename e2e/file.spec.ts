@@ -35,7 +35,7 @@ const WRONG = [
   ],
 ] as const
 
-test('a wrong file is answered with what is wrong, and the run is untouched', async ({ page }) => {
+test('a wrong file is answered with what is wrong, and the run is untouched @slow', async ({ page }) => {
   for (const [name, content, says] of WRONG) {
     const before = await page.evaluate(() => ({ session: window.ringcast.session, t: window.ringcast.t }))
     await page
@@ -73,7 +73,7 @@ test('a file is shown before its run starts, with notes, subscribers and traffic
   )
 })
 
-test('a movement file gives nodes that move, and its range can be changed first', async ({ page }) => {
+test('a movement file gives nodes that move, and its range can be changed first @slow', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)
   const buffer = Buffer.from('0 0 0 30 50 0\n0 10 0 30 10 40\n0 20 0 30 60 0\n')
   await page.getByTestId('file').setInputFiles({ name: 'walk.movements', mimeType: 'text/plain', buffer })
@@ -88,7 +88,7 @@ test('a movement file gives nodes that move, and its range can be changed first'
   await expect(conditions(page)).toContainText('nodes move')
 })
 
-test('a map with qualities loses what was measured, one click away', async ({ page }) => {
+test('a map with qualities loses what was measured, one click away @slow', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)
   const links = [
     { source: 'a', target: 'b', source_tq: 0.4, target_tq: 0.9 },

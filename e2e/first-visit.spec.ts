@@ -64,7 +64,9 @@ test('a first visit shows a living network at once', async ({ page }) => {
 })
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test(`until the run is there, the page waits in its own colours: ${colorScheme}`, async ({ page }) => {
+  test(`until the run is there, the page waits in its own colours: ${colorScheme} @slow`, async ({
+    page,
+  }) => {
     await page.emulateMedia({ colorScheme })
     let answer = (): void => undefined
     const wait = new Promise<void>((resolve) => (answer = resolve))
@@ -145,7 +147,7 @@ test.describe('the first minute', () => {
     await expect(speeds).toBeVisible()
   })
 
-  test('the introduction can be skipped', async ({ page }) => {
+  test('the introduction can be skipped @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await page.getByRole('button', { name: 'Skip introduction' }).click()
@@ -153,7 +155,7 @@ test.describe('the first minute', () => {
     await expect(page.getByRole('button', { name: 'Switch this router off.' })).toBeHidden()
   })
 
-  test('whoever wants to sees the network grow from nothing', async ({ page }) => {
+  test('whoever wants to sees the network grow from nothing @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await newRun(page, () => page.getByRole('button', { name: 'Watch it grow from nothing' }).click())
@@ -175,7 +177,7 @@ for (const [width, height] of [
   [844, 390],
   [390, 844],
 ] as const)
-  test(`nothing lies over the network at ${width} x ${height}`, async ({ page }) => {
+  test(`nothing lies over the network at ${width} x ${height} @slow`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await page.goto('/')
     await live(page)
@@ -193,7 +195,7 @@ for (const [width, height] of [
     expect(box?.height).toBeGreaterThan(height / 5)
   })
 
-test('pause stops time, and a step moves it on', async ({ page }) => {
+test('pause stops time, and a step moves it on @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await until(page, () => window.ringcast.t > 1)

@@ -31,7 +31,7 @@ test('the hall chooses a link, and the presenter cuts it', async ({ page }) => {
   await expect(poll(student)).toBeHidden()
 })
 
-test('the class comes along into a lesson, and predicts', async ({ page }) => {
+test('the class comes along into a lesson, and predicts @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
   await expect(page.getByText('1 follow your map')).toBeVisible()
@@ -46,7 +46,7 @@ test('the class comes along into a lesson, and predicts', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeVisible({ timeout: 30_000 })
 })
 
-test('a student finds the fault that a link hides', async ({ page, context }) => {
+test('a student finds the fault that a link hides @slow', async ({ page, context }) => {
   await openMesh(page)
   await grown(page)
   await clickNode(page, 'G')

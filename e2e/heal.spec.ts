@@ -37,7 +37,7 @@ test(
   },
 )
 
-test('undo takes the fault back', async ({ page }) => {
+test('undo takes the fault back @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   const victim = await clickable(page)
@@ -48,7 +48,7 @@ test('undo takes the fault back', async ({ page }) => {
   await page.waitForFunction((id) => window.ringcast.node(id)?.alive === true, victim)
 })
 
-test('corrupting everything is survived', async ({ page }) => {
+test('corrupting everything is survived @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.getByRole('button', { name: 'Act', exact: true }).click()
@@ -59,7 +59,7 @@ test('corrupting everything is survived', async ({ page }) => {
   await legitimate(page)
 })
 
-test('a cut network is judged part by part', async ({ page }) => {
+test('a cut network is judged part by part @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.getByRole('button', { name: 'Act', exact: true }).click()

@@ -58,7 +58,7 @@ test('everything a pointer can do, the keyboard can', async ({ page }) => {
   await expect(page.getByRole('dialog', { name: 'Keys' })).toBeHidden()
 })
 
-test('a node is moved without a pointer', async ({ page }) => {
+test('a node is moved without a pointer @slow', async ({ page }) => {
   await openMesh(page)
   await page.locator('[data-picture=network]').focus()
   await page.keyboard.press('ArrowRight')
@@ -84,7 +84,7 @@ test('a node is moved without a pointer', async ({ page }) => {
   )
 })
 
-test('a node is found by its name, and arrow keys say where they lead', async ({ page }) => {
+test('a node is found by its name, and arrow keys say where they lead @slow', async ({ page }) => {
   await openMesh(page)
   await page.keyboard.press('/')
   await page.getByRole('textbox', { name: 'Name of the node' }).fill('g')
@@ -96,7 +96,7 @@ test('a node is found by its name, and arrow keys say where they lead', async ({
   await expect(page.getByTestId('reached')).not.toHaveText(/^G,/)
 })
 
-test('Space pauses, also after a click on a button', async ({ page }) => {
+test('Space pauses, also after a click on a button @slow', async ({ page }) => {
   await openMesh(page)
   await until(page, () => window.ringcast.playing)
   await page.getByRole('button', { name: 'Zoom in' }).click()

@@ -5,7 +5,7 @@ import { clickNode, clickable, expect, grown } from './page.ts'
 const CLICKS = MEASURING ? 50 : 6
 const ALLOWED_MS = 150
 
-test('a click is visible in the picture', async ({ page }) => {
+test('a click is visible in the picture @slow', async ({ page }) => {
   test.setTimeout(180_000)
   await page.goto('/')
   await grown(page)

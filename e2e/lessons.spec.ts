@@ -21,11 +21,13 @@ async function run(panel: Locator): Promise<void> {
   await expect(next).toBeVisible({ timeout: 60_000 })
 }
 
+const TAGS: Record<string, string[]> = { 'publish-subscribe': [], shortcuts: ['@static'] }
+
 test.describe('lessons', () => {
   test.setTimeout(300_000)
 
   for (const name of NAMES)
-    test(name, { tag: name === 'shortcuts' ? '@static' : [] }, async ({ page }) => {
+    test(name, { tag: TAGS[name] ?? '@slow' }, async ({ page }) => {
       const { steps, challenge } = (await (await page.request.get(`/api/lessons/${name}`)).json()) as Lesson
       await page.goto(`/#lesson.${name}`)
       const panel = page.getByRole('complementary', { name: 'Lessons' })
@@ -80,7 +82,7 @@ test.describe('lessons', () => {
     })
   })
 
-  test('on a phone, a failing attempt is refused and can be tried again', async ({ page }) => {
+  test('on a phone, a failing attempt is refused and can be tried again @slow', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 })
     await page.goto('/#lesson.publish-subscribe.4')
     const challenge = page.getByTestId('challenge')

@@ -48,7 +48,7 @@ test('the page says why the server refuses its socket, and connects when there i
   await expect(banner).toBeHidden()
 })
 
-test('the page asks once for the key for sweeps', async ({ page, ownServer }) => {
+test('the page asks once for the key for sweeps @slow', async ({ page, ownServer }) => {
   const key = 'correct-horse-battery'
   const file = join(ownServer.data, 'key')
   await writeFile(file, `${key}\n`)

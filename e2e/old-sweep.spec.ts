@@ -10,7 +10,7 @@ const ID = '5220bb464c5ff1a1'
 test.describe('a newcomer', () => {
   test.use({ newcomer: true })
 
-  test('who opens a run of a sweep gets that run, and no introduction', async ({ page, ownServer }) => {
+  test('who opens a run of a sweep gets that run, and no introduction @slow', async ({ page, ownServer }) => {
     await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
     await ownServer.up()
     // The first example, which the page asks for at its start, comes after the sweep's run.
@@ -33,7 +33,7 @@ test.describe('a newcomer', () => {
   })
 })
 
-test('an old sweep names its engine, shows runs that did not heal, and is run again', async ({
+test('an old sweep names its engine, shows runs that did not heal, and is run again @slow', async ({
   page,
   ownServer,
 }) => {

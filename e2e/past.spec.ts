@@ -84,7 +84,7 @@ test('drag back, continue from there, and return', { tag: '@firefox' }, async ({
   await expect(branches.getByRole('listitem')).toHaveCount(0)
 })
 
-test('with the keyboard alone: back, on, undo and redo', async ({ page }) => {
+test('with the keyboard alone: back, on, undo and redo @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.locator('[data-picture=network]').focus()
@@ -119,7 +119,7 @@ test('with the keyboard alone: back, on, undo and redo', async ({ page }) => {
   await page.waitForFunction((digest) => window.ringcast.digest === digest, now.digest)
 })
 
-test('play until a layer breaks', async ({ page }) => {
+test('play until a layer breaks @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   const victim = await clickable(page)
@@ -133,7 +133,7 @@ test('play until a layer breaks', async ({ page }) => {
   await until(page, () => window.ringcast.layers.some(({ name, wrong }) => name === 'tree' && wrong > 0))
 })
 
-test('"10 s back" stays under the pointer, and each press counts', async ({ page }) => {
+test('"10 s back" stays under the pointer, and each press counts @slow', async ({ page }) => {
   await openMesh(page)
   await speed(page, 20)
   await until(page, () => window.ringcast.t > 45)

@@ -41,7 +41,7 @@ test('nothing on the phone page sticks out to the side', async ({ page }) => {
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
 })
 
-test('a finger drags a client to another router, and nothing covers the corner of a lattice', async ({
+test('a finger drags a client to another router, and nothing covers the corner of a lattice @slow', async ({
   page,
 }) => {
   const file = new URL('../backend/examples/hash-brokers.json', import.meta.url)

@@ -18,7 +18,8 @@ export default defineConfig<object, PerWorker>({
   reporter: 'list',
   projects: [
     { name: 'server', testIgnore: 'static-page.spec.ts' },
-    { name: 'static host', grep: /@static/, use: { withoutServer: true }, timeout: 300_000 },
+    // Playwright matches tags in a project's name too. Each of these tests starts Python in the browser.
+    { name: 'static host @slow', grep: /@static/, use: { withoutServer: true }, timeout: 300_000 },
     { name: 'static page', testMatch: 'static-page.spec.ts', timeout: 300_000 },
   ],
   use: {

@@ -47,7 +47,7 @@ test('a plug-in delivers, is compared, and its link names it', async ({ page, ow
   await expect(page.getByText('another version')).toBeHidden()
 })
 
-test('a mistake in a rule stops the run, and names its line', async ({ page, ownServer }) => {
+test('a mistake in a rule stops the run, and names its line @slow', async ({ page, ownServer }) => {
   await serve(ownServer, 'print(hops)')
   await openSession(page, GRID, ownServer.url)
   await page.getByRole('button', { name: 'Play', exact: true }).click()

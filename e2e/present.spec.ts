@@ -36,7 +36,7 @@ test('one key presents: large type, and a light that watchers see, too', async (
   await expect(light).toBeHidden()
 })
 
-test('watchers see the same part of the map, until they move it', async ({ page }) => {
+test('watchers see the same part of the map, until they move it @slow', async ({ page }) => {
   await openMesh(page)
   const watcher = await watcherOf(page)
   const apart = async (of: Page): Promise<number> => {

@@ -7,7 +7,7 @@ for (const [name, title] of [
   ['ringps', /^RingPS/],
   ['shen', /^Shen/],
 ] as const) {
-  test(`${name} takes over the same network, its subscribers and its commands`, async ({ page }) => {
+  test(`${name} takes over the same network, its subscribers and its commands @slow`, async ({ page }) => {
     await openMesh(page)
     const nodes = await page.evaluate(() => window.ringcast.nodes())
     await page.getByRole('button', { name: /^PSVR/ }).click()
@@ -27,7 +27,7 @@ for (const [name, title] of [
   })
 }
 
-test('parameters that mislead, or cannot be, are told where they are', async ({ page }) => {
+test('parameters that mislead, or cannot be, are told where they are @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await page.getByRole('button', { name: /^PSVR/ }).click()

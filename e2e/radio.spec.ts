@@ -23,7 +23,9 @@ const MOTES = {
 
 test.use({ expectedErrors: [/422/] })
 
-test('a radio that needs metres says so where it was chosen, and the run is untouched', async ({ page }) => {
+test('a radio that needs metres says so where it was chosen, and the run is untouched @slow', async ({
+  page,
+}) => {
   await openMesh(page)
   const before = await page.evaluate(() => window.ringcast.session)
   const panel = await openCondition(page, 'Radio')
@@ -68,7 +70,7 @@ test('a real radio brings its parameters along, loses messages for a reason, and
   await until(page, () => window.ringcast.playing)
 })
 
-test('settings are those of the schema, and numbers out of range are named', async ({ page }) => {
+test('settings are those of the schema, and numbers out of range are named @slow', async ({ page }) => {
   await openMesh(page)
   await openScenario(page, MOTES)
   const panel = await openCondition(page, 'Radio')
@@ -85,7 +87,7 @@ test('settings are those of the schema, and numbers out of range are named', asy
   await expect(panel.getByLabel(/^Retries/)).toHaveValue('1')
 })
 
-test('the standard hides the settings that it fixes, and has its own defaults', async ({ page }) => {
+test('the standard hides the settings that it fixes, and has its own defaults @slow', async ({ page }) => {
   await openMesh(page)
   await openScenario(page, MOTES)
   const panel = await openCondition(page, 'Radio')
@@ -105,7 +107,7 @@ test('the standard hides the settings that it fixes, and has its own defaults', 
   await expect(panel.getByLabel(/^Sensitivity/)).toHaveValue('-95')
 })
 
-test('a link tells how good it is both ways, where that is known', async ({ page }) => {
+test('a link tells how good it is both ways, where that is known @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   // The picture may still be settling: look for the link anew until a click meets it.

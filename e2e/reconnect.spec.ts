@@ -3,7 +3,7 @@ import { clickNode, clickable, expect, grown, live, menuItem, openMesh, until } 
 
 test.use({ expectedErrors: [/WebSocket|ERR_CONNECTION|Failed to load resource/] })
 
-test('the run goes on after the server restarts', async ({ page, ownServer }) => {
+test('the run goes on after the server restarts @slow', async ({ page, ownServer }) => {
   await ownServer.up()
   await openMesh(page, ownServer.url)
   await grown(page)
@@ -30,7 +30,7 @@ test('the run goes on after the server restarts', async ({ page, ownServer }) =>
   expect(await page.evaluate((id) => window.ringcast.node(id)?.alive, victim)).toBe(false)
 })
 
-test('a killed server sets the run back by a second, and says so', async ({ page, ownServer }) => {
+test('a killed server sets the run back by a second, and says so @slow', async ({ page, ownServer }) => {
   await ownServer.up()
   await openMesh(page, ownServer.url)
   await until(page, () => window.ringcast.t > 3)
@@ -59,7 +59,7 @@ test('a reload resumes the run', async ({ page }) => {
   expect(await page.evaluate(() => window.ringcast.t)).toBeGreaterThan(1)
 })
 
-test('each tab has a run of its own', async ({ page, context }) => {
+test('each tab has a run of its own @slow', async ({ page, context }) => {
   await page.goto('/')
   await live(page)
   const other = await context.newPage()
@@ -71,7 +71,7 @@ test('each tab has a run of its own', async ({ page, context }) => {
   expect(one).not.toBe(two)
 })
 
-test('a session the server no longer knows gives way to a fresh run, in words', async ({ page }) => {
+test('a session the server no longer knows gives way to a fresh run, in words @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await page.evaluate(() =>

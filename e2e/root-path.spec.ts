@@ -66,7 +66,7 @@ test.use({ expectedErrors: [/Cross-Origin-Opener-Policy header has been ignored/
 const session = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
-test('links, lessons, documentation and sweeps stay below the root path', async ({
+test('links, lessons, documentation and sweeps stay below the root path @slow', async ({
   page,
   host,
   ownServer,
@@ -131,7 +131,11 @@ test('links, lessons, documentation and sweeps stay below the root path', async 
   expect(page.url()).toContain(home)
 })
 
-test('a student watches, plays a copy in the browser, and returns', async ({ page, host, ownServer }) => {
+test('a student watches, plays a copy in the browser, and returns @slow', async ({
+  page,
+  host,
+  ownServer,
+}) => {
   test.setTimeout(300_000) // the copy starts Python
   host.mount(PATH, ownServer, 'pass it on')
   await openMesh(page, ownServer.url + PATH)
@@ -148,7 +152,7 @@ test('a student watches, plays a copy in the browser, and returns', async ({ pag
   expect(page.url()).toBe(watched)
 })
 
-test('two servers of one host keep their runs apart in one tab', async ({
+test('two servers of one host keep their runs apart in one tab @slow', async ({
   page,
   host,
   ownServer,

@@ -220,7 +220,7 @@ test('edited code reaches neither tokens, storage nor the server @firefox', asyn
   }
 })
 
-test('a server without Python for the browser says so; below a root path it works', async ({
+test('a server without Python for the browser says so; below a root path it works @slow', async ({
   page,
   ownServer,
 }) => {
@@ -243,7 +243,7 @@ test('a server without Python for the browser says so; below a root path it work
   await page.goto('about:blank') // before its server stops
 })
 
-test('on a static host the code is confined, and ended when it fills the memory', async ({
+test('on a static host the code is confined, and ended when it fills the memory @slow', async ({
   page,
   staticHost,
 }) => {
@@ -258,7 +258,7 @@ test('on a static host the code is confined, and ended when it fills the memory'
   await shows(page, original)
 })
 
-test('in the one file the code is confined, and can be stopped whatever it does @firefox', async ({
+test('in the one file the code is confined, and can be stopped whatever it does @firefox @slow', async ({
   page,
   server,
   staticHost,

@@ -25,7 +25,7 @@ test('a protocol is set up from what it declares, and numbers out of range are n
   await expect(panel.getByLabel(/^Lease(?! per)/)).toHaveValue('3')
 })
 
-test('what only the server can know is refused where it was asked for', async ({ page }) => {
+test('what only the server can know is refused where it was asked for @slow', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)
   await page.getByRole('button', { name: /^PSVR/ }).click()
   const panel = page.getByRole('dialog', { name: 'Choose a protocol and its parameters' })
@@ -64,7 +64,7 @@ test('networks are generated, or taken from the catalogue with a range', async (
   await until(page, () => window.ringcast.nodes().length > 200)
 })
 
-test('another seed plays the same commands again', async ({ page }) => {
+test('another seed plays the same commands again @slow', async ({ page }) => {
   const before = await page.evaluate(() => window.ringcast.session)
   const panel = await openCondition(page, 'Seed')
   await panel.getByLabel('Seed').fill('1234')
@@ -74,7 +74,9 @@ test('another seed plays the same commands again', async ({ page }) => {
   await until(page, () => window.ringcast.nodes().some((id) => window.ringcast.node(id)?.subscriber))
 })
 
-test('a node that is added where links follow from a range is linked to those in range', async ({ page }) => {
+test('a node that is added where links follow from a range is linked to those in range @slow', async ({
+  page,
+}) => {
   await openScenario(page, {
     version: 1,
     topology: { kind: 'builtin', name: 'iotlab-lille', range_m: 2 },

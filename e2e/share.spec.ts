@@ -63,7 +63,7 @@ test('a shared moment opens shortly before it, with a question, and is the ident
   expect(new URL(friend.url()).hash).toBe('')
 })
 
-test('a shared moment opens on a phone', async ({ page, browser, baseURL }) => {
+test('a shared moment opens on a phone @slow', async ({ page, browser, baseURL }) => {
   await openMesh(page)
   await until(page, () => window.ringcast.t > 4)
   await page.getByRole('button', { name: 'Share' }).click()
@@ -102,7 +102,7 @@ test.describe('a link that cannot be opened', () => {
     ['from a newer version', '/#s9.eJyrVkrLz1eyUkpKLFKq'],
     ['unknown', '/s/0123456789abcdef'],
   ] as const) {
-    test(`${what}: says why and offers a way on`, async ({ page }) => {
+    test(`${what}: says why and offers a way on @slow`, async ({ page }) => {
       await page.goto(path)
       const obstacle = page.getByTestId('obstacle')
       await expect(obstacle).toContainText('This link cannot be opened')
@@ -114,7 +114,7 @@ test.describe('a link that cannot be opened', () => {
   }
 })
 
-test('what is opened before the run waits for it, and says that only this computer can open its address', async ({
+test('what is opened before the run waits for it, and says that only this computer can open its address @slow', async ({
   page,
   context,
 }) => {
@@ -144,7 +144,7 @@ test('what is opened before the run waits for it, and says that only this comput
   await expect(panel.getByRole('button', { name: 'QR code' })).toBeHidden()
 })
 
-test('others on the network can open the links, and copy them without a clipboard', async ({
+test('others on the network can open the links, and copy them without a clipboard @slow', async ({
   page,
   context,
   server,
@@ -173,7 +173,7 @@ test('others on the network can open the links, and copy them without a clipboar
   expect(await student.evaluate(() => getSelection()?.toString())).toBe(watch)
 })
 
-test('a watcher sees the run, cannot act on it, can fork it, and comes back', async ({
+test('a watcher sees the run, cannot act on it, can fork it, and comes back @slow', async ({
   page,
   browser,
   baseURL,
@@ -197,7 +197,7 @@ test('a watcher sees the run, cannot act on it, can fork it, and comes back', as
   await context.close()
 })
 
-test('a long link can be shortened, and opens the same run', async ({ page, context, server }) => {
+test('a long link can be shortened, and opens the same run @slow', async ({ page, context, server }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await serveClass(page, server.lanUrl)
   await openMesh(page)
@@ -266,7 +266,7 @@ test('a run becomes a picture, a drawing, a clip and a citation', async ({ page 
   expect((JSON.parse(stdout) as { digest: string }).digest).toBe(digest)
 })
 
-test('a link from another engine says so, and runs as it is', async ({ page }) => {
+test('a link from another engine says so, and runs as it is @slow', async ({ page }) => {
   const make = [
     'from engine.scenario.share_link import Shared, encode',
     'from engine.scenario.scenario import load_scenario',
@@ -286,7 +286,7 @@ test('a link from another engine says so, and runs as it is', async ({ page }) =
   await expect(page.getByTestId('different')).toBeVisible()
 })
 
-test('a long run is taken along without a long address', async ({ page, server }) => {
+test('a long run is taken along without a long address @slow', async ({ page, server }) => {
   const events = Array.from({ length: 1500 }, (_, k) => ({
     t: 1000 + Math.sqrt(k),
     do: 'subscribe',

@@ -20,7 +20,7 @@ async function opensIdentically(page: Page, url: string): Promise<void> {
   await expect(page.getByTestId('identical')).toBeVisible()
 }
 
-test('one file opens by a double click, keeps its run, and shares links with a server @firefox', async ({
+test('one file opens by a double click, keeps its run, and shares links with a server @firefox @slow', async ({
   page,
   context,
   server,
@@ -70,7 +70,7 @@ test('a link of a server opens in the file, where a fault heals @firefox', async
   await expect(page.getByTestId('stopwatch')).toContainText(/All correct.*after .+ failed/)
 })
 
-test('the copy of a student plays in his own browser', async ({ page, context, server }) => {
+test('the copy of a student plays in his own browser @slow', async ({ page, context, server }) => {
   const lan = server.lanUrl
   await openMesh(page, server.url)
   const session = await page.evaluate(() => window.ringcast.session)
@@ -89,7 +89,7 @@ test('the copy of a student plays in his own browser', async ({ page, context, s
 test.describe('a start that fails', () => {
   test.use({ expectedErrors: [/404/] })
 
-  test('says so, and offers another one', async ({ page, staticHost }) => {
+  test('says so, and offers another one @slow', async ({ page, staticHost }) => {
     await page.route(/server\.bin/, (route) => route.fulfill({ status: 404 }))
     await page.goto(staticHost.url)
     const obstacle = page.getByTestId('obstacle')

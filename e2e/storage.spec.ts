@@ -16,7 +16,7 @@ function denyStorage(): void {
 
 test.beforeEach(({ context }) => context.addInitScript(denyStorage))
 
-test('a run is played, broken and shared, and a challenge is solved @static', async ({ page }) => {
+test('a run is played, broken and shared, and a challenge is solved @static @slow', async ({ page }) => {
   await openMesh(page)
   await expect(page.evaluate(() => localStorage.length)).rejects.toThrow('denied')
   await clickNode(page, 'K')
@@ -38,7 +38,7 @@ test('a run is played, broken and shared, and a challenge is solved @static', as
   await expect(challenge).toContainText('Solved with 7 sends', { timeout: 30_000 })
 })
 
-test('a student votes, makes a copy and goes back to watching', async ({ page }) => {
+test('a student votes, makes a copy and goes back to watching @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
   const errors: Error[] = []
@@ -58,7 +58,7 @@ test('a student votes, makes a copy and goes back to watching', async ({ page })
   expect(errors).toEqual([])
 })
 
-test('a sweep belongs to the page that started it, without a cookie', async ({ page, context }) => {
+test('a sweep belongs to the page that started it, without a cookie @slow', async ({ page, context }) => {
   await page.route('/api/sweeps', async (route) => {
     const response = await route.fetch()
     await context.clearCookies()

@@ -49,7 +49,7 @@ test('a storm with a seed breaks things, is told line by line, heals, and is und
   await until(page, () => !window.ringcast.commands.includes('storm'))
 })
 
-test('a burst of losses passes', async ({ page }) => {
+test('a burst of losses passes @slow', async ({ page }) => {
   await page.goto('/')
   await live(page)
   await page.getByRole('button', { name: 'Act', exact: true }).click()
@@ -62,7 +62,7 @@ test('a burst of losses passes', async ({ page }) => {
   await expect(page.getByTestId('log').getByText('a loss burst is over')).toBeVisible()
 })
 
-test('traffic comes by itself, the share it reaches is shown, and falls when everything is lost', async ({
+test('traffic comes by itself, the share it reaches is shown, and falls when everything is lost @slow', async ({
   page,
 }) => {
   await openMesh(page)

@@ -124,7 +124,7 @@ test.describe('a sweep', () => {
     await expect(picked).toHaveAttribute('data-digest', `${digest}`)
   })
 
-  test('of an imported network gets traffic, and values that go together', async ({ page }) => {
+  test('of an imported network gets traffic, and values that go together @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await openScenario(page, { ...SCENARIO, workload: undefined })
@@ -159,7 +159,7 @@ test.describe('a sweep', () => {
     await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
   })
 
-  test('is cancelled while it runs, keeps what is done, and goes on from there', async ({ page }) => {
+  test('is cancelled while it runs, keeps what is done, and goes on from there @slow', async ({ page }) => {
     const runs = 240 // seconds on any machine, so that it can be interrupted
     const values = [SCENARIO.topology, { kind: 'gnp', n: 12, mean_degree: 6 }]
     const axes = [{ path: 'topology', values, labels: ['Sparse', 'Random'] }]
@@ -197,7 +197,7 @@ test.describe('a sweep', () => {
     await expect(page.getByRole('columnheader', { name: 'Random' })).toBeVisible()
   })
 
-  test('goes along whole networks and radios that are ticked off a list', async ({ page }) => {
+  test('goes along whole networks and radios that are ticked off a list @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
     await openScenario(page, SCENARIO)
@@ -240,7 +240,7 @@ test.describe('a sweep', () => {
 test.describe('a sweep that is not there', () => {
   test.use({ expectedErrors: [/404/] })
 
-  test('says so and offers a new one', async ({ page }) => {
+  test('says so and offers a new one @slow', async ({ page }) => {
     await page.goto('/sweep/0123456789abcdef')
     const obstacle = page.getByTestId('sweep-obstacle')
     await expect(obstacle).toContainText('no longer exists')

@@ -1,7 +1,9 @@
 import { test } from './fixtures.ts'
 import { clickNode, clickable, expect, legitimate, live, menuItem, openNetworks, speed } from './page.ts'
 
-test('another protocol: its layers, its facts, its token, and nothing it does not have', async ({ page }) => {
+test('another protocol: its layers, its facts, its token, and nothing it does not have @slow', async ({
+  page,
+}) => {
   await page.goto('/')
   await live(page)
   const networks = page.getByRole('dialog', { name: 'Choose a network' })

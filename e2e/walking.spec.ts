@@ -35,7 +35,7 @@ test('a subscriber walks out of reach and gets what it missed', async ({ page })
   await until(page, () => window.ringcast.publications.slice(0, 10).every(({ delivered }) => delivered === 2))
 })
 
-test('everybody who walks can be stopped, to watch the protocol settle', async ({ page }) => {
+test('everybody who walks can be stopped, to watch the protocol settle @slow', async ({ page }) => {
   await openExample(page, 'PSVR on mobile nodes')
   await until(page, () => window.ringcast.t > 5)
   await expect(page.getByTestId('stopwatch')).not.toContainText('Starting')
@@ -58,7 +58,7 @@ test('everybody who walks can be stopped, to watch the protocol settle', async (
 test.describe('the form', () => {
   test.use({ expectedErrors: [/api\/mobility/] })
 
-  test('a form lets nodes walk, and one takes recorded movements', async ({ page }) => {
+  test('a form lets nodes walk, and one takes recorded movements @slow', async ({ page }) => {
     await openMesh(page)
     const panel = await openCondition(page, 'Movement')
     await panel.getByRole('button', { name: /Random waypoint/ }).click()

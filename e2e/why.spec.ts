@@ -60,7 +60,7 @@ test('why one subscriber missed a publication, and the way to another', async ({
   await expect(answer.getByRole('heading')).toHaveText('Why did 1 of 2 miss it?')
 })
 
-test('who set a fact and a routing entry of a node', async ({ page }) => {
+test('who set a fact and a routing entry of a node @slow', async ({ page }) => {
   await openSession(page, { ...LINE, events: LINE.events.slice(0, 3) })
   await page.getByRole('button', { name: 'Play' }).click()
   await speed(page, 10)
@@ -80,7 +80,7 @@ test('who set a fact and a routing entry of a node', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('why this one was missed, and the message that was lost', async ({ page }) => {
+  test('why this one was missed, and the message that was lost @slow', async ({ page }) => {
     await openSession(page, { ...LINE, duration_s: 24 })
     await page.getByRole('button', { name: 'Play' }).tap()
     await speed(page, 10)

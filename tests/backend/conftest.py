@@ -17,8 +17,10 @@ from tests.backend.support import Serving, serving, settings_for
 def pytest_generate_tests(metafunc):
     mark = metafunc.definition.get_closest_marker("hosts")
     if mark is not None and "processes" in metafunc.fixturenames:
-        uses_processes = {"local": False, "processes": True}
-        metafunc.parametrize("processes", [uses_processes[name] for name in mark.args], ids=mark.args)
+        # Where a test runs with both hosts, the run with processes repeats it at a higher cost.
+        repetition = [pytest.mark.slow] if "local" in mark.args else []
+        hosts = {"local": False, "processes": pytest.param(True, marks=repetition)}
+        metafunc.parametrize("processes", [hosts[name] for name in mark.args], ids=mark.args)
 
 
 @pytest.fixture
