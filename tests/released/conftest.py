@@ -3,7 +3,6 @@
 import os
 import re
 import shutil
-import signal
 import subprocess
 import sys
 from contextlib import ExitStack, contextmanager
@@ -78,8 +77,6 @@ def ringcast(capfd, own_registry):
             code = main([str(word) for word in words])
         except SystemExit as end:
             code = int(end.code or 0)
-        finally:
-            signal.signal(signal.SIGPIPE, signal.SIG_IGN)  # the command has changed it
         out, err = capfd.readouterr()
         assert code == 0, err
         return out
