@@ -55,7 +55,7 @@ def java_home() -> Path:
     chosen = os.environ.get("JAVA_HOME")
     if chosen:
         if not fits(Path(chosen) / "bin" / "java"):
-            allowed = f"the folder of {wanted.rstrip(',')}, or not set: one comes along"
+            allowed = f"the folder of {wanted.rstrip(',')}, or leave it unset to use the included Java"
             raise ScenarioError("JAVA_HOME", chosen, allowed, "no Java that Spark can run on")
         return Path(chosen)
     on_path = shutil.which("java")

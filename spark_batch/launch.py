@@ -91,7 +91,7 @@ def start_own(master: str, conf: Mapping[str, str]) -> SparkSession:
 def start_submitted(master: str, conf: Mapping[str, str]) -> SparkSession:
     """Start Spark in the Java that `spark-submit` has started. Raises: ScenarioError"""
     if late := [name for name in conf if name.startswith(JAVA_START_SETTINGS)]:
-        allowed = "the same as an option of spark-submit, before the script"
+        allowed = "this setting as an option of spark-submit, before the script"
         raise ScenarioError("--conf", ", ".join(late), allowed, "Java has started already")
     python = sys.executable if is_local(master) else "python3"
     return _start(master, conf, {"spark.log.level": "ERROR"}, python)

@@ -54,9 +54,7 @@ def check_master(master: str) -> None:
         with suppress(OSError), socket.create_connection(place, CONNECT_TIMEOUT_S):
             return
     if places:
-        allowed = (
-            f"a master that answers within {CONNECT_TIMEOUT_S:g} s; is it started, and its address right?"
-        )
+        allowed = f"a master that answers within {CONNECT_TIMEOUT_S:g} s; check that it is running and that its URL is correct"
         raise ScenarioError("master", without_tokens(master), allowed, "nobody answers there")
 
 

@@ -65,7 +65,7 @@ def restore_plan(folder: Folder, sweep: Sweep, found: Survey) -> Plan | None:
     """The plan to continue with, or None if a new one is needed.
 
     If plan.json is damaged, lost or contradicted by the chunks, the plan is derived from the chunks where that is possible,
-    so that their runs need not be simulated again.
+    so that their runs need not be played again.
     """
     plan = None
     with suppress(DamagedFile):

@@ -60,7 +60,7 @@ def conf(args: Namespace) -> dict[str, str]:
     for text in args.conf:
         name, equals, value = text.partition("=")
         if not equals or not name.startswith("spark."):
-            raise ScenarioError("--conf", name, "spark.NAME=VALUE", "no setting for Spark")
+            raise ScenarioError("--conf", name, "spark.NAME=VALUE", "not a Spark setting")
         settings[name] = value
     return settings
 
@@ -210,7 +210,9 @@ def borrow(spark: SparkSession) -> Session:
     if not (hasattr(spark, "createDataFrame") and hasattr(spark, "stop")):
         raise ScenarioError("spark", type(spark).__name__, "a SparkSession, or None", "not a Spark session")
     if _is_stopped(spark):
-        raise ScenarioError("spark", "a stopped session", "a running one, or None", "this session has ended")
+        raise ScenarioError(
+            "spark", "a stopped session", "a running session, or None", "this session has ended"
+        )
     check_version(spark)
     return Session(spark, "sc://" if _is_connect(spark) else str(spark.sparkContext.master), borrowed=True)
 

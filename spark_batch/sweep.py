@@ -28,7 +28,9 @@ def add_options(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--resume", action="store_true", help="continue the sweep in DIR")
     parser.add_argument(
-        "--dry-run", action="store_true", help="play a few runs only, and print how long the sweep would take"
+        "--dry-run",
+        action="store_true",
+        help="simulate only a few runs, and print how long the sweep would take",
     )
     sessions.add_options(parser)
 
@@ -51,7 +53,7 @@ def run(args: Namespace) -> int:
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder, sweep):
-        advice = "To play it with this engine, give --out a new folder."
+        advice = "To run it with this engine, give --out a new folder."
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
         _print_outcome(sweep, folder)
         return 0
@@ -93,7 +95,7 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
     summary = folder.read_summary() or {}
     if any(s.get("unhealed") for point in summary.get("points", []) for s in point["metrics"].values()):
         sys.stderr.write(
-            "warning: some runs did not heal. Mean times leave them out; column unhealed counts them.\n"
+            "warning: some runs did not heal. Mean times leave them out; the column unhealed counts them.\n"
         )
     failed = summary.get("runs_failed", 0)
     note = f", {failed:,} of them failed (column error says why)" if failed else ""

@@ -149,7 +149,7 @@ class Jobs:
             allowed = (
                 "the browser that it was started from; a changed copy of it can be started from anywhere"
             )
-            raise Refusal(403, "sweep", id, allowed, "this sweep was started by somebody else")
+            raise Refusal(403, "sweep", id, allowed, "this sweep was started by another user")
 
     def describe(self, job: SweepJob, visitor: str | None) -> Job:
         """The state of a job, as this visitor gets it."""
@@ -224,7 +224,7 @@ class Jobs:
         job = self.find(id)
         if job.entry.state in ("cancelled", "failed"):
             if job.outdated:
-                allowed = "starting its document again, as a new sweep; the old results stay readable"
+                allowed = "starting its document again as a new sweep; the old results stay readable"
                 raise Refusal(409, "sweep", id, allowed, other_engine(job.engine))
             (await self.read(id, folders.sweep_of)).check_plugins()
             check_spark()

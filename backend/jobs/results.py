@@ -125,7 +125,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
 
     sweep, folder = folders.sweep_with_run(root, id, number), Folder(root / id)
     done = folder.done
-    unfinished = Refusal(404, "run", number, "the same later", "this run has not been played yet")
+    unfinished = Refusal(404, "run", number, "another attempt later", "this run has not been simulated yet")
     if (plan := _plan(folder, begun=done)) is None:
         raise unfinished
     chunk = plan.chunk_of(number)

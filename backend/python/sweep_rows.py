@@ -14,7 +14,7 @@ from engine.sweeps import Folder, Sweep, load_sweep
 from engine.sweeps.damage import REPAIR, DamagedFile
 from engine.sweeps.folder import chunk_name
 
-ALLOWED = "the folder of a sweep, or the file from its page: Export, All runs, Parquet"
+ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
 
 
 def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:

@@ -164,7 +164,7 @@ class Folder:
     def check_engine(self) -> None:
         """Raises: ScenarioError if the results are those of another engine version."""
         if (engine := self.engine) != ENGINE_VERSION:
-            allowed = "a new folder, to play all runs with this engine; the old results stay readable"
+            allowed = "a new folder, to simulate all runs with this engine; the old results stay readable"
             raise ScenarioError("out", str(self), allowed, other_engine(engine))
 
     def begin(self) -> None:

@@ -29,7 +29,7 @@ def test_a_dry_run_tells_and_writes_nothing(tmp_path: Path) -> None:
         ((), {"axes": [{"path": "radoi.loss", "values": [1]}]}, "axes[0].path: radoi: unknown field"),
         (("--master", "spork://here"), {}, "master: no Spark master"),
         (("--master", "sc://CLOSED"), {}, "master: nobody answers there"),
-        (("--conf", "memory=2g"), {}, "--conf: no setting for Spark"),
+        (("--conf", "memory=2g"), {}, "--conf: not a Spark setting"),
     ],
 )
 def test_mistakes_are_named_before_anything_runs(

@@ -262,7 +262,7 @@ def test_before_any_run_there_is_an_empty_summary_and_no_run(
     assert server.http.get(f"/api/sweeps/{id}/failures").json() == []
     assert server.http.get(f"/api/sweeps/{id}/rows.csv").text.startswith('"run","point"')
     assert pq.read_table(io.BytesIO(server.http.get(f"/api/sweeps/{id}/rows.parquet").content)).num_rows == 0
-    assert "not been played yet" in refused(server.http.get(f"/api/sweeps/{id}/runs/0"), 404)["message"]
+    assert "not been simulated yet" in refused(server.http.get(f"/api/sweeps/{id}/runs/0"), 404)["message"]
     full = refused(server.http.post("/api/sweeps", json=changed(repetitions=4)), 503)
     assert (full["path"], full["message"]) == ("queue", "1 sweeps are already waiting")
 
