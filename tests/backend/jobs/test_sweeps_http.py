@@ -402,7 +402,7 @@ def test_an_estimate_follows_from_the_runs_tried() -> None:
     assert lots.seconds is not None
     assert few.seconds is not None
     assert lots.seconds > few.seconds
-    assert any("One seed" in warning for warning in few.warnings)
+    assert any("one seed per point" in warning for warning in few.warnings)
     assert any("trial runs failed" in warning for warning in lots.warnings)
 
 

@@ -122,8 +122,8 @@ def test_an_axis_of_millions_costs_nothing() -> None:
         ({"axes": [{"path": "radio.loss", "values": [0, 2]}]}, "axes[0].values[1]", "a number from 0 to 1"),
         ({"axes": [{"path": "radio.loss", "values": []}]}, "axes[0].values", "1 or more"),
         ({"axes": [{"path": "radio.loss", "from": 0.3, "to": 0.1, "step": 0.1}]}, "axes[0]", "never leads"),
-        ({"axes": [{"path": "radio.loss", "from": 0.3, "to": 0.1}]}, "axes[0]", "step or count"),
-        ({"axes": [{"path": "radio.loss", "values": [1], "from": 0}]}, "axes[0]", "either values, or"),
+        ({"axes": [{"path": "radio.loss", "from": 0.3, "to": 0.1}]}, "axes[0]", "`step` or `count`"),
+        ({"axes": [{"path": "radio.loss", "values": [1], "from": 0}]}, "axes[0]", "either `values`, or"),
         (
             {"axes": [{"path": "radio.loss", "from": 0, "to": 1, "count": 9, "scale": "log"}]},
             "axes[0]",
