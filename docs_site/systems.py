@@ -42,8 +42,8 @@ def overview() -> str:
 
 
 def sources() -> str:
-    """The source of each system."""
-    rows = [(f"[{plain(spec.title)}]({_path(name)})", plain(spec.source)) for name, spec in PROTOCOLS.items()]
+    """The source of each protocol, for a page in the folder of their pages."""
+    rows = [(f"[{plain(spec.title)}]({name}.md)", plain(spec.source)) for name, spec in PROTOCOLS.items()]
     return table(("protocol", "source"), rows)
 
 
