@@ -4,6 +4,8 @@ from collections.abc import Iterable
 from itertools import product
 from typing import Any
 
+import pytest
+
 from engine.core.declare import NONE, ProtocolSpec
 from engine.core.errors import ProtocolBug
 from engine.core.simulator import Simulator
@@ -192,3 +194,8 @@ class Guarded(list[Any]):
     def __setitem__(self, v: Any, x: Any) -> None:
         self._check(v)
         super().__setitem__(v, x)
+
+
+def slow_unless(fast, value):
+    """A test's parameter, which belongs to `./test` if `fast` is true, and otherwise to `./test all`."""
+    return pytest.param(value, marks=() if fast else pytest.mark.slow)

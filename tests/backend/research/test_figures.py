@@ -12,6 +12,7 @@ from backend.cli import main
 from backend.research.figures import FIGURES, psvr_7, psvr_9, psvr_10, ringps_flooding, routes, systems
 from backend.research.figures.result import Cell, Verdict, cell, quantile
 from engine import ENGINE_VERSION
+from tests.engine.support import slow_unless
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "tuning", "hash-", "spine-", "mft-")  # other files test these
 PUBLISHED = Path(__file__).parents[3] / "docs" / "figures"
@@ -49,7 +50,9 @@ def made(small: None, shared: Path) -> Callable[[str], Path]:
     return make
 
 
-@pytest.mark.parametrize("figure", [name for name in FIGURES if not name.startswith(BY_THEMSELVES)])
+@pytest.mark.parametrize(
+    "figure", [slow_unless(name == "psvr-7", name) for name in FIGURES if not name.startswith(BY_THEMSELVES)]
+)
 def test_a_figure_is_three_files_and_the_same_again(
     figure: str, made: Callable[[str], Path], tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -9,7 +9,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine import bounds, cases, random_scenarios
 from tests.engine.random_scenarios import NAMES, ROUND, has_medium, name_of
-from tests.engine.support import publish, scenario, subscribe
+from tests.engine.support import publish, scenario, slow_unless, subscribe
 from tests.pinned.runs import RADIOS
 
 # With a medium only PSVR, since each protocol costs a compilation. tests/long has all.
@@ -21,7 +21,7 @@ def kind_of(radio):
     return "unfair" if "order" in radio else radio["kind"]
 
 
-@pytest.mark.parametrize("number", USUAL)
+@pytest.mark.parametrize("number", [slow_unless(name_of(k) in ("psvr", "flooding"), k) for k in USUAL])
 def test_random_cases_are_played_alike(number: int) -> None:
     assert not cases.compare(number)
 

@@ -11,7 +11,7 @@ from tests.engine.support import publish, subscribe
 from tests.store_and_forward import STORE_AND_FORWARD
 
 
-@pytest.fixture(params=["interpreted", "compiled"])
+@pytest.fixture(params=["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
 def run(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Run:
     """Node 1 of a ring of six publishes; it is on its way."""
     monkeypatch.setitem(registry.PROTOCOLS, "store-and-forward", STORE_AND_FORWARD)

@@ -106,7 +106,7 @@ def to_the_last_node(st: Any, net: Net, v: int, j: int, m: Arrived) -> None:
         net.deliver(v, m.channel, m.publication)
 
 
-@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
 def test_any_layer_can_send_by_aodv(engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
     rules: dict[type, Any] = {**UNICASTS.on, Publish: by_way_of_node_0, Arrived: to_the_last_node}
     relay = replace(AODV, layers=(AODV_LAYER, replace(UNICASTS, on=rules)))
@@ -115,7 +115,7 @@ def test_any_layer_can_send_by_aodv(engine: str, monkeypatch: pytest.MonkeyPatch
     assert (run.publications[0].messages, list(run.publications[0].delivered)) == (2 + 4, [4])
 
 
-@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
 def test_publishers_send_only_to_those_who_subscribe_to_the_channel(engine: str) -> None:
     events = [
         {**subscribe("4"), "channel": "another"},

@@ -63,7 +63,7 @@ def test_room_for_subscriptions_counts_those_that_nodes_still_remember() -> None
         begin("brokers", {"kind": "ring", "n": 6}, events, records=50).advance(30)
 
 
-@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
 def test_more_contacts_than_there_is_room_for_are_an_error_unless_a_fault_made_them(engine: str) -> None:
     crowd = {"kind": "zones", "Z": 1, "clients": 8}
     with pytest.raises(ScenarioError, match=r"protocol\.params\.contacts: .*more than 6"):

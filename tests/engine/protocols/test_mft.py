@@ -91,7 +91,7 @@ def test_readers_see_who_is_with_which_broker() -> None:
     assert seen == [0, NONE, 2]
 
 
-@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
 def test_deliveries_are_counted_three_ways(engine: str) -> None:
     """Of those in reach, of all subscribers, and of those that a broker on the way knew."""
     places = {"b1": [0.0, 0.0], "b2": [50.0, 0.0], "s": [5.0, 0.0], "p": [50.0, 5.0]}

@@ -299,6 +299,7 @@ def step_with_its_lines(run):
 RADIOS = [*((name, {"kind": "ideal"}) for name in BUILT_IN), ("psvr", {"kind": "log-distance"})]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "radio"), RADIOS, ids=lambda x: x if isinstance(x, str) else x["kind"])
 def test_steps_agree_with_the_run_itself(name, radio):
     spec = BUILT_IN[name]
