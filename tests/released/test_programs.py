@@ -63,6 +63,7 @@ def played(name, engine="interpreted"):
     return run
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "name", "engine"),
     [

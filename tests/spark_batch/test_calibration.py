@@ -59,6 +59,7 @@ print(json.dumps([Player(of).row(0)["error"], compiled]))
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["compiled", "routes"])
 def test_a_process_that_is_warm_compiles_and_loads_nothing_more(method: str) -> None:
     more: dict[str, Any] = {"method": method}

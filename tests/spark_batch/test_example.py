@@ -12,6 +12,8 @@ from spark_batch.session import Session
 from tests.notebook import NOTEBOOK, executed, play_notebook
 from tests.spark_batch.support import folder, rows
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 
 

@@ -12,6 +12,7 @@ from engine.kernels.studies import gains
 from tests.spark_batch.support import BASE
 
 
+@pytest.mark.slow
 def test_a_figure_is_the_same_to_the_byte(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(psvr_7.GRAPHS, "quick", 20)
     monkeypatch.setitem(psvr_7.SIZES, "quick", (50,))

@@ -1,6 +1,10 @@
 """Spark on an imitation of macOS: see tests/like_macos. The data folder has a space in its path there."""
 
+import pytest
+
 from tests import served
+
+pytestmark = pytest.mark.slow
 
 
 def test_the_sweep_button(tmp_path):

@@ -79,6 +79,7 @@ def play(folder, script, *arguments, **env):
     return json.loads(done.stdout)
 
 
+@pytest.mark.slow
 def test_a_users_session_plays_the_sweep_and_is_left_as_it_was(tmp_path):
     env = {"JAVA_HOME": str(java_home()), "PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
     result = play(tmp_path, WITH_OWN_SESSION, java_options(), **env)
@@ -90,6 +91,7 @@ def test_a_users_session_plays_the_sweep_and_is_left_as_it_was(tmp_path):
     assert json.loads((tmp_path / "out [1]" / "summary.json").read_text())["runs_done"] == SWEEP.runs
 
 
+@pytest.mark.slow
 def test_without_a_session_a_local_one_starts(tmp_path):
     assert play(tmp_path, WITHOUT_SESSION) == {"rows": plain_loop(SWEEP), "same environment": True}
 

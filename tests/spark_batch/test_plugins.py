@@ -23,6 +23,7 @@ def swept(session, out, **changes):
     return rows(results)
 
 
+@pytest.mark.slow
 def test_a_file_plays_compiled_and_a_changed_one_takes_its_place(session, tmp_path):
     file = written(tmp_path)
     register(file)
@@ -35,6 +36,7 @@ def test_a_file_plays_compiled_and_a_changed_one_takes_its_place(session, tmp_pa
     assert {row["error"].partition(": NameError")[0] for row in found} == {"mine.py:30"}
 
 
+@pytest.mark.slow
 def test_a_protocol_of_a_notebook_travels_by_value(session, tmp_path):
     file = written(tmp_path, '"""Each node passes', 'from __future__ import annotations\n"""Each node passes')
     with pytest.MonkeyPatch.context() as patch:

@@ -28,6 +28,7 @@ def folder(tmp_path):
     assert not mark.exists()
 
 
+@pytest.mark.slow
 def test_a_server_with_its_sessions_and_its_sweeps(folder):
     env = ENV | {"RINGCAST_DATA": str(folder / "data")}
     with served.visiting(served.start("serve", "--port", "0", cwd=folder, env=env)) as http:
@@ -35,6 +36,7 @@ def test_a_server_with_its_sessions_and_its_sweeps(folder):
         assert served.sweep_to_its_end(http)["state"] == "done"
 
 
+@pytest.mark.slow
 def test_a_document_becomes_a_folder_and_is_not_begun_twice(folder):
     of, out = sweep(repetitions=2), str(folder / "out")
     (folder / "sweep.json").write_text(json.dumps(of.plain))

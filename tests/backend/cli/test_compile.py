@@ -13,6 +13,7 @@ from backend.cli import main
 from backend.http.precompile import COMMAND, Precompiler
 
 
+@pytest.mark.slow
 def test_what_is_compiled_is_there_afterwards() -> None:
     # Not in this process, which may hold code whose folder has left the cache since.
     subprocess.run([*COMMAND, "flooding", "token-ring"], check=True, capture_output=True)

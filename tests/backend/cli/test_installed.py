@@ -10,6 +10,8 @@ import pytest
 
 from tests.environment import Environment, built_wheel
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def installed(tmp_path_factory: pytest.TempPathFactory) -> Environment:

@@ -198,6 +198,7 @@ def test_no_more_viewers_than_allowed(own_server: Callable[..., Serving]) -> Non
         assert "at most 2 viewers" in said(viewer, Close.FULL)
 
 
+@pytest.mark.slow
 def test_a_viewer_that_stops_reading_stalls_nobody(own_server: Callable[..., Serving]) -> None:
     """Its socket fills up; the others go on; it is let go, and the server can stop."""
     server = own_server(stuck_s=0.5)

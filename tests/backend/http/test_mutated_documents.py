@@ -2,10 +2,13 @@
 
 from collections.abc import Callable
 
+import pytest
+
 from tests.backend import mutated_documents
 from tests.backend.support import PATIENCE_S, Serving
 
 
+@pytest.mark.slow
 def test_a_few_mutated_documents(own_server: Callable[..., Serving]) -> None:
     server = own_server(processes=True, create_rate=1e6, create_burst=10**6)
     url = f"http://127.0.0.1:{server.port}"

@@ -25,6 +25,7 @@ def ringcast(*arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run([*RINGCAST, *arguments], capture_output=True, text=True, check=False)
 
 
+@pytest.mark.slow
 def test_the_operator_ends_a_session_over_https(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("RINGCAST_DATA", str(tmp_path))
     command = [*RINGCAST, "serve", "--https", "--port", "0"]

@@ -61,6 +61,7 @@ def test_a_session_elsewhere_answers_as_one_here(server: Serving) -> None:
     assert (refused.status_code, refused.json()["error"]["path"]) == (422, "seed")
 
 
+@pytest.mark.slow
 def test_one_that_hangs_is_ended_and_the_others_go_on(own_server: Callable[..., Serving], now) -> None:
     server = own_server(step_s=3.0)
     session, other = server.create(), server.create()

@@ -93,6 +93,7 @@ def test_an_upgraded_server_does_not_continue_a_sweep(old, own_server, tmp_path,
     assert files(old) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("engine", [OLD, "9.0.0"])
 def test_resume_refuses_the_runs_of_another_engine(old, engine):
     interrupt(old)

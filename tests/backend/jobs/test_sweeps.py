@@ -122,6 +122,7 @@ def test_the_same_document_is_the_same_sweep(own_server: Callable[..., Serving])
     assert post(server, repetitions=3)["id"] != first["id"]
 
 
+@pytest.mark.slow
 def test_an_estimate_warms_the_process_and_ends_when_idle(own_server: Callable[..., Serving]) -> None:
     server = own_server(sweeps_idle_s=2.0)
     response = server.http.post("/api/sweeps/estimate", json=sweep("looked at"))
@@ -204,6 +205,7 @@ def test_a_table_of_an_earlier_version_is_taken_over(tmp_path: Path) -> None:
     assert [(entry.id, entry.owner) for entry in Table(store).all()] == [("a", "")]
 
 
+@pytest.mark.slow
 def test_a_process_that_does_not_cancel_is_killed_and_others_go_on(
     own_server: Callable[..., Serving],
 ) -> None:
@@ -237,6 +239,7 @@ def test_some_sweeps_run_side_by_side_and_the_rest_wait_their_turn(
     assert job(server, a)["state"] == "running"
 
 
+@pytest.mark.slow
 def test_a_death_of_the_process_costs_no_finished_run(own_server: Callable[..., Serving]) -> None:
     server = own_server()
     id = post(server, "die-once")["id"]
@@ -244,6 +247,7 @@ def test_a_death_of_the_process_costs_no_finished_run(own_server: Callable[..., 
     assert sorted(played(server, id)) == [0, 1, 2, 3]
 
 
+@pytest.mark.slow
 def test_a_sweep_that_kills_the_process_fails_in_the_end_and_takes_no_other_along(
     own_server: Callable[..., Serving],
 ) -> None:
@@ -269,6 +273,7 @@ def test_trouble_fails_what_waits_with_its_reason(
     assert not server.server.state.jobs.scheduler.worker.exists, "not tried over and over"
 
 
+@pytest.mark.slow
 def test_a_clusters_queue_is_shown_has_no_timeout_and_is_left_after_a_cancel(
     own_server: Callable[..., Serving], scripted: Callable[..., None], tmp_path: Path
 ) -> None:
@@ -289,6 +294,7 @@ def test_a_clusters_queue_is_shown_has_no_timeout_and_is_left_after_a_cancel(
     assert pid(server) == process
 
 
+@pytest.mark.slow
 def test_a_process_that_cannot_start_is_not_started_for_ever(
     own_server: Callable[..., Serving], scripted: Callable[..., None]
 ) -> None:
@@ -341,6 +347,7 @@ def test_a_restart_of_the_server_goes_on_where_it_stopped(tmp_path: Path) -> Non
         assert sorted(played(server, running)) == [0, 1, 2, 3]
 
 
+@pytest.mark.slow
 def test_a_server_that_is_killed_takes_its_process_along(tmp_path: Path) -> None:
     """The process has nobody to tell it to stop but the end of its orders."""
     code = f"import backend.jobs.worker_process as w, sys; w.command_of = lambda m: [sys.executable, {str(SCRIPT)!r}]; "

@@ -125,6 +125,7 @@ def graded(folder, text, *more):
     return done.returncode, report
 
 
+@pytest.mark.slow
 def test_the_report_of_a_solution_that_prints(tmp_path):
     status, report = graded(tmp_path, SOLUTION + "print('hello')\n")
     assert (status, report["outcome"], report["messages"]) == (0, "passed", {"sent": 33, "budget": 40})
@@ -137,6 +138,7 @@ def test_the_report_of_a_failure_has_its_run(tmp_path):
     assert report["failure"]["scenario"] == json.loads((tmp_path / "counterexample.json").read_text())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "timeout", "status", "outcome", "words"),
     [

@@ -119,6 +119,7 @@ OTHER_SOLUTIONS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", OTHER_SOLUTIONS.values(), ids=OTHER_SOLUTIONS)
 def test_another_solution_passes(answer):
     report = judged(answer[0], code(*answer))
@@ -224,6 +225,7 @@ WRONG = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", WRONG.values(), ids=WRONG)
 def test_a_wrong_answer_is_told_why(answer):
     words, name, *rest = answer

@@ -99,6 +99,7 @@ def test_a_killed_server_loses_no_confirmed_command_and_a_second_at_most(
         assert viewer.until("welcome")["set_back"] is None, "this time it was stopped properly"
 
 
+@pytest.mark.slow
 def test_a_system_that_stops_all_processes_at_once_causes_no_error(start: Callable[..., Process]) -> None:
     server = start("setsid")
     session = server.create()
@@ -109,6 +110,7 @@ def test_a_system_that_stops_all_processes_at_once_causes_no_error(start: Callab
     assert server.log.read_text() == ""
 
 
+@pytest.mark.slow
 def test_the_second_server_of_a_folder_says_where_the_first_is(
     start: Callable[..., Process], tmp_path: Path
 ) -> None:
@@ -119,6 +121,7 @@ def test_the_second_server_of_a_folder_says_where_the_first_is(
     assert f"a server at http://127.0.0.1:{first.port} uses this folder" in second.stderr
 
 
+@pytest.mark.slow
 def test_a_full_disk_is_said_and_stops_nothing(start: Callable[..., Process], tmp_path: Path) -> None:
     (tmp_path / "data").mkdir()
     probe = [*TINY_DISK, str(tmp_path / "data"), "true"]

@@ -119,6 +119,7 @@ def test_a_session_survives_a_restart_of_the_server(tmp_path: Path, processes: b
             viewer.until(lambda m: isinstance(m, Frame) and m.t > before["t"] + 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "damage", ["snapshot = NULL", "snapshot = x'0011'", "engine = '0.1.0', snapshot = NULL", "digest = 'no'"]
 )
@@ -159,6 +160,7 @@ def test_a_server_that_starts_deletes_old_sessions(tmp_path, processes):
         assert server.http.get(f"/api/sessions/{recent}").status_code == 200
 
 
+@pytest.mark.slow
 def test_the_first_example_is_prepared_before_anybody_asks(own_server, monkeypatch):
     monkeypatch.setattr(Precompiler, "start", lambda self: None)
     prepared = own_server(compile_ahead=True).server.state.sessions.prepared
@@ -295,6 +297,7 @@ def _session(port: int) -> dict[str, Any]:
     )
 
 
+@pytest.mark.slow
 def test_sessions_survive_the_end_of_the_process(
     process: Callable[..., tuple[subprocess.Popen[str], int]],
 ) -> None:

@@ -51,6 +51,7 @@ def hall(own_server):
         yield start
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("address", [HALL, ELSEWHERE])
 def test_a_newcomer_takes_the_least_watched_place_of_one_who_holds_more(hall, address):
     host, lecturer, newcomer = hall(2, HALL, address)

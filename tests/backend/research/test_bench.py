@@ -31,6 +31,7 @@ def measured() -> engine_report.Measured:
     return engine.run(quick=True, on_progress=lambda text: None)
 
 
+@pytest.mark.slow
 def test_every_contender_has_its_line(measured: engine_report.Measured) -> None:
     rows = re.findall(r"^\| 100 +\| (.+?) +\|", engine_report.markdown(measured), re.MULTILINE)
     names = [name for name in engine_report.TITLES if name != "C++" or GPP]

@@ -166,6 +166,7 @@ def test_a_box_has_the_quantiles_of_its_sample() -> None:
     assert cell("x", {}, "m", [5.0, 1.0]).quantiles == ()
 
 
+@pytest.mark.slow
 def test_structure_is_counted_by_layer_and_flooding_by_node(made: Callable[[str], Path]) -> None:
     with (made("ringps-flooding") / "ringps-flooding.csv").open(encoding="utf-8") as file:
         rows = list(csv.DictReader(file))

@@ -139,6 +139,7 @@ def test_the_claims_on_churn_are_judged_on_the_papers_protocol():
 # --- the files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MESH)
 def test_a_figure_is_three_files(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     module = import_module(f"backend.research.figures.{FIGURES[name]}")

@@ -41,6 +41,7 @@ def rows(path: Path) -> list[dict[str, str]]:
         return list(csv.DictReader(file))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("small")
 @pytest.mark.parametrize("name", ["psvr-8", "psvr-11", "psvr2"])
 def test_a_figure_comes_out_the_same_again(name: str, tmp_path: Path) -> None:

@@ -92,6 +92,7 @@ def test_verdicts_differ_where_the_systems_change_places(monkeypatch: pytest.Mon
     assert set(last) == {"differs"}
 
 
+@pytest.mark.slow
 def test_runs_are_those_of_the_sweep() -> None:
     sweep = walking_runs.table()
     assert sweep.runs == 500

@@ -100,6 +100,7 @@ def test_a_tree_that_may_not_get_deeper_is_found():
     assert found.failure.kind is Kind.MISSED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mistake", ["any subscriber is next", "one channel a node", "keeps the end point"])
 def test_shrinking_gives_up_only_cases_that_would_not_fail_alike(mistake, mutate, monkeypatch):
     mutate("psvr", *IN_PSVR[mistake])

@@ -184,6 +184,7 @@ SHARED = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("radio", "topology", "move"), SHARED, ids=["unit-disk", "log-distance"])
 def test_far_messages_travel_alike_through_a_shared_medium(
     radio: dict[str, Any], topology: dict[str, Any], move: dict[str, Any]
@@ -205,6 +206,7 @@ def test_far_messages_travel_alike_through_a_shared_medium(
 # --- the queue
 
 
+@pytest.mark.slow
 def test_uneven_times_turn_the_queue_into_a_heap_and_play_alike() -> None:
     given = document("uneven", n=3, duration=3.0)
     slow, fast = (Run(load_scenario(given), engine=name) for name in ("interpreted", "compiled"))

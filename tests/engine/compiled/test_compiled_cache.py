@@ -90,6 +90,7 @@ def ended(process: subprocess.Popen[str]) -> tuple[int, str]:
     return int(total), state if state == "cold" or announced == "0" else "waited"
 
 
+@pytest.mark.slow
 def test_an_edit_is_never_played_with_old_code_and_nothing_is_compiled_twice(
     package: Path, tmp_path: Path
 ) -> None:

@@ -57,5 +57,6 @@ def test_a_difference_is_found() -> None:
     assert any("digest" in line for line in found), found
 
 
+@pytest.mark.slow
 def test_no_index_is_ever_out_of_range() -> None:
     bounds.check([k for k in range(10 * ROUND) if name_of(k) == "psvr" and not has_medium(k)])

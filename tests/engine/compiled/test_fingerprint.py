@@ -47,6 +47,7 @@ def unchanged(tmp_path_factory):
     return keys(tmp_path_factory.mktemp("unchanged"), {}, shutil.copy)  # its files have other times
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("edits", "compiled_again"),
     [

@@ -71,6 +71,7 @@ def test_a_node_hears_the_same_with_few_slots(few_are_many: None, monkeypatch: p
     assert any(delivered[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "radio"),
     [("mft", {"kind": "ideal"}), ("flooding", {"kind": "log-distance", "tx_dbm": -12})],
@@ -81,6 +82,7 @@ def test_both_engines_play_alike(few_are_many: None, protocol: str, radio: dict[
     assert run_report(runs[0]) == run_report(runs[1])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [105, 124])
 def test_random_cases_with_few_slots_are_played_alike(
     few_are_many: None, monkeypatch: pytest.MonkeyPatch, number: int
@@ -92,6 +94,7 @@ def test_random_cases_with_few_slots_are_played_alike(
     assert counts["played"] > counts["mobility static"]
 
 
+@pytest.mark.slow
 def test_a_run_goes_on_from_its_snapshot(few_are_many: None) -> None:
     given = document(protocol={"name": "psvr"})
     straight = play(given)

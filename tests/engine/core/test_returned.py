@@ -120,6 +120,7 @@ def test_what_is_not_received_comes_back_as_it_was(radio: dict[str, Any]) -> Non
     assert post.returned[3][1] >= 14
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("radio", RADIOS, ids=lambda radio: radio.get("order", radio["kind"]))
 def test_both_engines_and_snapshots_agree(radio: dict[str, Any]) -> None:
     straight, fast = play(document(radio)), play(document(radio), engine="compiled")

@@ -37,6 +37,7 @@ def test_a_client_is_with_the_nearest_router_in_reach() -> None:
     assert run.simulation.sim.underlay.home == run.network.home
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["hash", "rb", "spine", "phoenix", "mft"])
 def test_publications_follow_a_client(protocol: str) -> None:
     """In both engines alike, also from a snapshot on the way."""

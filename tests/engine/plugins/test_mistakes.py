@@ -168,6 +168,7 @@ def test_an_error_comes_back_from_another_process(tmp_path):
         assert (type(copy), str(copy), copy.as_dict()) == (type(error), str(error), error.as_dict())
 
 
+@pytest.mark.slow
 def test_compiled_code_checks_indices_and_names_the_rule(tmp_path):
     error = failure(written(tmp_path, "% 256", "% 256 + 255 * v"), "compiled")
     assert (error.path, "index out of range, in `on_pub` of node 1" in error.problem) == ("mine.py:25", True)

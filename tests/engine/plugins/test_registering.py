@@ -134,6 +134,7 @@ def test_a_run_does_not_go_on_after_a_rule_has_raised(tmp_path):
             run.advance(3)
 
 
+@pytest.mark.slow
 def test_timers_parameters_and_layers_without_state_need_few_words(tmp_path):
     (tmp_path / "ping.py").write_text(
         """from ringcast.declare import *

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood, on_flood
 from engine.layers.motion import is_restless
@@ -166,6 +168,7 @@ def test_walking_nodes_get_their_publications_for_less_upkeep_than_shens() -> No
     assert new["messages"] - new["transmissions"] < shen["messages"] - shen["transmissions"]
 
 
+@pytest.mark.slow
 def test_both_engines_play_alike_under_a_real_radio() -> None:
     radio = {"kind": "log-distance", "fading_db": 3.0}
     topology = {"kind": "geometric", "n": 25, "side_m": 100, "range_m": 40}

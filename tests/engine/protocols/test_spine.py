@@ -161,6 +161,7 @@ def test_clients_at_one_router_share_a_zone() -> None:
 # --- zones as joined
 
 
+@pytest.mark.slow
 def test_zones_as_joined_cost_what_the_paper_measured() -> None:
     """450 subscriptions of 45 peers on 64 routers take 3,322 messages (Fig. 10, by an independent model)."""
     found = []
@@ -175,6 +176,7 @@ def test_zones_as_joined_cost_what_the_paper_measured() -> None:
     assert mean(found) == pytest.approx(3322, rel=0.05)
 
 
+@pytest.mark.slow
 def test_zones_as_joined_are_shared_at_one_router_and_alike_in_both_engines() -> None:
     events = [subscribe(f"c{k}", "x", t=30.0) for k in (1, 3, 6)]
     runs = [
@@ -226,6 +228,7 @@ FAULTS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS)
 def test_zones_as_joined_tile_the_area_again_in_both_engines(fault):
     events = [subscribe(v, "x") for v in ("c0", "c5", "c7")] + FAULTS[fault]

@@ -40,6 +40,7 @@ def subsets(items):
     return [[x for k, x in enumerate(items) if bits >> k & 1] for bits in range(1 << len(items))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "pair"), list(enumerate(pairs())), ids=str)
 def test_figures_are_the_final_ones_of_the_same_publications(seed, pair):
     made = document(pair[0], seed)

@@ -42,6 +42,7 @@ def stop(run, way):
     pytest.fail("no table was too small")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_slices_and_judges_do_not_matter(case):
     expected = stop(start(case, judged=True), at_once)
@@ -49,6 +50,7 @@ def test_slices_and_judges_do_not_matter(case):
     assert {stop(start(case), way) for way in WAYS} == {expected}
 
 
+@pytest.mark.slow
 def test_the_engine_does_not_matter():
     ideal = {"radio": {"kind": "ideal"}}  # their own radio needs another compilation: see tests/long
     for case in CASES:

@@ -86,6 +86,7 @@ def check(start: Start, found: Origin, read: Read, key: Any, shown: Any) -> None
     assert not causes <= sent.keys()  # no message caused the first one
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_every_fact_and_entry_has_its_origin(protocol: str) -> None:
     run, start = replays(document(protocol), END_S)

@@ -182,6 +182,7 @@ def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:
         assert in_words(found, run.network.names) == text
 
 
+@pytest.mark.slow
 def test_old_numbers_and_a_tree_in_a_circle() -> None:
     """Freifunk's mesh in Leipzig, 8 s after a router with many others behind it has failed. No message is lost."""
     psvr = {"name": "psvr", "params": {"number_s": 0.5, "lease_s": 3, "forget_s": 8}}
