@@ -194,7 +194,8 @@ SUITES = {
     ),
 }
 
-_FAST = [replace(suite, checks=suite.split[0]) if suite.split else suite for suite in SUITES.values()]
+# The fast tests start Spark too seldom to recover the time that preparing it takes.
+_FAST = [replace(s, checks=s.split[0], needs_spark=False) if s.split else s for s in SUITES.values()]
 _SLOW = [replace(suite, checks=suite.split[1]) for suite in SUITES.values() if suite.split]
 
 SUITES["quick"] = Suite(
