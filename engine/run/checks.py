@@ -47,7 +47,7 @@ def _check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
         raise ScenarioError("workload", "a workload", allowed, f"{spec.title} serves no applications")
     if scenario.workload is not None and scenario.workload.content is not None and not spec.by_content:
         allowed = f"channels with protocol {spec.name}, or another protocol"
-        raise ScenarioError("workload.content", "attributes", allowed, f"{spec.title} knows only channels")
+        raise ScenarioError("workload.content", "attributes", allowed, f"{spec.title} supports only channels")
 
 
 def check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:

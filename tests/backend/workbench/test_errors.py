@@ -11,7 +11,7 @@ MISTAKES = [
     ("!= m.publication:", "= m.publication:", 27, "this assigns", "Compare with =="),
     ("NONE and is_sub", "NONE && is_sub", 29, "Python has no &&", "`and`"),
     (FIRST, "k = (1", 26, "never closed", "Close it"),
-    (FIRST, "k = 1 \N{MINUS SIGN} 1", 26, "a character that Python does not know", "anew"),
+    (FIRST, "k = 1 \N{MINUS SIGN} 1", 26, "a character that Python does not know", "line again"),
     ("        " + SEND, "       " + SEND, 31, "aligned with no block", "four spaces"),
     ("    if st.flood", "      if st.flood", 27, "indented more", "Align"),
     (DELIVER, "", 31, "block that begins above is empty", "pass"),

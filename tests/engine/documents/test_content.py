@@ -110,7 +110,7 @@ def test_what_no_filter_may_say(given: dict[str, Any], path: str) -> None:
 def test_protocols_that_know_only_channels_say_so() -> None:
     events = [{"t": 0, "do": "publish", "node": "1", "content": {"room": "3"}}]
     document = {"version": 1, "topology": {"kind": "line", "n": 3}, "events": events, "duration_s": 1}
-    with pytest.raises(ScenarioError, match="PSVR knows only channels"):
+    with pytest.raises(ScenarioError, match="PSVR supports only channels"):
         Run(load_scenario({**document, "protocol": {"name": "psvr"}}))
     Run(load_scenario({**document, "protocol": {"name": "hash"}})).advance(1)
 

@@ -136,7 +136,7 @@ def test_protocols_by_content_deliver_such_a_workload() -> None:
     assert sum(len(p.expected) for p in run.publications) > len(run.publications) > 5
     assert all((p.missing(), p.duplicates) == (set(), 0) for p in run.publications)
     assert len(run.channels) == known, "events are known from the start"
-    with pytest.raises(ScenarioError, match="PSVR knows only channels"):
+    with pytest.raises(ScenarioError, match="PSVR supports only channels"):
         Run(load_scenario(document(asked)))
 
 
