@@ -28,13 +28,13 @@ from backend.research.tuning import SCENARIO
 from engine.registry import PROTOCOLS
 
 GIVEN = {
-    "Routing is given for free": "ROUTES",
+    "Routing is assumed to be free": "ROUTES",
     "Publishers know all subscribers": "SUBSCRIBERS",
     "knows how the area is divided": "zones",
-    "knows where its router stands": "positions",
+    "knows the position of its router": "positions",
     "know how many nodes there are": "network size",
     "is told that it is the root": "root",
-    "told when the tree first stands": "start signal",
+    "told when the tree is first complete": "start signal",
     "told whether it is a broker": "roles",
     "to let it join": "a contact",
     "was not acknowledged": "ACKs",
