@@ -16,6 +16,8 @@ from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel, from_I
 from engine.networks.formats.workbook_parts import Element, Parts
 
 WORKBOOK, RELATIONS, STYLES = "xl/workbook.xml", "xl/_rels/workbook.xml.rels", "xl/styles.xml"
+MOST_COLUMNS = 18_278
+"""A to ZZZ."""
 LONGEST_FORMAT = 255
 """Characters of a number format, as in Excel."""
 
@@ -99,6 +101,8 @@ class Workbook:
             parent, tag, attributes, _ = element
             if tag == "c" and parent == "row":
                 column = coordinate_to_tuple(at)[1] - 1 if (at := attributes.get("r")) else column + 1
+                if column >= MOST_COLUMNS:
+                    raise ValueError("a row has more cells than a sheet has columns")
                 row[column] = self._value(attributes, inside, no_value) if inside else None
                 inside.clear()
             elif parent == "c" or (tag == "t" and parent in ("is", "r")):

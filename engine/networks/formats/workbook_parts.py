@@ -20,6 +20,8 @@ MOST_ELEMENTS = 3_000_000
 """A sheet of 40 MB, as Excel writes it, has about 2.7 million."""
 MOST_OTHER_ELEMENTS = 500_000
 """The elements that hold no cell data, such as styles, names and merged ranges."""
+MOST_ROWS = 2**20
+"""Of a sheet, as in Excel. The table of shared strings may have as many."""
 LONGEST_TAG = 1_000_000
 """Bytes of a tag and the text after it. Excel allows 32,767 characters in a cell."""
 CHUNK_BYTES = 500_000
@@ -91,6 +93,7 @@ class Parts:
             xml = source.read(part.file_size)  # without a size, zipfile unpacks more than the part declares
         self._elements += xml.count(b"<") - xml.count(b"</")
         self._check(path, self._elements, MOST_ELEMENTS, "XML elements")
+        self._check(path, xml.count(b"<row") + xml.count(b"<si"), MOST_ROWS, "rows or strings")
         if long := _LONG_TAG.search(xml):
             self._check(path, len(long[0]), LONGEST_TAG, "bytes in one XML element")
         return xml

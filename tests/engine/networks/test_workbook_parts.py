@@ -122,14 +122,21 @@ def test_parts_without_values_are_not_parsed(path):
         ("<a>" * 300_000, "levels of nested"),
         (f'<a b="{"A1 " * 400_000}"/>', "bytes in one XML element"),
         ('<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>', "damaged"),
+        ("<si/>" * 1_100_000, "rows or strings"),
+        ("<row/>" * 1_100_000, "rows or strings"),
         ("<a>", "damaged"),
         ("", "damaged"),
     ],
-    ids=["deep", "long", "entities", "cut", "empty"],
+    ids=["deep", "long", "entities", "strings", "rows", "cut", "empty"],
 )
 def test_unusual_xml_is_refused(content, problem):
     with pytest.raises(ScenarioError, match=problem):
         links(with_part(PLAIN, "xl/styles.xml", content))
+
+
+def test_a_row_ends_with_the_last_column():
+    with pytest.raises(ScenarioError, match="damaged"):
+        links(changed(PLAIN, "</row>", "<c/>" * 20_000 + "</row>"))
 
 
 def test_a_part_counts_each_time_that_it_is_read():
