@@ -11,6 +11,7 @@ from urllib.parse import quote, urljoin
 import pytest
 
 from backend.research.bench.browser import Browser
+from engine import ENGINE_VERSION
 from tests.backend.support import scenario, wait_for
 from tests.long.hosting import Hosting, program
 from tools.console import ROOT
@@ -67,6 +68,22 @@ def test_page_files_cookies_sockets_and_previews_work(hosting, browser):
 def test_other_sites_stay_out(browser, origin):
     forged = {"Origin": origin, "X-Forwarded-Host": origin.removeprefix("https://"), "X-Forwarded-Port": "1"}
     assert browser.post("api/sessions", json={"scenario": scenario()}, headers=forged).status_code == 403
+
+
+def test_a_public_port_other_than_nginxs_own_works(hosting, browser):
+    """As behind the port mapping of a container: the browser's Host has the public port."""
+    for host in ("localhost", "localhost:8443"):
+        own = {"Host": host, "Origin": f"https://{host}"}
+        assert browser.post("api/unlink", json={}, headers=own).status_code == 422
+        other = own | {"Origin": "https://localhost:9999"}
+        assert browser.post("api/unlink", json={}, headers=other).status_code == 403
+
+
+def test_the_web_ui_arrives_compressed(hosting, browser):
+    script = re.search(r'src="([^":]+\.js)"', browser.get("").text)[1]
+    for path in (urljoin(hosting.url, script), f"page/python/{ENGINE_VERSION}/pyodide.asm.wasm"):
+        response = browser.get(path).raise_for_status()
+        assert response.num_bytes_downloaded < len(response.content) / 2
 
 
 def test_operator_routes_stay_closed(browser):
@@ -136,6 +153,9 @@ def test_a_backup_of_a_running_server_brings_back_runs_links_and_sweeps(tmp_path
             job = f"api/sweeps/{browser.post('api/sweeps', json=sweep, headers=key).raise_for_status().json()['id']}"
             wait_for(lambda: browser.get(job).json()["state"] == "done", "the sweep", 300)
             paths = [f"api/sessions/{session['id']}/scenario", f"{link}/preview.png", f"{job}/rows.csv"]
+            browser.get("page/").raise_for_status()
+            (hosting.data / "page" / "1.0.0.html").write_text("what an earlier version has published")
+            paths.append("page/1.0.0.html")
             before = [browser.get(path).raise_for_status().content for path in paths]
             hosting.shell("Backup")
         shutil.rmtree(hosting.data)
@@ -151,3 +171,6 @@ def test_systemd_accepts_the_unit(tmp_path):
         [program("systemd-analyze", "systemd"), "verify", unit], check=False, capture_output=True, text=True
     )
     assert (checked.returncode, checked.stderr) == (0, "")
+    assert (
+        "\nOOMPolicy=continue\n" in unit.read_text()
+    )  # the default stops the unit when any of its processes is killed
