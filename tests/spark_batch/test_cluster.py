@@ -18,6 +18,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Plan
 from spark_batch import shipping
 from spark_batch.cluster import Cluster
+from tests.spark_batch.gate import Gate
 from tests.spark_batch.support import check_summary, command, folder, plain_loop, rows, sweep
 
 SPECULATION = {
@@ -71,7 +72,9 @@ def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: 
         cluster.start(workers=1)
     of, driver = sweep(), tmp_path / "driver"
     out = folder(driver / "out[1]", of)
-    out.write_plan(Plan.of(of.runs, 1, 1, 16))  # the other 32 chunks wait for these 16
+    out.write_plan(plan := Plan.of(of.runs, 1, 1, 16))  # the other 32 chunks wait for these 16
+    gate, later = Gate(tmp_path / "gate", "waves"), list(plan.order())[16:]
+    gate.hold(later)
     python, notes = cluster.folder / "python", cluster.folder / "notes"
     python.write_text(WORKERS_PYTHON.format(out=out.path, notes=notes, python=sys.executable))
     python.chmod(0o755)
@@ -84,7 +87,8 @@ def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: 
         "spark.eventLog.compress": "false",
         "spark.eventLog.rolling.enabled": "false",
     }
-    words = [*command(out), "--resume", *(f"--conf={name}={value}" for name, value in settings.items())]
+    words = [*gate.command, *command(out)[3:], "--resume"]
+    words += [f"--conf={name}={value}" for name, value in settings.items()]
     env = {"RINGCAST_MASTER": str(cluster.master), "PYSPARK_PYTHON": str(python), "TMPDIR": str(driver)}
     worker, errors, stopped = cluster.processes()["worker1"], tmp_path / "errors", set()
 
@@ -97,6 +101,8 @@ def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: 
 
     def a_twin_has_won() -> bool:
         stopped.update(_stop_python_workers(worker))
+        if stopped:
+            gate.hold(later[-1:])
         return len(_twins(driver)) > before
 
     with errors.open("w") as log, subprocess.Popen(words, env=os.environ | env, stderr=log) as process:
@@ -107,6 +113,7 @@ def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: 
             written = {number: out.chunk(number).stat().st_mtime_ns for number in out.chunks()}
             os.killpg(worker, signal.SIGKILL)
             assert len(written) < of.runs
+            gate.hold([])
             assert process.wait(600) == 0, errors.read_text()
         finally:
             process.kill()

@@ -11,7 +11,8 @@ from typing import Any
 
 import pytest
 
-from engine.sweeps import Folder
+from engine.sweeps import Folder, Plan
+from tests.spark_batch.gate import Gate
 from tests.spark_batch.support import folder, plain_loop, rows, sweep
 
 Line = dict[str, Any]
@@ -20,9 +21,10 @@ Line = dict[str, Any]
 class Worker:
     """`python -m spark_batch worker`, in a process group of its own."""
 
-    def __init__(self, *options: str) -> None:
+    def __init__(self, *options: str, gate: Gate | None = None) -> None:
+        program = gate.command if gate else [sys.executable, "-m", "spark_batch"]
         self.process = subprocess.Popen(
-            [sys.executable, "-m", "spark_batch", "worker", *options],
+            [*program, "worker", *options],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             text=True,
@@ -62,8 +64,8 @@ class Worker:
 def worker() -> Iterator[Callable[..., Worker]]:
     made: list[Worker] = []
 
-    def make(*options: str) -> Worker:
-        made.append(Worker(*options))
+    def make(*options: str, gate: Gate | None = None) -> Worker:
+        made.append(Worker(*options, gate=gate))
         return made[-1]
 
     yield make
@@ -77,9 +79,11 @@ def _some_done(job: str) -> Callable[[Line], bool]:
 
 def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_path: Path) -> None:
     short = sweep(repetitions=2)
-    of = sweep(repetitions=120)  # seconds on any machine, so that it can be interrupted
+    of = sweep(repetitions=120)
     one, other = folder(tmp_path / "one", short), folder(tmp_path / "other", of)
-    first = worker("--master", "local[2]")
+    other.write_plan(plan := Plan.of(of.runs, 120, 10, 4))
+    gate, later = Gate(tmp_path / "gate", "tasks"), list(plan.order())[plan.regions :]
+    first = worker("--master", "local[2]", gate=gate)
     first.until(lambda line: line["is"] == "ready")
     first.say(do="warm", sweep=short.plain)
     first.say(do="nothing that it knows")
@@ -96,19 +100,22 @@ def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_p
     assert first.ended("a")["state"] == "done"
     assert rows(one) == plain_loop(short)
 
+    gate.hold(later)
     first.say(do="run", job="b", out=str(other.path))
-    first.until(_some_done("b"))
+    first.until(lambda line: line["is"] == "progress" and line["done"] == plan.regions * plan.small)
     first.say(do="cancel", job="b")
     assert first.ended("b")["state"] == "cancelled"
 
     first.say(do="run", job="b", out=str(other.path))
     done = first.until(_some_done("b"))["done"]
+    gate.hold(later[-1:])
     first.until(lambda line: line["is"] == "progress" and line["done"] > done)
     first.process.send_signal(signal.SIGKILL)
     first.process.wait()
     kept = {number: other.chunk(number).stat().st_mtime_ns for number in other.chunks()}
     assert kept
     assert not other.done
+    gate.hold([])
 
     second = worker("--master", "local[2]")
     second.say(do="run", job="b", out=str(other.path))
@@ -131,7 +138,10 @@ def test_it_ends_with_its_java_so_that_the_server_starts_another(
     worker: Callable[..., Worker], tmp_path: Path
 ) -> None:
     out = folder(tmp_path / "long", sweep(repetitions=250))
-    one = worker("--master", "local[2]")
+    out.write_plan(plan := Plan.of(out.sweep().runs, 100, 10, 4))
+    gate = Gate(tmp_path / "gate", "tasks")
+    gate.hold(list(plan.order())[-1:])
+    one = worker("--master", "local[2]", gate=gate)
     one.say(do="run", job="a", out=str(out.path))
     one.until(_some_done("a"))
     children = Path(f"/proc/{one.process.pid}/task/{one.process.pid}/children").read_text().split()
