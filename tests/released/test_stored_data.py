@@ -5,6 +5,7 @@ import json
 import pytest
 
 from backend.jobs import folders
+from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
@@ -45,8 +46,13 @@ def test_every_correction_names_a_scenario_and_a_reason():
 def test_a_link_opens(server_of, version, name, then):
     server = server_of(version)
     assert get(server, f"links/{then['short']}").json()["fragment"] == then["link"]
-    session = server.create({"link": then["link"]})
+    is_moment = (version, name) == ("2.1.0", "drawn")  # which opens 3 s before its end, and would run on
+    session = server.create({"link": then["link"]} | ({"play": False} if is_moment else {}))
     report = get(server, f"sessions/{session['id']}/report").json()
+    if is_moment:
+        run = Run(load_scenario(report["scenario"]))
+        run.advance(report["end_s"] + 3)
+        report = run_report(run)
     assert report["end_s"] == end_of(version, name)
     if keeps_digest(version, name):
         assert report["digest"] == then["digest"]
@@ -66,7 +72,7 @@ def test_a_link_gives_its_document(ringcast, files_of, version, name, then):
 def test_a_session_comes_back_with_its_branches(server_of, version, name, then):
     server = server_of(version)
     get(server, f"sessions/{then['id']}/report")  # waits for the replay
-    with server.viewer({**then, "ws": f"/ws/{then['id']}"}) as viewer:
+    with server.viewer({**then, "ws": f"/ws/{then['id']}"}, max_queue=None) as viewer:
         welcome = viewer.all("welcome")[0]
         assert (welcome["role"], welcome["run"]["t"]) == ("owner", then["t"])
         assert welcome["scenario"].get("events", []) == then["events"]
