@@ -199,7 +199,7 @@ def test_a_mistake_is_named_by_place_and_remedy(change: Any, path: str, says: st
         ({"do": "partition", "nodes": ["a", "q"]}, "events[0].nodes[1]", "one of"),
         ({"do": "partition", "nodes": ["a", "a"]}, "events[0].nodes", "once"),
         ({"do": "partition", "nodes": []}, "events[0].nodes", "a list of node ids"),
-        ({"do": "partition", "nodes": "x*"}, "events[0].nodes", "some of these: r, e, c"),
+        ({"do": "partition", "nodes": "x*"}, "events[0].nodes", "some of these ids: r, e, c"),
         ({"do": "partition", "nodes": 900}, "events[0].nodes", "the nodes there are"),
         ({"do": "corrupt", "layer": "*"}, "events[0]", "or nodes (several)"),
         ({"do": "corrupt", "node": "r", "nodes": 2, "layer": "*"}, "events[0]", "or nodes (several)"),
