@@ -131,7 +131,7 @@ def test_a_table_without_its_end_mark(tmp_path, rest):
 @pytest.mark.parametrize("name", ["index.html", "docs/index.html", "python/LICENSES.txt"])
 def test_a_page_is_not_published_over_another_site(tmp_path, foreign, page, name):
     foreign(f"out/{name}", "site/index.html")
-    with pytest.raises(ScenarioError, match="in the way"):
+    with pytest.raises(ScenarioError, match="would overwrite"):
         static_page.publish(page, tmp_path / "out", site=tmp_path / "site")
     assert len(os.listdir(tmp_path / "out")) == 1
 
