@@ -70,8 +70,9 @@ def _index(request: Request, settings: Settings, tags: str = "") -> Response:
     text = with_root_path(_linked(page.read_text("utf-8"), settings), settings.root_path)
     content = text.replace("</head>", f"{tags}</head>", 1).encode()
     headers = {"Cache-Control": "no-cache", "Vary": "Accept-Encoding"}
-    if accepts_gzip(request):  # only a few kilobytes, which differ from link to link
-        return HTMLResponse(compress(content), headers=headers | {"Content-Encoding": "gzip"})
+    # The page has only a few kilobytes, which differ from link to link, so it is not cached.
+    if accepts_gzip(request) and len(packed := compress(content)) < len(content):
+        return HTMLResponse(packed, headers=headers | {"Content-Encoding": "gzip"})
     return HTMLResponse(content, headers=headers)
 
 
