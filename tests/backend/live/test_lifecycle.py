@@ -176,13 +176,13 @@ def test_when_all_places_are_taken_the_longest_alone_makes_room(own_server: Call
         with server.viewer(third):
             response = server.http.post("/api/sessions", json={"scenario": scenario()})
             assert response.status_code == 503
-            assert "all 2 places" in response.json()["error"]["message"]
+            assert "all 2 session slots" in response.json()["error"]["message"]
             assert int(response.headers["Retry-After"]) > 0
             with Viewer(f"ws://127.0.0.1:{server.port}{second['ws']}") as refused:
                 bye, code = refused.until_closed()
                 assert code == Close.FULL
                 assert bye is not None
-                assert "all 2 places" in bye["message"]
+                assert "all 2 session slots" in bye["message"]
         assert kind(viewer.command(1, do="fail-node", node="1")) == "done"
     with server.viewer(second) as viewer:
         assert viewer.all("welcome")[0]["role"] == "owner"
