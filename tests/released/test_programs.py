@@ -69,7 +69,7 @@ def played(name, engine="interpreted"):
     [
         ("2.0.1/guide_protocol", "token-ring", "interpreted"),
         ("1.0.0/guide_protocol", "token-ring", "interpreted"),
-        ("1.0.0/guide_protocol", "token-ring", "compiled"),
+        pytest.param("1.0.0/guide_protocol", "token-ring", "compiled", marks=pytest.mark.slow),
         ("1.0.0/examples/psvr", "psvr", "interpreted"),
         ("1.0.0/examples/single_tree", "single-tree", "interpreted"),
     ],
