@@ -113,7 +113,7 @@ class S3Files(Files):
         except FileNotFoundError:
             return False
         except KeysRefused:
-            return self._listed_type(key) == fs.FileType.File
+            return bool(self._listed_type(key) == fs.FileType.File)
 
     def read(self, name: str) -> bytes:
         try:

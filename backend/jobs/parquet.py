@@ -7,7 +7,7 @@ import io
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeAlias
 
 import pyarrow as pa
 import pyarrow.compute as pc
@@ -25,7 +25,7 @@ GROUP_ROWS = 100_000
 """The size of a row group in an export."""
 
 
-Source = Path | pa.BufferReader
+Source: TypeAlias = Path | pa.BufferReader
 
 
 @contextmanager
