@@ -39,7 +39,7 @@ ARRIVE_S = 10.0
 """Watchers come within this time, and so do visitors."""
 COMPARED = ("psvr2", "shen", "flooding")
 
-Rows: TypeAlias = list[tuple[str, str, str]]
+Rows: TypeAlias = list[tuple[str, str]]
 
 
 @dataclass
@@ -92,7 +92,7 @@ def measure(options: argparse.Namespace) -> int:
     except (OSError, WebSocketException) as error:
         allowed = "a running server whose web UI is built"
         raise ScenarioError("server", options.url, allowed, str(error) or "no answer in time") from None
-    sys.stdout.write(f"{table(('what', 'measured', 'goal'), rows)}\n\nMachine: {machine()}\n")
+    sys.stdout.write(f"{table(('metric', 'result'), rows)}\n\nMachine: {machine()}\n")
     return 0
 
 
@@ -183,9 +183,9 @@ async def _lecture(
         await asyncio.gather(*tasks, return_exceptions=True)
     late = quantiles(watching.gaps, n=100)[98] if len(watching.gaps) > 1 else 0.0
     return [
-        (f"{watchers} viewers of {len(tracks)} runs: dropped", f"{len(watching.dropped)}", "0"),
-        ("99th percentile of the gap between frames", f"{1_000 * late:,.0f} ms", "250 ms"),
-        ("the presenter's click, median", f"{1_000 * median(clicks):,.0f} ms", "150 ms"),
+        (f"{watchers} viewers of {len(tracks)} runs: dropped", f"{len(watching.dropped)}"),
+        ("99th percentile of the gap between frames", f"{1_000 * late:,.0f} ms"),
+        ("the presenter's click, median", f"{1_000 * median(clicks):,.0f} ms"),
     ]
 
 
@@ -238,8 +238,8 @@ async def _open_link(visitors: list[Browser], fragment: str) -> Rows:
         *(_visit(one, fragment, ARRIVE_S * k / count) for k, one in enumerate(visitors))
     )
     return [
-        (f"{count} visitors: refused", f"{sum(visitor.refused for visitor in visitors)}", "0"),
-        ("the longest wait for the run", f"{max(took, default=0.0):,.1f} s", "15 s"),
+        (f"{count} visitors: refused", f"{sum(visitor.refused for visitor in visitors)}"),
+        ("the longest wait for the run", f"{max(took, default=0.0):,.1f} s"),
     ]
 
 
