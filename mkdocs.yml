@@ -129,6 +129,7 @@ extra:
     side-by-side.md#look-into-one-track: side-by-side.md#inspect-one-track
     sources.md: systems/README.md#papers
     sources.md#sources: systems/README.md#papers
+    systems/README.md#moving-nodes: systems/README.md#mobile-nodes
     trust.md#how-far-to-trust-it: trust.md#how-far-to-trust-the-results
     wire.md#messages-of-the-browser: wire.md#messages-from-the-client
     wire.md#messages-of-the-server: wire.md#messages-from-the-server

@@ -42,6 +42,11 @@ NOTES = {
 """About the pictures."""
 
 
+def heading(family: Family) -> str:
+    """The family's heading. Plug-ins and the API use the released value "Moving nodes"."""
+    return "Mobile nodes" if family == Family.MOVING else str(family)
+
+
 def document(spec: ProtocolSpec) -> dict[str, Any]:
     """The scenario of its family with this system."""
     scenario = _SCENARIOS.get(profile_of(spec).family, _SCATTERED)

@@ -6,7 +6,7 @@ from types import ModuleType
 
 from backend import demos, examples
 from docs_site import demo, docstring
-from docs_site.families import FROM_S, NOTES, document
+from docs_site.families import FROM_S, NOTES, document, heading
 from docs_site.markup import SITE, blocks, card, cards, plain, section, table
 from engine.core.declare import Field, Layer, Message, Param, ProtocolSpec, fields
 from engine.core.profile import SUMMARIES
@@ -29,7 +29,7 @@ def pages() -> dict[str, str]:
 
 def navigation() -> list[dict[str, list[str]]]:
     """The pages by family, as mkdocs.yml would list them."""
-    return [{str(family): [_path(spec.name) for spec in specs]} for family, specs in families().items()]
+    return [{heading(family): [_path(spec.name) for spec in specs]} for family, specs in families().items()]
 
 
 def overview() -> str:
@@ -37,7 +37,7 @@ def overview() -> str:
     sections = []
     for family, specs in families().items():
         summary = f"{SUMMARIES[family]} {NOTES.get(family, '')}".strip()
-        sections.append(section(f"### {family}", summary, cards(_card(spec.name) for spec in specs)))
+        sections.append(section(f"### {heading(family)}", summary, cards(_card(spec.name) for spec in specs)))
     return blocks(*sections)
 
 

@@ -42,7 +42,7 @@ def build(scenario: Scenario, settings: Settings) -> Run:
 
         allowed = f"at most {SLOTS_FOR_ALL} nodes, or `ringcast run` and sweeps, which simulate up to {MOST_NODES:,}"
         raise ScenarioError(
-            "topology", f"{len(run.network.ids)} nodes", allowed, "too many moving nodes to watch"
+            "topology", f"{len(run.network.ids)} nodes", allowed, "too many mobile nodes to watch"
         )
     return run
 

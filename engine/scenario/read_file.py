@@ -209,7 +209,7 @@ def _meaning(opened: OpenedFile) -> object:
 def _size(opened: OpenedFile) -> str:
     topology = opened.network.topology
     if opened.mobility is not None:
-        return f"{len(topology.nodes):,} moving nodes"
+        return f"{len(topology.nodes):,} mobile nodes"
     links = "their positions" if opened.network.needs_range else f"{len(topology.links):,} links"
     return f"{len(topology.nodes):,} nodes and {links}"
 

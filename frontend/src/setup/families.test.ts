@@ -9,3 +9,8 @@ it('groups protocols that are apart in the list, and puts the others last', () =
     ['Others', [1, 4]],
   ])
 })
+
+it('shows the standard term for the released family "Moving nodes"', () => {
+  const mft = { family: 'Moving nodes' }
+  expect(byFamily([mft])).toEqual([['Mobile nodes', [mft]]])
+})

@@ -155,6 +155,6 @@ def test_more_moving_nodes_than_the_page_can_show_are_refused(tmp_path: Path) ->
     document = load_scenario(
         scenario(topology=topology, mobility=walk, protocol={"name": "flooding"}, events=[])
     )
-    with pytest.raises(ScenarioError, match="too many moving nodes to watch") as refused:
+    with pytest.raises(ScenarioError, match="too many mobile nodes to watch") as refused:
         build(document, settings_for(tmp_path))
     assert "ringcast run" in refused.value.allowed
