@@ -112,15 +112,15 @@ class Lease:
             self._lost = True
             return
         self._write()
-        if (
-            time.time() - last_at > EXPIRY_S / 2
-        ):  # a contender may have deleted the lease just before this write
+        # A contender may have deleted the lease just before this write.
+        if time.time() - last_at > EXPIRY_S / 2:
             self._lost = True
             self._lost = bool(self._contend())
 
     def check(self) -> None:
         """Raises: FolderInUse if another writer has taken over, and the errors of the folder's files."""
-        if time.time() - self._renewed_at > EXPIRY_S / 2:
+        # While a late renewal looks for other leases, `_lost` is only provisional.
+        if self._lost or time.time() - self._renewed_at > EXPIRY_S / 2:
             with self._lock:
                 self._renew()
         if self._lost or self._released.is_set():

@@ -112,7 +112,8 @@ def _restore(data: bytes, folder: Path) -> bool:
                 os.replace(part, path)  # other processes may be reading or restoring it
             except OSError as error:
                 os.unlink(part)
-                raise OSError(error.errno, error.strerror, str(path)) from None
+                if _crc(path) != info.CRC:  # Windows refuses while another process reads the restored file
+                    raise OSError(error.errno, error.strerror, str(path)) from None
     return bool(wrong)
 
 

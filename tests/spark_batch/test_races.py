@@ -1,0 +1,62 @@
+"""Two threads or processes at one file: the slower one must not fail a sweep that is in order."""
+
+import io
+import os
+import threading
+import zipfile
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+
+from engine.sweeps import Folder
+from spark_batch import lease, shipping
+from spark_batch.lease import Lease
+
+
+def test_a_write_waits_while_a_late_renewal_looks_for_other_writers(tmp_path, monkeypatch):
+    monkeypatch.setattr(Lease, "_keep", lambda self: None)
+    held, contend, decided = Lease(Folder(tmp_path)), Lease._contend, threading.Event()
+    held._renewed_at -= lease.EXPIRY_S  # as after a pause of the store
+
+    class ObservedLock:
+        def __enter__(self):
+            if lock.locked():
+                decided.set()
+            lock.acquire()
+
+        def __exit__(self, *_):
+            lock.release()
+
+    lock, held._lock, checks = held._lock, ObservedLock(), []
+    with ThreadPoolExecutor(1) as pool:
+
+        def contend_during_a_check(self):
+            checks.append(pool.submit(held.check))
+            checks[0].add_done_callback(lambda _: decided.set())
+            decided.wait()
+            return contend(self)
+
+        monkeypatch.setattr(Lease, "_contend", contend_during_a_check)
+        held.check()
+        checks[0].result()
+    held.release()
+
+
+@pytest.mark.parametrize("restored", [True, False])
+def test_a_file_that_another_worker_has_restored_need_not_be_replaced(tmp_path, monkeypatch, restored):
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w") as archive:
+        archive.writestr("code.nbc", "intact")
+
+    def refuse(_, path):  # as Windows does while another process has the file open
+        Path(path).write_text("intact" if restored else "damaged")
+        raise PermissionError(13, "Access is denied")
+
+    monkeypatch.setattr(os, "replace", refuse)
+    if restored:
+        shipping._restore(data.getvalue(), tmp_path)
+    else:
+        with pytest.raises(PermissionError, match=r"code\.nbc"):
+            shipping._restore(data.getvalue(), tmp_path)
+    assert os.listdir(tmp_path) == ["code.nbc"]
