@@ -109,6 +109,11 @@ def run(
         try:
             computing = start(background=True)
             if any(suite.needs_page for suite in suites) and not _page_builds(summary):
+                for suite in (suite for suite in suites if suite.needs_page):
+                    for check in suite.checks:
+                        inputs[check.name] = ""  # a pass would be a pass of an earlier build
+                        if suite.alone:
+                            results.store(check, Counts(failed=1), "")  # so that --failed runs it
                 suites = [suite for suite in suites if not suite.alone]  # browser tests need the page
             if any(suite.needs_spark for suite in suites):
                 prepare_spark()

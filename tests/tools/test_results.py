@@ -108,3 +108,28 @@ def test_failed_repeats_only_the_failed_tests_until_they_pass(clone, tmp_path, m
     assert closing_line(only_failed=True) == "1 passed, 0 failed"
     assert closing_line(only_failed=True) == "0 passed, 0 failed"
     assert closing_line() == "3 passed, 0 failed"
+
+
+@pytest.mark.usefixtures("clone")
+def test_a_failed_build_is_not_forgotten(monkeypatch, capsys):
+    def build():
+        builds.append(works)
+        if not works:
+            raise runner.Stop("broken")
+
+    builds, works = [], False
+    monkeypatch.setattr(runner, "build", build)
+    for module in (runner.static_page, runner.docs):
+        monkeypatch.setattr(module, "build", lambda: None)
+    monkeypatch.setattr(runner, "ROOT", runner.LOGS)
+    server, browser = (
+        Suite("", [Check(name, [sys.executable, "-c", ""], ignores=())], needs_page=True, alone=alone)
+        for name, alone in (("server", False), ("browser", True))
+    )
+    # The server's tests have passed, but on the files of an earlier build.
+    assert [runner.run([server]), runner.run([server])] == [1, 1]
+    assert [runner.run([server, browser]), runner.run([server, browser], only_failed=True)] == [1, 1]
+    works = True
+    assert runner.run([server, browser], only_failed=True) == 0
+    assert capsys.readouterr().out.splitlines()[-1] == "2 passed, 0 failed"
+    assert builds == [False, False, False, False, True]
