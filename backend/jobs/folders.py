@@ -14,7 +14,7 @@ from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
-from engine.sweeps.damage import DamagedFile
+from engine.sweeps.damage import DamagedFile, checksum
 
 log = logging.getLogger("ringcast")
 
@@ -131,8 +131,21 @@ def megabytes(root: Path) -> tuple[float, float]:
 
 def read_summary(root: Path, id: str) -> bytes | None:
     """The latest summary as JSON. None if there is none yet. Raises DamagedFile."""
-    summary = current_summary(Folder(root / id))
-    return None if summary is None else json.dumps(summary, ensure_ascii=False).encode()
+    folder = Folder(root / id)
+    if folder.versions().format == 1 and (summary := current_summary(folder)) is not None:
+        return json.dumps(summary, ensure_ascii=False).encode()
+    try:
+        data = folder.read_summary_file("summary.json")
+    except FileNotFoundError:
+        return None
+    _check_summary(folder.path, checksum(data))
+    return data
+
+
+@lru_cache(maxsize=256)
+def _check_summary(path: Path, digest: str) -> None:
+    """Once for each content, because parsing a large summary stalls every thread. Raises DamagedFile."""
+    Folder(path).read_summary()
 
 
 def read_document(root: Path, id: str) -> bytes:

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Iterator
+from itertools import islice
 from pathlib import Path as FilePath
 from typing import Annotated, Any
 
@@ -145,7 +146,8 @@ async def _count_unless_small(server: Server, request: Request, id: Id) -> None:
 
 
 def _chunk_count(root: FilePath, id: str) -> int:
-    return sum(1 for _ in Folder(root / id).chunks())
+    """Counts no further than the decision needs, because this work is outside the rate limit."""
+    return len(list(islice(Folder(root / id).chunks(), FREE_CHUNKS + 1)))
 
 
 UNLESS_SMALL = [Depends(_count_unless_small)]

@@ -1,0 +1,24 @@
+"""Anybody may fetch a summary as often as they like. It can have tens of megabytes, and parsing it stalls all threads."""
+
+import json
+
+import pytest
+
+from backend.jobs.folders import read_summary
+from engine.sweeps import Folder
+from engine.sweeps.damage import DamagedFile
+
+
+def test_each_version_of_a_summary_is_parsed_once(tmp_path, monkeypatch):
+    folder, parsed, parse = Folder(tmp_path / "id"), [], Folder.read_summary
+    folder.path.mkdir()
+    monkeypatch.setattr(Folder, "read_summary", lambda self: parsed.append(1) or parse(self))
+    folder.write("versions.json", b'{"format": 2, "engine": "2.1.0"}')
+    assert read_summary(tmp_path, "id") is None
+    for version in (1, 2):
+        folder.write("summary.json", text := json.dumps({"points": [], "runs_done": version}).encode())
+        assert [read_summary(tmp_path, "id") for _ in range(3)] == [text] * 3
+    assert len(parsed) == 2
+    folder.write("summary.json", text[:-1])
+    with pytest.raises(DamagedFile, match=r"summary\.json"):
+        read_summary(tmp_path, "id")
