@@ -23,7 +23,10 @@ from pyarrow import fs
 import ringcast
 from engine.sweeps import Plan
 from spark_batch.folders import open_folder
+from spark_batch.lease import FolderInUse
+from spark_batch.ownership import owned
 from tests.spark_batch import support
+from tests.spark_batch.gate import Gate
 
 pytestmark = pytest.mark.skipif(shutil.which("micromamba") is None, reason="needs micromamba")
 KEY, SECRET = "ringcast", "not/a+real-secret"
@@ -150,9 +153,9 @@ def test_an_interrupted_sweep_plays_only_the_missing_and_the_damaged_chunks(stor
     folder.claim(sweep)
     folder.write_plan(Plan.of(sweep.runs, 4, 4, 1))
     words = [*command(sweep, tmp_path, f"s3://{path}"), "--resume"]
-    with subprocess.Popen(
-        [sys.executable, "-m", "spark_batch", *words], stderr=subprocess.PIPE, text=True
-    ) as first:
+    gate = Gate(tmp_path / "gate", "waves")
+    gate.hold(list(folder.plan().order())[-1:])
+    with subprocess.Popen([*gate.command, *words], stderr=subprocess.PIPE, text=True) as first:
         try:
             wait_for(lambda: len(files(store, f"{path}/rows")) >= 3 or first.poll() is not None)
         finally:
@@ -167,6 +170,41 @@ def test_an_interrupted_sweep_plays_only_the_missing_and_the_damaged_chunks(stor
     assert "is damaged and will be played again" in done.stderr
     assert kept.items() <= files(store, f"{path}/rows").items()
     assert rows(store, path) == support.plain_loop(sweep)
+
+
+def test_a_second_sweep_is_refused_and_a_killed_one_is_continued(store, tmp_path):
+    sweep, out = support.sweep(repetitions=2, method="interpreted"), "s3://results/owned"
+    gate, words = Gate(tmp_path / "gate", "waves"), [*command(sweep, tmp_path, out), "--resume"]
+    gate.hold([0])
+    with subprocess.Popen([*gate.command, *words]) as first:
+        try:
+            wait_for(lambda: files(store, "results/owned/rows") or first.poll() is not None)
+            second = support.ringcast(*words)
+        finally:
+            first.kill()
+    assert (second.returncode, "another sweep is running in this folder" in second.stderr) == (2, True)
+    third = support.ringcast(*words)
+    assert third.returncode == 0, third.stderr
+    assert rows(store, "results/owned") == support.plain_loop(sweep)
+    assert not [name for name in files(store, "results/owned") if "/." in name]
+
+
+def test_exactly_one_of_simultaneous_writers_owns_a_folder():
+    barrier = threading.Barrier(4)
+
+    def contend(_):
+        folder = open_folder("s3://results/contended")
+        barrier.wait()
+        try:
+            with owned(folder, "claim"):
+                barrier.wait()
+                return True
+        except FolderInUse:
+            barrier.wait()
+            return False
+
+    with ThreadPoolExecutor(4) as pool:
+        assert [sum(pool.map(contend, range(4))) for _ in range(3)] == [1, 1, 1]
 
 
 def test_python_plays_into_the_store_and_returns_the_rows(store):

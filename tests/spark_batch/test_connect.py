@@ -101,6 +101,30 @@ def test_connect_takes_settings_or_names_them_and_has_the_servers_slots(server: 
     assert "s3cret" not in result.stdout + result.stderr
 
 
+LARGE_PROGRAM = """
+import os, sys
+from spark_batch.broadcast import broadcast
+from spark_batch.session import connect
+from pyspark import cloudpickle
+
+padding, session = os.urandom(2_000_000), connect(sys.argv[1])
+for _ in range(2):  # the second time, the session has the artifact already
+    with broadcast(session, lambda: lambda batches: batches if padding else None) as make_task:
+        rows = session.spark.range(0, 3, 1, 1).mapInArrow(make_task(), "id long")
+        print(len(cloudpickle.dumps(make_task())), rows.count())
+"""
+
+
+@pytest.mark.slow
+def test_a_large_program_is_not_part_of_each_task(server: str, tmp_path: Path) -> None:
+    (temporary := tmp_path / "tmp #1 ü%20?").mkdir()
+    words = [sys.executable, "-c", LARGE_PROGRAM, server]
+    printed = subprocess.check_output(words, text=True, env=os.environ | {"TMPDIR": str(temporary)})
+    assert [(int(size) < 10_000, count) for size, count in map(str.split, printed.splitlines())] == [
+        (True, "3")
+    ] * 2
+
+
 OWN_SESSION = """
 import json, sys
 from pyspark.sql import SparkSession

@@ -3,16 +3,19 @@
 import socket
 import threading
 import tomllib
+from types import SimpleNamespace
 
 import pytest
 from packaging.requirements import Requirement
 
+import ringcast
 from engine.core.errors import ScenarioError
 from spark_batch import launch, shipping
 from spark_batch import session as sessions
 from spark_batch.errors import reason
 from spark_batch.masters import addresses, check_master, is_on_this_machine
 from spark_batch.worker_check import PACKAGES, WorkerError, check_packages
+from tests.spark_batch.support import sweep
 
 
 @pytest.mark.parametrize(
@@ -44,6 +47,51 @@ def test_addresses(master, expected):
 def test_what_is_no_address(master):
     with pytest.raises(ScenarioError, match="no address"):
         addresses(master)
+
+
+@pytest.mark.parametrize(
+    "master",
+    ["localhost:7077", "localhost", "local-spark:7077", "local[", "local[x]", "yarn01:8032", "host:7077"],
+)
+def test_a_host_name_is_not_taken_for_a_kind_of_master(master):
+    with pytest.raises(ScenarioError, match=r"no Spark master.*spark://HOST:PORT"):
+        sessions.connect(master)
+    assert not is_on_this_machine(master)
+
+
+@pytest.mark.parametrize(
+    "master", ["local", "local[4]", "local[*, 2]", "local[2,3]", "local-cluster[2, 1, 1024]"]
+)
+def test_sparks_spellings_of_a_local_master(master):
+    assert (addresses(master), is_on_this_machine(master)) == ([], True)
+
+
+@pytest.mark.parametrize("master", ["custom:emr-serverless", "nomad", "armada://queue"])
+def test_a_vendors_master_is_left_to_spark_submit(master, monkeypatch):
+    def start(given, conf):
+        raise RuntimeError(f"asked for {given}")
+
+    monkeypatch.setattr(launch, "submitted_master", lambda: master)
+    monkeypatch.setattr(launch, "start_submitted", start)
+    with pytest.raises(ScenarioError, match=f"asked for {master}"):
+        sessions.connect()
+
+
+def test_an_old_pyspark_is_refused_before_anything_starts(monkeypatch, tmp_path):
+    monkeypatch.setattr("pyspark.__version__", "3.5.10")
+    for start in (sessions.connect, lambda: ringcast.sweep(sweep().plain, out=tmp_path)):
+        with pytest.raises(
+            ScenarioError, match=r'too old for sweeps \(found "3\.5\.10"\); allowed: Spark 4\.0'
+        ):
+            start()
+    assert not list(tmp_path.iterdir())
+
+
+def test_an_old_connect_server_is_refused(monkeypatch):
+    monkeypatch.setattr(sessions, "check_master", lambda master: None)
+    monkeypatch.setattr(launch, "start_connect", lambda master, conf: SimpleNamespace(version="3.5.1-amzn-0"))
+    with pytest.raises(ScenarioError, match="this Spark is too old"):
+        sessions.connect("sc://127.0.0.1")
 
 
 def test_one_master_that_answers_is_enough(closed_address):

@@ -1,6 +1,7 @@
 """Result folders at an address, without a store. tests/long/test_s3.py has a real one."""
 
 import json
+import os
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -17,6 +18,7 @@ from spark_batch.folders import claimed, open_folder
 from spark_batch.job import Job
 from spark_batch.s3 import S3Files
 from spark_batch.s3_address import S3Address, parse
+from spark_batch.s3_proxy import proxy_for
 from tests.spark_batch import support
 
 SECRET = "hidden"
@@ -221,6 +223,96 @@ def test_a_refusal_is_one_sentence_without_the_words_of_the_store(status, code, 
 def test_a_store_that_does_not_answer_is_named(closed_address):
     with pytest.raises(ScenarioError, match=f"the store at http://{closed_address} does not answer"):
         open_folder("s3://results/x")
+
+
+def test_keys_for_one_folder_may_get_403_for_every_missing_name(remote, monkeypatch):
+    def refusing(method):
+        def call(self, path, **options):
+            if (
+                isinstance(path, str)
+                and self.base_fs.get_file_info(self.base_path + path).type == fs.FileType.NotFound
+            ):
+                raise OSError("AWS Error ACCESS_DENIED during HeadObject operation")
+            return method(self, path, **options)
+
+        return call
+
+    for name in ("open_input_file", "get_file_info"):
+        monkeypatch.setattr(Store, name, refusing(getattr(Store, name)))
+    with claimed(remote, support.sweep()):
+        assert (remote.plan(), remote.done) == (None, False)
+        remote.write_chunk(0, b"rows")
+        assert remote.read_chunk(0) == b"rows"
+
+
+def test_a_folder_is_removed_where_the_store_cannot_delete_many_files_at_once(remote, monkeypatch):
+    def refusing(self, path):
+        raise OSError("AWS Error UNKNOWN (HTTP status 400) during DeleteObjects operation")
+
+    monkeypatch.setattr(Store, "delete_dir", refusing)
+    for name in ("summary.parquet/a", "summary.parquet/b/c"):
+        remote.write(name, b"")
+    remote.remove("summary.parquet")
+    assert not list(remote.names("summary.parquet"))
+
+
+@pytest.fixture
+def set_proxies(monkeypatch):
+    for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
+        monkeypatch.delenv(name)
+    return lambda **variables: [monkeypatch.setenv(name, value) for name, value in variables.items()]
+
+
+@pytest.mark.parametrize(
+    ("endpoint", "variables", "expected"),
+    [
+        (None, {"HTTPS_PROXY": "http://u:p%40@proxy:3128/"}, ("http", "proxy", 3128, "u", "p@")),
+        (None, {"https_proxy": "proxy"}, ("http", "proxy", 80, "", "")),
+        (None, {"ALL_PROXY": "https://proxy"}, ("https", "proxy", 443, "", "")),
+        (None, {"ALL_PROXY": "socks5://proxy:1080"}, None),
+        (None, {"HTTP_PROXY": "proxy:1"}, None),
+        (None, {"HTTPS_PROXY": "proxy:1", "NO_PROXY": "localhost, .amazonaws.com"}, None),
+        ("s3.example.edu:9000/x", {"HTTPS_PROXY": "proxy:1", "no_proxy": "example.edu"}, None),
+        ("10.1.2.3:9000", {"HTTPS_PROXY": "proxy:1", "NO_PROXY": "a,10.0.0.0/8"}, None),
+        ("11.1.2.3", {"HTTPS_PROXY": "proxy:1", "NO_PROXY": "10.0.0.0/8"}, ("http", "proxy", 1, "", "")),
+    ],
+)
+def test_which_proxy_the_variables_choose(set_proxies, endpoint, variables, expected):
+    set_proxies(**variables)
+    proxy = proxy_for(S3Address("bucket", "", endpoint), "out")
+    assert (proxy and tuple(proxy.values())) == expected
+
+
+@pytest.mark.parametrize("proxy", [f"socks5://user:{SECRET}@proxy:1080", f"http://user:{SECRET}@proxy:port"])
+def test_an_unusable_proxy_is_named_without_its_password(set_proxies, proxy):
+    set_proxies(HTTPS_PROXY=proxy)
+    with pytest.raises(ScenarioError, match=r"HTTPS_PROXY cannot be used.*NO_PROXY") as raised:
+        proxy_for(S3Address("bucket", ""), "out")
+    assert SECRET not in str(raised.value)
+
+
+def test_requests_go_through_the_proxy(set_proxies, closed_address):
+    asked = []
+
+    class Proxy(BaseHTTPRequestHandler):
+        def do_GET(self):
+            asked.append(self.path)
+            self.send_response(403)
+            self.end_headers()
+
+        def do_HEAD(self):
+            self.do_GET()
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        set_proxies(HTTP_PROXY=f"http://user:{SECRET}@127.0.0.1:{server.server_port}")
+        try:
+            with pytest.raises(ScenarioError, match=r"through the proxy 127\.0\.0\.1.*NO_PROXY") as raised:
+                open_folder("s3://results/x")
+        finally:
+            server.shutdown()
+    assert asked[0].startswith(f"http://{closed_address}/results")
+    assert SECRET not in str(raised.value)
 
 
 def test_an_exported_file_is_read_by_its_file_address(tmp_path):

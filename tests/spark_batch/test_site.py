@@ -153,6 +153,55 @@ def test_spark_submit_and_the_sites_settings_win(site, tmp_path):
     assert "-XX:+UseSerialGC" not in used["spark.executor.extraJavaOptions"]
 
 
+@pytest.mark.slow
+def test_a_script_under_spark_submit_needs_no_session_of_its_own(tmp_path):
+    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    (tmp_path / "script.py").write_text(
+        "import ringcast; rows = ringcast.sweep('sweep.json'); print(rows.count(), rows.sparkSession.sparkContext.master)"
+    )
+    words = [
+        spark_home() / "bin/spark-submit",
+        "--master",
+        "local[1]",
+        "--driver-java-options",
+        java_options(),
+    ]
+    env = ENV | {"JAVA_HOME": str(java_home()), "SPARK_LOCAL_IP": HOST, "PYSPARK_PYTHON": sys.executable}
+    done = subprocess.run(
+        [*words, "script.py"], cwd=tmp_path, env=env, capture_output=True, text=True, check=False
+    )
+    assert f"{SWEEP.runs} local[1]" in done.stdout.splitlines(), done.stdout + done.stderr
+
+
+LOSES_AN_EXECUTOR = """
+import json, sys, time
+import ringcast, spark_batch.upload
+from spark_batch.session import connect
+
+session = connect(sys.argv[1], {"spark.executor.memory": "512m", "spark.executor.cores": "1"})
+while session.count_slots() < 2:
+    time.sleep(0.1)
+spark_batch.upload.BATCH_VALUES = 60
+rows = ringcast.sweep("sweep.json", spark=session.spark)
+context = session.spark.sparkContext._jsc.sc()
+executors = [executor for executor in "01" if context.statusStore().executorSummary(executor).rddBlocks()]
+assert context.killExecutor(executors[0])
+while context.statusStore().executorSummary(executors[0]).isActive():
+    time.sleep(0.1)
+json.dump([row.asDict() for row in rows.collect()], sys.stdout)
+"""
+
+
+@pytest.mark.slow
+def test_the_returned_rows_outlive_an_executor(site, tmp_path):
+    site.add_worker()
+    (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    words = [sys.executable, "-c", LOSES_AN_EXECUTOR, site.master]
+    done = subprocess.run(words, cwd=tmp_path, env=ENV, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr[-3000:]
+    assert json.loads(done.stdout) == plain_loop(SWEEP)
+
+
 OTHER_PYTHONS = """
 import json, sys, time
 import ringcast

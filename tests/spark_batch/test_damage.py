@@ -1,0 +1,212 @@
+"""Every derived file of a result folder is named when it is damaged, and the same sweep repairs it."""
+
+import json
+import shutil
+import sys
+from itertools import product
+
+import pyarrow as pa
+import pyarrow.parquet as pq
+import pytest
+
+import ringcast
+from backend.jobs import folders, results, worker_process
+from engine.sweeps import Folder, Plan, load_sweep, sweep_id
+from engine.sweeps.damage import DamagedFile
+from spark_batch import repair
+from spark_batch.chunks import decode, play_runs, to_parquet
+from spark_batch.job import Job
+from tests.backend.jobs.test_sweeps import SCRIPT, job
+from tests.backend.support import serving, settings_for
+from tests.spark_batch import support
+
+BASE = {
+    "version": 1,
+    "topology": {"kind": "line", "n": 3},
+    "protocol": {"name": "flooding"},
+    "duration_s": 2,
+}
+SWEEP = load_sweep(
+    {"version": 1, "base": BASE, "repetitions": 12, "method": "interpreted", "metrics": ["messages"]}
+)
+PLAN = Plan.of(12, 4, 2, 2)
+CHUNK, TABLE = "rows/chunk=000001/part.parquet", "summary.parquet/part-000000.parquet"
+DAMAGE = {
+    "empty": lambda data: b"",
+    "cut": lambda data: data[: len(data) // 2],
+    "zeros": lambda data: data[:10] + bytes(len(data) // 3) + data[10 + len(data) // 3 :],
+    "other JSON": lambda data: b'{"points": [1], "runs": "12"}',
+    "a digit": lambda data: data.replace(b"2", b"3", 1),
+}
+
+
+@pytest.fixture(scope="module")
+def intact(session, tmp_path_factory):
+    made = support.folder(tmp_path_factory.mktemp("intact"), SWEEP)
+    made.write_plan(PLAN)
+    Job(session, made, "intact").play()
+    return made
+
+
+@pytest.fixture
+def out(intact, tmp_path):
+    """A copy of the complete sweep, where a server would keep it."""
+    return Folder(shutil.copytree(intact.path, tmp_path / "data/sweeps" / sweep_id(SWEEP)))
+
+
+def contents(folder):
+    return {
+        path.relative_to(folder.path): path.read_bytes() for path in folder.path.rglob("*") if path.is_file()
+    }
+
+
+def written(folder):
+    return {number: folder.chunk(number).stat().st_mtime_ns for number in folder.chunks()}
+
+
+def as_released(first, end):
+    """A chunk as 2.1.0 wrote it, without a checksum."""
+    pq.write_table(play_runs(SWEEP, first, end), sink := pa.BufferOutputStream(), compression="zstd")
+    return sink.getvalue().to_pybytes()
+
+
+def test_no_changed_byte_of_a_chunk_gives_other_rows(tmp_path):
+    table = play_runs(SWEEP, 0, 2)
+    data, unnoticed = to_parquet(table), 0
+    assert pq.read_table(pa.BufferReader(data)).equals(table)
+    for k in range(len(data)):
+        changed = data[:k] + bytes([data[k] ^ 1 << k % 8]) + data[k + 1 :]
+        try:
+            assert decode(Folder(tmp_path), CHUNK, changed).equals(table)
+            unnoticed += 1
+        except DamagedFile:
+            pass
+    assert unnoticed <= 49, "only a change inside the checksum's own text may go unnoticed"
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"), list(product([CHUNK, TABLE, "summary.json", "plan.json"], [*DAMAGE, "lost"]))
+)
+def test_a_damaged_sweep_is_not_complete(out, name, kind):
+    assert repair.is_complete(out, SWEEP, repair.survey(out))
+    if kind == "lost":
+        out.remove(name)
+    else:
+        out.write(name, DAMAGE[kind](out.read(name)))
+    assert not repair.is_complete(out, SWEEP, repair.survey(out))
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"), list(product([CHUNK, "summary.json", "plan.json"], [*DAMAGE, "lost"]))
+)
+def test_the_servers_readers_name_the_file(out, name, kind):
+    if kind == "lost":
+        out.remove(name)
+    else:
+        out.write(name, DAMAGE[kind](out.read(name)))
+    readers = [(results.dots, "messages", 100)]
+    if name == "summary.json":
+        readers += [(folders.read_summary,), (results.export_summary,)]
+    else:
+        readers += [(results.run, 2), (results.failures, 5), (results.export_rows, "csv")]
+    for reader, *arguments in readers:
+        with pytest.raises(DamagedFile, match=f"{name} is damaged"):
+            reader(out.path.parent, out.path.name, *arguments)
+
+
+@pytest.mark.parametrize("kind", ["empty", "cut", "zeros"])
+@pytest.mark.parametrize("released", [False, True])
+def test_read_sweep_names_a_damaged_chunk(out, kind, released):
+    out.write(CHUNK, DAMAGE[kind](as_released(*PLAN.chunk(1)) if released else out.read(CHUNK)))
+    with pytest.raises(ringcast.ScenarioError, match=f"{CHUNK} is damaged.*--resume"):
+        ringcast.read_sweep(out.path)
+
+
+@pytest.mark.parametrize("name", ["plan.json", "summary.json", TABLE, "_done", "versions.json"])
+def test_read_sweep_needs_only_the_document_and_the_chunks(out, name):
+    out.write(name, b"\xff")
+    assert ringcast.read_sweep(out.path).rows["run"].tolist() == list(range(12))
+
+
+@pytest.mark.parametrize(
+    "names", [(CHUNK,), (TABLE,), ("summary.json", "_done"), ("plan.json", "versions.json")], ids=" ".join
+)
+def test_the_same_call_repairs_the_folder_and_keeps_intact_chunks(session, intact, out, names):
+    before = written(out)
+    for name in names:
+        out.write(name, DAMAGE["zeros"](out.read(name)))
+    rows = ringcast.sweep(SWEEP.plain, spark=session.spark, out=out.path).collect()
+    assert [row.asDict() for row in rows] == support.plain_loop(SWEEP)
+    assert contents(out) == contents(intact)
+    assert {n for n, time in written(out).items() if time != before[n]} == ({1} if CHUNK in names else set())
+
+
+def test_the_server_offers_to_resume_a_damaged_sweep(out, tmp_path, monkeypatch):
+    monkeypatch.setattr(worker_process, "command_of", lambda master: [sys.executable, str(SCRIPT)])
+    out.write(CHUNK, DAMAGE["zeros"](out.read(CHUNK)))
+    with serving(settings_for(tmp_path)) as server:
+        answer = server.http.get(f"/api/sweeps/{out.path.name}/rows.csv")
+        state = job(server, out.path.name)
+    assert (answer.status_code, CHUNK in answer.json()["error"]["message"]) == (422, True)
+    assert (state["state"], CHUNK in state["reason"]) == ("failed", True)
+
+
+@pytest.mark.parametrize(
+    ("spans", "says"),
+    [
+        ([(0, 2), (2, 7), (6, 8), (8, 12)], "0 of its 12 runs are missing, and 1 surplus"),
+        ([(0, 2), (2, 5), (6, 8), (8, 12)], "1 of its 12 runs are missing, and 0 surplus"),
+        ([(0, 1), (2, 6), (5, 7), (8, 12)], "2 of its 12 runs are missing, and 1 surplus"),
+        ([(0, 2), (2, 6), (6, 8), (8, 12), (10, 12)], "0 of its 12 runs are missing, and 2 surplus"),
+    ],
+)
+def test_what_two_writers_of_2_1_0_left_opens_and_is_repaired(session, out, spans, says):
+    out.write("_done", b"")
+    for number, span in enumerate(spans):
+        out.write(f"rows/chunk={number:06d}/part.parquet", as_released(*span))
+    with pytest.warns(UserWarning, match=says):
+        runs = ringcast.read_sweep(out.path).rows["run"].tolist()
+    assert runs == sorted({run for span in spans for run in range(*span)})
+    with pytest.raises(DamagedFile, match="rows/chunk="):
+        results.export_rows(out.path.parent, out.path.name, "csv")
+    Job(session, out, "two writers").play()
+    assert support.rows(out) == support.plain_loop(SWEEP)
+    assert json.loads(out.read("summary.json"))["points"][0]["metrics"]["messages"]["n"] == 12
+
+
+def test_an_intact_folder_of_2_1_0_is_left_as_it_is(session, out):
+    out.write("_done", b"")
+    for number in range(PLAN.chunks):
+        out.chunk(number).write_bytes(as_released(*PLAN.chunk(number)))
+    before = contents(out)
+    Job(session, out, "released").play()
+    assert contents(out) == before
+
+
+def test_a_copy_of_a_chunk_adds_no_rows(session, out):
+    shutil.copy(out.chunk(1), out.chunk(1).with_name("part (conflicted copy).parquet"))
+    shutil.copytree(out.chunk(1).parent, out.rows / "chunk=1")
+    assert ringcast.sweep(SWEEP.plain, spark=session.spark, out=out.path).count() == 12
+    assert len(ringcast.read_sweep(out.path).rows) == 12
+
+
+def test_a_chunk_of_a_writer_without_a_lock_keeps_the_sweep_incomplete(session, tmp_path):
+    out = support.folder(tmp_path, SWEEP)
+    out.write_plan(PLAN)
+
+    def interfere(progress):
+        if progress.doing == "summarising":
+            out.write(CHUNK, as_released(2, 7))
+
+    with pytest.raises(DamagedFile, match=CHUNK):
+        Job(session, out, "disturbed", interfere).play()
+    assert not out.done
+
+
+def test_every_small_plan_is_restored_from_its_chunks():
+    for values in product(range(1, 26), (1, 2, 3, 7, 30), (1, 2, 5), (1, 2, 4, 6)):
+        runs, size, small, regions = values
+        plan = Plan.of(runs, size, min(small, size), regions)
+        chunks = {number: plan.chunk(number) for number in range(plan.chunks)}
+        restored = Plan.fitting(runs, chunks)
+        assert {number: restored.chunk(number) for number in range(restored.chunks)} == chunks, values
