@@ -18,13 +18,13 @@ from backend.store import DAY
 router = Router(prefix="/api", tags=["links"])
 
 
-@router.post("/unlink", Where.SHARED, Cost.COUNTED, responses=refusals(413))
+@router.post("/unlink", Where.SHARED, Cost.FREE, responses=refusals(413))
 async def unlink(body: FragmentBody) -> Unlinked:
     """What a share link's fragment holds."""
     return await asyncio.to_thread(share_links.unlink, body.fragment)
 
 
-@router.post("/moments", Where.SHARED, Cost.COUNTED, responses=refusals(413))
+@router.post("/moments", Where.SHARED, Cost.FREE, responses=refusals(413))
 async def moment(body: MomentAsked) -> SharedLink:
     """Make a link to the last moment of another link. It starts three seconds earlier, and shows a question."""
     return await asyncio.to_thread(share_links.moment_link, body.fragment, body.question)

@@ -95,7 +95,7 @@ async def scenario(server: Server, id: Id) -> Document:
     return session.document if isinstance(session, Track) else session.scenario
 
 
-@router.get("/{id}/report", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
+@router.get("/{id}/report", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def report(server: Server, id: Id) -> Report:
     """The run report so far; GET /api/schemas/run-report describes it."""
     document = await server.sessions.on(id, lambda session: run_report(session.finish_moment()))
