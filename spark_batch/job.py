@@ -128,6 +128,11 @@ class Job:
             ownership.check()
             counter.store(number, data)
 
+        def summarise(*, pairs: bool = True) -> None:
+            ownership.check()
+            if summaries.write_partial(counter.done, counter.failed, pairs=pairs):
+                self._on_summary()
+
         def poll() -> None:
             self._report(counter.update())
             self._stop_if_cancelled()
@@ -139,8 +144,8 @@ class Job:
             waves.play(first_chunks, store, poll)
             run_s = (time.monotonic() - begin) / max(1, counter.done - done)
             if run_s * (counter.plan.runs - counter.done) > SHORT_S:
-                self._summarise(summaries, counter, pairs=False)
-        with _PartialSummaries(self, summaries, counter):
+                summarise(pairs=False)
+        with _PartialSummaries(self, summarise, counter):
             waves.play(self._missing(counter), store, poll)
 
     def _stop_if_cancelled(self) -> None:
@@ -174,10 +179,6 @@ class Job:
     def _missing(self, counter: ChunkCounter) -> Iterator[int]:
         return (number for number in counter.plan.order() if number not in counter.chunks)
 
-    def _summarise(self, summaries: Summaries, counter: ChunkCounter, *, pairs: bool = True) -> None:
-        if summaries.write_partial(counter.done, counter.failed, pairs=pairs):
-            self._on_summary()
-
 
 class _PartialSummaries:
     """Writes partial summaries in the background while chunks are played. They take a tenth of the time at most."""
@@ -185,8 +186,8 @@ class _PartialSummaries:
     MIN_INTERVAL_S = 2.0
     INTERVAL_FACTOR = 10.0
 
-    def __init__(self, job: Job, summaries: Summaries, counter: ChunkCounter) -> None:
-        self._job, self._summaries, self._counter = job, summaries, counter
+    def __init__(self, job: Job, summarise: Callable[[], None], counter: ChunkCounter) -> None:
+        self._summarise, self._counter = summarise, counter
         self._stopped = threading.Event()
         self._thread = job.session.thread(self._work, f"{job.tag} summaries")
 
@@ -197,7 +198,7 @@ class _PartialSummaries:
                 continue
             summarised, begin = self._counter.done, time.monotonic()
             try:
-                self._job._summarise(self._summaries, self._counter)
+                self._summarise()
             except Exception:
                 return  # the job or the final summary will report the same error
             interval = max(self.MIN_INTERVAL_S, self.INTERVAL_FACTOR * (time.monotonic() - begin))

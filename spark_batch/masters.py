@@ -54,7 +54,9 @@ def check_master(master: str) -> None:
         with suppress(OSError), socket.create_connection(place, CONNECT_TIMEOUT_S):
             return
     if places:
-        allowed = f"a master that answers within {CONNECT_TIMEOUT_S:g} s; check that it is running and that its URL is correct"
+        allowed = (
+            f"a master that answers within {CONNECT_TIMEOUT_S:g} s; check its URL and that it is running"
+        )
         raise ScenarioError("master", without_tokens(master), allowed, "nobody answers there")
 
 

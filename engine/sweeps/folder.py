@@ -236,7 +236,7 @@ class Folder:
             raise DamagedFile(str(self), name, "its checksum does not match")
         try:
             yield
-        except ScenarioError:
+        except (ScenarioError, MemoryError):
             raise
         except Exception as error:  # pyarrow raises many kinds of error for damaged files
             raise DamagedFile(str(self), name, "it is not readable as Parquet") from error
