@@ -151,7 +151,7 @@ def open_on_full_disk(path: Path, tables: str) -> sqlite3.Connection:
 def _replace_damaged(path: Path, tables: str, spare: Mapping[str, object]) -> tuple[Path, int]:
     """Put a database of the readable rows in its place; the new name of the damaged file, and the number of rows.
 
-    The file is renamed last, so a rescue that fails or is interrupted begins again at the next start.
+    The files are renamed last, so a rescue that fails or is interrupted before then begins again at the next start.
     """
     new = _beside(path, ".rescued")
     new.unlink(missing_ok=True)

@@ -11,7 +11,7 @@ from fastapi import Path, Query, Request
 from fastapi.responses import HTMLResponse, RedirectResponse, Response
 
 from backend.errors import Refusal
-from backend.http import preview
+from backend.http import preview, static_files
 from backend.http.bodies import FragmentBody
 from backend.http.guard import WASM, policy
 from backend.http.policy import Cost, Router, Where
@@ -21,6 +21,7 @@ from backend.http.static_files import accepts_gzip, compress, in_chunks
 from backend.settings import Settings
 from backend.static_page import docs, publish, with_values
 from backend.store import Store
+from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link
 from engine.scenario.share_link import Shared
@@ -249,3 +250,6 @@ async def _file(
     never_changes = target.is_relative_to(folder / immutable)
     headers = {"Cache-Control": "public, max-age=31536000, immutable" if never_changes else "no-cache"}
     return await server.files.response(request, target, headers, root_path)
+
+
+keep_constants(__name__, "backend.http.static_files", MEDIA_TYPES=static_files.MEDIA_TYPES)
