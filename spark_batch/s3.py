@@ -117,8 +117,12 @@ class S3Files(Files):
 
     def read(self, name: str) -> bytes:
         try:
-            with self._explained(), self._store.open_input_file(self._key(name)) as file:
-                return bytes(file.read())
+            with self._explained():
+                # Opening and reading are two requests. If the file is deleted or replaced between them, reading fails.
+                with self._store.open_input_file(self._key(name)) as file, suppress(OSError):
+                    return bytes(file.read())
+                with self._store.open_input_file(self._key(name)) as file:
+                    return bytes(file.read())
         except KeysRefused:
             if self._listed_type(self._key(name)) == fs.FileType.File:
                 raise

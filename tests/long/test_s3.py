@@ -21,6 +21,7 @@ import pytest
 from pyarrow import fs
 
 import ringcast
+from engine.core.errors import ScenarioError
 from engine.sweeps import Plan
 from spark_batch.folders import open_folder
 from spark_batch.lease import FolderInUse
@@ -202,6 +203,9 @@ def test_exactly_one_of_simultaneous_writers_owns_a_folder():
         except FolderInUse:
             barrier.wait()
             return False
+        except ScenarioError as error:  # the other threads must not wait for ever
+            barrier.wait()
+            pytest.fail(f"{error}, after {error.__context__}")
 
     with ThreadPoolExecutor(4) as pool:
         assert [sum(pool.map(contend, range(4))) for _ in range(3)] == [1, 1, 1]

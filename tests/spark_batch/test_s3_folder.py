@@ -3,7 +3,9 @@
 import json
 import os
 import threading
+from contextlib import nullcontext
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from unittest.mock import Mock
 
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -254,6 +256,20 @@ def test_a_folder_is_removed_where_the_store_cannot_delete_many_files_at_once(re
         remote.write(name, b"")
     remote.remove("summary.parquet")
     assert not list(remote.names("summary.parquet"))
+
+
+def test_a_file_that_is_deleted_between_opening_and_reading_is_missing(remote, monkeypatch):
+    open_file = Store.open_input_file
+
+    def open_and_delete(self, path):
+        open_file(self, path).close()
+        self.delete_file(path)
+        return nullcontext(Mock(read=Mock(side_effect=OSError("AWS Error INTERNAL_FAILURE"))))
+
+    remote.write("lease", b"x")
+    monkeypatch.setattr(Store, "open_input_file", open_and_delete)
+    with pytest.raises(FileNotFoundError):
+        remote.read("lease")
 
 
 @pytest.fixture
