@@ -91,7 +91,7 @@ def failed_runs(path: Path) -> int | None:
     except FileNotFoundError:
         return None
     if failed is None:
-        sys.stderr.write(f"{path} is damaged and will be played again\n")
+        sys.stderr.write(f"{path} is damaged and will be simulated again\n")
         path.unlink(missing_ok=True)
     return failed
 

@@ -116,7 +116,7 @@ class Cluster:
         """
         if any(_is_alive(pid) for pid in self.processes().values()):
             raise ScenarioError(
-                "cluster", self.master, "one at a time: `cluster stop` first", "it is running"
+                "cluster", self.master, "one at a time: `cluster stop` first", "a cluster is already running"
             )
         self.folder.mkdir(parents=True, exist_ok=True)
         port, ui_port = port or _free_port(), _free_port()

@@ -26,7 +26,7 @@ def addresses(master: str) -> list[tuple[str, int]]:
     kind, _, rest = master.partition("://")
     if kind not in ("spark", "sc", "k8s"):
         allowed = "local[*], spark://HOST:PORT, sc://…, yarn, k8s://…; other masters through spark-submit"
-        raise ScenarioError("master", without_tokens(master), allowed, "no Spark master")
+        raise ScenarioError("master", without_tokens(master), allowed, "not a Spark master URL")
     if kind == "k8s":  # without a scheme of its own it means https
         kind, _, rest = (
             rest.partition("://") if rest.startswith(("https://", "http://")) else ("https", "", rest)
@@ -36,7 +36,7 @@ def addresses(master: str) -> list[tuple[str, int]]:
         return [_address(place, DEFAULT_PORTS[kind]) for place in places.split(",")]
     except ValueError:
         allowed = "HOST or HOST:PORT after the scheme; an IPv6 address in brackets"
-        raise ScenarioError("master", without_tokens(master), allowed, "no address") from None
+        raise ScenarioError("master", without_tokens(master), allowed, "not a valid host and port") from None
 
 
 def _address(place: str, default_port: int) -> tuple[str, int]:
@@ -57,7 +57,7 @@ def check_master(master: str) -> None:
         allowed = (
             f"a master that answers within {CONNECT_TIMEOUT_S:g} s; check its URL and that it is running"
         )
-        raise ScenarioError("master", without_tokens(master), allowed, "nobody answers there")
+        raise ScenarioError("master", without_tokens(master), allowed, "the master does not answer")
 
 
 def is_on_this_machine(master: str) -> bool:

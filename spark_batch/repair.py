@@ -85,7 +85,7 @@ def remove_unusable(folder: Folder, plan: Plan, found: Survey) -> dict[int, Chun
     usable = _usable(plan, found)
     for number in sorted(found.keys() - usable.keys()):
         why = "is damaged" if found[number] is None else "does not match plan.json"
-        sys.stderr.write(f"{chunk_name(number)} in {folder} {why} and will be played again\n")
+        sys.stderr.write(f"{chunk_name(number)} in {folder} {why} and will be simulated again\n")
         folder.remove_chunk(number)
     return usable
 

@@ -32,7 +32,7 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
         raise ScenarioError("path", name, ALLOWED, problem)
     done = folder.done  # before the listing, because a writer may be at work
     if not (numbers := list(folder.chunks())):
-        raise ScenarioError("path", name, "a sweep with results", "no run has been played")
+        raise ScenarioError("path", name, "a sweep with results", "no run has been simulated")
     sweep, table = folder.sweep(), _read_chunks(folder, numbers)
     runs, firsts = np.unique(table["run"].to_numpy(), return_index=True)
     firsts = firsts[(runs >= 0) & (runs < sweep.runs)]

@@ -98,9 +98,7 @@ class Folder:
             self.files.create()
             current_id = self.sweep_id()
             if current_id is None and any(not name.startswith(".") for name in self.files.entries()):
-                raise ScenarioError(
-                    "out", str(self), "an empty or a new folder", "there is something else in it"
-                )
+                raise ScenarioError("out", str(self), "an empty or a new folder", "the folder is not empty")
             if current_id not in (None, sweep_id(sweep)):
                 if {**self.sweep().plain, "plugins": None} == {**sweep.plain, "plugins": None}:
                     self.sweep().check_plugins()
@@ -349,4 +347,4 @@ def chunk_name(number: int) -> str:
 
 def other_engine(engine: str) -> str:
     """Why a sweep cannot be continued."""
-    return f"its runs were played by engine {engine}, and engine {ENGINE_VERSION} may give other results"
+    return f"its runs were simulated by engine {engine}, and engine {ENGINE_VERSION} may give other results"

@@ -168,7 +168,7 @@ def test_an_interrupted_sweep_plays_only_the_missing_and_the_damaged_chunks(stor
         damaged.write(b"PAR1")
     done = support.ringcast(*words)
     assert done.returncode == 0, done.stderr
-    assert "is damaged and will be played again" in done.stderr
+    assert "is damaged and will be simulated again" in done.stderr
     assert kept.items() <= files(store, f"{path}/rows").items()
     assert rows(store, path) == support.plain_loop(sweep)
 
@@ -257,7 +257,7 @@ def test_listing_takes_one_request_for_a_thousand_chunks(port, monkeypatch):
         (f"s3://{KEY}:wrong-secret@results/x", "refuses the keys"),
         ("s3://nobody:wrong-secret@results/x", "refuses the keys"),
         ("s3://reader:secret@results/x", "refuses the keys"),
-        ("s3://results/mine", "there is something else in it"),
+        ("s3://results/mine", "the folder is not empty"),
         ("s3://results/mine/notes.txt", "this is a file"),
     ],
 )

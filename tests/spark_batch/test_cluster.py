@@ -68,7 +68,7 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
 
 
 def test_workers_need_no_folder_and_may_hang_or_die(cluster: Cluster, tmp_path: Path, closed_address) -> None:
-    with pytest.raises(ScenarioError, match="it is running"):
+    with pytest.raises(ScenarioError, match="a cluster is already running"):
         cluster.start(workers=1)
     of, driver = sweep(), tmp_path / "driver"
     out = folder(driver / "out[1]", of)

@@ -27,8 +27,8 @@ def test_a_dry_run_tells_and_writes_nothing(tmp_path: Path) -> None:
     ("words", "document", "says"),
     [
         ((), {"axes": [{"path": "radoi.loss", "values": [1]}]}, "axes[0].path: radoi: unknown field"),
-        (("--master", "spork://here"), {}, "master: no Spark master"),
-        (("--master", "sc://CLOSED"), {}, "master: nobody answers there"),
+        (("--master", "spork://here"), {}, "master: not a Spark master URL"),
+        (("--master", "sc://CLOSED"), {}, "master: the master does not answer"),
         (("--conf", "memory=2g"), {}, "--conf: not a Spark setting"),
     ],
 )

@@ -49,5 +49,5 @@ def test_a_master_that_does_not_answer_is_the_users_mistake(
 ) -> None:
     words = ["figure", "psvr-7", "--out", str(tmp_path), "--master", f"spark://{closed_address}"]
     assert main(words) == 2
-    assert "nobody answers there" in capsys.readouterr().err
+    assert "the master does not answer" in capsys.readouterr().err
     assert list(tmp_path.iterdir()) == []

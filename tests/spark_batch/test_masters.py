@@ -45,7 +45,7 @@ def test_addresses(master, expected):
     ["spark://", "spark://a:x", "spark://a:99999", "spark://::1", "spark://a,", "k8s://[::1", "sc://a..b"],
 )
 def test_what_is_no_address(master):
-    with pytest.raises(ScenarioError, match="no address"):
+    with pytest.raises(ScenarioError, match="not a valid host and port"):
         addresses(master)
 
 
@@ -54,7 +54,7 @@ def test_what_is_no_address(master):
     ["localhost:7077", "localhost", "local-spark:7077", "local[", "local[x]", "yarn01:8032", "host:7077"],
 )
 def test_a_host_name_is_not_taken_for_a_kind_of_master(master):
-    with pytest.raises(ScenarioError, match=r"no Spark master.*spark://HOST:PORT"):
+    with pytest.raises(ScenarioError, match=r"not a Spark master URL.*spark://HOST:PORT"):
         sessions.connect(master)
     assert not is_on_this_machine(master)
 
@@ -99,7 +99,7 @@ def test_one_master_that_answers_is_enough(closed_address):
         place = f"127.0.0.1:{server.getsockname()[1]}"
         check_master(f"spark://{closed_address},{place}")
         check_master(f"k8s://{place}")
-    with pytest.raises(ScenarioError, match="nobody answers there"):
+    with pytest.raises(ScenarioError, match="the master does not answer"):
         check_master(f"k8s://{closed_address}")
 
 

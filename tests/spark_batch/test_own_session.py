@@ -130,5 +130,5 @@ def test_mistakes_are_refused_before_anything_is_played(tmp_path: Path):
     with pytest.raises(ringcast.ScenarioError, match="density"):
         ringcast.sweep("densty")
     (tmp_path / "mine.txt").touch()
-    with pytest.raises(ringcast.ScenarioError, match="something else in it"):
+    with pytest.raises(ringcast.ScenarioError, match="the folder is not empty"):
         ringcast.sweep(base=BASE, out=tmp_path)

@@ -93,7 +93,7 @@ def test_a_document_that_was_there_before_stays(folder):
 
 def test_other_content_and_other_versions_are_refused(remote):
     remote.write("notes/mine.txt", b"")
-    with pytest.raises(ScenarioError, match=r'something else in it \(found "s3://bucket/a/b"\)'):
+    with pytest.raises(ScenarioError, match=r'the folder is not empty \(found "s3://bucket/a/b"\)'):
         remote.claim(support.sweep())
     remote.remove("notes")
     remote.claim(support.sweep())
@@ -101,7 +101,7 @@ def test_other_content_and_other_versions_are_refused(remote):
         remote.claim(support.sweep(repetitions=2))
     remote.write_chunk(0, b"")
     remote.write("versions.json", json.dumps({"format": 2, "engine": "0.1"}).encode())
-    with pytest.raises(ScenarioError, match=r"played by engine 0\.1"):
+    with pytest.raises(ScenarioError, match=r"simulated by engine 0\.1"):
         remote.begin()
     remote.write("versions.json", b"{")
     with pytest.raises(ScenarioError, match=r'damaged \(found "s3://bucket/a/b/versions\.json"\)'):
@@ -132,7 +132,7 @@ def test_rows_are_read_back_in_order(folder):
     with pytest.raises(ScenarioError, match="no such file or folder"):
         read_rows(folder)
     folder.claim(support.sweep())
-    with pytest.raises(ScenarioError, match="no run has been played"):
+    with pytest.raises(ScenarioError, match="no run has been simulated"):
         read_rows(folder)
     for number, runs in enumerate(([2, 3], [0, 1])):
         pq.write_table(pa.table({"run": runs}), sink := pa.BufferOutputStream())

@@ -106,7 +106,7 @@ def test_a_master_that_goes_away_ends_the_wait(tmp_path):
         with subprocess.Popen(words, stderr=subprocess.PIPE, text=True) as process:
             until_waiting(process)
             own.stop()
-            assert "error: master: nobody answers there" in process.stderr.read()
+            assert "error: master: the master does not answer" in process.stderr.read()
     assert process.returncode == 2
 
 

@@ -157,7 +157,7 @@ def test_a_master_that_nobody_answers_at_is_trouble(
     one = worker("--master", f"spark://{closed_address}")
     message = one.until(lambda line: True)
     assert message["is"] == "trouble"
-    assert "nobody answers there" in message["reason"]
+    assert "the master does not answer" in message["reason"]
     assert one.process.wait(60) == 1
 
 

@@ -256,7 +256,7 @@ def test_a_folder_belongs_to_one_sweep(tmp_path: Path) -> None:
     with pytest.raises(ScenarioError, match="it holds another sweep"):
         folder.claim(other)
     (tmp_path / "notes.txt").write_text("mine")
-    with pytest.raises(ScenarioError, match="there is something else in it"):
+    with pytest.raises(ScenarioError, match="the folder is not empty"):
         Folder(tmp_path).claim(one)
     with pytest.raises(ScenarioError, match=r"out: Not a directory|out: File exists"):
         Folder(tmp_path / "notes.txt").claim(one)
