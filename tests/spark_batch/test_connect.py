@@ -115,7 +115,6 @@ for _ in range(2):  # the second time, the session has the artifact already
 """
 
 
-@pytest.mark.slow
 def test_a_large_program_is_not_part_of_each_task(server: str, tmp_path: Path) -> None:
     (temporary := tmp_path / "tmp #1 ü%20?").mkdir()
     words = [sys.executable, "-c", LARGE_PROGRAM, server]

@@ -153,7 +153,6 @@ def test_spark_submit_and_the_sites_settings_win(site, tmp_path):
     assert "-XX:+UseSerialGC" not in used["spark.executor.extraJavaOptions"]
 
 
-@pytest.mark.slow
 def test_a_script_under_spark_submit_needs_no_session_of_its_own(tmp_path):
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
     (tmp_path / "script.py").write_text(
@@ -192,7 +191,6 @@ json.dump([row.asDict() for row in rows.collect()], sys.stdout)
 """
 
 
-@pytest.mark.slow
 def test_the_returned_rows_outlive_an_executor(site, tmp_path):
     site.add_worker()
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
