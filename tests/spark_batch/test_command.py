@@ -23,6 +23,7 @@ def test_a_dry_run_tells_and_writes_nothing(tmp_path: Path) -> None:
     assert not (tmp_path / "out").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "document", "says"),
     [

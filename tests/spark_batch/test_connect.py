@@ -13,6 +13,8 @@ import pytest
 from spark_batch.java import java_home, java_options, spark_home
 from tests.spark_batch.support import command, folder, plain_loop, rows, sweep
 
+pytestmark = pytest.mark.slow
+
 SERVER = "org.apache.spark.sql.connect.service.SparkConnectServer"
 
 

@@ -128,6 +128,7 @@ def test_read_sweep_needs_only_the_document_and_the_chunks(out, name):
     assert ringcast.read_sweep(out.path).rows["run"].tolist() == list(range(12))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "names", [(CHUNK,), (TABLE,), ("summary.json", "_done"), ("plan.json", "versions.json")], ids=" ".join
 )
@@ -151,6 +152,7 @@ def test_the_server_offers_to_resume_a_damaged_sweep(out, tmp_path, monkeypatch)
     assert (state["state"], CHUNK in state["reason"]) == ("failed", True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("spans", "says"),
     [

@@ -25,6 +25,7 @@ def complete(session, tmp_path_factory):
     return made.path
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [NAME, NAME.replace("ü", "u"), "12:30", "a\\b", "[a]{b,c}*?", "_a/.b/c=1"])
 def test_the_rows_of_any_output_folder_are_returned(session, complete, tmp_path, name):
     out = shutil.copytree(complete, tmp_path / name)

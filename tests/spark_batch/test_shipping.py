@@ -65,6 +65,7 @@ def test_a_workers_files_are_restored(tmp_path, pattern, damage):
     assert {path: path.read_bytes() for path in before if path.suffix != ".pyc"}.items() <= before.items()
 
 
+@pytest.mark.slow
 def test_a_large_program_is_sent_once_for_all_waves(session, monkeypatch):
     padding, rows_task = os.urandom(2_000_000), tasks.rows_task
 

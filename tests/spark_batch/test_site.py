@@ -21,6 +21,8 @@ from tests.backend.support import wait_for
 from tests.spark_batch.support import command, folder, plain_loop, ringcast, rows, sweep
 from tests.spark_batch.test_worker import Worker
 
+pytestmark = pytest.mark.slow
+
 SWEEP = sweep(repetitions=1, method="interpreted")
 WAITING = "waiting in the cluster's queue"
 ENV = {name: value for name, value in os.environ.items() if not name.startswith(("PYSPARK", "PYTHONSAFE"))}

@@ -77,6 +77,7 @@ def _some_done(job: str) -> Callable[[Line], bool]:
     return lambda line: line["is"] == "progress" and line["job"] == job and line["done"] > 0
 
 
+@pytest.mark.slow
 def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_path: Path) -> None:
     short = sweep(repetitions=2)
     of = sweep(repetitions=120)
@@ -134,6 +135,7 @@ def test_jobs_by_line_and_a_kill_in_between(worker: Callable[..., Worker], tmp_p
     assert second.process.wait(60) == 0
 
 
+@pytest.mark.slow
 def test_it_ends_with_its_java_so_that_the_server_starts_another(
     worker: Callable[..., Worker], tmp_path: Path
 ) -> None:
