@@ -22,6 +22,8 @@ MOST_ROWS_ABOVE = 50
 
 NO_VALUE = "=formula without a stored value"
 """The text of such a cell: neither a number nor a name. Programs other than spreadsheets write formulas so."""
+ERRORS = frozenset(("#REF!", "#NAME?", "#VALUE!", "#DIV/0!", "#NUM!", "#NULL!", "#SPILL!", "#CALC!"))
+"""What a formula that has failed shows. `#N/A` is not listed, because people use it for a missing value."""
 
 
 def is_workbook(data: bytes) -> bool:
@@ -119,16 +121,22 @@ def _rows(cells: Cells) -> Iterator[tuple[int, list[object]]]:
 
 def _check_formulas(rows: Sequence[Sequence[str]], where: str) -> None:
     """Raises ScenarioError for a formula without a value in a column that is read. Totals may have some."""
-    if not any(NO_VALUE in row for row in rows):
+    unusable = ERRORS | {NO_VALUE}
+    if all(map(unusable.isdisjoint, rows)):
         return
     read = next((found for row in rows[:MOST_ROWS_ABOVE] if len(found := columns_of(row)) > 1), {})
     for number, row in enumerate(rows, 1):
         for column in read.values():
-            if column < len(row) and row[column] == NO_VALUE and not TOTAL.fullmatch(next(filter(None, row))):
-                allowed = f"the workbook opened and saved in a spreadsheet program, which stores the values; or {WAY_OUT}"
-                raise ScenarioError(
-                    f"{where}, row {number}", f"column {column + 1}", allowed, f"a {NO_VALUE[1:]}"
-                )
+            if column < len(row) and row[column] in unusable and not TOTAL.fullmatch(next(filter(None, row))):
+                if row[column] in ERRORS:
+                    allowed, problem = (
+                        "a value; correct the formula",
+                        f"the cell shows the error {row[column]}",
+                    )
+                else:
+                    allowed = f"the workbook opened and saved in a spreadsheet program, which stores values; or {WAY_OUT}"
+                    problem = f"a {NO_VALUE[1:]}"
+                raise ScenarioError(f"{where}, row {number}", f"column {column + 1}", allowed, problem)
 
 
 keep_constants(

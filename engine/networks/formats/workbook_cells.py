@@ -13,6 +13,7 @@ from openpyxl.styles.numbers import BUILTIN_FORMATS, is_date_format, is_timedelt
 from openpyxl.utils.cell import coordinate_to_tuple, range_boundaries
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel, from_ISO8601
 
+from engine.core.errors import ScenarioError
 from engine.networks.formats.workbook_parts import Element, Parts
 
 WORKBOOK, RELATIONS, STYLES = "xl/workbook.xml", "xl/_rels/workbook.xml.rels", "xl/styles.xml"
@@ -59,8 +60,13 @@ class Workbook:
             elif (parent, tag) == ("sheets", "sheet"):
                 id = next((value for name, value in attributes.items() if name.endswith(":id")), "")
                 kind, path = related[id] if id else ("", "")
+                is_visible = attributes.get("state", "visible") == "visible"
+                if kind == "worksheet" and is_visible and path not in parts.paths:
+                    problem = "a damaged Excel workbook: the content of this sheet is missing"
+                    raise ScenarioError(
+                        parts.name, attributes["name"][:40], "an intact copy of the file", problem
+                    )
                 if kind != "chartsheet" and path in parts.paths:
-                    is_visible = attributes.get("state", "visible") == "visible"
                     self.sheets.append(Sheet(attributes["name"], is_visible, path))
         strings = dict(related.values()).get("sharedStrings", "xl/sharedStrings.xml")
         if strings in parts.paths:

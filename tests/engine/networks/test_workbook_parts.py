@@ -168,3 +168,19 @@ def test_no_more_is_unpacked_than_a_part_declares(method):
         assert tracemalloc.get_traced_memory()[1] < size / 4
     finally:
         tracemalloc.stop()
+
+
+@pytest.mark.parametrize("error", ["#REF!", "#NAME?", "#VALUE!", "#DIV/0!", "#NUM!", "#NULL!"])
+def test_an_error_value_is_refused_only_in_a_column_that_is_read(error):
+    with pytest.raises(ScenarioError, match=r"row 3: the cell shows the error .*column 2"):
+        sheets_in(workbook([ENDS, ["a", "b"], ["b", error]]), "x.xlsx", MAX_DOCUMENT)
+    (text,) = sheets_in(workbook([[*ENDS, "remark"], ["a", "b", error]]), "x.xlsx", MAX_DOCUMENT).values()
+    assert f"a\tb\t{error}" in text
+
+
+def test_a_sheet_whose_part_is_missing_is_named():
+    path = "xl/_rels/workbook.xml.rels"
+    with zipfile.ZipFile(io.BytesIO(PLAIN)) as archive:
+        data = with_part(PLAIN, path, archive.read(path).replace(b"sheet1.xml", b"sheet9.xml"))
+    with pytest.raises(ScenarioError, match="the content of this sheet is missing"):
+        sheets_in(data, "x.xlsx", MAX_DOCUMENT)
