@@ -34,7 +34,7 @@ test('the hall chooses a link, and the presenter cuts it', async ({ page }) => {
 test('the class comes along into a lesson, and predicts @slow', async ({ page }) => {
   await openMesh(page)
   const student = await watcherOf(page)
-  await expect(page.getByText('1 follow your map')).toBeVisible()
+  await expect(page.getByText('1 following your map')).toBeVisible()
   await page.getByRole('button', { name: 'Lessons', exact: true }).click()
   await newRun(page, () => page.getByRole('button', { name: 'Healing from garbage' }).click())
   await page.getByRole('button', { name: 'Ask the audience' }).click()

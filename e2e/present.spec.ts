@@ -45,14 +45,14 @@ test('watchers see the same part of the map, until they move it @slow', async ({
   }
   await rested(watcher)
   const all = await apart(watcher)
-  await expect(page.getByText('1 follow your map')).toBeVisible()
+  await expect(page.getByText('1 following your map')).toBeVisible()
   for (let i = 0; i < 3; i++) await page.getByRole('button', { name: 'Zoom in' }).click()
   await expect.poll(() => apart(watcher)).toBeGreaterThan(1.8 * all)
 
   await watcher.getByRole('button', { name: 'Show everything' }).click()
   await expect.poll(() => apart(watcher)).toBeLessThan(1.1 * all)
-  await expect(page.getByText('follow your map')).toBeHidden()
+  await expect(page.getByText('following your map')).toBeHidden()
   await watcher.getByRole('button', { name: 'Follow the presenter' }).click()
   await expect.poll(() => apart(watcher)).toBeGreaterThan(1.8 * all)
-  await expect(page.getByText('1 follow your map')).toBeVisible()
+  await expect(page.getByText('1 following your map')).toBeVisible()
 })

@@ -211,7 +211,7 @@
           )}{#if run.state.viewers > 1}, {plural(
               run.state.viewers,
               'viewer',
-            )}{/if}{#if session.owner && run.state.followers}, {run.state.followers} follow your map{/if}
+            )}{/if}{#if session.owner && run.state.followers}, {run.state.followers} following your map{/if}
         </span>
         <span
           class="mono mute facts wide"
