@@ -13,6 +13,7 @@ from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.damage import CHECKSUM_KEY, PLACEHOLDER, matches_checksum, with_checksum
 from engine.sweeps.files import LocalFiles
 from engine.sweeps.folder import chunk_name
+from engine.sweeps.origin import ORIGIN_KEY
 from engine.sweeps.rows import row_columns
 from spark_batch.play import Player
 
@@ -47,12 +48,12 @@ def play_runs(sweep: Sweep, first: int, end: int) -> pa.Table:
     return to_table(sweep, (player.row(run) for run in range(first, end)))
 
 
-def to_parquet(table: pa.Table) -> bytes:
-    """A table as a Parquet file with a checksum."""
+def to_parquet(table: pa.Table, origin: str = "") -> bytes:
+    """A table as a Parquet file with a checksum. `origin`: for a chunk, the `origin` of its folder."""
     file = pa.BufferOutputStream()
     with pq.ParquetWriter(file, table.schema, compression="zstd") as writer:
         writer.write_table(table)
-        writer.add_key_value_metadata({CHECKSUM_KEY: PLACEHOLDER})
+        writer.add_key_value_metadata({CHECKSUM_KEY: PLACEHOLDER} | ({ORIGIN_KEY: origin} if origin else {}))
     return with_checksum(bytes(file.getvalue()))
 
 

@@ -75,10 +75,10 @@ class Job:
         Raises: Cancelled, ScenarioError, and Spark's errors, which `reason` turns into a sentence.
         """
         try:
-            sweep = self.folder.sweep()
+            sweep, origin = self.folder.sweep(), self.folder.origin
             self._report(Progress(0, 0, sweep.runs, doing="starting"))
             with owned(self.folder, "job") as ownership:
-                self._play(sweep, ownership)
+                self._play(sweep, origin, ownership)
         except Exception:
             if self._cancelled.is_set():
                 raise Cancelled from None
@@ -86,7 +86,7 @@ class Job:
         finally:
             self._ended.set()
 
-    def _play(self, sweep: Sweep, ownership: Ownership) -> None:
+    def _play(self, sweep: Sweep, origin: str, ownership: Ownership) -> None:
         self.folder.begin()
         found = repair.survey(self.folder, self._stop_if_cancelled)
         if repair.is_complete(self.folder, sweep, found):
@@ -109,7 +109,7 @@ class Job:
         summaries = Summaries(self.session, sweep, self.folder, plan, self.tag)
         if counter.done < sweep.runs:
             program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
-            with Waves(self.session, sweep, plan, self.tag, program) as waves:
+            with Waves(self.session, sweep, plan, self.tag, program, origin) as waves:
                 self._play_missing(waves, summaries, counter, ownership)
         self._report(counter.progress("summarising"))
         ownership.check()

@@ -28,13 +28,20 @@ Survey = Mapping[int, Chunk | None]
 
 
 def survey(folder: Folder, poll: Callable[[], None] = lambda: None) -> Survey:
-    """Read every chunk. `poll` is called for each, and may raise to stop."""
+    """Read every chunk. `poll` is called for each, and may raise to stop.
+
+    Raises: ScenarioError if sweep.json is not the document of the chunks.
+    """
     numbers = list(folder.chunks())
     found: dict[int, Chunk | None] = dict.fromkeys(numbers)
     # Other engine versions may have other columns.
     schema = arrow_schema(folder.sweep()) if numbers and folder.engine == ENGINE_VERSION else None
+    any_foreign = False
     for number, data in zip(numbers, folder.read_chunks(numbers), strict=True):
         poll()
+        if folder.is_foreign(data):
+            any_foreign = True
+            continue
         with suppress(DamagedFile, KeyError):
             table = decode(folder, chunk_name(number), data)
             if schema is not None and (table.schema.names, table.schema.types) != (
@@ -44,6 +51,8 @@ def survey(folder: Folder, poll: Callable[[], None] = lambda: None) -> Survey:
                 continue
             if runs := span_of(table["run"].to_pylist()):
                 found[number] = Chunk(runs, table.num_rows - table["error"].null_count)
+    if any_foreign:
+        folder.check_document()
     return found
 
 

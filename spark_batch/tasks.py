@@ -27,11 +27,13 @@ def ship(document: str) -> Program:
     return program_for(document)
 
 
-def rows_task(document: str, program: Program | None) -> Callable[[Sequence[tuple[int, int, int]]], Task]:
+def rows_task(
+    document: str, program: Program | None, origin: str = ""
+) -> Callable[[Sequence[tuple[int, int, int]]], Task]:
     """Makes the tasks that play chunks of a sweep, each given as (number, first run, end).
 
     Input: indices into the chunks. Output: ROWS_SCHEMA, a row for each chunk. `program`: None where it is installed. The
-    sweep's plug-ins travel with the task.
+    sweep's plug-ins travel with the task. `origin`: see `Folder.origin`.
     """
     plugins = pack(document)
 
@@ -50,7 +52,9 @@ def rows_task(document: str, program: Program | None) -> Callable[[Sequence[tupl
                 for index in batch.column(0).to_pylist():
                     number, first, end = chunks[index]
                     table = play_runs(load_code(parse_sweep(document)), first, end)
-                    yield pa.RecordBatch.from_pydict({"chunk": [number], "parquet": [to_parquet(table)]})
+                    yield pa.RecordBatch.from_pydict(
+                        {"chunk": [number], "parquet": [to_parquet(table, origin)]}
+                    )
 
         return run
 

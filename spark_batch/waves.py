@@ -46,10 +46,12 @@ class Waves:
     Inside a `with` block, the program, the document and the plug-ins go to the workers once instead of with each wave.
     """
 
-    def __init__(self, session: Session, sweep: Sweep, plan: Plan, tag: str, program: Program | None) -> None:
+    def __init__(
+        self, session: Session, sweep: Sweep, plan: Plan, tag: str, program: Program | None, origin: str = ""
+    ) -> None:
         self._session, self._plan, self._tag = session, plan, tag
         self._chunk_bytes = plan.size * run_bytes(sweep)
-        self._task = tasks.rows_task(json.dumps(sweep.plain), program)
+        self._task = tasks.rows_task(json.dumps(sweep.plain), program, origin)
         self._sent = ExitStack()
 
     def __enter__(self) -> Self:

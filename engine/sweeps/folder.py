@@ -19,6 +19,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
+from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -29,6 +30,7 @@ from engine.scenario.scenario import dump
 from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
 from engine.sweeps.document import Sweep, load_sweep, sweep_id
 from engine.sweeps.files import Files, LocalFiles
+from engine.sweeps.origin import origin_of, same_origin, stored_origin
 from engine.sweeps.plan import Plan
 
 PART = "part.parquet"
@@ -54,6 +56,7 @@ class Folder:
 
     def __init__(self, path: Path | str | Files) -> None:
         self.files = path if isinstance(path, Files) else LocalFiles(local_path(path, "out"))
+        self._document: bytes | None = None
 
     def __str__(self) -> str:
         return str(self.files)
@@ -90,18 +93,21 @@ class Folder:
         return self.path / chunk_name(number)
 
     def claim(self, sweep: Sweep) -> bool:
-        """Write the sweep's document. False if it was there.
+        """Write the sweep's document. False if the folder already held this sweep.
 
         Raises: ScenarioError if the folder holds another sweep or other files.
         """
         try:
             self.files.create()
+            self._restore_document(sweep)
             current_id = self.sweep_id()
             if current_id is None and any(not name.startswith(".") for name in self.files.entries()):
                 raise ScenarioError("out", str(self), "an empty or a new folder", "the folder is not empty")
             if current_id not in (None, sweep_id(sweep)):
                 if {**self.sweep().plain, "plugins": None} == {**sweep.plain, "plugins": None}:
                     self.sweep().check_plugins()
+                if any(map(self.is_foreign, self.read_chunks(islice(self.chunks(), 1)))):
+                    self.check_document()
                 raise ScenarioError(
                     "out", str(self), "another folder, or this sweep", "it holds another sweep"
                 )
@@ -113,6 +119,56 @@ class Folder:
         except OSError as error:
             allowed = "a folder that can be written"
             raise ScenarioError("out", str(self), allowed, error.strerror or str(error)) from None
+
+    def _restore_document(self, sweep: Sweep) -> None:
+        """Write a lost sweep.json again. Raises: ScenarioError unless the chunks are from this sweep."""
+        if self.exists("sweep.json") or next(self.chunks(), None) is None:
+            return
+        document = dump(sweep.plain) + b"\n"
+        own, foreign = self._by_origin(origin_of(document))
+        if len(own) <= len(foreign):
+            allowed = "a new folder, or this folder with its original sweep.json put back"
+            problem = (
+                "the folder is not empty: its sweep.json is missing, and its chunks do not name this sweep"
+            )
+            raise ScenarioError("out", str(self), allowed, problem)
+        self.write("sweep.json", document)
+
+    @property
+    def origin(self) -> str:
+        """The origin for chunks of the sweep that `sweep` returned last. Raises: ScenarioError"""
+        if self._document is None:
+            self.sweep()
+        return origin_of(self._document or b"")
+
+    def is_foreign(self, chunk: bytes) -> bool:
+        """Whether a chunk's file is intact and was simulated from another document than sweep.json."""
+        return (stored := stored_origin(chunk)) is not None and not same_origin(stored, self.origin)
+
+    def _by_origin(self, origin: str) -> tuple[list[int], list[int]]:
+        """The numbers of the chunks with this origin, and of the chunks with another origin."""
+        numbers, own, foreign = sorted(self.chunks()), list[int](), list[int]()
+        for number, stored in zip(numbers, map(stored_origin, self.read_chunks(numbers)), strict=True):
+            if stored is not None:
+                (own if same_origin(stored, origin) else foreign).append(number)
+        return own, foreign
+
+    def check_document(self) -> None:
+        """Raises: ScenarioError if at least as many chunks contradict sweep.json as confirm it.
+
+        The error is not a DamagedFile, because a repair would delete the results.
+        """
+        own, foreign = self._by_origin(self.origin)
+        if foreign and len(foreign) >= len(own):
+            problem = (
+                f"sweep.json is not the document that {len(foreign):,} of the chunks were simulated from, "
+                f"such as {chunk_name(foreign[0])}"
+            )
+            allowed = (
+                "the original sweep.json (undo the edit, or delete the file and run the original sweep again); "
+                "a new folder for a changed sweep; if the chunks were copied from another sweep, delete them"
+            )
+            raise ScenarioError("out", f"{self}/sweep.json", allowed, problem)
 
     def _check_nothing_is_in_the_way(self) -> None:
         """A sweep.json may be the user's own. Results are ours only beside a plan, which is written before them."""
@@ -143,7 +199,13 @@ class Folder:
                 return Versions(2, engine)
         if not self.exists(VERSIONS):
             return Versions(1, UNRECORDED_ENGINE)
-        raise DamagedFile(str(self), VERSIONS, allowed="a new folder, to run the sweep again")
+        allowed = (
+            f'a {VERSIONS} with {{"format": {FORMAT}, "engine": "VERSION"}}, where VERSION is the value in the '
+            "column engine of the rows; or a new folder, to run the sweep again"
+        )
+        raise DamagedFile(
+            str(self), VERSIONS, "summary.json does not name the engine version either", allowed
+        )
 
     def _json(self, name: str) -> Any:
         """The content of a JSON file. None if it is missing or unreadable."""
@@ -179,7 +241,8 @@ class Folder:
     def sweep(self) -> Sweep:
         """The sweep in this folder. Raises: ScenarioError"""
         try:
-            sweep = load_sweep(self.read("sweep.json"), "sweep.json", checked=True)
+            self._document = self.read("sweep.json")
+            sweep = load_sweep(self._document, "sweep.json", checked=True)
         except OSError as error:
             allowed = "a folder with a sweep.json"
             raise ScenarioError("out", str(self), allowed, error.strerror or str(error)) from None
@@ -229,9 +292,15 @@ class Folder:
 
     @contextmanager
     def decoding(self, name: str, data: bytes) -> Iterator[None]:
-        """Surrounds the decoding of a Parquet file. Raises: DamagedFile for a wrong checksum and for any failure."""
+        """Surrounds the decoding of a Parquet file.
+
+        Raises: DamagedFile for a wrong checksum or origin and for any failure, ScenarioError for an edited sweep.json.
+        """
         if matches_checksum(data) is False:
             raise DamagedFile(str(self), name, "its checksum does not match")
+        if self.is_foreign(data):
+            self.check_document()
+            raise DamagedFile(str(self), name, "it belongs to another sweep")
         try:
             yield
         except (ScenarioError, MemoryError):

@@ -33,8 +33,8 @@ class Plan:
     @staticmethod
     def fitting(runs: int, chunks: Mapping[int, tuple[int, int]]) -> Plan | None:
         """A plan that has all these chunks, which are given by number as (first run, end). None if none is found."""
-        if not chunks:
-            return None
+        if not chunks or (chunks.keys() == {0} and chunks[0][1] < runs):
+            return None  # the small first chunk alone says nothing about the size of ordinary chunks
         lengths = sorted({end - first for first, end in chunks.values()})
         last_first = sorted(chunks, reverse=True)  # the last chunk refutes most candidates
         for regions in range(1, min(runs, MAX_REGIONS, last_first[0] + 1) + 1):

@@ -33,8 +33,8 @@ def main(file, where):
 
     rows_task, play_wave = tasks.rows_task, waves.Waves._play_wave
 
-    def gated_rows_task(document, program):
-        make = rows_task(document, program)
+    def gated_rows_task(document, program, origin):
+        make = rows_task(document, program, origin)
 
         def task(chunks):
             def run(batches):

@@ -1,17 +1,21 @@
 """Every derived file of a result folder is named when it is damaged, and the same sweep repairs it."""
 
+import glob
 import json
+import re
 import shutil
 import sys
 from itertools import product
+from pathlib import Path
 
+import pandas as pd
 import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
 import ringcast
 from backend.jobs import folders, results, worker_process
-from engine.sweeps import Folder, Plan, load_sweep, sweep_id
+from engine.sweeps import Folder, Plan, load_sweep, origin, sweep_id
 from engine.sweeps.damage import DamagedFile
 from spark_batch import repair
 from spark_batch.chunks import decode, play_runs, to_parquet
@@ -212,3 +216,80 @@ def test_every_small_plan_is_restored_from_its_chunks():
         chunks = {number: plan.chunk(number) for number in range(plan.chunks)}
         restored = Plan.fitting(runs, chunks)
         assert {number: restored.chunk(number) for number in range(restored.chunks)} == chunks, values
+
+
+def test_the_first_chunk_alone_does_not_decide_the_plan():
+    assert Plan.fitting(100_000, {0: (0, 2)}) is None
+
+
+OTHER = load_sweep({**SWEEP.plain, "base": {**BASE, "duration_s": 20}})
+
+
+def copy_from_other_sweep(out, tmp_path, number):
+    other = support.folder(tmp_path / "other", OTHER)
+    out.chunk(number).write_bytes(to_parquet(play_runs(OTHER, *PLAN.chunk(number)), other.origin))
+
+
+def test_a_chunk_of_another_sweep_is_named_and_replaced(session, intact, out, tmp_path):
+    copy_from_other_sweep(out, tmp_path, 1)
+    with pytest.raises(DamagedFile, match=f"{CHUNK} is damaged: it belongs to another sweep"):
+        ringcast.read_sweep(out.path)
+    with pytest.raises(DamagedFile, match=CHUNK):
+        results.export_rows(out.path.parent, out.path.name, "csv")
+    Job(session, out, "foreign").play()
+    assert contents(out) == contents(intact)
+
+
+@pytest.mark.parametrize("copied", [0, 1, 2])
+@pytest.mark.parametrize("edit", [OTHER.plain, {"repetitions": 13}, {"metrics": ["delivery_ratio"]}])
+def test_an_edited_document_is_named_and_nothing_is_deleted(session, out, tmp_path, edit, copied):
+    for number in range(copied):
+        copy_from_other_sweep(out, tmp_path, number)
+    out.write("sweep.json", json.dumps(SWEEP.plain | edit).encode())
+    before = contents(out)
+    for action in (lambda: ringcast.read_sweep(out.path), Job(session, out, "edited").play):
+        with pytest.raises(ringcast.ScenarioError, match=r"sweep\.json is not the document"):
+            action()
+    assert contents(out) == before
+
+
+def test_the_original_sweep_names_an_edited_document_and_restores_a_lost_one(intact, out):
+    out.write("sweep.json", json.dumps(OTHER.plain).encode())
+    with pytest.raises(ringcast.ScenarioError, match=r"sweep\.json is not the document"):
+        out.claim(SWEEP)
+    out.remove("sweep.json")
+    with pytest.raises(ringcast.ScenarioError, match=r"sweep\.json is missing"):
+        out.claim(OTHER)
+    assert not out.claim(SWEEP)
+    assert contents(out) == contents(intact)
+
+
+def test_the_same_sweep_written_differently_keeps_its_chunks(out):
+    out.write("sweep.json", json.dumps({**SWEEP.plain, "base": BASE, "first_seed": 1}, indent=4).encode())
+    assert repair.is_complete(out, SWEEP, repair.survey(out))
+
+
+def test_another_canonical_form_keeps_the_chunks(out, monkeypatch):
+    monkeypatch.setattr(origin, "sweep_id", lambda sweep: 16 * "f")
+    monkeypatch.setattr("engine.sweeps.folder.origin_of", origin.origin_of.__wrapped__)
+    assert out.origin.endswith(16 * "f")
+    assert repair.is_complete(out, SWEEP, repair.survey(out))
+
+
+def test_the_error_says_how_to_restore_the_engine_version(out):
+    out.write("versions.json", b"")
+    out.write("summary.json", b"")
+    with pytest.raises(DamagedFile, match="column engine") as error:
+        out.begin()
+    [engine] = set(ringcast.read_sweep(out.path).rows["engine"])
+    out.write("versions.json", re.search(r"\{.*?\}", str(error.value))[0].replace("VERSION", engine).encode())
+    out.begin()
+
+
+def test_the_manuals_pandas_recipe_ignores_stray_copies(out):
+    shutil.copy(out.chunk(1), out.chunk(1).with_name("part (1).parquet"))
+    for name in ("chunk=000001 copy", "chunk=000001 2", "chunk=1"):
+        shutil.copytree(out.chunk(1).parent, out.rows / name)
+    manual = (Path(__file__).parents[2] / "docs/sweeps.md").read_text()
+    [pattern] = re.findall(r'pandas\.read_parquet\(glob\.glob\("results/(.*?)"\)\)', manual)
+    assert sorted(pd.read_parquet(glob.glob(f"{out.path}/{pattern}"))["run"]) == list(range(12))

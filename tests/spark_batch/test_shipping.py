@@ -69,8 +69,8 @@ def test_a_workers_files_are_restored(tmp_path, pattern, damage):
 def test_a_large_program_is_sent_once_for_all_waves(session, monkeypatch):
     padding, rows_task = os.urandom(2_000_000), tasks.rows_task
 
-    def padded(document, program):
-        make = rows_task(document, program)
+    def padded(document, program, origin):
+        make = rows_task(document, program, origin)
         return lambda chunks: lambda batches: make(chunks)(batches) if padding else None
 
     monkeypatch.setattr(tasks, "rows_task", padded)
