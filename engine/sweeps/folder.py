@@ -203,9 +203,7 @@ class Folder:
             f'a {VERSIONS} with {{"format": {FORMAT}, "engine": "VERSION"}}, where VERSION is the value in the '
             "column engine of the rows; or a new folder, to run the sweep again"
         )
-        raise DamagedFile(
-            str(self), VERSIONS, "summary.json does not name the engine version either", allowed
-        )
+        raise DamagedFile(str(self), VERSIONS, allowed=allowed)
 
     def _json(self, name: str) -> Any:
         """The content of a JSON file. None if it is missing or unreadable."""
