@@ -162,6 +162,7 @@ def test_a_passenger_gets_everything_with_phoenix_and_little_with_simple_routing
     assert [[len(p.delivered) for p in run.publications] for run in found] == [[2] * 21, [2] * 5 + [1] * 16]
 
 
+@pytest.mark.slow
 def test_psvr_delivers_little_while_nodes_walk_and_all_soon_after_they_stop() -> None:
     run = played("psvr-walk")
 

@@ -23,6 +23,7 @@ def test_a_server_has_the_released_text(server_of, version, name, then):
     assert hashlib.sha256(text.encode()).hexdigest() == then["sha256"]
 
 
+@pytest.mark.slow
 @each("originals.json")
 def test_the_released_text_runs_on_the_present_layers(sandbox, version, name, then):  # noqa: F811
     loaded = sandbox.load(sandbox.ask("GET", f"originals/{name}/{then['checksum']}"))

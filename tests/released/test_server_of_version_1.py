@@ -77,6 +77,7 @@ def test_a_server_without_time_to_stop_writes_only_documents(tmp_path, seconds, 
         assert (server.server.state.store.load(id).snapshot is not None) == has_snapshot
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("command", "memory"), [("bench", 0), ("bench interpreted", 20)])
 def test_the_benchmark_of_the_interpreted_engine(ringcast, command, memory):
     text = ringcast(*command.split(), "--nodes", 30, "--repeat", 1, "--memory-nodes", memory)

@@ -152,6 +152,7 @@ def test_what_belongs_before_the_script_of_spark_submit(master, conf, says, monk
         sessions.connect(master, conf)
 
 
+@pytest.mark.slow
 def test_sparks_own_message_is_the_reason(session, tmp_path):
     with pytest.raises(Exception, match="PATH_NOT_FOUND") as analysis:
         session.spark.read.parquet(str(tmp_path / "nothing"))

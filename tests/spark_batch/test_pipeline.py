@@ -90,6 +90,7 @@ def test_a_chunk_that_another_wrote_meanwhile_is_left_as_it_is(tmp_path: Path) -
     assert failed_runs(path) == 1
 
 
+@pytest.mark.slow
 def test_routes_are_counted_by_the_kernels(session: Session, tmp_path: Path) -> None:
     events = [event for event in BASE["events"] if event["do"] != "fail-node"]
     of = sweep(base={**BASE, "events": events}, axes=[], method="routes", compare=None)

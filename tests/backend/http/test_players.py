@@ -88,6 +88,7 @@ def test_one_that_hangs_is_ended_and_the_others_go_on(own_server: Callable[..., 
     assert server.http.get(f"/api/sessions/{session['id']}/scenario").json()["name"] == "a line of five"
 
 
+@pytest.mark.slow
 def test_one_that_grows_is_refused_with_a_sentence(own_server: Callable[..., Serving]) -> None:
     server = own_server(session_mb=200.0)
     large = scenario(topology={"kind": "gnp", "n": 15_000, "mean_degree": 12.0})

@@ -53,6 +53,7 @@ def published_at(player, node, seconds=20.0):
     return run, player.judge(run.scenario, run.now)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_every_challenge_refuses_its_failing_attempts(name):
     player = lessons.played(name)

@@ -92,6 +92,7 @@ def test_a_socket_wakes_a_session_for_its_own_browser(hall, monkeypatch):
     assert first.post().status_code == second.post().status_code == 503
 
 
+@pytest.mark.slow
 def test_requests_at_once_take_no_more_than_a_share(hall):
     host, first, second = hall(3, HALL, ELSEWHERE)
     held = {first.open()[0]["id"] for _ in range(3)}

@@ -43,6 +43,7 @@ def test_every_contender_has_its_line(measured: engine_report.Measured) -> None:
     assert ("no g++" in text) == (not GPP)
 
 
+@pytest.mark.slow
 def test_every_figure_is_a_measure_of_something(measured: engine_report.Measured) -> None:
     for r in measured.results:
         assert 0 < r.median_rate <= r.rate, r.name
@@ -67,6 +68,7 @@ def test_the_contenders_do_the_same_work(measured: engine_report.Measured) -> No
         assert by_name[f"psvr compiled{more_}"].check == by_name[f"psvr interpreted{more_}"].check
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not GPP, reason="there is no g++ here")
 def test_the_cpp_program_plays_the_very_same_events(tmp_path: Path) -> None:
     program = engine.compile_cpp(tmp_path)
@@ -215,6 +217,7 @@ def test_the_steps_after_every_command_are_measured(
     assert all(f" {do} " in printed for do in ("open", "publish", "add-node", "partition", "storm", "undo"))
 
 
+@pytest.mark.slow
 def test_moving_costs_something_beside_standing(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -46,6 +46,7 @@ def span(z: int, zones: int) -> float:
     return z - 1 - 2 * sum((k / z) ** zones for k in range(1, z))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("matches", [1, 4])
 def test_costs_on_a_lattice_are_those_of_the_closed_forms(matches: int) -> None:
     z, subscriptions, publications = 6, 400, 300

@@ -17,6 +17,7 @@ def test_the_benchmark_plays_the_recorded_cases():
     assert {*CASES, TOO_LONG} == set(RECORDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", [case for case in CASES if case.nodes <= 50], ids=lambda case: case.title)
 def test_delivery_and_delay_agree_with_ns3(case):
     assert beside_the_records(case, "interpreted").disagreements() == []

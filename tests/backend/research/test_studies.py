@@ -28,6 +28,7 @@ def test_upkeep_counts_the_bytes_of_lists(monkeypatch: pytest.MonkeyPatch) -> No
     assert size == pytest.approx(17 + 2 * 4, abs=0.3), "a hello has two numbers, and lists two neighbours"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["psvr", "psvr2", "token-ring"])
 def test_from_any_state_to_legitimacy(protocol: str) -> None:
     outcome = study("convergence", 12, protocol)

@@ -58,6 +58,7 @@ def test_after_a_mistake_the_earlier_code_plays_on(sandbox, broken):
     assert sandbox.ask("GET", "protocols/my-flood/source")["files"][0]["text"] == SOURCE
 
 
+@pytest.mark.slow
 def test_earlier_code_leaves_the_memory(sandbox):
     rules, modules = [], set(sys.modules)
     for k in range(4):

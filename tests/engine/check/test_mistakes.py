@@ -35,6 +35,7 @@ def smallest(name, cases, promises=()):
     return checker.shrink(found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mistake", IN_PSVR)
 def test_a_mistake_in_psvr_shows_within_seven_cases_and_on_four_nodes(mistake, mutate, monkeypatch):
     mutate("psvr", *IN_PSVR[mistake])

@@ -35,6 +35,7 @@ def network_of(n: int, degree: float, seed: int) -> Network:
     return Gnp(kind="gnp", n=n, mean_degree=min(degree, n - 1)).build(seed, drawn=False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", PLAYED)
 def test_routes_equal_the_event_engine(way: str) -> None:
     assert compare(way, range(40)) == 40 * PUBLICATIONS

@@ -33,6 +33,7 @@ def explained(run):
     return re.sub(r"engine/protocols/|my-", "", str(answer)).replace("-", "_")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", BUILT_IN)
 def test_it_has_the_lines_of_the_original_and_plays_alike(name):
     original = BUILT_IN[name]

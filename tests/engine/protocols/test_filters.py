@@ -144,6 +144,7 @@ def test_subscriptions_wait_for_the_first_tree_and_are_sent_once(topology, cover
     assert legitimate(run)
 
 
+@pytest.mark.slow
 def test_subscriptions_while_the_tree_grows_replay_and_resume_alike_in_both_engines():
     run = play(document("sf", GEOMETRIC, [publish("19", 20)]), 0)
     for v in range(16):

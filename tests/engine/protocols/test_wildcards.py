@@ -67,6 +67,7 @@ def test_a_live_wildcard_its_replay_and_a_snapshot_agree(name, params, workload)
     assert live.digest == resumed.digest == played(live.scenario).digest
 
 
+@pytest.mark.slow
 def test_the_compiled_engine_sees_a_wildcard_that_comes_later():
     events = [request(t, "publish", "0", "farm/rain") for t in (15, 45)] + [
         request(20, "subscribe", "4", "#")

@@ -49,6 +49,7 @@ def contradictions(protocol, seed, rule):
                 yield f"seed {seed}, {end['id']} at {t:.3f} s: {node} {state}, but the report has {got}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PUBLISHING)
 def test_no_state_contradicts_the_report(protocol):
     for seed in SEEDS:
