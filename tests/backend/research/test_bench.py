@@ -53,6 +53,7 @@ def test_every_figure_is_a_measure_of_something(measured: engine_report.Measured
     assert all(s.cpu_s > 0 and s.seconds > 0 for s in measured.starts)
 
 
+@pytest.mark.slow
 def test_the_contenders_do_the_same_work(measured: engine_report.Measured) -> None:
     by_name = {r.name: r for r in measured.results}
     ours = by_name["beacons interpreted"]
@@ -111,6 +112,7 @@ def test_without_a_compiler_the_rest_goes_on(
     assert "SimPy, lean" in text
 
 
+@pytest.mark.slow
 def test_figures_go_between_the_marks_and_the_plot_is_drawn(
     measured: engine_report.Measured, tmp_path: Path
 ) -> None:

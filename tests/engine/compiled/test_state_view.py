@@ -43,6 +43,7 @@ def test_judges_are_compiled_where_all_of_a_stack_keep_to_the_subset() -> None:
     assert {name for name in judged if not subset.judges(protocols()[name])} == {"source-trees"}
 
 
+@pytest.mark.slow
 def test_lists_follow_the_arrays_and_say_whether_they_had_to() -> None:
     run = run_of("source-trees", "compiled", 1)
     run.advance(8.0)
