@@ -100,6 +100,7 @@ def test_a_contender_that_dies_is_named() -> None:
         Child("C++", PEERS, ["true"]).play(1.0)
 
 
+@pytest.mark.slow
 def test_without_a_compiler_the_rest_goes_on(
     measured: engine_report.Measured, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
