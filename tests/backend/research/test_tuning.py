@@ -118,7 +118,7 @@ def test_the_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
         if (row["seeds"], row["candidate"], row["n"]) == ("reported", PUBLISHED, "2")
     }
     assert {metric for system, metric in means if system == "aodv"} == {"upkeep", "upkeep_bytes", "delivered"}
-    assert "healing is not judged" in picture.read_text(encoding="utf-8")
+    assert "recovery is not measured" in picture.read_text(encoding="utf-8")
     assert (means["sf", "healed"], means["sf", "healing_s"]) == (0, 120)
     assert ">2<" in picture.read_text(encoding="utf-8")
     assert means["shen", "healed"] == 100
