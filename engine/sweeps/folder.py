@@ -6,7 +6,8 @@
     rows/chunk=000042/part.parquet          the rows of a chunk, always complete
     summary.json, summary.parquet/          statistics by point
     _done                                   exists when all chunks and their summary are complete; it holds the
-                                            checksums of the summary files, or is empty (2.1.0 and earlier)
+                                            checksums of the summary files and the origin, or is empty
+                                            (2.1.0 and earlier)
 
 A file is complete or absent. Temporary names and locks begin with a dot. `spark_batch.ownership` admits one writer.
 
@@ -377,14 +378,22 @@ class Folder:
     def _checksums(self) -> dict[str, Any]:
         """The checksums of the summary files of a complete sweep, by name. Empty if they are not known."""
         recorded = self._json("_done")
-        valid = isinstance(recorded, dict) and all(map(SUMMARY_FILE.fullmatch, recorded))
-        return dict(recorded) if valid else {}
+        if not isinstance(recorded, dict):
+            return {}
+        return {name: value for name, value in recorded.items() if SUMMARY_FILE.fullmatch(name)}
+
+    def has_foreign_summaries(self) -> bool:
+        """Whether `_done` was copied from another sweep, so that its checksums vouch for that sweep's summaries."""
+        match self._json("_done"):
+            case {"origin": str(origin)}:
+                return not same_origin(origin, self.origin)
+        return False
 
     def finish(self) -> None:
         """Mark the sweep as complete."""
         names = ["summary.json", *self.summary_parts()]
         checksums = dict(zip(names, map(checksum, self.files.read_each(names)), strict=True))
-        self.write("_done", json.dumps(checksums).encode())
+        self.write("_done", json.dumps(checksums | {"origin": self.origin}).encode())
 
     @property
     def done(self) -> bool:

@@ -230,6 +230,17 @@ def copy_from_other_sweep(out, tmp_path, number):
     out.chunk(number).write_bytes(to_parquet(play_runs(OTHER, *PLAN.chunk(number)), other.origin))
 
 
+@pytest.mark.slow
+def test_the_summaries_of_another_sweep_are_replaced(session, intact, out, tmp_path):
+    other = support.folder(tmp_path / "complete", OTHER)
+    Job(session, other, "other").play()
+    for name in ("summary.json", TABLE, "_done"):
+        out.write(name, other.read(name))
+    assert out.read_summary()["points"] != intact.read_summary()["points"]
+    Job(session, out, "summaries").play()
+    assert out.read_summary()["points"] == intact.read_summary()["points"]
+
+
 def test_a_chunk_of_another_sweep_is_named_and_replaced(session, intact, out, tmp_path):
     copy_from_other_sweep(out, tmp_path, 1)
     with pytest.raises(DamagedFile, match=f"{CHUNK} is damaged: it belongs to another sweep"):
