@@ -65,7 +65,8 @@ def _texts(book: Workbook, name: str, max_size: int) -> dict[str, str]:
     if len(book.sheets) > MOST_SHEETS:
         allowed = f"at most {MOST_SHEETS} sheets; or {WAY_OUT}"
         raise ScenarioError(name, f"{len(book.sheets):,} sheets", allowed, "too many sheets")
-    texts, size = {}, 0
+    texts: dict[str, str] = {}
+    size = 0
     for sheet in book.sheets:
         if not sheet.is_visible:
             continue
@@ -85,7 +86,8 @@ def _texts(book: Workbook, name: str, max_size: int) -> dict[str, str]:
                 cells.append(" ".join(text.split()))
             if any(cells):
                 rows[number - 1] = [*cells, ""]  # a tab in every row: blanks divide nothing
-        _check_formulas(rows, f"{name}, sheet {_title(sheet)}")
+        # A later sheet may not be read at all, and then its errors do not matter.
+        _check_formulas(rows, f"{name}, sheet {_title(sheet)}", frozenset() if texts else ERRORS)
         writer.writerows(rows)
         if out.getvalue().strip():
             texts[_title(sheet)] = out.getvalue()
@@ -119,9 +121,9 @@ def _rows(cells: Cells) -> Iterator[tuple[int, list[object]]]:
         yield number, row
 
 
-def _check_formulas(rows: Sequence[Sequence[str]], where: str) -> None:
-    """Raises ScenarioError for a formula without a value in a column that is read. Totals may have some."""
-    unusable = ERRORS | {NO_VALUE}
+def _check_formulas(rows: Sequence[Sequence[str]], where: str, errors: frozenset[str]) -> None:
+    """Raises ScenarioError for `errors` and formulas without a value in a column that is read, except in totals."""
+    unusable = errors | {NO_VALUE}
     if all(map(unusable.isdisjoint, rows)):
         return
     read = next((found for row in rows[:MOST_ROWS_ABOVE] if len(found := columns_of(row)) > 1), {})

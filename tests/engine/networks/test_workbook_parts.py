@@ -178,6 +178,15 @@ def test_an_error_value_is_refused_only_in_a_column_that_is_read(error):
     assert f"a\tb\t{error}" in text
 
 
+def test_an_error_value_in_a_later_sheet_does_not_keep_the_first_from_being_read():
+    book, out = openpyxl.load_workbook(io.BytesIO(PLAIN)), io.BytesIO()
+    old = book.create_sheet("old")
+    old.append(ENDS)
+    old.append(["x", "#REF!"])
+    book.save(out)
+    assert "a\tb" in next(iter(sheets_in(out.getvalue(), "x.xlsx", MAX_DOCUMENT).values()))
+
+
 def test_a_sheet_whose_part_is_missing_is_named():
     path = "xl/_rels/workbook.xml.rels"
     with zipfile.ZipFile(io.BytesIO(PLAIN)) as archive:
