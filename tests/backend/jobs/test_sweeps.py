@@ -255,7 +255,7 @@ def test_a_sweep_that_kills_the_process_fails_in_the_end_and_takes_no_other_alon
     bad, good = post(server, "die")["id"], post(server, "wait")["id"]
     failed = until(server, bad, "failed")
     assert f"died {scheduler.MAX_TRIES} times" in failed["reason"]
-    assert failed["reason"].endswith("its last words: out of memory, or so (exit status 3)")
+    assert failed["reason"].endswith("its last output: out of memory, or so (exit status 3)")
     go(server, good)
     until(server, good, "done")
     assert len(played(server, bad)) == scheduler.MAX_TRIES
