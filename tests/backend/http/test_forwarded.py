@@ -20,10 +20,10 @@ def proxied(tmp_path_factory):
         yield server
 
 
-def post(server, origin, headers):
+def post(server, origin, headers, path="/api/unlink"):
     """422 if the request gets past the guard."""
     headers = {"Host": "class.example", "Origin": origin, **headers}
-    return server.http.post("/api/unlink", json={}, headers=headers).status_code
+    return server.http.post(path, json={}, headers=headers).status_code
 
 
 @pytest.mark.parametrize(
@@ -168,7 +168,9 @@ def test_forwarded_names_the_visitor_unless_x_forwarded_for_does(own_server):
     server = own_server(create_burst=1, create_rate=1e-6)
 
     def statuses(*headers):
-        return [post(server, "http://localhost", {"Host": "localhost", **each}) for each in headers]
+        return [
+            post(server, "http://localhost", {"Host": "localhost", **each}, "/api/links") for each in headers
+        ]
 
     assert statuses({"Forwarded": "for=192.0.2.1"}, {"Forwarded": 'for="[2001:db8::1]:4711"'}) == [422, 422]
     assert (
