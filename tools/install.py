@@ -146,6 +146,10 @@ def _install_python(lock: Path, tools: bool) -> None:
         # No build isolation: setuptools is in the lock, and nothing more is fetched.
         editable = ("--no-deps", "--no-build-isolation", "--offline", "--editable", ROOT)
         carry_out("install the ringcast command", *uv.prepare("install", "-p", PYTHON, *editable), ours=True)
+        if not str(ROOT).isascii():
+            # Python 3.11 reads .pth files in the locale's encoding, and would not start in an ASCII locale.
+            for file in VENV.glob("lib/python3*/site-packages/__editable__.ringcast-*.pth"):
+                file.write_text(f"import os, sys; sys.path.append(os.fsdecode({os.fsencode(ROOT)!r}))\n")
 
     step("Installing Python packages (a minute the first time)", key, VENV / "packages.stamp", PYTHON, sync)
 
