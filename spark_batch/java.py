@@ -110,7 +110,7 @@ def locale_variables() -> dict[str, str]:
 
     Under the C locale, or a locale that is not installed, Python uses UTF-8, but Java on Linux uses ASCII.
     """
-    if sys.platform != "linux" or sys.getfilesystemencoding() != "utf-8":
+    if (sys.platform, sys.getfilesystemencoding()) != ("linux", "utf-8"):
         return {}
     with suppress(OSError, subprocess.SubprocessError):
         done = subprocess.run(["locale", "charmap"], capture_output=True, check=True, timeout=30)
