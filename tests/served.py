@@ -56,7 +56,7 @@ def visiting(process):
             with httpx2.Client(base_url=found[1], timeout=PATIENCE_S) as http:
                 yield http
             os.killpg(process.pid, signal.SIGINT)
-            errors = process.communicate(timeout=PATIENCE_S)[1].decode()
+            errors = process.communicate(timeout=PATIENCE_S)[1].decode(errors="replace")
             assert process.returncode == 0, errors
             # A spawned process that is just starting cannot ignore Ctrl-C yet.
             assert errors.count("Traceback") <= errors.count("\nKeyboardInterrupt"), errors
