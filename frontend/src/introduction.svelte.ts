@@ -3,7 +3,7 @@
  * parts of the page appear, one after the other. Only the visitor moves it on.
  */
 import type { Hop } from './guide/route'
-import { inBrowser, saveText } from './storage'
+import { inBrowser, saveText } from './util/storage'
 import type { Publication } from './wire/messages.gen'
 
 export type Chapter = 'fault' | 'healing' | 'detour' | 'layers' | 'overlay'

@@ -1,7 +1,7 @@
 import './app.css'
 import { mount } from 'svelte'
 import App from './App.svelte'
-import { applyTheme } from './theme.svelte'
+import { applyTheme } from './util/theme.svelte'
 
 applyTheme()
 

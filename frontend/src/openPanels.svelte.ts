@@ -1,7 +1,7 @@
 /** Which panels and menus are open. */
 import type { Point, Via } from './canvas/types'
-import { embedding } from './embed/embedding'
-import { media } from './media.svelte'
+import { embedding } from './util/embedding'
+import { media } from './util/media.svelte'
 import type { Tint } from './radioUse/tints'
 import type { CommandName } from './run/scenario'
 

@@ -3,7 +3,7 @@
  * ignores bitmaps; `paint.ts` and the painters of nodes and names draw shapes and text instead of bitmaps
  * where a context `isVector`.
  */
-import { validXml } from '../xml'
+import { validXml } from '../util/xml'
 import { outlineOf } from './paint'
 import { n } from './shapes'
 

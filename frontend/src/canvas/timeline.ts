@@ -5,7 +5,7 @@
  */
 import type { Curves, Mark } from '../run/model'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
-import { clock } from '../format'
+import { clock } from '../util/format'
 import { Camera } from './camera'
 import { Layer } from './layer'
 import { timelineGeometry } from './timeline/geometry'

@@ -1,8 +1,8 @@
 <!-- The source of the inspected run's protocol and layers, to read or to edit. -->
 <script lang="ts">
   import RunChoice from '../compare/RunChoice.svelte'
-  import { embedding } from '../embed/embedding'
-  import { media } from '../media.svelte'
+  import { embedding } from '../util/embedding'
+  import { media } from '../util/media.svelte'
   import { ui } from '../openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import Files from './Files.svelte'

@@ -1,7 +1,7 @@
 <!-- The files of the protocol, one at a time. It turns to whatever is marked or asked for. -->
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
-  import { capitalise } from '../format'
+  import { capitalise } from '../util/format'
   import { ui } from '../openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import Reader from './Reader.svelte'

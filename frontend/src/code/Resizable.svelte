@@ -1,7 +1,7 @@
 <!-- The frame of the Code view: beside or below what precedes it, with an edge to drag. -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte'
-  import { inBrowser, readText, saveText } from '../storage'
+  import { inBrowser, readText, saveText } from '../util/storage'
 
   /** `focused`: it takes the focus when it opens. */
   let { below, focused, children }: { below: boolean; focused: boolean; children: Snippet } = $props()

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { comparison } from '../compare/comparison.svelte'
-  import { plural } from '../format'
+  import { plural } from '../util/format'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

@@ -6,14 +6,14 @@
   import { stopsOrStarts } from '../setup/mobility'
   import { run } from '../run/run.svelte'
   import { ui } from '../openPanels.svelte'
-  import { embedding } from '../embed/embedding'
+  import { embedding } from '../util/embedding'
   import { inPage } from '../wire/connection'
   import ChannelChoice from './ChannelChoice.svelte'
   import Icon from '../ui/Icon.svelte'
   import LossField from './LossField.svelte'
   import Popover from '../ui/Popover.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
-  import { submit } from '../forms'
+  import { submit } from '../util/forms'
 
   let open = $state(false)
   let k = $state(8)

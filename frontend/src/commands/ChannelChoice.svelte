@@ -3,7 +3,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import Icon from '../ui/Icon.svelte'
-  import { submit } from '../forms'
+  import { submit } from '../util/forms'
 
   let naming = $state(false)
   let draft = $state('')

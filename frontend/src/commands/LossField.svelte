@@ -4,7 +4,7 @@
   import { run } from '../run/run.svelte'
   import type { Run } from '../run/run.svelte'
   import type { ScenarioEvent } from '../run/scenario'
-  import { submit } from '../forms'
+  import { submit } from '../util/forms'
 
   let {
     shown = run,

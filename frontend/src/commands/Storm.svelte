@@ -3,7 +3,7 @@
   import { tick } from 'svelte'
   import { act } from './actions'
   import { api, asProblem } from '../wire/api'
-  import { SEED } from '../numberRange'
+  import { SEED } from '../util/numberRange'
   import { run } from '../run/run.svelte'
   import { allValid, changed, checkField, fieldsOf, resolve, valuesOf } from '../wire/schema'
   import type { SchemaField } from '../wire/schema'
@@ -13,8 +13,8 @@
   import Icon from '../ui/Icon.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import SchemaForm from '../ui/SchemaForm.svelte'
-  import { numberOf, submit } from '../forms'
-  import { capitalise } from '../format'
+  import { numberOf, submit } from '../util/forms'
+  import { capitalise } from '../util/format'
 
   let { onstart }: { onstart: () => void } = $props()
 

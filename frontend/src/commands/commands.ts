@@ -1,6 +1,6 @@
 /** Commands as the page shows them: everything follows from their declarations in engine/commands. */
 import type { Glyph } from '../canvas/glyphs'
-import { nameList } from '../format'
+import { nameList } from '../util/format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'
 import type { Effect, Mark } from '../run/model'

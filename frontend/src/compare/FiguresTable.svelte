@@ -1,6 +1,6 @@
 <!-- What the compared runs cost and achieve, the best value of each row in bold, and the way to a sweep that tests it. -->
 <script lang="ts">
-  import { capitalise } from '../format'
+  import { capitalise } from '../util/format'
   import { run } from '../run/run.svelte'
   import { draft } from '../sweep/draft.svelte'
   import { withoutBreaks } from '../sweep/measures'

@@ -1,7 +1,7 @@
 <!-- Where the compared runs first differ, in words, with a mark on the time line and the way there. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { andList } from '../format'
+  import { andList } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from './comparison.svelte'

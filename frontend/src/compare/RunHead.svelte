@@ -1,7 +1,7 @@
 <!-- Above the map of a compared run: what it is, and large, how many messages the publication took. -->
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
-  import { capitalise, count } from '../format'
+  import { capitalise, count } from '../util/format'
   import { ui } from '../openPanels.svelte'
   import { soFar } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'

@@ -1,5 +1,5 @@
 /** Where compared runs first differ in what a user sees: who got a publication, and whether everything is correct. */
-import { andList, momentText, plural } from '../format'
+import { andList, momentText, plural } from '../util/format'
 import type { Curves } from '../run/model'
 
 export interface Observed {

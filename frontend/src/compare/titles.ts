@@ -1,5 +1,5 @@
 /** What compared runs are called: by their protocol, and where two have the same, by what else differs. */
-import { capitalise } from '../format'
+import { capitalise } from '../util/format'
 import { radioOf } from '../setup/radios'
 import type { Radio } from '../setup/radios'
 import type { Scenario } from '../run/scenario'

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
-  import { inBrowser } from '../storage'
+  import { inBrowser } from '../util/storage'
   import DocsLink from '../shell/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
   import { fromWorld } from './convert'

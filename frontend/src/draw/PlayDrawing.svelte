@@ -1,6 +1,6 @@
 <!-- What the run on a drawing will be like, and the buttons that play and save it. -->
 <script lang="ts">
-  import { count, momentText, plural } from '../format'
+  import { count, momentText, plural } from '../util/format'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
   import { partsOf } from '../setup/network/reach'

@@ -1,6 +1,6 @@
 /** What a person can do to a drawing, by any device. Each change is saved, and said for screen readers. */
 import type { Point } from '../canvas/types'
-import type { Store } from '../storage'
+import type { Store } from '../util/storage'
 import {
   EMPTY,
   TOO_MANY,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Store } from '../storage'
+import type { Store } from '../util/storage'
 import { Editor } from './editor.svelte'
 
 function memory(text: string | null = null): Store {

@@ -1,6 +1,6 @@
 /** The drawing with its text, the steps to undo and redo, and how the browser keeps them. */
-import { readJson, saveText } from '../storage'
-import type { Store } from '../storage'
+import { readJson, saveText } from '../util/storage'
+import type { Store } from '../util/storage'
 import { EMPTY, nameProblem } from './drawing'
 import type { Drawing } from './drawing'
 

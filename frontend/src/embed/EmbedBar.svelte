@@ -5,7 +5,7 @@
   import { opening } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { showsPanel } from './embedding'
+  import { showsPanel } from '../util/embedding'
 
   const playing = $derived(run.state?.playing ?? false)
 </script>

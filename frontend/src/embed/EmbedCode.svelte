@@ -4,8 +4,8 @@
   import { run } from '../run/run.svelte'
   import { pinnedPage } from '../wire/api'
   import type { SharedLink } from '../wire/messages.gen'
-  import { PANELS, embeddingQuery } from './embedding'
-  import type { Embedding } from './embedding'
+  import { PANELS, embeddingQuery } from '../util/embedding'
+  import type { Embedding } from '../util/embedding'
 
   /** `address`: where others open this page. `moment` begins three seconds before the end of `whole`. */
   let { address, whole, moment }: { address: string; whole: SharedLink; moment: SharedLink } = $props()

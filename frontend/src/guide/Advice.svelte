@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { embedding } from '../embed/embedding'
+  import { embedding } from '../util/embedding'
   import { introduction } from '../introduction.svelte'
   import { notices } from '../notices.svelte'
   import { ui } from '../openPanels.svelte'

@@ -3,7 +3,7 @@
   import { onTick } from '../animationLoop'
   import type { Point } from '../canvas/types'
   import { introduction } from '../introduction.svelte'
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import { act } from '../commands/actions'
   import { nodeToFail } from './nodeToFail'
   import { routeOf } from './route'

@@ -1,10 +1,10 @@
 <!-- Shown while nobody subscribes. Offers to let random nodes subscribe. -->
 <script lang="ts">
   import { subscribeSome } from '../commands/actions'
-  import { plural } from '../format'
+  import { plural } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import { ui } from '../openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
 

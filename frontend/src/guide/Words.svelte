@@ -1,6 +1,6 @@
 <!-- The network in three sentences. -->
 <script lang="ts">
-  import { clock, count, plural } from '../format'
+  import { clock, count, plural } from '../util/format'
   import { ui } from '../openPanels.svelte'
   import { publicationSentence } from './publicationSentence'
   import { routingSentences, kindOf, stateSentences } from './sentences'

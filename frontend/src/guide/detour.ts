@@ -1,5 +1,5 @@
 /** Compares a report after the first fault with one before it. */
-import { plural } from '../format'
+import { plural } from '../util/format'
 import type { Report } from '../introduction.svelte'
 import { linksOnlyIn } from './route'
 import type { Hop } from './route'

@@ -1,5 +1,5 @@
 /** What came of the latest publication, in a sentence. A figure that may still change says "so far". */
-import { count, plural } from '../format'
+import { count, plural } from '../util/format'
 import { outcomeOf, reachedText, sendsText, soFar } from '../run/measures/outcome'
 import type { Publication } from '../wire/messages.gen'
 import type { Sentence } from './sentences'

@@ -1,6 +1,6 @@
 /** The network in three sentences: how it is, what goes on, and what came of the latest publication. */
 import type { Glyph } from '../canvas/glyphs'
-import { count, plural } from '../format'
+import { count, plural } from '../util/format'
 import type { Outlook, Protocol, RunState } from '../wire/messages.gen'
 import type { Term } from './terms'
 import type { Summary } from '../run/measures/summary'

@@ -1,6 +1,6 @@
 <!-- A question to the hall, beside the run: written, answered, shown, and then tried. -->
 <script lang="ts">
-  import { count, plural } from '../format'
+  import { count, plural } from '../util/format'
   import Inline from '../lessons/Inline.svelte'
   import { current } from '../lessons/lesson.svelte.js'
   import { ui } from '../openPanels.svelte'

@@ -1,5 +1,5 @@
 /** This tab's answer to a poll. It is kept, so that a reload does not count as another voter. */
-import { inTab, readJson, saveText } from '../storage'
+import { inTab, readJson, saveText } from '../util/storage'
 import type { Vote } from '../wire/messages.gen'
 
 const KEY = 'ringcast.vote'

@@ -4,7 +4,7 @@
   import type { Entry, Group, LogLine } from './eventLog'
   import { comparison } from '../compare/comparison.svelte'
   import { ui } from '../openPanels.svelte'
-  import { clock, plural } from '../format'
+  import { clock, plural } from '../util/format'
   import { COMMANDS } from '../commands/commands'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'

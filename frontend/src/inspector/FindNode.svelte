@@ -6,7 +6,7 @@
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
   import { glyphOf, roleOf } from './node'
-  import { submit } from '../forms'
+  import { submit } from '../util/forms'
 
   const MOST = 8
 

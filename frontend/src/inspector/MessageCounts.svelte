@@ -1,8 +1,8 @@
 <!-- What was published and sent, in figures. -->
 <script lang="ts">
-  import { count, plural } from '../format'
+  import { count, plural } from '../util/format'
   import { comparison } from '../compare/comparison.svelte'
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import RadioTotals from '../radioUse/RadioTotals.svelte'
   import TintChoice from '../radioUse/TintChoice.svelte'
   import { run } from '../run/run.svelte'

@@ -2,7 +2,7 @@
   import { act, alive, nodeActions } from '../commands/actions'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import { comparison } from '../compare/comparison.svelte'
   import ActionButtons from '../commands/ActionButtons.svelte'
   import ChannelChoice from '../commands/ChannelChoice.svelte'

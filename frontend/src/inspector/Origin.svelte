@@ -1,6 +1,6 @@
 <!-- Who set what a node shows, a fact or an entry of its routing table, and what had caused that. -->
 <script lang="ts">
-  import { clock } from '../format'
+  import { clock } from '../util/format'
   import { run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'
 

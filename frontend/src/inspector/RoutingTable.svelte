@@ -1,7 +1,7 @@
 <!-- A node's routing table as the protocol declares it. -->
 <script lang="ts">
   import type { Table } from '../wire/messages.gen'
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import { run } from '../run/run.svelte'
   import Origin from './Origin.svelte'
 

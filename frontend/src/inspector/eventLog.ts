@@ -1,6 +1,6 @@
 /** The event log: lines as data, and what they say. */
 import type { Glyph } from '../canvas/glyphs'
-import { plural } from '../format'
+import { plural } from '../util/format'
 import type { Line, LossLine, Protocol, Publication } from '../wire/messages.gen'
 import { COMMANDS, eventTitle } from '../commands/commands'
 import { lossReasons } from '../run/measures/losses'

@@ -1,7 +1,7 @@
 /** How panels show a node: symbol, role, title. */
 import type { Glyph } from '../canvas/glyphs'
 import type { Hit } from '../canvas/types'
-import { plural } from '../format'
+import { plural } from '../util/format'
 import { FLAG, LINK } from '../run/model'
 import { run } from '../run/run.svelte'
 import type { Run } from '../run/run.svelte'

@@ -7,7 +7,7 @@
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { publicPath } from '../rootPath'
+  import { publicPath } from '../util/rootPath'
   import { api, asProblem, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Challenge, Result } from '../wire/messages.gen'

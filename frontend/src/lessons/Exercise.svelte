@@ -3,7 +3,7 @@
   import { onDestroy } from 'svelte'
   import { draft } from '../code/edit/draft.svelte'
   import { trial } from '../code/edit/trial.svelte'
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import { ui } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

@@ -5,7 +5,7 @@
   import { linesText } from '../code/rules'
   import { ui } from '../openPanels.svelte'
   import { session } from '../run/session.svelte'
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import Challenge from './Challenge.svelte'

@@ -1,7 +1,7 @@
 <!-- The lessons beside the run: a list to choose from, or the open one. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { capitalise } from '../format'
+  import { capitalise } from '../util/format'
   import { introduction } from '../introduction.svelte'
   import { ui } from '../openPanels.svelte'
   import type { LessonAsked } from '../openPanels.svelte'

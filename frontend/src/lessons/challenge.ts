@@ -1,5 +1,5 @@
 /** The best results of this browser, by lesson. A result counts only under the rules that judged it. */
-import { inBrowser, readJson, saveText } from '../storage'
+import { inBrowser, readJson, saveText } from '../util/storage'
 import type { LessonTitle, Result } from '../wire/messages.gen'
 
 type Rules = Pick<LessonTitle, 'name' | 'rules'>

@@ -1,5 +1,5 @@
 /** The exercises of the server, and which of them this browser has solved. */
-import { plural } from '../format'
+import { plural } from '../util/format'
 import { json, part } from '../wire/api'
 import type { Exercise, ExerciseTitle } from '../wire/messages.gen'
 import { keep, solved } from './challenge'

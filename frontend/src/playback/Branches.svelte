@@ -1,6 +1,6 @@
 <!-- The other ways that the run has gone, below the overview: each leaves it where the two part. -->
 <script lang="ts">
-  import { momentText, plural } from '../format'
+  import { momentText, plural } from '../util/format'
   import { notices } from '../notices.svelte'
   import { asEvent } from '../run/scenario'
   import { eventTitle } from '../commands/commands'

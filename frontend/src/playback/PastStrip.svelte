@@ -1,6 +1,6 @@
 <!-- Instead of the playback buttons while a moment of the past is shown. -->
 <script lang="ts">
-  import { momentText } from '../format'
+  import { momentText } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { fork, replaySlowly } from './timeActions'

@@ -1,5 +1,5 @@
 /** Everything that leads through time, each with its key: the time line, the list of keys and the keyboard read this. */
-import { momentText } from '../format'
+import { momentText } from '../util/format'
 import { notices } from '../notices.svelte'
 import { opening } from '../shell/open.svelte'
 import type { Target } from './past'

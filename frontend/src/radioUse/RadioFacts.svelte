@@ -1,7 +1,7 @@
 <!-- Bytes, air time and energy of a node, or of all nodes together. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { quantityText } from '../units'
+  import { quantityText } from '../util/units'
   import type { Usage } from '../wire/messages.gen'
   import { TINTS } from './tints'
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { comparison } from '../compare/comparison.svelte'
   import type { Run } from '../run/run.svelte'
-  import { quantityText } from '../units'
+  import { quantityText } from '../util/units'
   import RadioFacts from './RadioFacts.svelte'
 
   let { shown }: { shown: Run } = $props()

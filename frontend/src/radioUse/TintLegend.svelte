@@ -4,9 +4,9 @@
   import { comparison } from '../compare/comparison.svelte'
   import { ui } from '../openPanels.svelte'
   import { tinting } from '../stage/picture.svelte'
-  import { theme } from '../theme.svelte'
+  import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
-  import { quantityText } from '../units'
+  import { quantityText } from '../util/units'
   import { scaleText, TINTS, topOf, type Tint } from './tints'
 
   let { tint }: { tint: Tint } = $props()

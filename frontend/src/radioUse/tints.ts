@@ -1,5 +1,5 @@
 /** What the map can be tinted by, and the one scale of all maps. */
-import { quantityText } from '../units'
+import { quantityText } from '../util/units'
 import type { Show } from '../wire/messages.gen'
 
 export type Tint = NonNullable<Show['tint']>

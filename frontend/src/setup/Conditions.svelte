@@ -1,6 +1,6 @@
 <!-- What surrounds the protocol, behind one button: radio, traffic, movement and seed. -->
 <script lang="ts">
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import { ui } from '../openPanels.svelte'
   import { mobilityOf } from './mobility'
   import { radioModels, radioName, radioOf } from './radios'

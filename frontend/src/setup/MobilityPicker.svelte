@@ -1,6 +1,6 @@
 <!-- How nodes move: not at all, by a model, or as recorded in a file. Starts a new run. -->
 <script lang="ts">
-  import { plural } from '../format'
+  import { plural } from '../util/format'
   import { generatorsOf, topologyOf } from './network/generators'
   import { MovementFile } from './movementFile.svelte'
   import { suggestField, mobilityOf } from './mobility'
@@ -19,8 +19,8 @@
   import NumberField from '../ui/NumberField.svelte'
   import SchemaForm from '../ui/SchemaForm.svelte'
   import StartRun from './StartRun.svelte'
-  import { submit } from '../forms'
-  import { RADIO_RANGE } from '../numberRange'
+  import { submit } from '../util/forms'
+  import { RADIO_RANGE } from '../util/numberRange'
 
   /** Nodes of a network that is made because the present one cannot move. */
   const MOST_NODES = 40

@@ -1,11 +1,11 @@
 <!-- The protocols by family, what the chosen one is, and the form for its parameters. All from their declarations. -->
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
-  import { debounce } from '../debounce'
-  import { plural, capitalise, warningText } from '../format'
-  import { SEED, checkNumber } from '../numberRange'
+  import { debounce } from '../util/debounce'
+  import { plural, capitalise, warningText } from '../util/format'
+  import { SEED, checkNumber } from '../util/numberRange'
 
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import { run } from '../run/run.svelte'
 
   import type { Caution, Param, Problem, Protocol } from '../wire/messages.gen'
@@ -15,7 +15,7 @@
   import StartRun from './StartRun.svelte'
   import NumberField from '../ui/NumberField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
-  import { submit } from '../forms'
+  import { submit } from '../util/forms'
 
   let chosen = $state.raw<Protocol | null>(run.protocol)
   /** Parameters changed in this form. */

@@ -1,8 +1,8 @@
 <!-- What the messages travel through: presets, every setting, and what the protocol should change along with it. -->
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
-  import { debounce } from '../debounce'
-  import { plural } from '../format'
+  import { debounce } from '../util/debounce'
+  import { plural } from '../util/format'
 
   import {
     companions,
@@ -25,7 +25,7 @@
   import StartRun from './StartRun.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import SchemaForm from '../ui/SchemaForm.svelte'
-  import { submit } from '../forms'
+  import { submit } from '../util/forms'
 
   const before = radioOf(run.scenario)
   const currentParams = run.scenario?.protocol.params ?? {}

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { SEED, checkNumber } from '../numberRange'
+  import { SEED, checkNumber } from '../util/numberRange'
   import { run } from '../run/run.svelte'
   import NumberField from '../ui/NumberField.svelte'
   import StartRun from './StartRun.svelte'
-  import { submit } from '../forms'
+  import { submit } from '../util/forms'
 
   let seed = $state<number | null>((run.scenario?.seed ?? 1) + 1)
   let startRun = $state.raw<ReturnType<typeof StartRun>>()

@@ -1,7 +1,7 @@
 <!-- The end of a form that changes the run: what the new run repeats, errors, and the button that starts it. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
-  import { plural } from '../format'
+  import { plural } from '../util/format'
   import { ui } from '../openPanels.svelte'
   import { fits } from '../commands/commands'
   import { opening, withChange } from '../shell/open.svelte'

@@ -1,7 +1,7 @@
 <!-- Automatic publications: who publishes, who subscribes, how often. Starts a new run. -->
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
-  import { count, plural } from '../format'
+  import { count, plural } from '../util/format'
   import { opening } from '../shell/open.svelte'
 
   import { run } from '../run/run.svelte'
@@ -13,7 +13,7 @@
   import StartRun from './StartRun.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import SchemaForm from '../ui/SchemaForm.svelte'
-  import { submit } from '../forms'
+  import { submit } from '../util/forms'
 
   const given = run.scenario?.workload
   const before = typeof given === 'object' && given !== null ? (given as Record<string, unknown>) : null

@@ -1,5 +1,5 @@
 /** Radios as the scenario's schema describes them, and what a protocol should change along with its radio. */
-import { capitalise } from '../format'
+import { capitalise } from '../util/format'
 import { fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
 import type { Scenario } from '../run/scenario'

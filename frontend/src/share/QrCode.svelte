@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Code } from '../openPanels.svelte'
   import { run } from '../run/run.svelte'
-  import { watchPath } from '../shell/url'
+  import { watchPath } from '../util/url'
   import WhenOpen from '../shell/WhenOpen.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'

@@ -1,6 +1,6 @@
 <!-- The question of whoever shared this moment. -->
 <script lang="ts">
-  import { momentText } from '../format'
+  import { momentText } from '../util/format'
   import { session } from '../run/session.svelte'
   import { replayFrom } from '../playback/timeActions'
   import Icon from '../ui/Icon.svelte'

@@ -1,5 +1,5 @@
 /** How to cite a run: with all that is needed to play it again. */
-import { clock } from '../format'
+import { clock } from '../util/format'
 
 export interface CitedRun {
   name: string

@@ -2,7 +2,7 @@
 import { SvgContext } from '../canvas/svg'
 import { readTheme } from '../canvas/theme'
 import { comparison } from '../compare/comparison.svelte'
-import { clock } from '../format'
+import { clock } from '../util/format'
 import { shownMaps, tinting } from '../stage/picture.svelte'
 import { run } from '../run/run.svelte'
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { engine } from '../pageServer/engine.svelte'
   import { opening } from './open.svelte'
-  import { publicPath } from '../rootPath'
+  import { publicPath } from '../util/rootPath'
   import { OWN_PAGE } from '../wire/api'
   import DocsLink from './DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'

@@ -4,7 +4,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { sweepPage } from '../sweep/page.svelte'
-  import { theme } from '../theme.svelte'
+  import { theme } from '../util/theme.svelte'
   import { inPage } from '../wire/connection'
   import { ui } from '../openPanels.svelte'
   import type { Setup } from '../openPanels.svelte'

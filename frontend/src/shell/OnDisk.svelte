@@ -1,7 +1,7 @@
 <!-- What one should know about the run on the server's disk: that it was set back, or that it is not being saved. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { momentText } from '../format'
+  import { momentText } from '../util/format'
   import { notices } from '../notices.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

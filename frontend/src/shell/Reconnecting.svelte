@@ -1,6 +1,6 @@
 <!-- Shown while the connection is lost or refused, with the reason and the time of the next try. -->
 <script lang="ts">
-  import { capitalise } from '../format'
+  import { capitalise } from '../util/format'
   import { run } from '../run/run.svelte'
 
   let now = $state(Date.now())

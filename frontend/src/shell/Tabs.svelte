@@ -1,6 +1,6 @@
 <!-- On small screens: the run, its events, and everything else. -->
 <script lang="ts">
-  import { embedding } from '../embed/embedding'
+  import { embedding } from '../util/embedding'
   import { ui } from '../openPanels.svelte'
   import type { Tab } from '../openPanels.svelte'
   import Icon from '../ui/Icon.svelte'

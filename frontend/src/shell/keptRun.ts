@@ -1,5 +1,5 @@
 /** The run of a page without a server ends when the page is closed. Its link is kept, so that a reload opens it again. */
-import { inTab, readJson, saveText } from '../storage'
+import { inTab, readJson, saveText } from '../util/storage'
 import { api } from '../wire/api'
 import { run } from '../run/run.svelte'
 

@@ -2,7 +2,7 @@
 import { ApiError, OWN_PAGE, api, asProblem, playsHere } from '../wire/api'
 import { home, inPage, sharedRun } from '../wire/connection'
 import { isEdited } from '../wire/diversion.svelte'
-import { embedding } from '../embed/embedding'
+import { embedding } from '../util/embedding'
 import { introduction } from '../introduction.svelte'
 import { notices } from '../notices.svelte'
 import { ui } from '../openPanels.svelte'
@@ -21,8 +21,8 @@ import {
   saveSession,
   saveWatched,
   watchPath,
-} from './url'
-import type { Address } from './url'
+} from '../util/url'
+import type { Address } from '../util/url'
 import { CLOSE } from '../wire/messages.gen'
 import { FileReading } from '../setup/network/fileReading.svelte'
 import type { Created, NewSession, Problem, Protocol, UploadedNetwork } from '../wire/messages.gen'

@@ -4,7 +4,7 @@
   import { OverlayView } from '../canvas/overlay'
   import { OVERLAYS } from '../canvas/overlay/overlays'
   import { comparison } from '../compare/comparison.svelte'
-  import { media } from '../media.svelte'
+  import { media } from '../util/media.svelte'
   import { FLAG } from '../run/model'
   import { run } from '../run/run.svelte'
   import type { Run } from '../run/run.svelte'

@@ -1,7 +1,7 @@
 <!-- How long starting or healing has taken, and what caused it. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { durationText, clock, count, plural, elapsedTime, warningText } from '../format'
+  import { durationText, clock, count, plural, elapsedTime, warningText } from '../util/format'
   import { deliveredShare } from '../run/measures/deliveryRatio'
   import { stopsOrStarts } from '../setup/mobility'
   import { run } from '../run/run.svelte'

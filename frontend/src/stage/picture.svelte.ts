@@ -6,7 +6,7 @@ import { introduction } from '../introduction.svelte'
 import type { MessageKind } from '../run/model'
 import { run } from '../run/run.svelte'
 import type { Run } from '../run/run.svelte'
-import { theme } from '../theme.svelte'
+import { theme } from '../util/theme.svelte'
 import { ui } from '../openPanels.svelte'
 
 export interface ShownMap {

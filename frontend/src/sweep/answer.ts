@@ -1,5 +1,5 @@
 /** A sweep's answer to its question, and the words that all kinds of answers share. */
-import { andList } from '../format'
+import { andList } from '../util/format'
 import type { Dimension } from './dimensions'
 import { valueName } from './dimensions'
 import { isComposite } from './fields'

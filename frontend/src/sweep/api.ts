@@ -1,5 +1,5 @@
 /** The HTTP API of sweeps. */
-import { publicPath } from '../rootPath'
+import { publicPath } from '../util/rootPath'
 import { json, part, post } from '../wire/api'
 import { socketUrl } from '../wire/connection'
 import type {

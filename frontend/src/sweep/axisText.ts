@@ -1,6 +1,6 @@
 /** Converts axes to and from text: "8, 16, 30", "8…30 step 2", "10…1000 in 5 values, log" (or "times 10"). */
-import { rangeOf } from '../numberRange'
-import type { NumberRange } from '../numberRange'
+import { rangeOf } from '../util/numberRange'
+import type { NumberRange } from '../util/numberRange'
 import { lengthOf, formatNumber, valueText } from './document'
 import type { CountAxis, PlainAxis, StepAxis, Value } from './document'
 

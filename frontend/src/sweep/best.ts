@@ -1,5 +1,5 @@
 /** Answers "Which is best?". In these cells `si` is the compared value and `xi` the place along the other axis. */
-import { andList, capitalise } from '../format'
+import { andList, capitalise } from '../util/format'
 import { NOT_YET, kinds, named, where } from './answer'
 import type { Answer } from './answer'
 import { valueName } from './dimensions'

@@ -1,6 +1,6 @@
 /** Choices for the composite axes of a sweep: networks and radios. */
-import { count, plural } from '../format'
-import { checkNumber } from '../numberRange'
+import { count, plural } from '../util/format'
+import { checkNumber } from '../util/numberRange'
 import { generatorsOf } from '../setup/network/generators'
 import type { Generator } from '../setup/network/generators'
 import { presetsOf, radioModels, radioName, radioOf } from '../setup/radios'

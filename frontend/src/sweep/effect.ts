@@ -1,5 +1,5 @@
 /** Answers "How does it change the measure?" and "Does it matter?". In these cells `xi` is the place along the axis. */
-import { capitalise } from '../format'
+import { capitalise } from '../util/format'
 import { NOT_YET, amid, answer, kinds, named, where } from './answer'
 import type { Answer } from './answer'
 import { valueName } from './dimensions'

@@ -1,6 +1,6 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
 import { eventTitle } from '../commands/commands'
-import { SEED } from '../numberRange'
+import { SEED } from '../util/numberRange'
 import { mobilityOf } from '../setup/mobility'
 import type { Scenario } from '../run/scenario'
 import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'

@@ -1,5 +1,5 @@
 /** Writes the headline over a chart: the answer to the sweep's question, as far as the confidence intervals give one. */
-import { capitalise, count, plural } from '../format'
+import { capitalise, count, plural } from '../util/format'
 import type { SweepDifference } from '../wire/messages.gen'
 import { answer } from './answer'
 import type { Answer } from './answer'

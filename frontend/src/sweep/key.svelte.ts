@@ -1,5 +1,5 @@
 /** The key that a server may want for sweeps. The page asks once, and the browser keeps it. */
-import { inBrowser, readText, saveText } from '../storage'
+import { inBrowser, readText, saveText } from '../util/storage'
 import { ApiError } from '../wire/api'
 
 const HEADER = 'ringcast-sweep-key'

@@ -1,6 +1,6 @@
 /** Titles, units and directions of what a sweep measures, and number formats. */
-import { capitalise } from '../format'
-import { unitFor, type Unit } from '../units'
+import { capitalise } from '../util/format'
+import { unitFor, type Unit } from '../util/units'
 import type { Protocol } from '../wire/messages.gen'
 import { METRICS } from '../wire/metrics.gen'
 import { formatNumber } from './document'

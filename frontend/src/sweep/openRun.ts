@@ -1,6 +1,6 @@
 /** Opens the run of a dot, shortly before its worst moment, and compares its digest. */
 import { asProblem } from '../wire/api'
-import { clock, capitalise } from '../format'
+import { clock, capitalise } from '../util/format'
 import { opening } from '../shell/open.svelte'
 import { asScenario } from '../run/scenario'
 import type { SweepRun } from '../wire/messages.gen'

@@ -1,5 +1,5 @@
 /** The default title of a sweep: the question that it answers. */
-import { andList, capitalise } from '../format'
+import { andList, capitalise } from '../util/format'
 
 /** `axes`: titles of all axes; `compared`: title of the compared one; `measure`: title of the first measure. */
 export function defaultTitle(axes: readonly string[], compared: string | null, measure: string): string {

@@ -1,6 +1,6 @@
 <!-- An error: first what is wrong and what is allowed, then the path and the value as written. -->
 <script lang="ts">
-  import { capitalise } from '../format'
+  import { capitalise } from '../util/format'
   import type { Problem } from '../wire/messages.gen'
 
   let { problem }: { problem: Problem } = $props()

@@ -1,6 +1,6 @@
 <!-- A number field with its range, or with what is wrong. -->
 <script lang="ts">
-  import { checkNumber, rangeOf } from '../numberRange'
+  import { checkNumber, rangeOf } from '../util/numberRange'
 
   interface Props {
     label: string

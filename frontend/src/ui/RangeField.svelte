@@ -1,6 +1,6 @@
 <!-- A number, or the least and the largest of a range. -->
 <script lang="ts">
-  import { numberOf } from '../forms'
+  import { numberOf } from '../util/forms'
 
   interface Props {
     id: string

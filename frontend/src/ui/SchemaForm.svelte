@@ -1,8 +1,8 @@
 <!-- The form for a part of a document, built from its schema. -->
 <script lang="ts">
-  import { capitalise } from '../format'
-  import { numberOf } from '../forms'
-  import { rangeOf } from '../numberRange'
+  import { capitalise } from '../util/format'
+  import { numberOf } from '../util/forms'
+  import { rangeOf } from '../util/numberRange'
   import { checkField } from '../wire/schema'
   import type { SchemaField } from '../wire/schema'
   import NodesField from './NodesField.svelte'

@@ -1,6 +1,6 @@
 <!-- A row a node, time to the right, an arrow a message. Hover, focus or a tap lights all that led to it. -->
 <script lang="ts">
-  import { plural } from '../format'
+  import { plural } from '../util/format'
   import type { MessageHop } from '../wire/messages.gen'
   import { arrowsOf, causes, isLost, nearest, nodesOf, pathOf, step } from './diagram'
   import { seconds, ticks } from './waterfall'

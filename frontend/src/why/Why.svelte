@@ -8,7 +8,7 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Origin from '../inspector/Origin.svelte'
-  import { momentText } from '../format'
+  import { momentText } from '../util/format'
   import { latestFault } from '../run/measures/history'
   import type { Run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'

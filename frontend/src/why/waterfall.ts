@@ -1,5 +1,5 @@
 /** The rows of the waterfall: what became of a publication, subscriber by subscriber. */
-import { plural } from '../format'
+import { plural } from '../util/format'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 
 /** A hop in a row. `own`: no row above has it, so that such bars are messages; times are seconds after publishing. */

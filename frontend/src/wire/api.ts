@@ -1,7 +1,7 @@
 /** The HTTP API. All errors are ApiErrors with a Problem to show. */
 import { inPage, publishedDocs, request as ask } from './connection'
 import { diversion } from './diversion.svelte'
-import { publicPath } from '../rootPath'
+import { publicPath } from '../util/rootPath'
 import type { Schema } from './schema'
 import type { StaticNetwork } from '../canvas/staticNetwork'
 import type {

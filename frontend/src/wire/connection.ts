@@ -2,7 +2,7 @@
 import { PageServer, type SocketLike } from '../pageServer/pageServer'
 import { readBundle } from '../pageServer/bundle'
 import { engine } from '../pageServer/engine.svelte'
-import { publicPath } from '../rootPath'
+import { publicPath } from '../util/rootPath'
 import { diversion } from './diversion.svelte'
 
 /** The page runs without a server elsewhere: `vite build frontend --mode page`. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { rangeOf } from '../numberRange'
+import { rangeOf } from '../util/numberRange'
 import { changed, checkField, countChosen, fieldsOf, titleOf, valuesOf, variants } from './schema'
 import type { Schema } from './schema'
 

@@ -2,9 +2,9 @@
  * Builds forms from the JSON schemas of documents (GET /api/schemas/…), which have ranges, choices, defaults and
  * help.
  */
-import { capitalise } from '../format'
-import { checkNumber } from '../numberRange'
-import type { NumberRange } from '../numberRange'
+import { capitalise } from '../util/format'
+import { checkNumber } from '../util/numberRange'
+import type { NumberRange } from '../util/numberRange'
 
 /** The parts of a JSON schema that forms read. */
 export interface Schema {

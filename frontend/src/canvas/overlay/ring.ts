@@ -1,5 +1,5 @@
 /** The virtual ring: one spoke for each position, as long as its node is deep in the tree. */
-import { count } from '../../format'
+import { count } from '../../util/format'
 import { Circle } from './circle'
 import { trace } from './curve'
 import type { Drawing, Label, Overlay, Scene } from './drawing'

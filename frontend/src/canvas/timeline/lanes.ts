@@ -1,5 +1,5 @@
 /** Paints the lanes of the layers: a flat line while correct, a hatched curve while wrong. */
-import { count, percentOf } from '../../format'
+import { count, percentOf } from '../../util/format'
 import type { Curves } from '../../run/model'
 import type { DeliveryRatio, DeliveryCounts } from '../../run/measures/deliveryRatio'
 import { fade, hatch, type Theme } from '../theme'

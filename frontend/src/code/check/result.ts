@@ -1,5 +1,5 @@
 /** What the page shows of a report. The checked code could have written that, so its size is limited here. */
-import { capitalise } from '../../format'
+import { capitalise } from '../../util/format'
 import type { CheckProgress, CheckReport } from '../../wire/messages.gen'
 
 const MOST_PROMISES = 20

@@ -1,7 +1,7 @@
 <!-- Edits a protocol, and plays the present scenario with it. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
-  import { media } from '../../media.svelte'
+  import { media } from '../../util/media.svelte'
   import { ui } from '../../openPanels.svelte'
   import { run } from '../../run/run.svelte'
   import { sandbox } from '../../sandbox/sandbox.svelte'

@@ -1,6 +1,6 @@
 <!-- How far Python has come, or why it has ended. -->
 <script lang="ts">
-  import { capitalise } from '../../format'
+  import { capitalise } from '../../util/format'
   import { sandbox } from '../../sandbox/sandbox.svelte'
   import Warning from '../../ui/Warning.svelte'
 

@@ -1,5 +1,5 @@
 /** The code in the editor. Each change is stored at once, and the other tabs follow it. */
-import { inTab, readJson, saveText } from '../../storage'
+import { inTab, readJson, saveText } from '../../util/storage'
 import { checksum, type ChangedCode } from './changeLink'
 import { KeptDrafts } from './keptDrafts'
 import { isExercise, originalOf } from './origins'

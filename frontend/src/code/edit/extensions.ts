@@ -5,7 +5,7 @@ import { diff, unifiedMergeView } from '@codemirror/merge'
 import { search, searchKeymap } from '@codemirror/search'
 import { ChangeSet, StateEffect, StateField, type Extension } from '@codemirror/state'
 import { Decoration, EditorView, WidgetType, keymap, type DecorationSet } from '@codemirror/view'
-import { capitalise } from '../../format'
+import { capitalise } from '../../util/format'
 import type { Mistake } from '../../wire/messages.gen'
 
 /** What makes the second text of the first, in small parts, so that places in it keep their meaning. */

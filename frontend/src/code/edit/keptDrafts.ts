@@ -1,6 +1,6 @@
 /** Drafts in the browser's storage, one for each origin. What cannot be stored is kept for this visit. */
-import { rootPath } from '../../rootPath'
-import { inBrowser, readJson, readText, saveText, type Store } from '../../storage'
+import { rootPath } from '../../util/rootPath'
+import { inBrowser, readJson, readText, saveText, type Store } from '../../util/storage'
 
 const PREFIX = 'ringcast.draft.'
 const VERSION = 1

@@ -1,5 +1,5 @@
 /** Plays edited code in the sandbox, and keeps what it has raised and printed. */
-import { plural } from '../../format'
+import { plural } from '../../util/format'
 import { notices } from '../../notices.svelte'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'

@@ -1,5 +1,5 @@
 /** What has become of a publication, in counts and in short words. The server tells the states; nothing here guesses. */
-import { plural } from '../../format'
+import { plural } from '../../util/format'
 import type { Publication } from '../../wire/messages.gen'
 
 /** The expected subscribers by the state of their delivery. */

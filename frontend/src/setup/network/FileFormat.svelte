@@ -1,6 +1,6 @@
 <!-- A file's first lines beside the choice of its format, and for a table which column is which. -->
 <script lang="ts">
-  import { capitalise } from '../../format'
+  import { capitalise } from '../../util/format'
   import type { FileReading } from './fileReading.svelte'
   import type { NetworkFormat } from '../../wire/messages.gen'
 

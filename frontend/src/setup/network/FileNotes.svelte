@@ -1,6 +1,6 @@
 <!-- What a reader should know about a file. -->
 <script lang="ts">
-  import { capitalise } from '../../format'
+  import { capitalise } from '../../util/format'
 
   let { notes }: { notes: string[] } = $props()
 </script>

@@ -1,8 +1,8 @@
 <!-- What to run on: examples, real networks, generated ones, a file. The current run goes on until a new one starts. -->
 <script lang="ts">
   import { api, asProblem } from '../../wire/api'
-  import { plural } from '../../format'
-  import { checkNumber, RADIO_RANGE } from '../../numberRange'
+  import { plural } from '../../util/format'
+  import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
   import { generatorsOf, topologyOf } from './generators'
   import type { Generator } from './generators'
   import { opening, upload, withTopology } from '../../shell/open.svelte'
@@ -18,7 +18,7 @@
   import NumberField from '../../ui/NumberField.svelte'
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
-  import { submit } from '../../forms'
+  import { submit } from '../../util/forms'
 
   type Section = 'examples' | 'networks' | 'generate' | 'file'
   const SECTIONS: [Section, string][] = [

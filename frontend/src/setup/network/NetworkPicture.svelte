@@ -4,7 +4,7 @@
   import type { StaticNetwork } from '../../canvas/staticNetwork'
   import { readTheme } from '../../canvas/theme'
   import type { Padding } from '../../canvas/types'
-  import { theme } from '../../theme.svelte'
+  import { theme } from '../../util/theme.svelte'
 
   let { network, padding }: { network: StaticNetwork | null; padding?: Padding } = $props()
 

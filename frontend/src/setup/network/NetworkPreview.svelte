@@ -1,7 +1,7 @@
 <!-- A network from a file before its run: a picture, facts, notes, and who subscribes and publishes. -->
 <script lang="ts">
-  import { count, plural } from '../../format'
-  import { checkNumber, RADIO_RANGE } from '../../numberRange'
+  import { count, plural } from '../../util/format'
+  import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
   import { asMeasured } from '../measured'
   import { movesUntil } from '../mobility'
   import { opening, withTopology } from '../../shell/open.svelte'
@@ -13,7 +13,7 @@
   import FileNotes from './FileNotes.svelte'
   import NetworkPicture from './NetworkPicture.svelte'
   import NumberField from '../../ui/NumberField.svelte'
-  import { submit } from '../../forms'
+  import { submit } from '../../util/forms'
 
   interface Props {
     network: UploadedNetwork

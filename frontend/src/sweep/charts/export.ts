@@ -1,5 +1,5 @@
 /** A chart as a file: SVG with its title, or PNG of it at twice the size. */
-import { validXml } from '../../xml'
+import { validXml } from '../../util/xml'
 import type { ChartTheme } from './style'
 
 const SVG = 'http://www.w3.org/2000/svg'

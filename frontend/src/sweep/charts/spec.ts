@@ -2,7 +2,7 @@
 import type { SweepDots } from '../../wire/messages.gen'
 import { titleWithUnit, formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
-import { capitalise } from '../../format'
+import { capitalise } from '../../util/format'
 import { fullNames } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'

@@ -1,7 +1,7 @@
 <!-- The chart. Pointer and keys select runs in it. -->
 <script lang="ts">
   import { asProblem } from '../../wire/api'
-  import { theme } from '../../theme.svelte'
+  import { theme } from '../../util/theme.svelte'
   import type { Chart } from '../charts/chart'
   import { readChartTheme } from '../charts/style'
   import type { ChartSpec } from '../charts/spec'

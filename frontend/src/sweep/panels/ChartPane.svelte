@@ -1,6 +1,6 @@
 <!-- The finding, the chart with its settings, and its figures as a table. -->
 <script lang="ts">
-  import { plural, capitalise } from '../../format'
+  import { plural, capitalise } from '../../util/format'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import type { Problem } from '../../wire/messages.gen'
   import { specOf } from '../charts/spec'

@@ -1,6 +1,6 @@
 <!-- Shown while the server does not answer, or refuses the socket. -->
 <script lang="ts">
-  import { capitalise } from '../../format'
+  import { capitalise } from '../../util/format'
   import type { Result } from '../result.svelte'
 
   let { result }: { result: Result } = $props()

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { durationText, count, plural } from '../../format'
+  import { durationText, count, plural } from '../../util/format'
   import { run } from '../../run/run.svelte'
   import NumberField from '../../ui/NumberField.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
@@ -11,7 +11,7 @@
   import AxisBox from './AxisBox.svelte'
   import DocumentText from './DocumentText.svelte'
   import MeasurePicker from './MeasurePicker.svelte'
-  import { submit } from '../../forms'
+  import { submit } from '../../util/forms'
 
   let text = $state(false)
   const varied = $derived(draft.axes.filter((axis) => pathOf(axis) !== draft.compare))

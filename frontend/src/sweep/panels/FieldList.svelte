@@ -1,6 +1,6 @@
 <!-- The list of parameters that can vary. -->
 <script lang="ts">
-  import { rangeOf } from '../../numberRange'
+  import { rangeOf } from '../../util/numberRange'
   import type { SchemaField } from '../../wire/schema'
   import Icon from '../../ui/Icon.svelte'
   import { valueText } from '../document'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { capitalise } from '../../format'
+  import { capitalise } from '../../util/format'
   import Icon from '../../ui/Icon.svelte'
   import { draft } from '../draft.svelte'
   import { measureOf, measuresOf } from '../measures'

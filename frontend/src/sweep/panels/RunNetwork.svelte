@@ -1,8 +1,8 @@
 <!-- A small picture of the network of a run. It stays until the next one is loaded. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { debounce } from '../../debounce'
-  import { count, plural } from '../../format'
+  import { debounce } from '../../util/debounce'
+  import { count, plural } from '../../util/format'
   import NetworkPicture from '../../setup/network/NetworkPicture.svelte'
   import type { SweepNetwork } from '../../wire/messages.gen'
   import { formatShort } from '../measures'

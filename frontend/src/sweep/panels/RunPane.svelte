@@ -1,6 +1,6 @@
 <!-- The selected run: network, figures, rank among its seeds, and the button to open it. -->
 <script lang="ts">
-  import { clock, count, capitalise } from '../../format'
+  import { clock, count, capitalise } from '../../util/format'
   import { opening } from '../../shell/open.svelte'
   import { titleWithUnit, measureOf, formatMeasure, withoutBreaks } from '../measures'
   import { openMedian, openRun } from '../openRun'

@@ -1,7 +1,7 @@
 <!-- The list of earlier sweeps on this server. -->
 <script lang="ts">
   import { asProblem } from '../../wire/api'
-  import { count, plural } from '../../format'
+  import { count, plural } from '../../util/format'
   import Icon from '../../ui/Icon.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import type { Job, Problem } from '../../wire/messages.gen'

@@ -1,6 +1,6 @@
 <!-- Settings, progress and actions of a sweep. -->
 <script lang="ts">
-  import { durationText, count, plural, capitalise } from '../../format'
+  import { durationText, count, plural, capitalise } from '../../util/format'
   import Unreachable from '../../share/Unreachable.svelte'
   import CopyField from '../../ui/CopyField.svelte'
   import Icon from '../../ui/Icon.svelte'

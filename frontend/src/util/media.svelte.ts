@@ -1,4 +1,4 @@
-import { embedding } from './embed/embedding'
+import { embedding } from './embedding'
 
 /** The sizes that the page adapts to. */
 class Media {

@@ -1,5 +1,5 @@
 /** Light or dark: as chosen on the page, else as the system says. */
-import { embedding, type ThemeName } from './embed/embedding'
+import { embedding, type ThemeName } from './embedding'
 import { inBrowser, readText, saveText } from './storage'
 
 const KEY = 'ringcast.theme'
