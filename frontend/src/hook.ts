@@ -8,7 +8,7 @@
  *     ringcast.timeX(83)             where the timeline shows a virtual time
  */
 import { FLAG, LINK } from './run/model'
-import { radioOf } from './setup/radios'
+import { radioOf } from './run/radios'
 import { run } from './run/run.svelte'
 import { session } from './run/session.svelte'
 

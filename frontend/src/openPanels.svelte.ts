@@ -2,7 +2,7 @@
 import type { Point, Via } from './canvas/types'
 import { embedding } from './util/embedding'
 import { media } from './util/media.svelte'
-import type { Tint } from './radioUse/tints'
+import type { Tint } from './run/tints'
 import type { CommandName } from './run/scenario'
 
 /** A command that waits for its place in the picture; node: null for a new one. */

@@ -1,9 +1,9 @@
 <!-- What can be done to the network as a whole. -->
 <script lang="ts">
-  import { COMMANDS } from './commands'
+  import { COMMANDS } from '../run/commands'
   import { act, cutInTwo, publishSome, restoreAll, subscribeSome } from './actions'
   import { loseAsMeasured, losesTooLittle } from '../setup/measured'
-  import { stopsOrStarts } from '../setup/mobility'
+  import { stopsOrStarts } from '../run/mobility'
   import { run } from '../run/run.svelte'
   import { ui } from '../openPanels.svelte'
   import { embedding } from '../util/embedding'

@@ -1,7 +1,7 @@
 /** What a user can do to a node, a link and the whole network, by menus, buttons and keys. */
 import type { Glyph } from '../canvas/glyphs'
 import { momentText } from '../util/format'
-import { COMMANDS, fits } from './commands'
+import { COMMANDS, fits } from '../run/commands'
 import { FLAG, LINK } from '../run/model'
 import { notices } from '../notices.svelte'
 import { run } from '../run/run.svelte'

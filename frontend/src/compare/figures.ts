@@ -1,6 +1,6 @@
 /** The table that compares runs: its rows, which value is the best, and what follows from them in words. */
 import { andList, count, durationText, momentText, percentOf, plural } from '../util/format'
-import { eventTitle } from '../commands/commands'
+import { eventTitle } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
 import { quantityText } from '../util/units'
 import type { Figures, HealingFigures } from '../wire/messages.gen'

@@ -1,5 +1,5 @@
 /** "Is it always so?": the sweep that plays the compared runs with many seeds. */
-import { fits } from '../commands/commands'
+import { fits } from '../run/commands'
 import type { Scenario } from '../run/scenario'
 import { isSameValue } from '../sweep/compositeAxes'
 import type { Axis, PlainAxis, SweepDocument, Value } from '../sweep/document'

@@ -1,7 +1,7 @@
 /** What compared runs are called: by their protocol, and where two have the same, by what else differs. */
 import { capitalise } from '../util/format'
-import { radioOf } from '../setup/radios'
-import type { Radio } from '../setup/radios'
+import { radioOf } from '../run/radios'
+import type { Radio } from '../run/radios'
 import type { Scenario } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
 

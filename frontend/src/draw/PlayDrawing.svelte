@@ -4,7 +4,7 @@
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
   import { partsOf } from '../setup/network/reach'
-  import { radioModels, radioName, radioOf } from '../setup/radios'
+  import { radioModels, radioName, radioOf } from '../run/radios'
   import { download } from '../share/files'
   import { opening, withTopology } from '../shell/open.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'

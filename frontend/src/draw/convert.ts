@@ -2,7 +2,7 @@
 import type { World } from '../run/model'
 import { TRAFFIC_S } from '../run/scenario'
 import type { Scenario, Topology } from '../run/scenario'
-import { radioOf } from '../setup/radios'
+import { radioOf } from '../run/radios'
 import type { Param } from '../wire/messages.gen'
 import type { Variant } from '../wire/schema'
 import { nameProblem, placed } from './drawing'

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { folded, textOf } from '../inspector/eventLog'
+import { folded, textOf } from '../run/measures/eventLog'
 import { DeliveryRatio, WINDOW_S } from '../run/measures/deliveryRatio'
 import { question, rowText } from '../why/waterfall'
 import type { CompletionLine, Publication, Reached, Why } from '../wire/messages.gen'

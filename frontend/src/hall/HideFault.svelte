@@ -2,7 +2,7 @@
 <script lang="ts">
   import { LinkKind, linkKind } from '../canvas/tree'
   import { act, alive, isClient, sample } from '../commands/actions'
-  import { fits } from '../commands/commands'
+  import { fits } from '../run/commands'
   import { FLAG } from '../run/model'
   import { run } from '../run/run.svelte'
   import type { ScenarioEvent } from '../run/scenario'

@@ -1,11 +1,11 @@
 <!-- What happened, newest first, by node and by kind. -->
 <script lang="ts">
-  import { folded, groupOf, symbolOf, textOf } from './eventLog'
-  import type { Entry, Group, LogLine } from './eventLog'
+  import { folded, groupOf, symbolOf, textOf } from '../run/measures/eventLog'
+  import type { Entry, Group, LogLine } from '../run/measures/eventLog'
   import { comparison } from '../compare/comparison.svelte'
   import { ui } from '../openPanels.svelte'
   import { clock, plural } from '../util/format'
-  import { COMMANDS } from '../commands/commands'
+  import { COMMANDS } from '../run/commands'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
 

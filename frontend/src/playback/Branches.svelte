@@ -3,7 +3,7 @@
   import { momentText, plural } from '../util/format'
   import { notices } from '../notices.svelte'
   import { asEvent } from '../run/scenario'
-  import { eventTitle } from '../commands/commands'
+  import { eventTitle } from '../run/commands'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Branch, Difference } from '../wire/messages.gen'

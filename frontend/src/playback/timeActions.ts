@@ -2,7 +2,7 @@
 import { momentText } from '../util/format'
 import { notices } from '../notices.svelte'
 import { opening } from '../shell/open.svelte'
-import type { Target } from './past'
+import type { Target } from '../run/past'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import type { Until } from '../wire/messages.gen'

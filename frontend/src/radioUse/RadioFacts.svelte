@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte'
   import { quantityText } from '../util/units'
   import type { Usage } from '../wire/messages.gen'
-  import { TINTS } from './tints'
+  import { TINTS } from '../run/tints'
 
   /** `children`: further terms and values. */
   let { usage, children }: { usage: Usage; children?: Snippet } = $props()

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { ui } from '../openPanels.svelte'
-  import { TINTS, type Tint } from './tints'
+  import { TINTS, type Tint } from '../run/tints'
 
   function choose(tint: Tint | null): void {
     ui.tint = tint

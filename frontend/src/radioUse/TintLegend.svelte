@@ -7,7 +7,7 @@
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
   import { quantityText } from '../util/units'
-  import { scaleText, TINTS, topOf, type Tint } from './tints'
+  import { scaleText, TINTS, topOf, type Tint } from '../run/tints'
 
   let { tint }: { tint: Tint } = $props()
 

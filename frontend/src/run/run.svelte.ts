@@ -7,8 +7,8 @@
  */
 import { untrack } from 'svelte'
 import { OVERLAYS } from '../canvas/overlay/overlays'
-import { inWords, parseTopic, topicsOf, type Topic } from '../commands/topics'
-import { radioOf } from '../setup/radios'
+import { inWords, parseTopic, topicsOf, type Topic } from './topics'
+import { radioOf } from './radios'
 import { isEdited } from '../wire/diversion.svelte'
 import { FrameError, apply, decode, type Frame, type Model } from '../wire/frames'
 import type {

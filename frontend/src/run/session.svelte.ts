@@ -2,7 +2,7 @@
  * What exists once for all tracks: the clock, the role, the branches and the hall. It travels on the connection of the
  * first track, `run`.
  */
-import { Seeking, neighbour, timesOf, type Target } from '../playback/past'
+import { Seeking, neighbour, timesOf, type Target } from './past'
 import type {
   Branches,
   ClientMessage,

@@ -2,8 +2,8 @@
 <script lang="ts">
   import { media } from '../util/media.svelte'
   import { ui } from '../openPanels.svelte'
-  import { mobilityOf } from './mobility'
-  import { radioModels, radioName, radioOf } from './radios'
+  import { mobilityOf } from '../run/mobility'
+  import { radioModels, radioName, radioOf } from '../run/radios'
   import { run } from '../run/run.svelte'
   import type { Schema } from '../wire/schema'
   import WhenOpen from '../shell/WhenOpen.svelte'

@@ -3,7 +3,7 @@
   import { plural } from '../util/format'
   import { generatorsOf, topologyOf } from './network/generators'
   import { MovementFile } from './movementFile.svelte'
-  import { suggestField, mobilityOf } from './mobility'
+  import { suggestField, mobilityOf } from '../run/mobility'
   import { withTopology } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'

@@ -14,8 +14,8 @@
     radioModels,
     radioName,
     radioOf,
-  } from './radios'
-  import type { Radio } from './radios'
+  } from '../run/radios'
+  import type { Radio } from '../run/radios'
   import { run } from '../run/run.svelte'
   import { allValid, changed, fieldsWith, valuesOf } from '../wire/schema'
   import type { Variant } from '../wire/schema'

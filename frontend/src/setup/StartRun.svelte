@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte'
   import { plural } from '../util/format'
   import { ui } from '../openPanels.svelte'
-  import { fits } from '../commands/commands'
+  import { fits } from '../run/commands'
   import { opening, withChange } from '../shell/open.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

@@ -2,7 +2,7 @@
 import { notices } from '../notices.svelte'
 import { api, asProblem } from '../wire/api'
 import { opening } from '../shell/open.svelte'
-import { companions, presetsOf, radioModels, radioOf } from './radios'
+import { companions, presetsOf, radioModels, radioOf } from '../run/radios'
 import { run } from '../run/run.svelte'
 import type { Scenario } from '../run/scenario'
 

@@ -3,7 +3,7 @@ import { api, asProblem } from '../wire/api'
 import type { FileChoice } from '../wire/api'
 import type { Problem, UploadedNetwork } from '../wire/messages.gen'
 import { FileReading } from './network/fileReading.svelte'
-import { movesUntil } from './mobility'
+import { movesUntil } from '../run/mobility'
 import { withTopology } from '../shell/open.svelte'
 import type { Scenario, Topology } from '../run/scenario'
 

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte'
   import { durationText, clock, count, plural, elapsedTime, warningText } from '../util/format'
   import { deliveredShare } from '../run/measures/deliveryRatio'
-  import { stopsOrStarts } from '../setup/mobility'
+  import { stopsOrStarts } from '../run/mobility'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { onTick } from '../animationLoop'

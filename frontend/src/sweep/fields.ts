@@ -1,14 +1,14 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
-import { eventTitle } from '../commands/commands'
+import { eventTitle } from '../run/commands'
 import { SEED } from '../util/numberRange'
-import { mobilityOf } from '../setup/mobility'
+import { mobilityOf } from '../run/mobility'
 import type { Scenario } from '../run/scenario'
 import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField } from '../wire/schema'
 import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
 import type { Option, PlainAxis } from './document'
-import { radioModels, radioOf } from '../setup/radios'
+import { radioModels, radioOf } from '../run/radios'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
 
 /** A field of the document that can vary. */

@@ -1,6 +1,6 @@
 /** Waits for a busy server, and says so. Loaded when the first request is refused. */
 import { mount } from 'svelte'
-import Waiting, { type Wait } from '../shell/Waiting.svelte'
+import Waiting, { type Wait } from './Waiting.svelte'
 import { pauseMs } from './retryAfter'
 
 const waiting = $state({ all: [] as Wait[] })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { scaleText, topOf } from '../../radioUse/tints'
+import { scaleText, topOf } from '../../run/tints'
 import { luminance } from '../theme'
 import { middleOf, stepOf, tintColors } from './tint'
 

@@ -1,5 +1,5 @@
 /** The scenario of the present run, for other code. */
-import { fits } from '../../commands/commands'
+import { fits } from '../../run/commands'
 import { withoutDefaults, type Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 

@@ -1,5 +1,5 @@
 /** Rebuilds the stopwatch and the marks of the timeline from the past. */
-import { effectOf, marks, sentenceOf } from '../../commands/commands'
+import { effectOf, marks, sentenceOf } from '../commands'
 import { FLAG } from '../model'
 import type { Curves, Mark, State } from '../model'
 import type { ScenarioEvent } from '../scenario'

@@ -1,7 +1,7 @@
 /** What the panels show about one run: summary, stopwatch, marks, delivery ratio and log. Updated ten times a second. */
-import { commandLines, withLines, type LogLine } from '../../inspector/eventLog'
-import { rightSince } from '../../playback/past'
-import { movesUntil } from '../../setup/mobility'
+import { commandLines, withLines, type LogLine } from './eventLog'
+import { rightSince } from '../past'
+import { movesUntil } from '../mobility'
 import { addSample, type Frame, type Model } from '../../wire/frames'
 import type { History, Protocol, RunState } from '../../wire/messages.gen'
 import type { Mark } from '../model'

@@ -3,7 +3,7 @@
   import { count, plural } from '../../util/format'
   import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
   import { asMeasured } from '../measured'
-  import { movesUntil } from '../mobility'
+  import { movesUntil } from '../../run/mobility'
   import { opening, withTopology } from '../../shell/open.svelte'
   import { keepNodes, linksWithin, partsOf } from './reach'
   import type { Written } from './reach'

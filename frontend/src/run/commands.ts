@@ -3,8 +3,8 @@ import type { Glyph } from '../canvas/glyphs'
 import { nameList } from '../util/format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'
-import type { Effect, Mark } from '../run/model'
-import type { CommandName, NodeChoice, NodesByRole, ScenarioEvent } from '../run/scenario'
+import type { Effect, Mark } from './model'
+import type { CommandName, NodeChoice, NodesByRole, ScenarioEvent } from './scenario'
 import { inWords } from './topics'
 
 export interface Declaration {

@@ -1,5 +1,5 @@
 /** What subscriptions and publications are about: a channel, or attributes where the protocol knows them. */
-import type { ScenarioEvent } from '../run/scenario'
+import type { ScenarioEvent } from './scenario'
 
 type Values = NonNullable<ScenarioEvent['content']>[string]
 export type Topic = Pick<ScenarioEvent, 'channel' | 'content'>

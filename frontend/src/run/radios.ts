@@ -2,8 +2,8 @@
 import { capitalise } from '../util/format'
 import { fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
-import type { Scenario } from '../run/scenario'
-import type { World } from '../run/model'
+import type { Scenario } from './scenario'
+import type { World } from './model'
 import type { Param, Protocol } from '../wire/messages.gen'
 
 export type Radio = { kind: string } & Record<string, unknown>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { addSample } from '../wire/frames'
-import { createCurves } from '../run/model'
-import type { Mark } from '../run/model'
+import { createCurves } from './model'
+import type { Mark } from './model'
 import { Seeking, neighbour, rightSince, timesOf } from './past'
 
 describe('neighbour', () => {

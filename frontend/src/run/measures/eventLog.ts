@@ -1,11 +1,11 @@
 /** The event log: lines as data, and what they say. */
-import type { Glyph } from '../canvas/glyphs'
-import { plural } from '../util/format'
-import type { Line, LossLine, Protocol, Publication } from '../wire/messages.gen'
-import { COMMANDS, eventTitle } from '../commands/commands'
-import { lossReasons } from '../run/measures/losses'
-import { reachedText, sendsText, soFar } from '../run/measures/outcome'
-import type { ScenarioEvent } from '../run/scenario'
+import type { Glyph } from '../../canvas/glyphs'
+import { plural } from '../../util/format'
+import type { Line, LossLine, Protocol, Publication } from '../../wire/messages.gen'
+import { COMMANDS, eventTitle } from '../commands'
+import { lossReasons } from './losses'
+import { reachedText, sendsText, soFar } from './outcome'
+import type { ScenarioEvent } from '../scenario'
 
 export interface CommandLine {
   kind: 'command'

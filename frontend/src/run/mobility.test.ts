@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { movesUntil, stopsOrStarts, suggestField } from './mobility'
-import type { Scenario, ScenarioEvent } from '../run/scenario'
+import type { Scenario, ScenarioEvent } from './scenario'
 
 const scenario = (kind: string, events: ScenarioEvent[] = []): Scenario => ({
   version: 1,

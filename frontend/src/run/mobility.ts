@@ -1,6 +1,6 @@
 /** What a scenario says about nodes that move by themselves. */
-import type { World } from '../run/model'
-import type { Scenario } from '../run/scenario'
+import type { World } from './model'
+import type { Scenario } from './scenario'
 
 export type Mobility = { kind: string } & Record<string, unknown>
 

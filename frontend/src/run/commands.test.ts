@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
 import { COMMANDS, effectOf, fits, marks, sentenceOf, eventTitle } from './commands'
-import type { ScenarioEvent } from '../run/scenario'
+import type { ScenarioEvent } from './scenario'
 
 const name = (id: string): string => id.toUpperCase()
 

@@ -1,5 +1,5 @@
 /** Moments of a run to go to, and what was wrong there. */
-import type { Curves, Mark } from '../run/model'
+import type { Curves, Mark } from './model'
 
 /** What the user can jump to. */
 export type Target = 'fault' | 'publication' | 'miss'
