@@ -1,6 +1,6 @@
 <!-- The message that a node got, the rules that ran, the variables that changed, and what it sent. -->
 <script lang="ts">
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import type { RuleCall } from '../wire/messages.gen'
   import { fieldsText, outputText } from './calls'
   import { reading } from './reading.svelte'

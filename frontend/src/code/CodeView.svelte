@@ -3,7 +3,7 @@
   import RunChoice from '../compare/RunChoice.svelte'
   import { embedding } from '../util/embedding'
   import { media } from '../util/media.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import Files from './Files.svelte'
   import { reading } from './reading.svelte'

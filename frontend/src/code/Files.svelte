@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte'
   import { capitalise } from '../util/format'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import Reader from './Reader.svelte'
   import { reading } from './reading.svelte'

@@ -1,9 +1,9 @@
 <!-- Buttons to step by event, and what the event did at its node. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { plural } from '../util/format'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import Icon from '../ui/Icon.svelte'

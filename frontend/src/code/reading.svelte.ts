@@ -3,7 +3,7 @@
  * the track or moment that it is about, so it is gone as soon as another is shown.
  */
 import { untrack } from 'svelte'
-import { comparison } from '../compare/comparison.svelte'
+import { comparison } from '../state/comparison.svelte'
 import { run, type Run } from '../run/run.svelte'
 import { asProblem, json, part, patiently } from '../wire/api'
 import type { FileLines, ProtocolSource, StepTrace } from '../wire/messages.gen'

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { COMMANDS } from '../run/commands'
   import { act, cutInTwo, publishSome, restoreAll, subscribeSome } from './actions'
-  import { loseAsMeasured, losesTooLittle } from '../setup/measured'
+  import { loseAsMeasured, losesTooLittle } from '../state/measured'
   import { stopsOrStarts } from '../run/mobility'
   import { run } from '../run/run.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { embedding } from '../util/embedding'
   import { inPage } from '../wire/connection'
   import ChannelChoice from './ChannelChoice.svelte'

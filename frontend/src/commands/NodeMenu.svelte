@@ -5,12 +5,12 @@
   import { run } from '../run/run.svelte'
   import type { Run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import ChannelChoice from './ChannelChoice.svelte'
   import Icon from '../ui/Icon.svelte'
   import LossField from './LossField.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
-  import { titleOf } from '../inspector/node'
+  import { titleOf } from '../state/node'
 
   interface Props {
     /** The track whose map has the target. */

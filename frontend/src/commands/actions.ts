@@ -3,11 +3,11 @@ import type { Glyph } from '../canvas/glyphs'
 import { momentText } from '../util/format'
 import { COMMANDS, fits } from '../run/commands'
 import { FLAG, LINK } from '../run/model'
-import { notices } from '../notices.svelte'
+import { notices } from '../state/notices.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
-import { ui } from '../openPanels.svelte'
+import { ui } from '../state/openPanels.svelte'
 
 export interface Action {
   label: string

@@ -1,7 +1,7 @@
 <!-- Which protocol to play beside the present one. Other parameters and radios are chosen in their own forms. -->
 <script lang="ts">
   import ErrorMessage from '../ui/ErrorMessage.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { api, asProblem } from '../wire/api'

@@ -4,7 +4,7 @@
   import { run } from '../run/run.svelte'
   import { api } from '../wire/api'
   import type { Figures } from '../wire/messages.gen'
-  import { comparison } from './comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import FiguresTable from './FiguresTable.svelte'
 
   const EVERY_MS = 2000

@@ -4,7 +4,7 @@
   import { run } from '../run/run.svelte'
   import { draft } from '../sweep/draft.svelte'
   import { withoutBreaks } from '../sweep/measures'
-  import { sweepPage } from '../sweep/page.svelte'
+  import { sweepPage } from '../state/sweepPage.svelte'
   import { api } from '../wire/api'
   import { findingOf, inWords, notesOf, rowsOf, totalsOf, worthFrom } from './figures'
   import type { ComparedFigures } from './figures'

@@ -4,7 +4,7 @@
   import { andList } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { comparison } from './comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { firstDifference, sameSoFar } from './difference'
 
   const EVERY_S = 1

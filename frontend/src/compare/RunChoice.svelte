@@ -1,6 +1,6 @@
 <!-- In a comparison: tells which track a panel shows, and chooses another. -->
 <script lang="ts">
-  import { comparison } from './comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
 </script>
 
 {#if comparison.compares}

@@ -2,12 +2,12 @@
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import { capitalise, count } from '../util/format'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { soFar } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
-  import { comparison } from './comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
 
   let { of }: { of: Run } = $props()
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { firstDifference, sameSoFar } from './difference'
-import { isBehind } from './behind'
+import { isBehind } from '../state/behind'
 import type { Observed } from './difference'
 
 /** `wrong`: the wrong variables at 0, 1, 2 … s; `reached`: who got the publications at 5, 6, 7 … s, of 14. */

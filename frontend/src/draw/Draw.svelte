@@ -1,7 +1,7 @@
 <!-- The editor for networks: it covers the page, and the current run goes on behind it. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { inBrowser } from '../util/storage'
   import DocsLink from '../shell/DocsLink.svelte'

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Help from '../shell/Help.svelte'
   import Icon from '../ui/Icon.svelte'
-  import { opening } from '../shell/open.svelte'
+  import { opening } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { showsPanel } from '../util/embedding'

@@ -5,9 +5,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { embedding } from '../util/embedding'
-  import { introduction } from '../introduction.svelte'
-  import { notices } from '../notices.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { introduction } from '../state/introduction.svelte'
+  import { notices } from '../state/notices.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'

@@ -1,12 +1,12 @@
 <!-- In the first minute: a router on the way of the reports, to switch off. -->
 <script lang="ts">
-  import { onTick } from '../animationLoop'
+  import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'
-  import { introduction } from '../introduction.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { act } from '../commands/actions'
   import { nodeToFail } from './nodeToFail'
-  import { routeOf } from './route'
+  import { routeOf } from '../state/route'
   import { run } from '../run/run.svelte'
 
   /** Where a node is in the picture, px. */

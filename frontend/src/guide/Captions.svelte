@@ -1,13 +1,13 @@
 <!-- In the first minute: a sentence about what has just happened. It stays until the reader moves on. -->
 <script lang="ts">
   import { act, alive } from '../commands/actions'
-  import { introduction } from '../introduction.svelte'
-  import type { Chapter } from '../introduction.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { introduction } from '../state/introduction.svelte'
+  import type { Chapter } from '../state/introduction.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { detourText } from './detour'
-  import { routeOf } from './route'
+  import { routeOf } from '../state/route'
 
   let { chapter }: { chapter: Exclude<Chapter, 'fault'> } = $props()
 

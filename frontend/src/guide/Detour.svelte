@@ -1,10 +1,10 @@
 <!-- In the first minute: where the report after the fault left the way of the one before. -->
 <script lang="ts">
-  import { onTick } from '../animationLoop'
+  import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'
-  import { introduction } from '../introduction.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { detourOf } from './detour'
-  import type { Hop } from './route'
+  import type { Hop } from '../state/route'
 
   /** Where a node is in the picture, px. */
   let { find }: { find: (node: number) => Point } = $props()

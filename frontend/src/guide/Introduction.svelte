@@ -1,6 +1,6 @@
 <!-- In the first minute: the captions, which are loaded once a router is off. -->
 <script lang="ts">
-  import { introduction } from '../introduction.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { overlayOf, run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

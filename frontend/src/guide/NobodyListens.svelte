@@ -5,7 +5,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { media } from '../util/media.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
 
   let dismissed = $state('')

@@ -1,7 +1,7 @@
 <!-- The network in three sentences. -->
 <script lang="ts">
   import { clock, count, plural } from '../util/format'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { publicationSentence } from './publicationSentence'
   import { routingSentences, kindOf, stateSentences } from './sentences'
   import { outcomeOf } from '../run/measures/outcome'

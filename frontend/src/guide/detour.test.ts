@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Report } from '../introduction.svelte'
+import type { Report } from '../state/introduction.svelte'
 import { detourOf, detourText } from './detour'
 
 /** A report that goes along these nodes to subscriber "s". */

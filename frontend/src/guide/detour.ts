@@ -1,8 +1,8 @@
 /** Compares a report after the first fault with one before it. */
 import { plural } from '../util/format'
-import type { Report } from '../introduction.svelte'
-import { linksOnlyIn } from './route'
-import type { Hop } from './route'
+import type { Report } from '../state/introduction.svelte'
+import { linksOnlyIn } from '../state/route'
+import type { Hop } from '../state/route'
 
 /** The links that only the earlier report took, and those that only the later one took; null: that is not known yet. */
 export function detourOf(before: Report | null, after: Report | null): { left: Hop[]; taken: Hop[] } | null {

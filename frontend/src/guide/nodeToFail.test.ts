@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { createState, FLAG } from '../run/model'
 import type { World } from '../run/model'
 import { nodeToFail } from './nodeToFail'
-import type { Hop } from './route'
+import type { Hop } from '../state/route'
 
 /** 0 publishes along a line to 6. 2, 4 and 6 subscribe; 7 subscribes beside 2. 8 and 9 are not on the route. */
 // prettier-ignore

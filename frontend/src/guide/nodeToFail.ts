@@ -1,7 +1,7 @@
 /** Chooses a router to switch off first. */
 import { FLAG } from '../run/model'
 import type { State, World } from '../run/model'
-import type { Hop } from './route'
+import type { Hop } from '../state/route'
 
 /**
  * A router on the route that neither subscribes nor publishes, and without which the network stays connected; -1: none.

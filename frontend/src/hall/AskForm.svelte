@@ -1,6 +1,6 @@
 <!-- The presenter's question. Each kind of answer comes with a question that is ready to ask. -->
 <script lang="ts">
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Ask } from '../wire/messages.gen'

@@ -3,7 +3,7 @@
   import { count, plural } from '../util/format'
   import Inline from '../lessons/Inline.svelte'
   import { current } from '../lessons/lesson.svelte.js'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import { act } from '../commands/actions'
   import { run } from '../run/run.svelte'

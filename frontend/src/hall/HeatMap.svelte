@@ -1,6 +1,6 @@
 <!-- The answers of a poll on the map: the more votes a node or link has, the wider and darker its mark. -->
 <script lang="ts">
-  import { onTick } from '../animationLoop'
+  import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

@@ -1,7 +1,7 @@
 <!-- Above the run while a hidden fault is looked for, and with the answer afterwards. -->
 <script lang="ts">
   import { momentText, plural } from '../util/format'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'

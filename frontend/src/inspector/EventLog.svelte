@@ -2,8 +2,8 @@
 <script lang="ts">
   import { folded, groupOf, symbolOf, textOf } from '../run/measures/eventLog'
   import type { Entry, Group, LogLine } from '../run/measures/eventLog'
-  import { comparison } from '../compare/comparison.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { comparison } from '../state/comparison.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { clock, plural } from '../util/format'
   import { COMMANDS } from '../run/commands'
   import GlyphIcon from '../ui/GlyphIcon.svelte'

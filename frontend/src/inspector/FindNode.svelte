@@ -1,11 +1,11 @@
 <!-- Finds a node by its name. -->
 <script lang="ts">
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
-  import { glyphOf, roleOf } from './node'
+  import { glyphOf, roleOf } from '../state/node'
   import { submit } from '../util/forms'
 
   const MOST = 8

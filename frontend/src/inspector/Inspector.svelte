@@ -3,10 +3,10 @@
 -->
 <script lang="ts">
   import { OVERLAYS } from '../canvas/overlay/overlays'
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import RunChoice from '../compare/RunChoice.svelte'
-  import { ui } from '../openPanels.svelte'
-  import type { View } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import type { View } from '../state/openPanels.svelte'
   import { overlayOf, run } from '../run/run.svelte'
   import LinkFacts from './LinkFacts.svelte'
   import NodeFacts from './NodeFacts.svelte'

@@ -1,7 +1,7 @@
 <!-- What was published and sent, in figures. -->
 <script lang="ts">
   import { count, plural } from '../util/format'
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { media } from '../util/media.svelte'
   import RadioTotals from '../radioUse/RadioTotals.svelte'
   import TintChoice from '../radioUse/TintChoice.svelte'

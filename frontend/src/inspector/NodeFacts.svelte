@@ -3,7 +3,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { media } from '../util/media.svelte'
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import ActionButtons from '../commands/ActionButtons.svelte'
   import ChannelChoice from '../commands/ChannelChoice.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -11,7 +11,7 @@
   import Popover from '../ui/Popover.svelte'
   import RoutingTable from './RoutingTable.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
-  import { glyphOf, roleOf, wrongLayers } from './node'
+  import { glyphOf, roleOf, wrongLayers } from '../state/node'
 
   let { v }: { v: number } = $props()
 

@@ -1,14 +1,14 @@
 <!-- Phone: what is selected, with its four actions; drawn up, everything about it. -->
 <script lang="ts">
   import { linkActions, nodeActions } from '../commands/actions'
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import ActionButtons from '../commands/ActionButtons.svelte'
   import Inspector from './Inspector.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
-  import { roleOf, titleOf, wrongLayers } from './node'
+  import { roleOf, titleOf, wrongLayers } from '../state/node'
 
   const shown = $derived(comparison.inspected)
   const version = $derived(shown.summary?.version ?? 0)

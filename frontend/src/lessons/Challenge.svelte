@@ -1,7 +1,7 @@
 <!-- The challenge at the end of a lesson: the engine judges the run while it goes on. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { notices } from '../notices.svelte'
+  import { notices } from '../state/notices.svelte'
   import Unreachable from '../share/Unreachable.svelte'
   import CopyField from '../ui/CopyField.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -11,7 +11,7 @@
   import { api, asProblem, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Challenge, Result } from '../wire/messages.gen'
-  import { isBetter, keep, ownBest } from './challenge'
+  import { isBetter, keep, ownBest } from '../state/challenge'
   import Inline from './Inline.svelte'
   import type { OpenLesson } from './lesson.svelte.js'
 

@@ -4,13 +4,13 @@
   import { draft } from '../code/edit/draft.svelte'
   import { trial } from '../code/edit/trial.svelte'
   import { media } from '../util/media.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { opening } from '../shell/open.svelte'
+  import { opening } from '../state/open.svelte'
   import Icon from '../ui/Icon.svelte'
   import type { Exercise } from '../wire/messages.gen'
-  import { EXERCISE, solvedExercises } from './exercises.svelte'
+  import { EXERCISE, solvedExercises } from '../state/exercises.svelte'
   import Prose from './Prose.svelte'
 
   /** `next`: the title of the next exercise. */

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte'
   import { reading } from '../code/reading.svelte'
   import { linesText } from '../code/rules'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { session } from '../run/session.svelte'
   import { media } from '../util/media.svelte'
   import Icon from '../ui/Icon.svelte'

@@ -2,14 +2,14 @@
  * The open lesson. Its steps are parts of a run that the engine has played before, so the moment shown says how far a
  * step is: wherever the time line leads, the lesson follows.
  */
-import { notices } from '../notices.svelte'
-import { ui } from '../openPanels.svelte'
-import type { LessonAsked } from '../openPanels.svelte'
-import { opening } from '../shell/open.svelte'
+import { notices } from '../state/notices.svelte'
+import { ui } from '../state/openPanels.svelte'
+import type { LessonAsked } from '../state/openPanels.svelte'
+import { opening } from '../state/open.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import type { Scenario } from '../run/scenario'
-import { SPEEDS } from '../playback/timeActions'
+import { SPEEDS } from '../state/timeActions'
 import { api, asProblem } from '../wire/api'
 import type { Exercise, Lesson, LessonStep, Result } from '../wire/messages.gen'
 

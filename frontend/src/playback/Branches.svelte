@@ -1,7 +1,7 @@
 <!-- The other ways that the run has gone, below the overview: each leaves it where the two part. -->
 <script lang="ts">
   import { momentText, plural } from '../util/format'
-  import { notices } from '../notices.svelte'
+  import { notices } from '../state/notices.svelte'
   import { asEvent } from '../run/scenario'
   import { eventTitle } from '../run/commands'
   import { run } from '../run/run.svelte'

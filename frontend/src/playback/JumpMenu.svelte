@@ -1,7 +1,7 @@
 <!-- Moments to jump to, and single steps, each with its key. -->
 <script lang="ts">
   import { session } from '../run/session.svelte'
-  import { TIME_ACTIONS, untilChoices, untilText } from './timeActions'
+  import { TIME_ACTIONS, untilChoices, untilText } from '../state/timeActions'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
 

@@ -3,7 +3,7 @@
   import { momentText } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { fork, replaySlowly } from './timeActions'
+  import { fork, replaySlowly } from '../state/timeActions'
   import Icon from '../ui/Icon.svelte'
   import JumpMenu from './JumpMenu.svelte'
   import SkipBack from './SkipBack.svelte'

@@ -1,7 +1,7 @@
 <!-- The last minute as thin lines, for a projector: one for each layer, or for each compared run. -->
 <script lang="ts">
   import { humps } from '../canvas/timeline/humps'
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { run, type Run } from '../run/run.svelte'
 
   const WINDOW_S = 60

@@ -1,6 +1,6 @@
 <!-- What the radios of a track have used together. The server counts it while this is shown. -->
 <script lang="ts">
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import type { Run } from '../run/run.svelte'
   import { quantityText } from '../util/units'
   import RadioFacts from './RadioFacts.svelte'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { TINTS, type Tint } from '../run/tints'
 
   function choose(tint: Tint | null): void {

@@ -1,9 +1,9 @@
 <!-- Tints the maps of all tracks on one scale while it is shown, and explains the colours. -->
 <script lang="ts">
   import { middleOf, paintTint, tintColors } from '../canvas/map/tint'
-  import { comparison } from '../compare/comparison.svelte'
-  import { ui } from '../openPanels.svelte'
-  import { tinting } from '../stage/picture.svelte'
+  import { comparison } from '../state/comparison.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { tinting } from '../state/picture.svelte'
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
   import { quantityText } from '../util/units'

@@ -5,13 +5,13 @@
  * See docs/adr/0014-edited-code-runs-in-a-sandbox.md.
  */
 import { untrack } from 'svelte'
-import { notices } from '../notices.svelte'
-import { ui } from '../openPanels.svelte'
+import { notices } from '../state/notices.svelte'
+import { ui } from '../state/openPanels.svelte'
 import type { Start } from '../pageServer/engine.svelte'
 import { PageServer, type SocketLike } from '../pageServer/pageServer'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import { opening } from '../shell/open.svelte'
+import { opening } from '../state/open.svelte'
 import { watchPath } from '../util/url'
 import { ApiError, api, asProblem, post } from '../wire/api'
 import { EDITED, diversion, isEdited } from '../wire/diversion.svelte'

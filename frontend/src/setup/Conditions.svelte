@@ -1,7 +1,7 @@
 <!-- What surrounds the protocol, behind one button: radio, traffic, movement and seed. -->
 <script lang="ts">
   import { media } from '../util/media.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { mobilityOf } from '../run/mobility'
   import { radioModels, radioName, radioOf } from '../run/radios'
   import { run } from '../run/run.svelte'

@@ -4,7 +4,7 @@
   import { generatorsOf, topologyOf } from './network/generators'
   import { MovementFile } from './movementFile.svelte'
   import { suggestField, mobilityOf } from '../run/mobility'
-  import { withTopology } from '../shell/open.svelte'
+  import { withTopology } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
   import { api, asProblem } from '../wire/api'

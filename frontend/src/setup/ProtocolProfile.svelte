@@ -2,8 +2,8 @@
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
   import type { Demo, Protocol } from '../wire/messages.gen'
-  import { playDemo } from '../shell/demos'
-  import { opening } from '../shell/open.svelte'
+  import { playDemo } from '../state/demos'
+  import { opening } from '../state/open.svelte'
   import DocsLink from '../shell/DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'

@@ -2,9 +2,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { plural } from '../util/format'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { fits } from '../run/commands'
-  import { opening, withChange } from '../shell/open.svelte'
+  import { opening, withChange } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Scenario, Variant } from '../run/scenario'

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { api, asProblem } from '../wire/api'
   import { count, plural } from '../util/format'
-  import { opening } from '../shell/open.svelte'
+  import { opening } from '../state/open.svelte'
 
   import { run } from '../run/run.svelte'
   import { TRAFFIC_S } from '../run/scenario'

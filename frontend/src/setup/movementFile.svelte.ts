@@ -2,9 +2,9 @@
 import { api, asProblem } from '../wire/api'
 import type { FileChoice } from '../wire/api'
 import type { Problem, UploadedNetwork } from '../wire/messages.gen'
-import { FileReading } from './network/fileReading.svelte'
+import { FileReading } from '../state/fileReading.svelte'
 import { movesUntil } from '../run/mobility'
-import { withTopology } from '../shell/open.svelte'
+import { withTopology } from '../state/open.svelte'
 import type { Scenario, Topology } from '../run/scenario'
 
 export class MovementFile {

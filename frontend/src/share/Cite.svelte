@@ -6,7 +6,7 @@
   import { api, asProblem } from '../wire/api'
   import type { Problem, SharedLink } from '../wire/messages.gen'
   import { bibtex } from './cite'
-  import { fileName, save } from './files'
+  import { fileName, save } from '../state/files'
 
   /** `plugin`: the file with the run's edited code. */
   let { link, plugin = '' }: { link: SharedLink; plugin?: string } = $props()

@@ -1,10 +1,10 @@
 <!-- The map as a file: a picture, a drawing, or a short film. -->
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
-  import { shownMaps } from '../stage/picture.svelte'
+  import { shownMaps } from '../state/picture.svelte'
   import { CLIP_S, clip } from './clip.svelte'
   import { asPng, asSvg } from './picture'
-  import { save } from './files'
+  import { save } from '../state/files'
 
   let { title }: { title: string } = $props()
   const type = clip.type()

@@ -1,6 +1,6 @@
 <!-- An address as a large QR code, to be read from the back row. An address that others cannot open gets none. -->
 <script lang="ts">
-  import type { Code } from '../openPanels.svelte'
+  import type { Code } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { watchPath } from '../util/url'
   import WhenOpen from '../shell/WhenOpen.svelte'

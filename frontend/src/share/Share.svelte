@@ -1,6 +1,6 @@
 <!-- The button that opens the ways to share a run. They are loaded when they are needed. -->
 <script lang="ts">
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import WhenOpen from '../shell/WhenOpen.svelte'
   import Icon from '../ui/Icon.svelte'

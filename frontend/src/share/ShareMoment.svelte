@@ -3,7 +3,7 @@
   import { onDestroy, onMount } from 'svelte'
   import EmbedCode from '../embed/EmbedCode.svelte'
   import { momentText } from '../util/format'
-  import { ui, WATCH_CODE } from '../openPanels.svelte'
+  import { ui, WATCH_CODE } from '../state/openPanels.svelte'
   import CopyField from '../ui/CopyField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { run } from '../run/run.svelte'

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { momentText } from '../util/format'
   import { session } from '../run/session.svelte'
-  import { replayFrom } from '../playback/timeActions'
+  import { replayFrom } from '../state/timeActions'
   import Icon from '../ui/Icon.svelte'
 </script>
 

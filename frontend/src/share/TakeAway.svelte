@@ -6,7 +6,7 @@
   import { asProblem, part, post, request } from '../wire/api'
   import { inPage } from '../wire/connection'
   import type { Problem } from '../wire/messages.gen'
-  import { download } from './files'
+  import { download } from '../state/files'
 
   const NAME = 'ringcast.html'
 

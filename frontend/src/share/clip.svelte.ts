@@ -1,10 +1,10 @@
 /** Records the map for some seconds, also while its panel is closed. */
-import { onTick } from '../animationLoop'
-import { notices } from '../notices.svelte'
-import { shownMaps } from '../stage/picture.svelte'
+import { onTick } from '../state/animationLoop'
+import { notices } from '../state/notices.svelte'
+import { shownMaps } from '../state/picture.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import { save } from './files'
+import { save } from '../state/files'
 import { draw, size } from './picture'
 
 export const CLIP_S = 8

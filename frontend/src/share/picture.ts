@@ -1,9 +1,9 @@
 /** The map as a picture file, with a line that says what it shows. */
 import { SvgContext } from '../canvas/svg'
 import { readTheme } from '../canvas/theme'
-import { comparison } from '../compare/comparison.svelte'
+import { comparison } from '../state/comparison.svelte'
 import { clock } from '../util/format'
-import { shownMaps, tinting } from '../stage/picture.svelte'
+import { shownMaps, tinting } from '../state/picture.svelte'
 import { run } from '../run/run.svelte'
 
 const TITLE_PX = 44

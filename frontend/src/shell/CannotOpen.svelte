@@ -1,7 +1,7 @@
 <!-- Why no run can be shown, and what to do next. -->
 <script lang="ts">
   import { engine } from '../pageServer/engine.svelte'
-  import { opening } from './open.svelte'
+  import { opening } from '../state/open.svelte'
   import { publicPath } from '../util/rootPath'
   import { OWN_PAGE } from '../wire/api'
   import DocsLink from './DocsLink.svelte'

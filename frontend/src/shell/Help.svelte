@@ -1,6 +1,6 @@
 <!-- The button Help. Its panel is loaded when somebody opens it. -->
 <script lang="ts">
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import DocsLink from './DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'

@@ -1,9 +1,9 @@
 <!-- What Help offers below the documentation: its pages for the present view, the keys, and what this is. -->
 <script lang="ts">
   import { media } from '../util/media.svelte'
-  import { ui } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { session } from '../run/session.svelte'
-  import { sweepPage } from '../sweep/page.svelte'
+  import { sweepPage } from '../state/sweepPage.svelte'
   import { theme } from '../util/theme.svelte'
   import About from './About.svelte'
   import DocsLink from './DocsLink.svelte'

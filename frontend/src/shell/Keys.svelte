@@ -1,9 +1,9 @@
 <!-- Every key there is. -->
 <script lang="ts">
   import { keysFor } from '../commands/actions'
-  import { TIME_ACTIONS } from '../playback/timeActions'
-  import type { TimeAction } from '../playback/timeActions'
-  import { ui } from '../openPanels.svelte'
+  import { TIME_ACTIONS } from '../state/timeActions'
+  import type { TimeAction } from '../state/timeActions'
+  import { ui } from '../state/openPanels.svelte'
   import { inPage } from '../wire/connection'
   import DocsLink from './DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { momentText } from '../util/format'
-  import { notices } from '../notices.svelte'
+  import { notices } from '../state/notices.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
 

@@ -1,8 +1,8 @@
 <!-- On small screens: the run, its events, and everything else. -->
 <script lang="ts">
   import { embedding } from '../util/embedding'
-  import { ui } from '../openPanels.svelte'
-  import type { Tab } from '../openPanels.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import type { Tab } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import type { IconName } from '../ui/Icon.svelte'
 

@@ -1,6 +1,6 @@
 <!-- A ring around a node that a lesson is about. -->
 <script lang="ts">
-  import { onTick } from '../animationLoop'
+  import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'
   import { run } from '../run/run.svelte'
 

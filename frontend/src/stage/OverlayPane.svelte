@@ -3,13 +3,13 @@
   import { onMount } from 'svelte'
   import { OverlayView } from '../canvas/overlay'
   import { OVERLAYS } from '../canvas/overlay/overlays'
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { media } from '../util/media.svelte'
   import { FLAG } from '../run/model'
   import { run } from '../run/run.svelte'
   import type { Run } from '../run/run.svelte'
-  import { ui } from '../openPanels.svelte'
-  import { describePicture, followPage, paintRun } from './picture.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { describePicture, followPage, paintRun } from '../state/picture.svelte'
 
   /** `shown` and `name` stay the same. */
   let { shown, name, hidden = false }: { shown: Run; name: string; hidden?: boolean } = $props()

@@ -1,8 +1,8 @@
 <!-- The map and the overlay of each track, side by side; on an upright screen one track above the other. -->
 <script lang="ts">
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import RunHead from '../compare/RunHead.svelte'
-  import type { Pane } from '../openPanels.svelte'
+  import type { Pane } from '../state/openPanels.svelte'
   import { overlayOf } from '../run/run.svelte'
   import NetworkPane from './NetworkPane.svelte'
   import OverlayPane from './OverlayPane.svelte'

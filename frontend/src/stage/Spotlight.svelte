@@ -1,8 +1,8 @@
 <!-- Where the presenter points: the rest of the picture is darker. Watchers see it, too. -->
 <script lang="ts">
   import type { Point } from '../canvas/types'
-  import { onTick } from '../animationLoop'
-  import { ui } from '../openPanels.svelte'
+  import { onTick } from '../state/animationLoop'
+  import { ui } from '../state/openPanels.svelte'
   import { session } from '../run/session.svelte'
 
   /** The network's coordinates at a point of the picture, px. */

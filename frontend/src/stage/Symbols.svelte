@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Glyph } from '../canvas/glyphs'
   import { lossReasons } from '../run/measures/losses'
-  import { comparison } from '../compare/comparison.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import TintChoice from '../radioUse/TintChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 

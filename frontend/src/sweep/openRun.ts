@@ -1,11 +1,11 @@
 /** Opens the run of a dot, shortly before its worst moment, and compares its digest. */
 import { asProblem } from '../wire/api'
 import { clock, capitalise } from '../util/format'
-import { opening } from '../shell/open.svelte'
+import { opening } from '../state/open.svelte'
 import { asScenario } from '../run/scenario'
 import type { SweepRun } from '../wire/messages.gen'
 import { sweepsApi } from './api'
-import { sweepPage } from './page.svelte'
+import { sweepPage } from '../state/sweepPage.svelte'
 import type { Result } from './result.svelte'
 import { pointName } from './dimensions'
 

@@ -2,8 +2,8 @@
 <script lang="ts">
   import { reading } from '../code/reading.svelte'
   import { loadCode } from '../laterPanels'
-  import { ui } from '../openPanels.svelte'
-  import { comparison } from '../compare/comparison.svelte'
+  import { ui } from '../state/openPanels.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import RunChoice from '../compare/RunChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'

@@ -1,5 +1,5 @@
 /** Checks the draft in the sandbox. The page asks for each few cases, so cancelling is asking no more. */
-import { exerciseOf, solvedExercises } from '../../lessons/exercises.svelte'
+import { exerciseOf, solvedExercises } from '../../state/exercises.svelte'
 import { run } from '../../run/run.svelte'
 import { session } from '../../run/session.svelte'
 import { sandbox } from '../../sandbox/sandbox.svelte'

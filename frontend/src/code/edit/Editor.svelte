@@ -2,10 +2,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import { media } from '../../util/media.svelte'
-  import { ui } from '../../openPanels.svelte'
+  import { ui } from '../../state/openPanels.svelte'
   import { run } from '../../run/run.svelte'
   import { sandbox } from '../../sandbox/sandbox.svelte'
-  import { download } from '../../share/files'
+  import { download } from '../../state/files'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import Warning from '../../ui/Warning.svelte'

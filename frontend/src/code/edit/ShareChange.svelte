@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import { momentText } from '../../util/format'
-  import { ui } from '../../openPanels.svelte'
+  import { ui } from '../../state/openPanels.svelte'
   import { publicPath } from '../../util/rootPath'
   import { run } from '../../run/run.svelte'
   import { sandbox } from '../../sandbox/sandbox.svelte'

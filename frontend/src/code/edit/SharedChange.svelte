@@ -1,8 +1,8 @@
 <!-- A link with changed code: shows the difference, and runs it only when the visitor chooses to. -->
 <script lang="ts">
   import { EditorView } from '@codemirror/view'
-  import { ui } from '../../openPanels.svelte'
-  import { opening } from '../../shell/open.svelte'
+  import { ui } from '../../state/openPanels.svelte'
+  import { opening } from '../../state/open.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import Warning from '../../ui/Warning.svelte'

@@ -1,5 +1,5 @@
 /** What a draft is made from: a protocol's name, the template, or `exercise:NAME`. */
-import { EXERCISE, exerciseOf } from '../../lessons/exercises.svelte'
+import { EXERCISE, exerciseOf } from '../../state/exercises.svelte'
 import { ApiError, json, part } from '../../wire/api'
 import type { Code } from '../../wire/messages.gen'
 import { changedText, checksum, type Change } from './changeLink'

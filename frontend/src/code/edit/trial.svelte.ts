@@ -1,6 +1,6 @@
 /** Plays edited code in the sandbox, and keeps what it has raised and printed. */
 import { plural } from '../../util/format'
-import { notices } from '../../notices.svelte'
+import { notices } from '../../state/notices.svelte'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
 import { session } from '../../run/session.svelte'

@@ -1,7 +1,7 @@
 <!-- The buttons that open the editor for networks. -->
 <script lang="ts">
   import { MOST_NODES } from '../../draw/limits'
-  import { ui } from '../../openPanels.svelte'
+  import { ui } from '../../state/openPanels.svelte'
   import { run } from '../../run/run.svelte'
   import Icon from '../../ui/Icon.svelte'
 

@@ -1,7 +1,7 @@
 <!-- A file's first lines beside the choice of its format, and for a table which column is which. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
-  import type { FileReading } from './fileReading.svelte'
+  import type { FileReading } from '../../state/fileReading.svelte'
   import type { NetworkFormat } from '../../wire/messages.gen'
 
   interface Props {

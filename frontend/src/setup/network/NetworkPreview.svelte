@@ -2,9 +2,9 @@
 <script lang="ts">
   import { count, plural } from '../../util/format'
   import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
-  import { asMeasured } from '../measured'
+  import { asMeasured } from '../../state/measured'
   import { movesUntil } from '../../run/mobility'
-  import { opening, withTopology } from '../../shell/open.svelte'
+  import { opening, withTopology } from '../../state/open.svelte'
   import { keepNodes, linksWithin, partsOf } from './reach'
   import type { Written } from './reach'
   import { TRAFFIC_S } from '../../run/scenario'

@@ -7,7 +7,7 @@
   import type { Axis } from '../document'
   import { draft } from '../draft.svelte'
   import { DURATION, FIRST_SEED, SEEDS } from '../fields'
-  import { sweepPage } from '../page.svelte'
+  import { sweepPage } from '../../state/sweepPage.svelte'
   import AxisBox from './AxisBox.svelte'
   import DocumentText from './DocumentText.svelte'
   import MeasurePicker from './MeasurePicker.svelte'

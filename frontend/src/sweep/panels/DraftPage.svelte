@@ -3,7 +3,7 @@
   import './zones.css'
   import { draft } from '../draft.svelte'
   import DraftForm from './DraftForm.svelte'
-  import { sweepPage } from '../page.svelte'
+  import { sweepPage } from '../../state/sweepPage.svelte'
   import SavedSweeps from './SavedSweeps.svelte'
   import FieldList from './FieldList.svelte'
 

@@ -6,7 +6,7 @@
   import { sweepsApi } from '../api'
   import { asPng, asSvg } from '../charts/export'
   import type { Result } from '../result.svelte'
-  import { download } from '../../share/files'
+  import { download } from '../../state/files'
 
   let { result }: { result: Result } = $props()
   let open = $state(false)

@@ -1,6 +1,6 @@
 <!-- Says that the results are those of another engine version, and offers new ones. -->
 <script lang="ts">
-  import { sweepPage } from '../page.svelte'
+  import { sweepPage } from '../../state/sweepPage.svelte'
   import type { Result } from '../result.svelte'
 
   let { result }: { result: Result } = $props()

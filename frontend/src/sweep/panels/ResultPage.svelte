@@ -2,7 +2,7 @@
 <script lang="ts">
   import './zones.css'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
-  import { sweepPage } from '../page.svelte'
+  import { sweepPage } from '../../state/sweepPage.svelte'
   import type { Result } from '../result.svelte'
   import Disconnected from './Disconnected.svelte'
   import ChartPane from './ChartPane.svelte'

@@ -1,7 +1,7 @@
 <!-- The selected run: network, figures, rank among its seeds, and the button to open it. -->
 <script lang="ts">
   import { clock, count, capitalise } from '../../util/format'
-  import { opening } from '../../shell/open.svelte'
+  import { opening } from '../../state/open.svelte'
   import { titleWithUnit, measureOf, formatMeasure, withoutBreaks } from '../measures'
   import { openMedian, openRun } from '../openRun'
   import { pointName } from '../dimensions'

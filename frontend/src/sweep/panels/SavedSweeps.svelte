@@ -6,7 +6,7 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import type { Job, Problem } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
-  import { sweepPage } from '../page.svelte'
+  import { sweepPage } from '../../state/sweepPage.svelte'
   import StateSign from './StateSign.svelte'
 
   let jobs = $state.raw<Job[] | null>(null)

@@ -11,7 +11,7 @@
   import type { Axis } from '../document'
   import { draft } from '../draft.svelte'
   import { measureOf } from '../measures'
-  import { sweepPage } from '../page.svelte'
+  import { sweepPage } from '../../state/sweepPage.svelte'
   import type { Result } from '../result.svelte'
   import Exports from './Exports.svelte'
   import StateSign from './StateSign.svelte'

@@ -1,7 +1,7 @@
 /** Runs on a radio that loses what the routers of a map measured. */
-import { notices } from '../notices.svelte'
+import { notices } from './notices.svelte'
 import { api, asProblem } from '../wire/api'
-import { opening } from '../shell/open.svelte'
+import { opening } from './open.svelte'
 import { companions, presetsOf, radioModels, radioOf } from '../run/radios'
 import { run } from '../run/run.svelte'
 import type { Scenario } from '../run/scenario'

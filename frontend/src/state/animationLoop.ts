@@ -1,6 +1,6 @@
 /** The animation loop of the page. */
-import { run } from './run/run.svelte'
-import { session } from './run/session.svelte'
+import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 
 type Tick = (now: number, speed: number) => void
 

@@ -1,6 +1,6 @@
 /** The tracks of the session: `run`, and those compared with it, each with a connection of its own. */
 import { untrack } from 'svelte'
-import { onTick } from '../animationLoop'
+import { onTick } from './animationLoop'
 import { sameLink } from '../run/network'
 import { Run, run, type Selection } from '../run/run.svelte'
 import { session, type Lane } from '../run/session.svelte'

@@ -2,9 +2,9 @@
  * The first minute: a visitor switches off a router and sees the others heal, and a report take another way. Then the
  * parts of the page appear, one after the other. Only the visitor moves it on.
  */
-import type { Hop } from './guide/route'
-import { inBrowser, saveText } from './util/storage'
-import type { Publication } from './wire/messages.gen'
+import type { Hop } from './route'
+import { inBrowser, saveText } from '../util/storage'
+import type { Publication } from '../wire/messages.gen'
 
 export type Chapter = 'fault' | 'healing' | 'detour' | 'layers' | 'overlay'
 

@@ -1,7 +1,7 @@
 /** How a file is read: its beginning as the server saw it, and the format and columns that the user chose. */
-import { ApiError, asProblem } from '../../wire/api'
-import type { FileChoice } from '../../wire/api'
-import type { FilePreview, Problem, UploadedNetwork } from '../../wire/messages.gen'
+import { ApiError, asProblem } from '../wire/api'
+import type { FileChoice } from '../wire/api'
+import type { FilePreview, Problem, UploadedNetwork } from '../wire/messages.gen'
 
 export class FileReading {
   preview = $state.raw<FilePreview | null>(null)

@@ -1,9 +1,9 @@
 /** Which panels and menus are open. */
-import type { Point, Via } from './canvas/types'
-import { embedding } from './util/embedding'
-import { media } from './util/media.svelte'
-import type { Tint } from './run/tints'
-import type { CommandName } from './run/scenario'
+import type { Point, Via } from '../canvas/types'
+import { embedding } from '../util/embedding'
+import { media } from '../util/media.svelte'
+import type { Tint } from '../run/tints'
+import type { CommandName } from '../run/scenario'
 
 /** A command that waits for its place in the picture; node: null for a new one. */
 export type Placing = { do: CommandName; node: number | null } | null

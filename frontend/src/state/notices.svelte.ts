@@ -1,5 +1,5 @@
 /** Short messages about errors and changes. */
-import type { Problem } from './wire/messages.gen'
+import type { Problem } from '../wire/messages.gen'
 
 export interface Notice {
   id: number

@@ -1,7 +1,7 @@
 /** Everything that leads through time, each with its key: the time line, the list of keys and the keyboard read this. */
 import { momentText } from '../util/format'
-import { notices } from '../notices.svelte'
-import { opening } from '../shell/open.svelte'
+import { notices } from './notices.svelte'
+import { opening } from './open.svelte'
 import type { Target } from '../run/past'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'

@@ -1,13 +1,13 @@
 /** What the pictures of the network and of its ring have in common: they follow the run and the theme. */
 import type { TintPainter } from '../canvas/map/scene'
 import type { Picture } from '../canvas/picture'
-import { onTick } from '../animationLoop'
-import { introduction } from '../introduction.svelte'
+import { onTick } from './animationLoop'
+import { introduction } from './introduction.svelte'
 import type { MessageKind } from '../run/model'
 import { run } from '../run/run.svelte'
 import type { Run } from '../run/run.svelte'
 import { theme } from '../util/theme.svelte'
-import { ui } from '../openPanels.svelte'
+import { ui } from './openPanels.svelte'
 
 export interface ShownMap {
   readonly size: { width: number; height: number }

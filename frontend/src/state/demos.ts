@@ -1,8 +1,8 @@
 /** Opens the small runs that explain a protocol. */
-import { introduction } from '../introduction.svelte'
-import { notices } from '../notices.svelte'
-import { ui } from '../openPanels.svelte'
-import { sweepPage } from '../sweep/page.svelte'
+import { introduction } from './introduction.svelte'
+import { notices } from './notices.svelte'
+import { ui } from './openPanels.svelte'
+import { sweepPage } from './sweepPage.svelte'
 import { api, asProblem } from '../wire/api'
 import type { Demo } from '../wire/messages.gen'
 import { opening } from './open.svelte'
