@@ -1,6 +1,6 @@
 import './app.css'
 import { mount } from 'svelte'
-import App from './App.svelte'
+import App from './shell/App.svelte'
 import { applyTheme } from './util/theme.svelte'
 
 applyTheme()

@@ -1,6 +1,6 @@
 <!-- The source of the inspected run's protocol and layers, to read or to edit. -->
 <script lang="ts">
-  import RunChoice from '../compare/RunChoice.svelte'
+  import RunChoice from '../ui/RunChoice.svelte'
   import { embedding } from '../util/embedding'
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'

@@ -36,7 +36,7 @@
 <Popover label="Act on the network" bind:open align="right" width={328} buttonClass="acts-button">
   {#snippet button()}<Icon name="bolt" /><span class="wide">Act</span><Icon name="chevron" small />{/snippet}
   {#if hiding}
-    {#await import('../hall/HideFault.svelte') then { default: HideFault }}
+    {#await import('./HideFault.svelte') then { default: HideFault }}
       <HideFault ondone={() => (open = false)} />
     {/await}
   {/if}

@@ -4,7 +4,7 @@
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { inBrowser } from '../util/storage'
-  import DocsLink from '../shell/DocsLink.svelte'
+  import DocsLink from '../ui/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
   import { fromWorld } from './convert'
   import { Editor } from './editor.svelte'

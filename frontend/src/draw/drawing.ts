@@ -1,6 +1,6 @@
 /** A network as somebody draws it. Every change gives a new drawing; one that changes nothing gives the same. */
 import type { Point } from '../canvas/types'
-import { LONGEST_NAME, MOST_NODES } from './limits'
+import { LONGEST_NAME, MOST_NODES } from '../setup/network/drawingLimits'
 
 export interface DrawnNode extends Point {
   name: string

@@ -17,7 +17,7 @@ import type { Drawing, Item } from './drawing'
 import { BLANK, NO_HISTORY, readHistory, record, redo, saveHistory, undo } from './history'
 import type { Draft, History } from './history'
 import { layOut } from './layout'
-import { MOST_NODES } from './limits'
+import { MOST_NODES } from '../setup/network/drawingLimits'
 import { drawingOf, parse, toText } from './text'
 import type { Mistake } from './text'
 

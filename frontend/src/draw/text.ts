@@ -2,7 +2,7 @@
 import { TOO_MANY, keyOf, nameProblem, neighboursOf, nodeNamed, placed } from './drawing'
 import type { Drawing, Link } from './drawing'
 import { layOut } from './layout'
-import { MOST_NODES } from './limits'
+import { MOST_NODES } from '../setup/network/drawingLimits'
 
 export interface Graph {
   names: string[]

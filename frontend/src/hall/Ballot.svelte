@@ -5,7 +5,7 @@
   import { run } from '../run/run.svelte'
   import type { Poll } from '../wire/messages.gen'
   import { keepVote, ownVote } from './ownVote'
-  import { placeName, selectedLinks, selectedPlace } from './places'
+  import { placeName, selectedLinks, selectedPlace } from '../commands/places'
 
   let { poll }: { poll: Poll } = $props()
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Inline from '../lessons/Inline.svelte'
   import type { Poll } from '../wire/messages.gen'
-  import { placeName } from './places'
+  import { placeName } from '../commands/places'
 
   let { poll }: { poll: Poll } = $props()
 

@@ -11,7 +11,7 @@
   import AskForm from './AskForm.svelte'
   import Ballot from './Ballot.svelte'
   import Bars from './Bars.svelte'
-  import { guess, placeName } from './places'
+  import { guess, placeName } from '../commands/places'
 
   const poll = $derived(ui.asking ? null : session.poll)
   const watchers = $derived((run.state?.viewers ?? 1) - 1)

@@ -5,7 +5,7 @@
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { guess, placeName, selectedLinks, selectedPlace } from './places'
+  import { guess, placeName, selectedLinks, selectedPlace } from '../commands/places'
 
   const hunt = $derived(run.state?.hunt)
   const plant = $derived(

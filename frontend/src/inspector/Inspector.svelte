@@ -4,13 +4,13 @@
 <script lang="ts">
   import { OVERLAYS } from '../canvas/overlay/overlays'
   import { comparison } from '../state/comparison.svelte'
-  import RunChoice from '../compare/RunChoice.svelte'
+  import RunChoice from '../ui/RunChoice.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { View } from '../state/openPanels.svelte'
   import { overlayOf, run } from '../run/run.svelte'
   import LinkFacts from './LinkFacts.svelte'
   import NodeFacts from './NodeFacts.svelte'
-  import OverlayPane from '../stage/OverlayPane.svelte'
+  import OverlayPane from '../structure/OverlayPane.svelte'
   import Words from '../guide/Words.svelte'
 
   /** Whether it is all there is: on small screens the rest has places of its own. */

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { notices } from '../state/notices.svelte'
-  import Unreachable from '../share/Unreachable.svelte'
+  import Unreachable from '../ui/Unreachable.svelte'
   import CopyField from '../ui/CopyField.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'

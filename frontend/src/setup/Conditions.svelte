@@ -6,7 +6,7 @@
   import { radioModels, radioName, radioOf } from '../run/radios'
   import { run } from '../run/run.svelte'
   import type { Schema } from '../wire/schema'
-  import WhenOpen from '../shell/WhenOpen.svelte'
+  import WhenOpen from '../ui/WhenOpen.svelte'
   import Icon from '../ui/Icon.svelte'
   import MobilityPicker from './MobilityPicker.svelte'
   import Popover from '../ui/Popover.svelte'

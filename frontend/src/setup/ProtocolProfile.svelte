@@ -4,7 +4,7 @@
   import type { Demo, Protocol } from '../wire/messages.gen'
   import { playDemo } from '../state/demos'
   import { opening } from '../state/open.svelte'
-  import DocsLink from '../shell/DocsLink.svelte'
+  import DocsLink from '../ui/DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
 

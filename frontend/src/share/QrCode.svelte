@@ -3,13 +3,13 @@
   import type { Code } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { watchPath } from '../util/url'
-  import WhenOpen from '../shell/WhenOpen.svelte'
+  import WhenOpen from '../ui/WhenOpen.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
   import { asProblem, publicOrigin } from '../wire/api'
   import { inPage } from '../wire/connection'
   import { asPath, qrCode } from './qr'
-  import { whyUnreachable } from './reach'
+  import { whyUnreachable } from '../ui/reach'
 
   let { url, title, onleave }: Code & { onleave: () => void } = $props()
 

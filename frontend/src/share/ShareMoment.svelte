@@ -1,7 +1,7 @@
 <!-- A link to the moment shown, and below it the other ways to share a run, one at a time. -->
 <script lang="ts">
   import { onDestroy, onMount } from 'svelte'
-  import EmbedCode from '../embed/EmbedCode.svelte'
+  import EmbedCode from './EmbedCode.svelte'
   import { momentText } from '../util/format'
   import { ui, WATCH_CODE } from '../state/openPanels.svelte'
   import CopyField from '../ui/CopyField.svelte'
@@ -14,9 +14,9 @@
   import type { Problem, SharedLink, ShortLink } from '../wire/messages.gen'
   import Cite from './Cite.svelte'
   import Pictures from './Pictures.svelte'
-  import { whyUnreachable } from './reach'
+  import { whyUnreachable } from '../ui/reach'
   import TakeAway from './TakeAway.svelte'
-  import Unreachable from './Unreachable.svelte'
+  import Unreachable from '../ui/Unreachable.svelte'
 
   /** While somebody types, wait so long for the next letter. */
   const TYPING_MS = 300

@@ -1,7 +1,7 @@
 <!-- The button Help. Its panel is loaded when somebody opens it. -->
 <script lang="ts">
   import { ui } from '../state/openPanels.svelte'
-  import DocsLink from './DocsLink.svelte'
+  import DocsLink from '../ui/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
 </script>

@@ -6,7 +6,7 @@
   import { sweepPage } from '../state/sweepPage.svelte'
   import { theme } from '../util/theme.svelte'
   import About from './About.svelte'
-  import DocsLink from './DocsLink.svelte'
+  import DocsLink from '../ui/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
 
   function showKeys(): void {

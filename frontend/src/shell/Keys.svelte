@@ -5,7 +5,7 @@
   import type { TimeAction } from '../state/timeActions'
   import { ui } from '../state/openPanels.svelte'
   import { inPage } from '../wire/connection'
-  import DocsLink from './DocsLink.svelte'
+  import DocsLink from '../ui/DocsLink.svelte'
   import Icon from '../ui/Icon.svelte'
 
   const keysOf = (target: 'node' | 'link'): [string[], string][] =>

@@ -17,10 +17,10 @@
   import Conditions from '../setup/Conditions.svelte'
   import Help from './Help.svelte'
   import Icon from '../ui/Icon.svelte'
-  import PageInfo from './PageInfo.svelte'
+  import PageInfo from '../stage/PageInfo.svelte'
   import Popover from '../ui/Popover.svelte'
-  import Share from '../share/Share.svelte'
-  import WhenOpen from './WhenOpen.svelte'
+  import Share from './Share.svelte'
+  import WhenOpen from '../ui/WhenOpen.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
   /** Describes generators and radios; empty until the server has answered. */

@@ -5,7 +5,7 @@
   import type { Pane } from '../state/openPanels.svelte'
   import { overlayOf } from '../run/run.svelte'
   import NetworkPane from './NetworkPane.svelte'
-  import OverlayPane from './OverlayPane.svelte'
+  import OverlayPane from '../structure/OverlayPane.svelte'
 
   /** `overlays`: whether they are shown here. A track without an overlay always shows its map. */
   let { pane, overlays }: { pane: Pane; overlays: boolean } = $props()

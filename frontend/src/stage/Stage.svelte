@@ -5,7 +5,7 @@
 <script lang="ts">
   import { OVERLAYS } from '../canvas/overlay/overlays'
   import { comparison } from '../state/comparison.svelte'
-  import RunChoice from '../compare/RunChoice.svelte'
+  import RunChoice from '../ui/RunChoice.svelte'
   import { showsPanel } from '../util/embedding'
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
@@ -16,18 +16,18 @@
   import { session } from '../run/session.svelte'
   import ActionsMenu from '../commands/ActionsMenu.svelte'
   import Advice from '../guide/Advice.svelte'
-  import CannotOpen from '../shell/CannotOpen.svelte'
+  import CannotOpen from './CannotOpen.svelte'
   import FindNode from '../inspector/FindNode.svelte'
   import Icon from '../ui/Icon.svelte'
   import Legend from './Legend.svelte'
   import NodeSheet from '../inspector/NodeSheet.svelte'
-  import OnDisk from '../shell/OnDisk.svelte'
-  import OpeningRun from '../shell/OpeningRun.svelte'
-  import OverlayPane from './OverlayPane.svelte'
+  import OnDisk from './OnDisk.svelte'
+  import OpeningRun from './OpeningRun.svelte'
+  import OverlayPane from '../structure/OverlayPane.svelte'
   import Pictures from './Pictures.svelte'
-  import Reconnecting from '../shell/Reconnecting.svelte'
+  import Reconnecting from './Reconnecting.svelte'
   import Stopwatch from './Stopwatch.svelte'
-  import Tabs from '../shell/Tabs.svelte'
+  import Tabs from './Tabs.svelte'
   import Words from '../guide/Words.svelte'
 
   const SENTENCE = 'A weather report crosses Leipzig, from router to router.'
@@ -158,7 +158,7 @@
         />{/await}
     </div>{/if}
   {#if media.compact && ui.tab === 'more'}<div class="over">
-      {#await import('../shell/MoreTab.svelte') then { default: MoreTab }}<MoreTab />{/await}
+      {#await import('./MoreTab.svelte') then { default: MoreTab }}<MoreTab />{/await}
     </div>{/if}
   {#if !run.summary}
     <p class={['opening', opening.still && 'still']} role="status"><span><OpeningRun /></span></p>

@@ -1,10 +1,10 @@
 <!-- How a publication reached its subscribers, and why some missed it: the answer of the server, with map and ring. -->
 <script lang="ts">
   import { reading } from '../code/reading.svelte'
-  import { loadCode } from '../laterPanels'
+  import { loadCode } from '../shell/laterPanels'
   import { ui } from '../state/openPanels.svelte'
   import { comparison } from '../state/comparison.svelte'
-  import RunChoice from '../compare/RunChoice.svelte'
+  import RunChoice from '../ui/RunChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Origin from '../inspector/Origin.svelte'

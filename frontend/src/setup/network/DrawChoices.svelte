@@ -1,6 +1,6 @@
 <!-- The buttons that open the editor for networks. -->
 <script lang="ts">
-  import { MOST_NODES } from '../../draw/limits'
+  import { MOST_NODES } from './drawingLimits'
   import { ui } from '../../state/openPanels.svelte'
   import { run } from '../../run/run.svelte'
   import Icon from '../../ui/Icon.svelte'

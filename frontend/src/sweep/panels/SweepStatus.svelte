@@ -1,7 +1,7 @@
 <!-- Settings, progress and actions of a sweep. -->
 <script lang="ts">
   import { durationText, count, plural, capitalise } from '../../util/format'
-  import Unreachable from '../../share/Unreachable.svelte'
+  import Unreachable from '../../ui/Unreachable.svelte'
   import CopyField from '../../ui/CopyField.svelte'
   import Icon from '../../ui/Icon.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'

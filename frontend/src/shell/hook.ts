@@ -7,10 +7,10 @@
  *     ringcast.nodes()               all ids
  *     ringcast.timeX(83)             where the timeline shows a virtual time
  */
-import { FLAG, LINK } from './run/model'
-import { radioOf } from './run/radios'
-import { run } from './run/run.svelte'
-import { session } from './run/session.svelte'
+import { FLAG, LINK } from '../run/model'
+import { radioOf } from '../run/radios'
+import { run } from '../run/run.svelte'
+import { session } from '../run/session.svelte'
 
 type Place = { x: number; y: number }
 

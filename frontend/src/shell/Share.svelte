@@ -2,7 +2,7 @@
 <script lang="ts">
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
-  import WhenOpen from '../shell/WhenOpen.svelte'
+  import WhenOpen from '../ui/WhenOpen.svelte'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
 </script>
@@ -16,7 +16,7 @@
   buttonLabel="Share"
 >
   {#snippet button()}<Icon name="share" /><span class="desk">Share</span>{/snippet}
-  {#await run.edited ? import('../code/edit/ShareChange.svelte') : import('./ShareMoment.svelte')}
+  {#await run.edited ? import('../code/edit/ShareChange.svelte') : import('../share/ShareMoment.svelte')}
     <p class="mute">Preparing the link…</p>
   {:then { default: ShareMoment }}
     <WhenOpen><ShareMoment /></WhenOpen>

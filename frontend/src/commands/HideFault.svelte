@@ -1,7 +1,7 @@
 <!-- Hides a fault at what is selected, else at random: then the projector gives nothing away. -->
 <script lang="ts">
   import { LinkKind, linkKind } from '../canvas/tree'
-  import { act, alive, isClient, sample } from '../commands/actions'
+  import { act, alive, isClient, sample } from './actions'
   import { fits } from '../run/commands'
   import { FLAG } from '../run/model'
   import { run } from '../run/run.svelte'

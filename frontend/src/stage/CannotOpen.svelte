@@ -4,7 +4,7 @@
   import { opening } from '../state/open.svelte'
   import { publicPath } from '../util/rootPath'
   import { OWN_PAGE } from '../wire/api'
-  import DocsLink from './DocsLink.svelte'
+  import DocsLink from '../ui/DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import PageInfo from './PageInfo.svelte'
 

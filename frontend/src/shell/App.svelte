@@ -1,28 +1,28 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte'
-  import { comparison } from './state/comparison.svelte'
-  import EmbedBar from './embed/EmbedBar.svelte'
-  import { embedding, showsPanel } from './util/embedding'
+  import { comparison } from '../state/comparison.svelte'
+  import EmbedBar from './EmbedBar.svelte'
+  import { embedding, showsPanel } from '../util/embedding'
   import { expose } from './hook'
-  import { introduction } from './state/introduction.svelte'
+  import { introduction } from '../state/introduction.svelte'
   import { loadCode, loadDraw, loadLessons, loadSweep, loadWhy } from './laterPanels'
-  import { press } from './commands/actions'
-  import { pressTime } from './state/timeActions'
-  import { media } from './util/media.svelte'
-  import { notices } from './state/notices.svelte'
-  import { opening, upload } from './state/open.svelte'
-  import { run } from './run/run.svelte'
-  import { session } from './run/session.svelte'
-  import { sweepPage } from './state/sweepPage.svelte'
-  import { keepRun } from './state/keptRun'
-  import { inPage } from './wire/connection'
-  import { ui, WATCH_CODE } from './state/openPanels.svelte'
-  import { readSweepPath, watchPath } from './util/url'
-  import Inspector from './inspector/Inspector.svelte'
-  import Stage from './stage/Stage.svelte'
-  import Tabs from './shell/Tabs.svelte'
-  import Timeline from './playback/Timeline.svelte'
-  import TopBar from './shell/TopBar.svelte'
+  import { press } from '../commands/actions'
+  import { pressTime } from '../state/timeActions'
+  import { media } from '../util/media.svelte'
+  import { notices } from '../state/notices.svelte'
+  import { opening, upload } from '../state/open.svelte'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { sweepPage } from '../state/sweepPage.svelte'
+  import { keepRun } from '../state/keptRun'
+  import { inPage } from '../wire/connection'
+  import { ui, WATCH_CODE } from '../state/openPanels.svelte'
+  import { readSweepPath, watchPath } from '../util/url'
+  import Inspector from '../inspector/Inspector.svelte'
+  import Stage from '../stage/Stage.svelte'
+  import Tabs from '../stage/Tabs.svelte'
+  import Timeline from '../playback/Timeline.svelte'
+  import TopBar from './TopBar.svelte'
 
   let stage = $state<ReturnType<typeof Stage>>()
   let dragging = $state(0)
@@ -221,7 +221,7 @@
     {/await}
   {:else}
     {#if learning}
-      {#await polling ? import('./hall/Hall.svelte') : loadLessons() then { default: Panel }}
+      {#await polling ? import('../hall/Hall.svelte') : loadLessons() then { default: Panel }}
         <Panel />
       {:catch}
         {@render unloaded()}
@@ -231,7 +231,7 @@
       <div class="split">
         <div class="middle">
           {#if run.welcomed && run.state?.hunt}
-            {#await import('./hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
+            {#await import('../hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
           {/if}
           <Stage bind:this={stage} />
         </div>
@@ -252,7 +252,7 @@
     {/if}
   {/if}
   {#if ui.keys}
-    {#await import('./shell/Keys.svelte') then { default: Keys }}
+    {#await import('./Keys.svelte') then { default: Keys }}
       <Keys />
     {:catch}
       {@render unloaded()}
@@ -266,7 +266,7 @@
     {/await}
   {/if}
   {#if ui.code}
-    {#await import('./share/QrCode.svelte') then { default: QrCode }}
+    {#await import('../share/QrCode.svelte') then { default: QrCode }}
       <QrCode {...ui.code} onleave={() => (ui.code = null)} />
     {:catch}
       {@render unloaded()}

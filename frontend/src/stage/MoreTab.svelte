@@ -1,6 +1,6 @@
 <!-- On phones: the menu of what the top bar has on larger screens. -->
 <script lang="ts">
-  import RunChoice from '../compare/RunChoice.svelte'
+  import RunChoice from '../ui/RunChoice.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
@@ -12,7 +12,7 @@
   import { showPublishedPsvr } from '../state/demos'
   import Icon from '../ui/Icon.svelte'
   import MessageCounts from '../inspector/MessageCounts.svelte'
-  import Symbols from '../stage/Symbols.svelte'
+  import Symbols from './Symbols.svelte'
 
   function learn(): void {
     ui.tab = 'run'

@@ -1,6 +1,6 @@
 /** A node or a link as an answer: its id, or the ids of its ends. */
 import { LINK } from '../run/model'
-import { act } from '../commands/actions'
+import { act } from './actions'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 

@@ -1,6 +1,6 @@
 <!-- In place of the top bar, when the page is inside another one. -->
 <script lang="ts">
-  import Help from '../shell/Help.svelte'
+  import Help from './Help.svelte'
   import Icon from '../ui/Icon.svelte'
   import { opening } from '../state/open.svelte'
   import { run } from '../run/run.svelte'

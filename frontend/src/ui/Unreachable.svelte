@@ -1,6 +1,6 @@
 <!-- Beside an address for others: a warning if they cannot open it. -->
 <script lang="ts">
-  import Warning from '../ui/Warning.svelte'
+  import Warning from './Warning.svelte'
   import { inPage } from '../wire/connection'
   import { whyUnreachable } from './reach'
 

@@ -1,0 +1,14 @@
+/** Panels that are loaded when somebody opens them. */
+export const loadWhy = () => import('../why/Why.svelte')
+
+export const loadCode = () => import('../code/CodeView.svelte')
+
+export const loadDraw = () => import('../draw/Draw.svelte')
+
+export const loadLessons = () => import('../lessons/Lessons.svelte')
+
+/** Sweeps need a server. A page without one does not contain them. */
+export const loadSweep =
+  import.meta.env.MODE === 'page'
+    ? () => Promise.reject(new Error('sweeps need a Ringcast server'))
+    : () => import('../sweep/panels/Sweep.svelte')
