@@ -9,7 +9,7 @@ import { summarise } from '../run/measures/summary'
 import { columnOf, createCurves, createFlights, createState } from '../run/model'
 import type { ScenarioEvent } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
-import { addSample } from '../wire/frames'
+import { addSample } from '../run/frames'
 import type { Outlook, Protocol } from '../wire/messages.gen'
 import { kindOf, stateSentences, stateWord } from './sentences'
 

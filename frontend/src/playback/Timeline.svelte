@@ -7,7 +7,7 @@
   import { comparison } from '../state/comparison.svelte'
   import { durationText, clock, count, plural, percentOf, times } from '../util/format'
   import { onTick } from '../state/animationLoop'
-  import { exposeTimes } from '../shell/hook'
+  import { exposeTimes } from '../state/hook'
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { Mark } from '../run/model'

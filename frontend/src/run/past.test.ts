@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { addSample } from '../wire/frames'
+import { addSample } from './frames'
 import { createCurves } from './model'
 import type { Mark } from './model'
 import { Seeking, neighbour, rightSince, timesOf } from './past'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { companions, edited, longestLink, powerFor, radioModels, radioName, radioOf } from './radios'
-import { SCHEMA } from '../setup/schemaFixture'
+import { SCHEMA } from '../wire/schemaFixture'
 import type { Param, Protocol } from '../wire/messages.gen'
 
 const ROLES: Record<string, string> = {

@@ -10,7 +10,7 @@ import { OVERLAYS } from '../canvas/overlay/overlays'
 import { inWords, parseTopic, topicsOf, type Topic } from './topics'
 import { radioOf } from './radios'
 import { isEdited } from '../wire/diversion.svelte'
-import { FrameError, apply, decode, type Frame, type Model } from '../wire/frames'
+import { FrameError, apply, decode, type Frame, type Model } from './frames'
 import type {
   ClientMessage,
   EventMessage,

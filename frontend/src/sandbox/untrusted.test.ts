@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readSavedSession, saveSession } from '../util/url'
+import { readSavedSession, saveSession } from '../state/url'
 import { inSandbox, isForSandbox } from './routing'
 import { readBody, readMessage } from './untrusted'
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Code } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
-  import { watchPath } from '../util/url'
+  import { watchPath } from '../state/url'
   import WhenOpen from '../ui/WhenOpen.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'

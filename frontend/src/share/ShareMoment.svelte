@@ -8,7 +8,7 @@
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { run } from '../run/run.svelte'
   import { publicPath } from '../util/rootPath'
-  import { LONG_LINK, watchPath } from '../util/url'
+  import { LONG_LINK, watchPath } from '../state/url'
   import { api, asProblem, patiently, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Problem, SharedLink, ShortLink } from '../wire/messages.gen'

@@ -1,7 +1,7 @@
 <!-- The page as one file that needs no server. A server puts the run into it. -->
 <script lang="ts">
   import { publicPath } from '../util/rootPath'
-  import { LONG_LINK } from '../util/url'
+  import { LONG_LINK } from '../state/url'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import { asProblem, part, post, request } from '../wire/api'
   import { inPage } from '../wire/connection'

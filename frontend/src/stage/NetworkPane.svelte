@@ -6,7 +6,7 @@
   import type { Hit, Padding, Point, Via } from '../canvas/types'
   import { comparison } from '../state/comparison.svelte'
   import { count } from '../util/format'
-  import { exposePlaces } from '../shell/hook'
+  import { exposePlaces } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { opening } from '../state/open.svelte'

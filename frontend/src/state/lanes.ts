@@ -1,7 +1,7 @@
 /** One lane of the time line for each compared run: how many variables were wrong in all of its layers together. */
 import { createCurves } from '../run/model'
 import type { Curves } from '../run/model'
-import { addSample } from '../wire/frames'
+import { addSample } from '../run/frames'
 
 /** Nobody waits for a run that is further behind than this: it is being replayed, or has stopped. */
 const MOST_BEHIND_S = 5

@@ -21,8 +21,8 @@ import {
   saveSession,
   saveWatched,
   watchPath,
-} from '../util/url'
-import type { Address } from '../util/url'
+} from './url'
+import type { Address } from './url'
 import { CLOSE } from '../wire/messages.gen'
 import { FileReading } from './fileReading.svelte'
 import type { Created, NewSession, Problem, Protocol, UploadedNetwork } from '../wire/messages.gen'

@@ -1,6 +1,6 @@
 /** Whether the page shows a run or a sweep, by the path of the address. */
 import { publicPath } from '../util/rootPath'
-import { readSweepPath } from '../util/url'
+import { readSweepPath } from './url'
 
 class SweepPage {
   /** `id` null: a new sweep; null: a run. */

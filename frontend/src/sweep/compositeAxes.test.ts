@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Scenario, Topology } from '../run/scenario'
 import type { CatalogueEntry } from '../wire/messages.gen'
 import { isOption } from './fields'
-import { SCHEMA } from '../setup/schemaFixture'
+import { SCHEMA } from '../wire/schemaFixture'
 import { isSameValue, networkOptions, radioOptions, sizeOf } from './compositeAxes'
 
 const entry = (

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { SCHEMA } from '../setup/schemaFixture'
+import { SCHEMA } from '../wire/schemaFixture'
 import type { Schema } from '../wire/schema'
 import type { Param, Protocol } from '../wire/messages.gen'
 import { choicesOf, fieldsToVary, matchingFields, titleOfPath } from './fields'

@@ -10,7 +10,7 @@
   import Pictures from '../../share/Pictures.svelte'
   import { whyUnreachable } from '../../ui/reach'
   import Unreachable from '../../ui/Unreachable.svelte'
-  import { LONG_LINK } from '../../util/url'
+  import { LONG_LINK } from '../../state/url'
   import CopyField from '../../ui/CopyField.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Warning from '../../ui/Warning.svelte'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { addSample } from '../../wire/frames'
+import { addSample } from '../frames'
 import { FLAG, createCurves, createState } from '../model'
 import { latestFault, previewEvent, replayStopwatch } from './history'
 import type { ScenarioEvent } from '../scenario'

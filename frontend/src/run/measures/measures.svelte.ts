@@ -2,7 +2,7 @@
 import { commandLines, withLines, type LogLine } from './eventLog'
 import { rightSince } from '../past'
 import { movesUntil } from '../mobility'
-import { addSample, type Frame, type Model } from '../../wire/frames'
+import { addSample, type Frame, type Model } from '../frames'
 import type { History, Protocol, RunState } from '../../wire/messages.gen'
 import type { Mark } from '../model'
 import type { Scenario, ScenarioEvent } from '../scenario'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Model } from '../../wire/frames'
+import type { Model } from '../frames'
 import { FLAG, createCurves, createFlights, createState, pushSample } from '../model'
 import { Stopwatch } from './stopwatch'
 import { summarise } from './summary'

@@ -1,5 +1,5 @@
 /** Summarises the model for the panels. */
-import type { Model } from '../../wire/frames'
+import type { Model } from '../frames'
 import { FLAG, LINK } from '../model'
 import type { Curves } from '../model'
 import type { Reading } from './stopwatch'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { checkField } from '../../wire/schema'
 import { generatorsOf, topologyOf } from './generators'
-import { SCHEMA } from '../schemaFixture'
+import { SCHEMA } from '../../wire/schemaFixture'
 
 it('a generator asks for the fields of its preset, which start with values that are allowed', () => {
   const generators = generatorsOf(SCHEMA)

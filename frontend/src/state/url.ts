@@ -1,8 +1,8 @@
 /** Reads addresses, and saves this tab's session. Links hold the run after the #, out of server logs. */
 
-import { embedding } from './embedding'
-import { publicPath, serverPath } from './rootPath'
-import { inTab, readJson, readText, saveText, type Store } from './storage'
+import { embedding } from '../util/embedding'
+import { publicPath, serverPath } from '../util/rootPath'
+import { inTab, readJson, readText, saveText, type Store } from '../util/storage'
 import { inPage } from '../wire/connection'
 import { isEdited } from '../wire/diversion.svelte'
 

@@ -5,9 +5,9 @@
  * connection restarts with a full frame. Columns are views of the received bytes: every payload is aligned, and
  * both ends are little-endian.
  */
-import { clearFlights, columnOf, originOf, pushFlight, pushLoss, pushSample } from '../run/model'
-import type { Curves, Flights, Places, State, World } from '../run/model'
-import { FRAME, HEADER_BYTES, SECTION, SECTION_HEADER_BYTES, WIRE_VERSION } from './messages.gen'
+import { clearFlights, columnOf, originOf, pushFlight, pushLoss, pushSample } from './model'
+import type { Curves, Flights, Places, State, World } from './model'
+import { FRAME, HEADER_BYTES, SECTION, SECTION_HEADER_BYTES, WIRE_VERSION } from '../wire/messages.gen'
 
 /** The bytes are not a valid frame. */
 export class FrameError extends Error {

@@ -1,5 +1,5 @@
 /** A scenario schema as the server writes it, with a few of its networks and radios; for tests. */
-import type { Schema } from '../wire/schema'
+import type { Schema } from './schema'
 
 const integer = (lo: number, hi = 20_000): Schema => ({ type: 'integer', minimum: lo, maximum: hi })
 const degree: Schema = { type: 'number', exclusiveMinimum: 0, maximum: 1000 }

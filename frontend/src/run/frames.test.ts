@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { FrameError, MOST_SAMPLES, addSample, apply, decode } from './frames'
 import type { Model } from './frames'
-import { createCurves, createFlights, createState, flightSlot } from '../run/model'
-import { worldOf } from '../run/worldFixture'
+import { createCurves, createFlights, createState, flightSlot } from './model'
+import { worldOf } from './worldFixture'
 
 type Piece = ['u8' | 'u32' | 'i32' | 'f32' | 'f64', number[]]
 const SIZE = { u8: 1, u32: 4, i32: 4, f32: 4, f64: 8 }
