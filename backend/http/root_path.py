@@ -19,7 +19,7 @@ def without_root_path(scope: Scope, root_path: str) -> Scope:
 
 
 def with_root_path(page: str, root_path: str) -> str:
-    """The page with the root path, where frontend/src/rootPath.ts reads it."""
+    """The page with the root path, where frontend/src/util/rootPath.ts reads it."""
     if not root_path:
         return page
     return page.replace("<title>", f'<meta name="ringcast-root-path" content="{root_path}" />\n<title>', 1)

@@ -25,7 +25,7 @@ Effect: TypeAlias = Literal["fault", "repair", "change", "none"]
 Symbol: TypeAlias = Literal[
     "cross", "restore", "corrupted", "pub", "sub", "storm", "loss", "move", "halt", "join"
 ]
-"""A symbol of frontend/src/canvas/glyphs.ts."""
+"""A symbol of frontend/src/run/symbols.ts."""
 
 
 class Wording(NamedTuple):

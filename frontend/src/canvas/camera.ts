@@ -3,14 +3,8 @@
  *
  * `screen = world × scale × aspect + offset`.
  */
+import type { Box } from '../util/box'
 import type { Padding, Point } from './types'
-
-export interface Box {
-  left: number
-  top: number
-  right: number
-  bottom: number
-}
 
 export interface Frame {
   /** Pixels per world unit, before the aspect. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { glyph, glyphSvg, type Glyph } from './glyphs'
+import { glyph, glyphSvg } from './glyphs'
+import { type Glyph } from '../run/symbols'
 
 const NODES: Glyph[] = [
   'forwards',

@@ -1,6 +1,7 @@
 /**
  * The symbols of the pictures and the page, as SVG path data. Each is readable without colour.
  */
+import type { Glyph, Loss } from '../run/symbols'
 import { n, shape } from './shapes'
 import type { Token } from './theme'
 
@@ -12,52 +13,6 @@ export interface Part {
   width?: number
   dash?: readonly number[]
 }
-
-export type Glyph =
-  | 'forwards'
-  | 'subscriber'
-  | 'broker'
-  | 'broker-subscriber'
-  | 'delivered'
-  | 'root'
-  | 'publisher'
-  | 'wrong'
-  | 'wrong-subscriber'
-  | 'wrong-delivered'
-  | 'wrong-root'
-  | 'learning'
-  | 'learned'
-  | 'missed'
-  | 'duplicates'
-  | 'failed'
-  | 'corrupted'
-  | 'pub'
-  | 'sub'
-  | 'structure'
-  | 'ok'
-  | 'bad'
-  | 'unchecked'
-  | 'cross'
-  | 'restore'
-  | 'tree'
-  | 'shortcut'
-  | 'excluded'
-  | 'dead'
-  | 'oneway'
-  | 'region'
-  | 'quality'
-  | 'storm'
-  | 'move'
-  | 'halt'
-  | 'join'
-  | 'differs'
-  | Loss
-
-/** Why a message was lost. */
-export type Loss = 'loss' | 'fading' | 'collision' | 'busy' | 'dead-end'
-
-/** Symbols in the order of DROP_REASONS. */
-export const LOSSES: readonly Loss[] = ['loss', 'dead-end', 'dead-end', 'loss', 'fading', 'collision', 'busy']
 
 /** Outline of a loss with radius `r`; the message came along +x. */
 export function lossShape(loss: Loss, r: number): string {

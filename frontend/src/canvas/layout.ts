@@ -1,6 +1,7 @@
 /** The positions of the nodes. Moved nodes glide, new ones grow, and those that move by themselves go straight on. */
 import type { Places, World } from '../run/model'
-import { ease, type Box } from './camera'
+import { ease } from './camera'
+import { type Box } from '../util/box'
 
 const GLIDE = 420
 /** The longest time between two frames that a node takes to get from one place to the next, ms. */

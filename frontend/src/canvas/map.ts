@@ -3,7 +3,7 @@
  * changed.
  */
 import type { Places, World } from '../run/model'
-import type { Box } from './camera'
+import type { Box } from '../util/box'
 import { neighbourInDirection } from './direction'
 import type { GestureTarget } from './gestures'
 import { Grid } from './grid'

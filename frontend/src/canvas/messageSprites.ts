@@ -5,7 +5,8 @@
  * when there are many.
  */
 import type { MessageKind } from '../run/model'
-import { lossShape, type Loss } from './glyphs'
+import { lossShape } from './glyphs'
+import { type Loss } from '../run/symbols'
 import { paint } from './paint'
 import { shape } from './shapes'
 import type { Theme } from './theme'

@@ -2,6 +2,7 @@
 import { fanOut } from '../run/fanOut'
 import { FLAG, LINK, createState, type State, type World } from '../run/model'
 import { emptyWorld } from '../run/network'
+import type { StaticNetwork } from '../wire/api'
 import { Camera } from './camera'
 import { Layout } from './layout'
 import { Paths } from './paths'
@@ -11,17 +12,6 @@ import { paintLinks } from './map/links'
 import { paintNodes } from './map/nodes'
 import { createScene, project } from './map/scene'
 import type { Padding } from './types'
-
-export interface StaticNetwork {
-  /** y grows downwards. */
-  x: readonly number[]
-  y: readonly number[]
-  /** Both ends of each link in turn. */
-  links: readonly number[]
-  /** In the tree, -1: none; null: no tree is drawn. */
-  parent: readonly number[] | null
-  roots: readonly number[]
-}
 
 const ACCEPTED = LINK.forth | LINK.back | LINK.acceptedForth | LINK.acceptedBack
 const MARGIN = 12

@@ -1,5 +1,5 @@
 /** What a user can do to a node, a link and the whole network, by menus, buttons and keys. */
-import type { Glyph } from '../canvas/glyphs'
+import type { Glyph } from '../run/symbols'
 import { momentText } from '../util/format'
 import { COMMANDS, fits } from '../run/commands'
 import { FLAG, LINK } from '../run/model'

@@ -2,7 +2,8 @@
 <script lang="ts">
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
-  import { overlayOf, run } from '../run/run.svelte'
+  import { run } from '../run/run.svelte'
+  import { overlayOf } from '../structure/overlayOf'
   import { session } from '../run/session.svelte'
 
   const { chapter } = $derived(introduction)

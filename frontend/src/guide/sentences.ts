@@ -1,5 +1,5 @@
 /** The network in three sentences: how it is, what goes on, and what came of the latest publication. */
-import type { Glyph } from '../canvas/glyphs'
+import type { Glyph } from '../run/symbols'
 import { count, plural } from '../util/format'
 import type { Outlook, Protocol, RunState } from '../wire/messages.gen'
 import type { Term } from './terms'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Glyph } from '../canvas/glyphs'
+  import type { Glyph } from '../run/symbols'
   import { linkKind } from '../canvas/tree'
   import { linkActions } from '../commands/actions'
   import { loseAsMeasured, losesTooLittle } from '../state/measured'

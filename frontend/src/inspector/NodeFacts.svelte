@@ -7,7 +7,7 @@
   import ActionButtons from '../commands/ActionButtons.svelte'
   import ChannelChoice from '../commands/ChannelChoice.svelte'
   import Icon from '../ui/Icon.svelte'
-  import Origin from './Origin.svelte'
+  import Origin from '../ui/Origin.svelte'
   import Popover from '../ui/Popover.svelte'
   import RoutingTable from './RoutingTable.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'

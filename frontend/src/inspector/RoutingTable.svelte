@@ -3,7 +3,7 @@
   import type { Table } from '../wire/messages.gen'
   import { media } from '../util/media.svelte'
   import { run } from '../run/run.svelte'
-  import Origin from './Origin.svelte'
+  import Origin from '../ui/Origin.svelte'
 
   let { session, table, node }: { session: string; table: Table; node: string } = $props()
 

@@ -1,5 +1,5 @@
 /** Commands as the page shows them: everything follows from their declarations in engine/commands. */
-import type { Glyph } from '../canvas/glyphs'
+import type { Glyph } from './symbols'
 import { nameList } from '../util/format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'

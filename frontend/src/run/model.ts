@@ -5,7 +5,7 @@
  * are indices into the latest `World`; times are virtual seconds.
  */
 
-import type { Glyph } from '../canvas/glyphs'
+import type { Glyph } from './symbols'
 import { DROP_REASONS } from '../wire/messages.gen'
 
 /** The network. A change has a new epoch. */

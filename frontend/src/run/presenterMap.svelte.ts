@@ -1,5 +1,5 @@
 /** Which part of the network the presenter's map shows. The maps of watchers follow until they move them. */
-import type { Box } from '../canvas/camera'
+import type { Box } from '../util/box'
 import type { ClientMessage, Looked } from '../wire/messages.gen'
 
 /** Between two messages to the watchers. */

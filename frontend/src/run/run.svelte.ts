@@ -6,7 +6,6 @@
  * reactive. The `$state` fields are small, and are for the panels.
  */
 import { untrack } from 'svelte'
-import { OVERLAYS } from '../canvas/overlay/overlays'
 import { inWords, parseTopic, topicsOf, type Topic } from './topics'
 import { radioOf } from './radios'
 import { isEdited } from '../wire/diversion.svelte'
@@ -409,12 +408,6 @@ export class Run {
     this.measures.tick(wall)
   }
 }
-
-/** What the protocol builds and the page can draw; the first that suits the network is shown. */
-export const overlayOf = ({ protocol, summary }: Run): string | undefined =>
-  Object.entries(OVERLAYS).find(
-    ([name, { suits }]) => protocol?.overlays[name] && (!summary || !suits || suits(summary)),
-  )?.[0]
 
 function same(a: ScenarioEvent, b: ScenarioEvent): boolean {
   return a.do === b.do && a.t === b.t && a.node === b.node && a.channel === b.channel

@@ -107,7 +107,7 @@
           <Icon name="chevron" small />
         {/snippet}
         {#await import('../setup/network/NetworkPicker.svelte') then { default: NetworkPicker }}
-          <NetworkPicker />
+          <NetworkPicker onsweep={async (name) => (await import('../sweep/openExample')).openExample(name)} />
         {/await}
       </Popover>
       <Popover

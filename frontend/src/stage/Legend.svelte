@@ -1,6 +1,6 @@
 <!-- The most important symbols, and a button for all of them. -->
 <script lang="ts">
-  import type { Glyph } from '../canvas/glyphs'
+  import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'
   import { comparison } from '../state/comparison.svelte'
   import { run } from '../run/run.svelte'

@@ -3,7 +3,7 @@
   import { comparison } from '../state/comparison.svelte'
   import RunHead from '../compare/RunHead.svelte'
   import type { Pane } from '../state/openPanels.svelte'
-  import { overlayOf } from '../run/run.svelte'
+  import { overlayOf } from '../structure/overlayOf'
   import NetworkPane from './NetworkPane.svelte'
   import OverlayPane from '../structure/OverlayPane.svelte'
 

@@ -1,6 +1,6 @@
 <!-- The network of a first visit as a still picture, until its run is there. -->
 <script lang="ts">
-  import type { StaticNetwork } from '../canvas/staticNetwork'
+  import type { StaticNetwork } from '../wire/api'
   import type { Padding } from '../canvas/types'
   import { api } from '../wire/api'
   import NetworkPicture from '../setup/network/NetworkPicture.svelte'

@@ -1,6 +1,6 @@
 <!-- All symbols of the pictures, which other messages to show, and the tint. -->
 <script lang="ts">
-  import type { Glyph } from '../canvas/glyphs'
+  import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'
   import { comparison } from '../state/comparison.svelte'
   import TintChoice from '../radioUse/TintChoice.svelte'

@@ -1,5 +1,5 @@
 /** How panels show a node: symbol, role, title. */
-import type { Glyph } from '../canvas/glyphs'
+import type { Glyph } from '../run/symbols'
 import type { Hit } from '../canvas/types'
 import { plural } from '../util/format'
 import { FLAG, LINK } from '../run/model'

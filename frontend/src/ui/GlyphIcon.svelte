@@ -1,6 +1,6 @@
 <script lang="ts">
   import { glyphSvg } from '../canvas/glyphs'
-  import type { Glyph } from '../canvas/glyphs'
+  import type { Glyph } from '../run/symbols'
 
   let { name, size = 16 }: { name: Glyph; size?: number } = $props()
 </script>

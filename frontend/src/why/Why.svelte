@@ -1,13 +1,12 @@
 <!-- How a publication reached its subscribers, and why some missed it: the answer of the server, with map and ring. -->
 <script lang="ts">
   import { reading } from '../code/reading.svelte'
-  import { loadCode } from '../shell/laterPanels'
   import { ui } from '../state/openPanels.svelte'
   import { comparison } from '../state/comparison.svelte'
   import RunChoice from '../ui/RunChoice.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
-  import Origin from '../inspector/Origin.svelte'
+  import Origin from '../ui/Origin.svelte'
   import { momentText } from '../util/format'
   import { latestFault } from '../run/measures/history'
   import type { Run } from '../run/run.svelte'
@@ -192,7 +191,7 @@
     </section>
   </div>
   {#if ui.source}
-    {#await loadCode() then { default: CodeView }}<CodeView />{/await}
+    {#await import('../code/CodeView.svelte') then { default: CodeView }}<CodeView />{/await}
   {/if}
 </main>
 

@@ -3,7 +3,6 @@ import { inPage, publishedDocs, request as ask } from './connection'
 import { diversion } from './diversion.svelte'
 import { publicPath } from '../util/rootPath'
 import type { Schema } from './schema'
-import type { StaticNetwork } from '../canvas/staticNetwork'
 import type {
   BuiltinNetwork,
   CatalogueEntry,
@@ -33,6 +32,17 @@ import type {
   UploadedNetwork,
   Why,
 } from './messages.gen'
+
+export interface StaticNetwork {
+  /** y grows downwards. */
+  x: readonly number[]
+  y: readonly number[]
+  /** Both ends of each link in turn. */
+  links: readonly number[]
+  /** In the tree, -1: none; null: no tree is drawn. */
+  parent: readonly number[] | null
+  roots: readonly number[]
+}
 
 /** An error of the server, or no answer (status 0). */
 export class ApiError extends Error {

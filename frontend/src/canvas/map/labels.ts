@@ -1,5 +1,5 @@
 /** Paints names, and rings around hovered, selected and focused nodes. */
-import type { Box } from '../camera'
+import type { Box } from '../../util/box'
 import type { Grid } from '../grid'
 import type { Hop } from '../paths'
 import { isVector } from '../paint'

@@ -1,7 +1,8 @@
 /** The data for painting the network: its state, and the positions on screen. */
 import { FLAG, type State, type World } from '../../run/model'
 import type { Camera } from '../camera'
-import { glyph, type Glyph } from '../glyphs'
+import { glyph } from '../glyphs'
+import { type Glyph } from '../../run/symbols'
 import type { Layout } from '../layout'
 import type { Theme } from '../theme'
 

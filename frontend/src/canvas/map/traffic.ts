@@ -1,7 +1,7 @@
 /** Trails of publications, and the messages in flight on top of the nodes. */
 import type { Flights, MessageKind } from '../../run/model'
 import type { MessageSprites } from '../messageSprites'
-import { LOSSES } from '../glyphs'
+import { LOSSES } from '../../run/symbols'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { DOTS, type Scene } from './scene'
 

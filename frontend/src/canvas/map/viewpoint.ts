@@ -1,6 +1,6 @@
 /** Camera and layout of the network, and whether the user has moved the camera. */
 import { Camera } from '../camera'
-import type { Box } from '../camera'
+import type { Box } from '../../util/box'
 import { Layout } from '../layout'
 import type { Size } from '../surface'
 import type { Padding, Point } from '../types'

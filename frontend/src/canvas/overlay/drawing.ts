@@ -2,7 +2,7 @@
 import type { Attachments } from '../../run/attachments'
 import type { State, World } from '../../run/model'
 import type { Summary } from '../../run/measures/summary'
-import type { Box } from '../camera'
+import type { Box } from '../../util/box'
 import type { Theme } from '../theme'
 import type { Point } from '../types'
 import type { Curve } from './curve'

@@ -1,6 +1,6 @@
 /** Messages and the paths of publications: one line from seat to seat, however many hops there are in the network. */
 import type { Flights, MessageKind, World } from '../../run/model'
-import { LOSSES } from '../glyphs'
+import { LOSSES } from '../../run/symbols'
 import type { MessageSprites } from '../messageSprites'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { along, straight, trace, type Curve } from './curve'

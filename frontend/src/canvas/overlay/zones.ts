@@ -1,6 +1,6 @@
 /** Zones: the area in rectangles, one for the peers of each place. */
 import { contactsOf, FLAG, type State } from '../../run/model'
-import type { Box } from '../camera'
+import type { Box } from '../../util/box'
 import type { Drawing, Overlay, Scene, Seat } from './drawing'
 
 /** Zones are given in parts of the area's side. */

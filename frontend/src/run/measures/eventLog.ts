@@ -1,5 +1,5 @@
 /** The event log: lines as data, and what they say. */
-import type { Glyph } from '../../canvas/glyphs'
+import type { Glyph } from '../symbols'
 import { plural } from '../../util/format'
 import type { Line, LossLine, Protocol, Publication } from '../../wire/messages.gen'
 import { COMMANDS, eventTitle } from '../commands'

@@ -1,6 +1,6 @@
 /** Why messages were lost, as the page says it: "208 sent to a failed node". */
-import { LOSSES } from '../../canvas/glyphs'
-import type { Loss } from '../../canvas/glyphs'
+import { LOSSES } from '../symbols'
+import type { Loss } from '../symbols'
 import { DROP_REASONS } from '../../wire/messages.gen'
 
 type Reason = (typeof DROP_REASONS)[number]

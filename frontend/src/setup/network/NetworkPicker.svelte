@@ -8,7 +8,6 @@
   import { opening, upload, withTopology } from '../../state/open.svelte'
   import type { Topology } from '../../run/scenario'
   import { allValid } from '../../wire/schema'
-  import { sweepPage } from '../../state/sweepPage.svelte'
   import { ui } from '../../state/openPanels.svelte'
   import type { CatalogueEntry, Problem } from '../../wire/messages.gen'
   import DrawChoices from './DrawChoices.svelte'
@@ -19,6 +18,9 @@
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { submit } from '../../util/forms'
+
+  /** `onsweep` opens the example sweep with this name. */
+  let { onsweep }: { onsweep: (name: string) => Promise<void> } = $props()
 
   type Section = 'examples' | 'networks' | 'generate' | 'file'
   const SECTIONS: [Section, string][] = [
@@ -50,15 +52,6 @@
     } catch (error) {
       problem = asProblem(error)
     }
-  }
-
-  async function openSweep(name: string): Promise<void> {
-    const [{ draft }, { asSweep }] = await Promise.all([
-      import('../../sweep/draft.svelte'),
-      import('../../sweep/document'),
-    ])
-    draft.copyDocument(asSweep(await api.example(name)))
-    sweepPage.open(null)
   }
 
   const run = (topology: Topology, name: string): Promise<void> =>
@@ -117,7 +110,7 @@
             class="entry"
             disabled={opening.busy}
             onclick={() =>
-              void go(() => (example.is_sweep ? openSweep(example.name) : opening.example(example.name)))}
+              void go(() => (example.is_sweep ? onsweep(example.name) : opening.example(example.name)))}
           >
             <b>{example.is_sweep ? 'Sweep: ' : ''}{example.title}</b><span class="help">
               {example.summary}

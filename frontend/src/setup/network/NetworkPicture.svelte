@@ -1,7 +1,7 @@
 <!-- A network as a still picture that fills its surroundings. -->
 <script lang="ts">
   import { paintStaticNetwork } from '../../canvas/staticNetwork'
-  import type { StaticNetwork } from '../../canvas/staticNetwork'
+  import type { StaticNetwork } from '../../wire/api'
   import { readTheme } from '../../canvas/theme'
   import type { Padding } from '../../canvas/types'
   import { theme } from '../../util/theme.svelte'

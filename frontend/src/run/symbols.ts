@@ -1,0 +1,46 @@
+/** The names of the symbols for nodes, messages and events. `canvas/glyphs.ts` has their shapes. */
+export type Glyph =
+  | 'forwards'
+  | 'subscriber'
+  | 'broker'
+  | 'broker-subscriber'
+  | 'delivered'
+  | 'root'
+  | 'publisher'
+  | 'wrong'
+  | 'wrong-subscriber'
+  | 'wrong-delivered'
+  | 'wrong-root'
+  | 'learning'
+  | 'learned'
+  | 'missed'
+  | 'duplicates'
+  | 'failed'
+  | 'corrupted'
+  | 'pub'
+  | 'sub'
+  | 'structure'
+  | 'ok'
+  | 'bad'
+  | 'unchecked'
+  | 'cross'
+  | 'restore'
+  | 'tree'
+  | 'shortcut'
+  | 'excluded'
+  | 'dead'
+  | 'oneway'
+  | 'region'
+  | 'quality'
+  | 'storm'
+  | 'move'
+  | 'halt'
+  | 'join'
+  | 'differs'
+  | Loss
+
+/** Why a message was lost. */
+export type Loss = 'loss' | 'fading' | 'collision' | 'busy' | 'dead-end'
+
+/** Symbols in the order of DROP_REASONS. */
+export const LOSSES: readonly Loss[] = ['loss', 'dead-end', 'dead-end', 'loss', 'fading', 'collision', 'busy']

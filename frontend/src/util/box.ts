@@ -1,0 +1,7 @@
+/** A rectangle whose sides are parallel to the axes. */
+export interface Box {
+  left: number
+  top: number
+  right: number
+  bottom: number
+}
