@@ -11,7 +11,7 @@
   import { overlayOf } from '../structure/overlayOf'
   import LinkFacts from './LinkFacts.svelte'
   import NodeFacts from './NodeFacts.svelte'
-  import OverlayPane from '../structure/OverlayPane.svelte'
+  import SidePicture from '../structure/SidePicture.svelte'
   import Words from '../guide/Words.svelte'
 
   /** Whether it is all there is: on small screens the rest has places of its own. */
@@ -56,7 +56,7 @@
           />{/await}
       {:else if view === 'messages'}{#await import('./MessageCounts.svelte') then { default: MessageCounts }}<MessageCounts
           />{/await}
-      {:else if overlay}{#key `${overlay}/${shown.session}`}<OverlayPane {shown} name={overlay} />{/key}{/if}
+      {:else}<SidePicture {shown} />{/if}
     </div>
   {/if}
 </aside>

@@ -105,6 +105,11 @@
       case '/':
         ui.finding = introduction.shows('layers') && !ui.presenting
         return true
+      case 'o':
+      case 'O':
+        if (sweepPage.sweep || ui.why !== null) return false
+        ui.swap()
+        return true
       case 't':
       case 'T':
         ui.present(!ui.presenting)

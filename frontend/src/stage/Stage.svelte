@@ -24,7 +24,7 @@
   import NodeSheet from '../inspector/NodeSheet.svelte'
   import OnDisk from './OnDisk.svelte'
   import OpeningRun from './OpeningRun.svelte'
-  import OverlayPane from '../structure/OverlayPane.svelte'
+  import SidePicture from '../structure/SidePicture.svelte'
   import Pictures from './Pictures.svelte'
   import Reconnecting from './Reconnecting.svelte'
   import Stopwatch from './Stopwatch.svelte'
@@ -58,6 +58,7 @@
     overlay !== undefined && (ui.presenting ? compares && !media.compact : media.compact),
   )
   const shown = $derived.by<Pane>(() => {
+    if (ui.pane === 'overlay' && overlay !== undefined) return 'overlay'
     if (!overlays || introduction.chapter) return 'network'
     if (ui.presenting) return 'both'
     return panes.some(([pane]) => pane === ui.pane) ? ui.pane : 'network'
@@ -88,9 +89,9 @@
       {/await}
     {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
     {#if ui.presenting && !compares}<Words />{/if}
-    {#if ui.presenting && overlay && !compares && !media.compact}{#key overlay}<div class="inset">
-          <OverlayPane shown={run} name={overlay} />
-        </div>{/key}{/if}
+    {#if ui.presenting && overlay && !compares && !media.compact}<div class="inset">
+        <SidePicture shown={run} />
+      </div>{/if}
     {#if introduction.shows('layers') && !ui.presenting}<div class="tools">
         {#if overlays}
           <div class="seg" role="group" aria-label="What to show">
@@ -132,7 +133,7 @@
       </div>{/if}
   </div>
   <div class="tracks">
-    <Pictures bind:this={network} pane={shown} {overlays} />
+    <Pictures bind:this={network} pane={shown} overlays={overlays || shown === 'overlay'} />
     {#if ui.tint}
       {#await import('../radioUse/TintLegend.svelte') then { default: TintLegend }}
         <TintLegend tint={ui.tint} />

@@ -75,6 +75,12 @@ class Ui {
     else if (document.fullscreenElement) void document.exitFullscreen()
   }
 
+  /** Swaps the map and the protocol's structure, such as the ring, on the main stage. */
+  swap(): void {
+    this.pane = this.pane === 'overlay' ? 'network' : 'overlay'
+    this.menu = null
+  }
+
   toggleSource(): void {
     this.source = this.source ? null : {}
     this.tab = 'run'
