@@ -47,6 +47,8 @@ interface Ringcast {
   readonly links: (readonly [string, string])[]
   timeX(t: number): number | null
   nodes(): string[]
+  /** `picture` is the `data-picture` attribute of the element that draws the node. */
+  drawnNodes(): { picture: string; id: string; x: number; y: number; r: number }[]
   node(id: string): NodeView | null
 }
 

@@ -16,9 +16,9 @@ import { pressKey } from './map/keyboard'
 import type { Focus } from './map/names'
 import { Painter, type Moment } from './map/painter'
 import { centremost, pickAt } from './map/pick'
-import { createScene, project, type Scene, type TintPainter } from './map/scene'
+import { createScene, project, reach, type Scene, type TintPainter } from './map/scene'
 import { Viewpoint } from './map/viewpoint'
-import type { Direction, Hit, Padding, Point, TopologyOptions, Via } from './types'
+import type { Direction, Hit, Padding, Point, Spot, TopologyOptions, Via } from './types'
 
 const PADDING: Padding = { top: 36, right: 40, bottom: 58, left: 40 }
 
@@ -31,6 +31,7 @@ export class TopologyView extends Picture {
   private pointed: readonly number[] = []
   private selected: Hit | null = null
   private hovered: Hit | null = null
+  private quiet = false
   private carried: Carried | null = null
   /** Where the pointer has moved to since the last frame; null: away. */
   private pointer: Point | null | undefined
@@ -83,6 +84,12 @@ export class TopologyView extends Picture {
     this.painter.setTint(tint)
   }
 
+  /** Hides trails, deliveries and the healing wave, so that routes drawn above the map stand out. */
+  setQuiet(quiet: boolean): void {
+    if (quiet !== this.quiet) this.scene = null
+    this.quiet = quiet
+  }
+
   select(node: number | null): void {
     this.selected = node === null ? null : { node }
     this.painter.refocus()
@@ -130,6 +137,17 @@ export class TopologyView extends Picture {
   /** Where a node is drawn, px in the host. */
   screenOf(node: number): Point {
     return this.view.screenOf(node)
+  }
+
+  spots(): Spot[] {
+    const { scene } = this
+    if (!scene) return []
+    return Array.from(scene.look, (look, node) => ({
+      node,
+      x: scene.sx[node]!,
+      y: scene.sy[node]!,
+      r: reach(look, scene.r) - 2,
+    })).filter(({ x }) => !Number.isNaN(x))
   }
 
   /** The world coordinates under a point of the host. */
@@ -201,6 +219,7 @@ export class TopologyView extends Picture {
     const changes = noChanges()
     const fresh = this.scene === null
     const scene = (this.scene ??= createScene(world, state, view.camera, view.layout, this.theme))
+    scene.quiet = this.quiet
     if (state.places && state.places !== this.places) {
       this.places = state.places
       this.grid = new Grid(state.places.x, state.places.y, world.n)

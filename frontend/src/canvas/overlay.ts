@@ -13,7 +13,7 @@ import { paintMessages, paintPaths, type Moment, type Picture as Shown } from '.
 import { Picture } from './picture'
 import { Surface } from './surface'
 import { readTheme } from './theme'
-import type { Direction, Hit, Padding, PictureOptions, Point, Via } from './types'
+import type { Direction, Hit, Padding, PictureOptions, Point, Spot, Via } from './types'
 
 const PADDING: Padding = { top: 48, right: 12, bottom: 48, left: 12 }
 /** How far from a seat the pointer may be, px. */
@@ -100,6 +100,11 @@ export class OverlayView extends Picture {
   hover(node: number | null): void {
     this.hovered = node ?? -1
     this.stale.live = true
+  }
+
+  spots(): Spot[] {
+    const { shown } = this
+    return shown?.drawing.seats.flatMap((seat) => (seat ? { ...seat, r: shown.marks.radius } : [])) ?? []
   }
 
   pick(x: number, y: number, via: Via = 'mouse'): Hit | null {

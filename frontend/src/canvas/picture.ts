@@ -3,6 +3,7 @@ import type { Flights, MessageKind, State, World } from '../run/model'
 import { Paths } from './paths'
 import type { Surface } from './surface'
 import { readTheme } from './theme'
+import type { Spot } from './types'
 
 export abstract class Picture {
   protected abstract readonly stage: Surface
@@ -21,6 +22,14 @@ export abstract class Picture {
   abstract hover(node: number | null): void
   /** Paints what is needed at virtual time `now`; `speed` is virtual seconds per second. */
   abstract frame(now: number, speed?: number): void
+
+  /** Every node, or every position of a node, that is drawn now. */
+  abstract spots(): Spot[]
+
+  /** The element that holds the canvases. */
+  get element(): HTMLElement {
+    return this.stage.surface
+  }
 
   setState(state: State): void {
     this.state = state

@@ -6,6 +6,12 @@ export interface Point {
   y: number
 }
 
+/** A node as a picture draws it: the centre and the radius of its symbol. */
+export interface Spot extends Point {
+  node: number
+  r: number
+}
+
 /** What is under a point. */
 export type Hit = { node: number } | { link: number }
 

@@ -161,6 +161,7 @@
     if (host && view) describePicture(host, shown === run ? 'network' : shown.session, label, `${uid}-text`)
   })
   $effect(() => view?.setPadding(padding()))
+  $effect(() => view?.setQuiet(introduction.chapter === 'detour'))
   $effect(() => view?.setTint(tinting.now?.of(shown) ?? null))
   $effect(() => {
     void shown.world

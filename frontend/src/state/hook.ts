@@ -5,11 +5,13 @@
  *     ringcast.t, ringcast.digest, ringcast.session, ringcast.layers, ringcast.phase, ringcast.selected
  *     ringcast.node('R9')            its flags in words, parent, depth, positions, and where it is on the screen
  *     ringcast.nodes()               all ids
+ *     ringcast.drawnNodes()          every node or ring position in a visible picture, in viewport pixels
  *     ringcast.timeX(83)             where the timeline shows a virtual time
  */
+import type { Picture } from '../canvas/picture'
 import { FLAG, LINK } from '../run/model'
 import { radioOf } from '../run/radios'
-import { run } from '../run/run.svelte'
+import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 
 type Place = { x: number; y: number }
@@ -23,6 +25,9 @@ export function exposePlaces(find: (node: number) => Place): () => void {
     if (place === find) place = null
   }
 }
+
+/** The mounted pictures, each with its run. */
+export const pictures = new Map<Picture, Run>()
 
 let timeX: ((t: number) => number) | null = null
 
@@ -121,6 +126,19 @@ const view = {
   /** Where the timeline shows a virtual time, px from the left. */
   timeX: (t: number) => timeX?.(t) ?? null,
   nodes: () => run.world.ids.filter((_, v) => !run.world.removed?.has(v)),
+  drawnNodes: () =>
+    [...pictures].flatMap(([picture, { world }]) => {
+      const { element } = picture
+      const { left, top, width, height } = element.getBoundingClientRect()
+      if (!width || !height || getComputedStyle(element).visibility === 'hidden') return []
+      return picture.spots().map(({ node, x, y, r }) => ({
+        picture: element.dataset.picture ?? '',
+        id: world.ids[node] ?? '',
+        x: left + x,
+        y: top + y,
+        r,
+      }))
+    }),
   node(id: string) {
     const v = run.indexOf(id)
     if (v < 0) return null

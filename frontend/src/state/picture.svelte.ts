@@ -2,6 +2,7 @@
 import type { TintPainter } from '../canvas/map/scene'
 import type { Picture } from '../canvas/picture'
 import { onTick } from './animationLoop'
+import { pictures } from './hook'
 import { introduction } from './introduction.svelte'
 import type { MessageKind } from '../run/model'
 import { run } from '../run/run.svelte'
@@ -59,7 +60,9 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () =>
     deliver: (node, publication) => view.deliver(node, publication),
   })
   const stopTicking = onTick((now, speed) => view.frame(now, speed))
+  pictures.set(view, shown)
   return () => {
+    pictures.delete(view)
     stopTicking()
     stopViewing()
     view.destroy()

@@ -45,7 +45,7 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
   const drawn = scene.walks ? ~FLAG.anyWrong : ~0
   const { publisher, delivered } = paths
   // Who only has something to learn is no triangle: that is painted as a wave.
-  const shown = ~FLAG.anyWrong | state.healing.place
+  const shown = (~FLAG.anyWrong | state.healing.place) & ~(scene.quiet ? FLAG.publisher : 0)
   const claims = new Map<number, number>()
   for (let v = 0; v < world.n; v++)
     if (state.flags[v]! & FLAG.root) claims.set(state.part[v]!, (claims.get(state.part[v]!) ?? 0) + 1)
@@ -54,7 +54,7 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
     const is = lookOf(state.flags[v]! & drawn & shown, {
       root: (state.flags[v]! & FLAG.root) !== 0 && (v === world.root || claims.get(state.part[v]!) === 1),
       publisher: v === publisher,
-      delivered: delivered.has(v),
+      delivered: !scene.quiet && delivered.has(v),
       inner: subtree[v]! > 1,
       broker: serves[v] === 1,
     })

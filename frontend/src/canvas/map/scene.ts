@@ -31,6 +31,8 @@ export interface Scene {
   failed: number[]
   /** Nodes move by themselves. */
   walks: boolean
+  /** Trails, deliveries and the healing wave are hidden. */
+  quiet: boolean
   /** 1: a broker, where others are clients. */
   serves: Uint8Array
   /** What is marked at each node that moves: see `badgeOf`. */
@@ -58,6 +60,7 @@ export function createScene(world: World, state: State, camera: Camera, layout: 
     region: new Uint8Array(n),
     failed: [],
     walks: world.corners?.length === 4,
+    quiet: false,
     serves: new Uint8Array(n),
     badge: new Int32Array(n),
   }

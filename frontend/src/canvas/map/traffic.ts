@@ -14,6 +14,7 @@ export function paintTrails(
   reducedMotion: boolean,
 ): void {
   const { theme, r } = scene
+  if (scene.quiet) return
   const size = Math.min(1.7, Math.max(0.55, r / 3.9))
   ctx.lineCap = 'round'
   ctx.lineJoin = 'round'

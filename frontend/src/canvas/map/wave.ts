@@ -17,9 +17,9 @@ export interface WaveState {
   moving: boolean
 }
 
-export function waveState({ state, walks, r }: Scene, now: number, speed: number): WaveState {
+export function waveState({ state, walks, quiet, r }: Scene, now: number, speed: number): WaveState {
   // Nodes that move always have something to learn.
-  if (walks) return { tint: -1, moving: false }
+  if (walks || quiet) return { tint: -1, moving: false }
   let latest = -1
   for (const at of state.healing.learnedAt) latest = Math.max(latest, at)
   if (latest === Infinity) return { tint: 1, moving: r >= DOTS }

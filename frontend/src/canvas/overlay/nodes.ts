@@ -51,6 +51,10 @@ export class Marks {
     return this.half > 0
   }
 
+  get radius(): number {
+    return this.named ? HALF : Math.max(3, this.r)
+  }
+
   paint(ctx: CanvasRenderingContext2D, focus: Focus): void {
     const { seats, showsWrong } = this.drawing
     const { state, wrongMask } = this.scene
