@@ -225,7 +225,9 @@ def _best_sheet(book: Content, chosen: str) -> OpenedFile:
         except ScenarioError as error:
             errors.append(error)
     if not readings:
+        book.sheets.check()
         raise errors[0]
     best = max(readings, key=lambda title: bool(readings[title].network.topology.links))
+    book.sheets.check(best)
     others = ", ".join(title for title in book.sheets if title != best)
     return _with_notes(readings[best], [f"the sheet {best} was read; sheets left out: {others}"])

@@ -83,6 +83,7 @@ def _read(form: Format, content: Content, nodes: Sequence[str] | None) -> Moveme
     draft = Draft(nodes)
     draft.notes += content.notes
     if len(content.sheets) > 1:
+        content.sheets.check()
         draft.notes.append(f"sheets after the first left out: {len(content.sheets) - 1:,}")
     form.read(content, draft)
     return draft.finish(form.name, content.name)

@@ -17,7 +17,7 @@ from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.documents.wording import one_of
 from engine.networks.formats.draft import NetworkFile
-from engine.networks.formats.workbook import is_workbook, sheets_in
+from engine.networks.formats.workbook import Sheets, is_workbook, sheets_in
 from engine.networks.network import Network
 
 SAMPLE = 1_000
@@ -107,13 +107,15 @@ class Content:
             if len(data) > max_size:
                 allowed = f"at most {max_size:,} bytes when unpacked"
                 raise ScenarioError(name, f"more than {max_size:,} bytes", allowed, "too big")
-        self.sheets = sheets_in(data, name, max_size) if is_workbook(data) else {}
+        self.sheets = sheets_in(data, name, max_size) if is_workbook(data) else Sheets()
         if self.sheets:
             data = next(iter(self.sheets.values())).encode()
         if data.startswith(OLD_WORKBOOK):
             raise ScenarioError(
                 name, "xls", "the sheet saved as CSV or xlsx", "an old or encrypted Excel workbook"
             )
+        if data.startswith(b"PK\x03\x04") and name.lower().endswith(".xlsx") and not self.sheets:
+            raise ScenarioError(name, "xlsx", "an intact copy of the file", "a damaged Excel workbook")
         for magic, packer in {**PACKED, GZIP: "gzip in gzip"}.items():
             if data.startswith(magic):
                 raise ScenarioError(name, packer, "the file inside, unpacked", "a packed file")

@@ -26,12 +26,25 @@ ERRORS = frozenset(("#REF!", "#NAME?", "#VALUE!", "#DIV/0!", "#NUM!", "#NULL!", 
 """What a formula that has failed shows. `#N/A` is not listed, because people use it for a missing value."""
 
 
+class Sheets(dict[str, str]):
+    """The text of each sheet by its title. A failed formula is an error only in the sheet that is read."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.failed: dict[str, ScenarioError] = {}
+
+    def check(self, title: str | None = None) -> None:
+        """Raises ScenarioError if this sheet (by default the first) has an error value in a column that is read."""
+        if error := self.failed.get(next(iter(self), "") if title is None else title):
+            raise error
+
+
 def is_workbook(data: bytes) -> bool:
     """Whether it is a zip file with the parts of a workbook."""
     return data.startswith(b"PK\x03\x04") and b"xl/workbook.xml" in data
 
 
-def sheets_in(data: bytes, name: str, max_size: int) -> dict[str, str]:
+def sheets_in(data: bytes, name: str, max_size: int) -> Sheets:
     """The text of each sheet that has some, by its title; together at most `max_size` characters.
 
     Hidden sheets come last and without text, so that notes name them as left out.
@@ -58,14 +71,17 @@ def sheets_in(data: bytes, name: str, max_size: int) -> dict[str, str]:
     hidden = {f"{_title(sheet)} (hidden)": "" for sheet in book.sheets if not sheet.is_visible}
     if not sheets:
         raise ScenarioError(name, ", ".join(hidden)[:60], "a visible sheet with content", "empty")
-    return sheets | {title: "" for title in hidden if title not in sheets}
+    if len(sheets) == 1:
+        sheets.check()
+    sheets.update({title: "" for title in hidden if title not in sheets})
+    return sheets
 
 
-def _texts(book: Workbook, name: str, max_size: int) -> dict[str, str]:
+def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
     if len(book.sheets) > MOST_SHEETS:
         allowed = f"at most {MOST_SHEETS} sheets; or {WAY_OUT}"
         raise ScenarioError(name, f"{len(book.sheets):,} sheets", allowed, "too many sheets")
-    texts: dict[str, str] = {}
+    texts = Sheets()
     size = 0
     for sheet in book.sheets:
         if not sheet.is_visible:
@@ -86,8 +102,11 @@ def _texts(book: Workbook, name: str, max_size: int) -> dict[str, str]:
                 cells.append(" ".join(text.split()))
             if any(cells):
                 rows[number - 1] = [*cells, ""]  # a tab in every row: blanks divide nothing
-        # A later sheet may not be read at all, and then its errors do not matter.
-        _check_formulas(rows, f"{name}, sheet {_title(sheet)}", frozenset() if texts else ERRORS)
+        where = f"{name}, sheet {_title(sheet)}"
+        if error := _unusable_cell(rows, where, frozenset([NO_VALUE])):
+            raise error
+        if error := _unusable_cell(rows, where, ERRORS):
+            texts.failed[_title(sheet)] = error
         writer.writerows(rows)
         if out.getvalue().strip():
             texts[_title(sheet)] = out.getvalue()
@@ -121,11 +140,12 @@ def _rows(cells: Cells) -> Iterator[tuple[int, list[object]]]:
         yield number, row
 
 
-def _check_formulas(rows: Sequence[Sequence[str]], where: str, errors: frozenset[str]) -> None:
-    """Raises ScenarioError for `errors` and formulas without a value in a column that is read, except in totals."""
-    unusable = errors | {NO_VALUE}
+def _unusable_cell(
+    rows: Sequence[Sequence[str]], where: str, unusable: frozenset[str]
+) -> ScenarioError | None:
+    """The error for the first of these texts in a column that is read, except in totals."""
     if all(map(unusable.isdisjoint, rows)):
-        return
+        return None
     read = next((found for row in rows[:MOST_ROWS_ABOVE] if len(found := columns_of(row)) > 1), {})
     for number, row in enumerate(rows, 1):
         for column in read.values():
@@ -138,7 +158,8 @@ def _check_formulas(rows: Sequence[Sequence[str]], where: str, errors: frozenset
                 else:
                     allowed = f"the workbook opened and saved in a spreadsheet program, which stores values; or {WAY_OUT}"
                     problem = f"a {NO_VALUE[1:]}"
-                raise ScenarioError(f"{where}, row {number}", f"column {column + 1}", allowed, problem)
+                return ScenarioError(f"{where}, row {number}", f"column {column + 1}", allowed, problem)
+    return None
 
 
 keep_constants(

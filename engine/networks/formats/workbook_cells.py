@@ -61,7 +61,12 @@ class Workbook:
                 id = next((value for name, value in attributes.items() if name.endswith(":id")), "")
                 kind, path = related[id] if id else ("", "")
                 is_visible = attributes.get("state", "visible") == "visible"
-                if kind == "worksheet" and is_visible and path not in parts.paths:
+                if (
+                    kind in ("worksheet", "")
+                    and is_visible
+                    and "name" in attributes
+                    and path not in parts.paths
+                ):
                     problem = "a damaged Excel workbook: the content of this sheet is missing"
                     raise ScenarioError(
                         parts.name, attributes["name"][:40], "an intact copy of the file", problem
@@ -122,6 +127,8 @@ class Workbook:
                 left, top, _, bottom = range_boundaries(attributes["ref"])
                 if left and top and bottom:
                     found.merges.setdefault(top, []).append((left - 1, bottom))
+            elif not parent and not tag.endswith("sheet"):
+                raise ValueError("the part of a sheet holds something else")
         return found
 
     def _value(self, attributes: dict[str, str], inside: list[Element], no_value: object) -> object:

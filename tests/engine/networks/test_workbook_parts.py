@@ -187,6 +187,39 @@ def test_an_error_value_in_a_later_sheet_does_not_keep_the_first_from_being_read
     assert "a\tb" in next(iter(sheets_in(out.getvalue(), "x.xlsx", MAX_DOCUMENT).values()))
 
 
+def with_sheets(*sheets):
+    book, out = openpyxl.Workbook(), io.BytesIO()
+    book.remove(book.active)
+    for rows in sheets:
+        sheet = book.create_sheet()
+        for row in rows:
+            sheet.append(row)
+    book.save(out)
+    return out.getvalue()
+
+
+@pytest.mark.parametrize("other", [[["Read me"]], [["id", "x", "y"], ["a", 1, "#DIV/0!"], ["b", 2, 3]]])
+@pytest.mark.parametrize("step", [1, -1])
+def test_an_error_value_counts_only_in_the_sheet_that_is_read(other, step):
+    assert links(with_sheets(*[other, [ENDS, ["a", "b"]]][::step])) == links(PLAIN)
+    with pytest.raises(ScenarioError, match="row 3: the cell shows the error #REF!"):
+        links(with_sheets(*[other, [ENDS, ["a", "b"], ["b", "#REF!"]]][::step]))
+
+
+def test_a_damaged_first_sheet_is_not_replaced_by_the_second():
+    data = with_sheets([ENDS, ["a", "b"]], [ENDS, ["x", "y"]])
+    with zipfile.ZipFile(io.BytesIO(data)) as archive:
+        index = archive.read("xl/workbook.xml")
+    for damaged in (
+        with_part(data, "xl/workbook.xml", index.replace(b'r:id="rId1"', b"")),
+        with_part(data, "xl/workbook.xml", index.replace(b'r:id="rId1"', b'r:id=""')),
+        with_part(data, "xl/worksheets/sheet1.xml", b"<theme/>"),
+        data[:100],
+    ):
+        with pytest.raises(ScenarioError, match="a damaged Excel workbook"):
+            links(damaged)
+
+
 def test_a_sheet_whose_part_is_missing_is_named():
     path = "xl/_rels/workbook.xml.rels"
     with zipfile.ZipFile(io.BytesIO(PLAIN)) as archive:
