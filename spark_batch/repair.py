@@ -62,8 +62,6 @@ def is_complete(folder: Folder, sweep: Sweep, found: Survey) -> bool:
         plan = folder.plan(sweep.runs)
         if not folder.done or plan is None or not len(_usable(plan, found)) == len(found) == plan.chunks:
             return False
-        if folder.has_foreign_summaries():
-            return False
         summary, points = folder.read_summary() or {}, set[int]()
         for name in folder.summary_parts():
             points.update(decode(folder, name, folder.read_summary_file(name))["point"].to_pylist())

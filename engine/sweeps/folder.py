@@ -126,8 +126,8 @@ class Folder:
         if self.exists("sweep.json") or next(self.chunks(), None) is None:
             return
         document = dump(sweep.plain) + b"\n"
-        own, foreign = self._by_origin(origin_of(document))
-        if len(own) <= len(foreign):
+        own, _ = self._by_origin(origin_of(document))
+        if 2 * len(own) <= sum(1 for _ in self.chunks()):  # a chunk without an origin confirms nothing
             allowed = "a new folder, or this folder with its original sweep.json put back"
             problem = (
                 "the folder is not empty: its sweep.json is missing, and its chunks do not name this sweep"
@@ -138,9 +138,7 @@ class Folder:
     @property
     def origin(self) -> str:
         """The origin for chunks of the sweep that `sweep` returned last. Raises: ScenarioError"""
-        if self._document is None:
-            self.sweep()
-        return origin_of(self._document or b"")
+        return origin_of(self._document or self._read_document())
 
     def is_foreign(self, chunk: bytes) -> bool:
         """Whether a chunk's file is intact and was simulated from another document than sweep.json."""
@@ -166,7 +164,7 @@ class Folder:
                 f"such as {chunk_name(foreign[0])}"
             )
             allowed = (
-                "the original sweep.json (undo the edit, or delete the file and run the original sweep again); "
+                "the original sweep.json (undo the edit, or move the file elsewhere and run the original sweep again); "
                 "a new folder for a changed sweep; if the chunks were copied from another sweep, delete them"
             )
             raise ScenarioError("out", f"{self}/sweep.json", allowed, problem)
@@ -198,7 +196,10 @@ class Folder:
         match self._json("summary.json"):  # since format 2, it names the engine too
             case {"engine": str(engine)}:
                 return Versions(2, engine)
-        if not self.exists(VERSIONS):
+        # Only 2.0.1 and older wrote no versions.json, and their chunks have no origin.
+        if not self.exists(VERSIONS) and not any(
+            map(stored_origin, self.read_chunks(islice(self.chunks(), 1)))
+        ):
             return Versions(1, UNRECORDED_ENGINE)
         allowed = (
             f'a {VERSIONS} with {{"format": {FORMAT}, "engine": "VERSION"}}, where VERSION is the value in the '
@@ -237,14 +238,17 @@ class Folder:
         """The id of the sweep in this folder. None if there is none. Raises: ScenarioError if it is unreadable."""
         return sweep_id(self.sweep()) if self.exists("sweep.json") else None
 
-    def sweep(self) -> Sweep:
-        """The sweep in this folder. Raises: ScenarioError"""
+    def _read_document(self) -> bytes:
         try:
             self._document = self.read("sweep.json")
-            sweep = load_sweep(self._document, "sweep.json", checked=True)
         except OSError as error:
             allowed = "a folder with a sweep.json"
             raise ScenarioError("out", str(self), allowed, error.strerror or str(error)) from None
+        return self._document
+
+    def sweep(self) -> Sweep:
+        """The sweep in this folder. Raises: ScenarioError"""
+        sweep = load_sweep(self._read_document(), "sweep.json", checked=True)
         with suppress(DamagedFile):  # the rows stay readable
             if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
                 return replace(sweep, metrics=tuple(points[0]["metrics"]))  # the defaults may have changed
@@ -363,6 +367,9 @@ class Folder:
 
     def read_summary_file(self, name: str) -> bytes:
         """summary.json or a part of summary.parquet. Raises: FileNotFoundError, DamagedFile"""
+        match self._json("_done"):  # a copied _done would vouch for the summaries that were copied with it
+            case {"origin": str(origin)} if not same_origin(origin, self.origin):
+                raise DamagedFile(str(self), name, "it belongs to another sweep than sweep.json")
         recorded = self._checksums().get(name)
         try:
             data = self.read(name)
@@ -381,13 +388,6 @@ class Folder:
         if not isinstance(recorded, dict):
             return {}
         return {name: value for name, value in recorded.items() if SUMMARY_FILE.fullmatch(name)}
-
-    def has_foreign_summaries(self) -> bool:
-        """Whether `_done` was copied from another sweep, so that its checksums vouch for that sweep's summaries."""
-        match self._json("_done"):
-            case {"origin": str(origin)}:
-                return not same_origin(origin, self.origin)
-        return False
 
     def finish(self) -> None:
         """Mark the sweep as complete."""

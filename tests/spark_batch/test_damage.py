@@ -236,7 +236,10 @@ def test_the_summaries_of_another_sweep_are_replaced(session, intact, out, tmp_p
     Job(session, other, "other").play()
     for name in ("summary.json", TABLE, "_done"):
         out.write(name, other.read(name))
-    assert out.read_summary()["points"] != intact.read_summary()["points"]
+    assert other.read_summary()["points"] != intact.read_summary()["points"]
+    for reader in (folders.read_summary, results.export_summary):
+        with pytest.raises(DamagedFile, match="it belongs to another sweep"):
+            reader(out.path.parent, out.path.name)
     Job(session, out, "summaries").play()
     assert out.read_summary()["points"] == intact.read_summary()["points"]
 
@@ -275,6 +278,22 @@ def test_the_original_sweep_names_an_edited_document_and_restores_a_lost_one(int
     assert contents(out) == contents(intact)
 
 
+def test_one_copied_chunk_does_not_give_a_folder_of_2_1_0_to_another_sweep(out, tmp_path):
+    for number in range(PLAN.chunks):
+        out.chunk(number).write_bytes(as_released(*PLAN.chunk(number)))
+    copy_from_other_sweep(out, tmp_path, 1)
+    out.remove("sweep.json")
+    with pytest.raises(ringcast.ScenarioError, match=r"sweep\.json is missing"):
+        out.claim(OTHER)
+
+
+def test_the_origin_of_a_known_document_is_not_computed_again(out, monkeypatch):
+    known = out.origin
+    for module in ("folder", "origin"):
+        monkeypatch.delattr(f"engine.sweeps.{module}.load_sweep")
+    assert Folder(out.path).origin == known
+
+
 def test_the_same_sweep_written_differently_keeps_its_chunks(out):
     out.write("sweep.json", json.dumps({**SWEEP.plain, "base": BASE, "first_seed": 1}, indent=4).encode())
     assert repair.is_complete(out, SWEEP, repair.survey(out))
@@ -287,8 +306,11 @@ def test_another_canonical_form_keeps_the_chunks(out, monkeypatch):
     assert repair.is_complete(out, SWEEP, repair.survey(out))
 
 
-def test_the_error_says_how_to_restore_the_engine_version(out):
+@pytest.mark.parametrize("lost", [False, True])
+def test_the_error_says_how_to_restore_the_engine_version(out, lost):
     out.write("versions.json", b"")
+    if lost:
+        out.remove("versions.json")
     out.write("summary.json", b"")
     with pytest.raises(DamagedFile, match="column engine") as error:
         out.begin()
