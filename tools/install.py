@@ -149,9 +149,14 @@ def _install_python(lock: Path, tools: bool) -> None:
         if not str(ROOT).isascii():
             # Python 3.11 reads .pth files in the locale's encoding, and would not start in an ASCII locale.
             for file in VENV.glob("lib/python3*/site-packages/__editable__.ringcast-*.pth"):
-                file.write_text(f"import os, sys; sys.path.append(os.fsdecode({os.fsencode(ROOT)!r}))\n")
+                file.write_text(ascii_path_line(ROOT))
 
     step("Installing Python packages (a minute the first time)", key, VENV / "packages.stamp", PYTHON, sync)
+
+
+def ascii_path_line(folder: Path) -> str:
+    """A line of a .pth file that adds a folder to the module path, and consists of ASCII characters."""
+    return f"import os, sys; sys.path.append(os.fsdecode({os.fsencode(folder)!r}))\n"
 
 
 def _ready_spark(lock: Path) -> None:

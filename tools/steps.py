@@ -55,7 +55,9 @@ def environment() -> dict[str, str]:
     env["PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD"] = "1"
     env.setdefault("RINGCAST_CACHE", str(COMPILED))
     if env.get("LC_ALL") in ("C", "POSIX") and not str(ROOT).isascii():
-        del env["LC_ALL"]  # in this locale, neither a virtual environment nor Java can read the clone's path
+        del env[
+            "LC_ALL"
+        ]  # an environment whose .pth file is not yet rewritten would not start in this locale
     return env
 
 

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from tools import steps
+from tools import install, steps
 from tools.console import ROOT
 
 PRETEND = """
@@ -60,3 +60,12 @@ def test_python_can_read_a_clone_path_that_is_not_ascii_in_any_locale(monkeypatc
     code = "import site, sys; site.addsitedir(sys.argv[1]); print(sys.path[-1])"
     printed = subprocess.check_output([sys.executable, "-c", code, tmp_path], env=steps.environment())
     assert printed.decode() == f"{clone}\n"
+
+
+def test_the_rewritten_path_file_works_in_an_ascii_locale(tmp_path):
+    clone = tmp_path / "my clone ü"
+    clone.mkdir()
+    (clone / "inside.py").write_text("print('found')")
+    (tmp_path / "clone.pth").write_text(install.ascii_path_line(clone), "ascii")
+    code = "import site, sys; site.addsitedir(sys.argv[1]); import inside"
+    assert subprocess.check_output([sys.executable, "-c", code, tmp_path], env={"LC_ALL": "C"}) == b"found\n"
