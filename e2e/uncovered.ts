@@ -1,0 +1,231 @@
+/**
+ * The property "nothing covers anything": no control, text or drawn node is covered or cut off.
+ *
+ * Everything that paints is compared with every control, line of text and node that it overlaps, and the browser's hit
+ * test tells which of the two is on top. Content that can be scrolled into view is not cut off. A dialog may cover the
+ * page, because the user opened it.
+ */
+import type { Page } from '@playwright/test'
+import { expect } from './fixtures.ts'
+
+export type Size = readonly [width: number, height: number]
+export const SIZES: readonly Size[] = [
+  [1440, 900],
+  [1280, 720],
+  [1024, 768],
+  [390, 844],
+]
+
+/* oxlint-disable unicorn/consistent-function-scoping -- the function is sent to the page, with its helpers inside it */
+function findProblems(): string[] {
+  interface Box {
+    left: number
+    top: number
+    right: number
+    bottom: number
+  }
+  interface Part {
+    element: Element
+    box: Box
+    name: string
+    kind: 'control' | 'text' | 'node' | 'surface'
+  }
+  const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], .cm-editor'
+  /** Rounding and borders that touch, px. */
+  const SLACK = 1.5
+  const problems = new Set<string>()
+
+  const style = (element: Element): CSSStyleDeclaration => getComputedStyle(element)
+  const common = (a: Box, b: Box): Box => ({
+    left: Math.max(a.left, b.left),
+    top: Math.max(a.top, b.top),
+    right: Math.min(a.right, b.right),
+    bottom: Math.min(a.bottom, b.bottom),
+  })
+  const hasArea = (box: Box): boolean => box.right - box.left > SLACK && box.bottom - box.top > SLACK
+  const middle = (box: Box): [number, number] => [(box.left + box.right) / 2, (box.top + box.bottom) / 2]
+  const nameOf = (element: Element): string => {
+    const words = (element.getAttribute('aria-label') ?? element.textContent).replace(/\s+/g, ' ').trim()
+    return `<${element.localName} ${element.classList[0] ?? ''}> "${words.slice(0, 40)}"`
+  }
+  const isShown = (element: Element): boolean =>
+    element.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+    !element.closest('.aloud, .cm-editor *, option')
+
+  function paints(element: Element): boolean {
+    const { backgroundColor, backgroundImage } = style(element)
+    // A large drawing that is hidden from screen readers marks something in the picture below it.
+    if (element.localName === 'svg') return element.clientWidth < 100 || element.ariaHidden !== 'true'
+    return element.matches('canvas, img') || backgroundImage !== 'none' || !/[,/] 0\)$/.test(backgroundColor)
+  }
+
+  /** The ancestors whose overflow applies to an element, and the element itself if the part lies inside it. */
+  function framesOf({ element, kind }: Part): Element[] {
+    const frames = kind === 'text' || kind === 'node' ? [element] : []
+    let { position } = style(element)
+    for (let up = element.parentElement; up && position !== 'fixed'; up = up.parentElement) {
+      if (position === 'absolute' && style(up).position === 'static') continue
+      frames.push(up)
+      position = style(up).position
+    }
+    return frames.filter((frame) => !['inline', 'contents'].includes(style(frame).display))
+  }
+
+  /** The visible rest of a part, and what cuts it off. */
+  function clip(part: Part): { visible: Box; cutBy: string | null } {
+    let visible = part.box
+    /** Where the part is after scrolling to it. */
+    const reached = { ...part.box }
+    let cutBy: string | null = null
+    const limit = (name: string, frame: Box, axis: 'x' | 'y', scrolled: number | null): void => {
+      const [from, to] = axis === 'x' ? (['left', 'right'] as const) : (['top', 'bottom'] as const)
+      visible = common(visible, { ...visible, [from]: frame[from], [to]: frame[to] })
+      const [size, room] = [reached[to] - reached[from], frame[to] - frame[from]]
+      const fits = scrolled === null ? reached[to] <= frame[to] + SLACK : room + SLACK >= Math.min(size, 32)
+      if (!fits || reached[from] + (scrolled ?? 0) < frame[from] - SLACK) cutBy ??= name
+      if (scrolled === null) return
+      reached[to] = Math.min(frame[to], Math.max(reached[to], frame[from] + size))
+      reached[from] = Math.max(frame[from], reached[to] - size)
+    }
+    for (const frame of framesOf(part)) {
+      const { overflowX, overflowY } = style(frame)
+      for (const [axis, overflow, offset] of [
+        ['x', overflowX, frame.scrollLeft],
+        ['y', overflowY, frame.scrollTop],
+      ] as const)
+        if (overflow !== 'visible')
+          limit(
+            nameOf(frame),
+            frame.getBoundingClientRect(),
+            axis,
+            /auto|scroll/.test(overflow) ? offset : null,
+          )
+    }
+    const screen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight }
+    for (const axis of ['x', 'y'] as const) limit('the edge of the screen', screen, axis, null)
+    return { visible, cutBy }
+  }
+
+  function linesOf(element: Element): Part[] {
+    return [...element.childNodes].flatMap((child) => {
+      if (!(child instanceof Text) || !child.data.trim()) return []
+      const range = new Range()
+      range.setStart(child, child.data.search(/\S/))
+      range.setEnd(child, child.data.trimEnd().length)
+      // The box of a line includes blank space above and below the letters.
+      return [...range.getClientRects()].map(({ left, top, right, bottom, height }) => ({
+        element,
+        box: { left, right, top: top + height / 5, bottom: bottom - height / 5 },
+        name: `text "${child.data.trim().slice(0, 40)}"`,
+        kind: 'text' as const,
+      }))
+    })
+  }
+
+  /** A select shortens its text without any trace in the layout. */
+  function isShortened(select: HTMLSelectElement): boolean {
+    const pen = new OffscreenCanvas(1, 1).getContext('2d')
+    if (!pen) throw new Error('no canvas')
+    const { fontWeight, fontSize, fontFamily, paddingLeft, paddingRight } = style(select)
+    pen.font = `${fontWeight} ${fontSize} ${fontFamily}`
+    const room = select.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight)
+    return pen.measureText(select.selectedOptions[0]?.label ?? '').width > room + SLACK
+  }
+
+  const parts: Part[] = []
+  for (const element of [...document.body.querySelectorAll('*')].filter(isShown)) {
+    const { left, top, right, bottom } = element.getBoundingClientRect()
+    const box = { left, top, right, bottom }
+    const kind = element.matches(CONTROLS) ? 'control' : paints(element) ? 'surface' : null
+    if (kind && hasArea(box)) parts.push({ element, box, kind, name: nameOf(element) })
+    if (!element.matches('textarea')) parts.push(...linesOf(element))
+    if (element instanceof HTMLSelectElement && isShortened(element))
+      problems.add(`${nameOf(element)} is cut off by its own width`)
+  }
+  const pictures = [...document.querySelectorAll('[data-picture]')].filter(isShown)
+  for (const { picture, id, x, y, r } of window.ringcast.drawnNodes()) {
+    const distance = (element: Element): number => {
+      const { left, top, right, bottom } = element.getBoundingClientRect()
+      return Math.max(left - x, x - right, top - y, y - bottom)
+    }
+    const [element] = pictures.toSorted((a, b) => distance(a) - distance(b))
+    const box = { left: x - r, top: y - r, right: x + r, bottom: y + r }
+    if (element) parts.push({ element, box, kind: 'node', name: `node ${id} of ${picture}` })
+  }
+
+  const placed = parts.map((part) => Object.assign(part, clip(part)))
+  const targets = placed.filter(({ kind }) => kind !== 'surface')
+  const mayCover = (cover: Element, { element, kind }: Part): boolean =>
+    cover.contains(element) ||
+    (kind !== 'text' && element.contains(cover)) ||
+    (cover.closest('[role=dialog]')?.contains(element) ?? true) === false ||
+    // The arrow of a select, and the inline parts of a line.
+    (element.closest('label, button')?.contains(cover) ?? false) ||
+    (element.contains(cover) && style(cover).position === 'static')
+
+  for (const target of targets) {
+    if (target.cutBy) problems.add(`${target.name} is cut off by ${target.cutBy}`)
+    // An invisible element that takes the click covers a control or node too.
+    if (target.kind === 'text' || !hasArea(target.visible) || style(target.element).display === 'inline')
+      continue
+    const whole = target.visible.top === target.box.top && target.visible.bottom === target.box.bottom
+    const top = whole ? document.elementFromPoint(...middle(target.visible)) : null
+    if (top && !mayCover(top, target)) problems.add(`${target.name} is covered by ${nameOf(top)}`)
+  }
+
+  // The hit test would skip whatever ignores the pointer.
+  const everythingHit = new CSSStyleSheet()
+  everythingHit.replaceSync('* { pointer-events: auto !important }')
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, everythingHit]
+  const covers = placed.filter(({ kind }) => kind !== 'node')
+  for (const target of targets)
+    for (const cover of covers) {
+      const overlap = common(target.visible, cover.visible)
+      if (!hasArea(overlap) || mayCover(cover.element, target)) continue
+      const stack = document.elementsFromPoint(...middle(overlap))
+      const [above, below] = [stack.indexOf(cover.element), stack.indexOf(target.element)]
+      if (above >= 0 && above < below) problems.add(`${target.name} is covered by ${cover.name}`)
+    }
+  document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== everythingHit)
+
+  if ([document.documentElement, document.body].some(({ scrollWidth }) => scrollWidth > innerWidth))
+    problems.add('the page scrolls sideways')
+  return [...problems]
+}
+
+/** Everything that is covered or cut off at this moment, as sentences. */
+export const coveredOrCut = (page: Page): Promise<string[]> => page.evaluate(findProblems)
+
+/** Resizes the page to each size, and expects that nothing is covered or cut off once the layout has settled. */
+export async function expectUncovered(page: Page, view: string, sizes = SIZES): Promise<void> {
+  const before = page.viewportSize()
+  for (const [width, height] of sizes) {
+    await page.setViewportSize({ width, height })
+    await settled(page)
+    await expect
+      .configure({ soft: true, timeout: 5_000 })
+      .poll(() => coveredOrCut(page), { message: `${view} at ${width} x ${height}` })
+      .toEqual([])
+  }
+  if (before) await page.setViewportSize(before)
+  await settled(page)
+}
+
+/** Waits until the elements and the drawn nodes have kept their places for three frames. */
+async function settled(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    const look = (): string =>
+      JSON.stringify([
+        [...document.querySelectorAll('[data-picture], main, aside')].map((one) =>
+          one.getBoundingClientRect(),
+        ),
+        window.ringcast.drawnNodes().map(({ x, y }) => [Math.round(x), Math.round(y)]),
+      ])
+    for (let before = '', still = 0, frames = 0; still < 3 && frames < 60; frames++) {
+      await new Promise(requestAnimationFrame)
+      const now = look()
+      still = now === before ? still + 1 : 0
+      before = now
+    }
+  })
+}
