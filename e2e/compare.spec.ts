@@ -74,7 +74,7 @@ test('compare two protocols and fail a link in both', async ({ page, context }) 
   // A click on the second map acts on both.
   const { link, x, y } = await onLink(page, 'Network with Flooding')
   await page.mouse.click(x, y)
-  await menuItem(page, /^Cut F$/)
+  await menuItem(page, /^Cut$/)
   await expect
     .poll(async () => (await report(page, '.1')).scenario.events.at(-1))
     .toMatchObject({ do: 'fail-link', link })
@@ -208,7 +208,7 @@ test('the second run has its own ring, events, messages and inspector @slow', as
   // A watcher on a phone; then before the publication.
   const watcher = await watcherOf(page)
   await watcher.setViewportSize({ width: 390, height: 844 })
-  await watcher.getByRole('button', { name: 'Virtual ring', exact: true }).click()
+  await watcher.getByRole('button', { name: 'Show ring' }).click()
   await expect(watcher.getByRole('application', { name: 'Virtual ring of PSVR' })).toBeVisible()
   await watcher.getByRole('button', { name: 'Events' }).click()
   const log = watcher.getByTestId('log')
@@ -260,6 +260,7 @@ test.describe(() => {
     await openSession(page, FOUR_TRACKS, ownServer.url)
     await page.getByRole('button', { name: 'Stop comparing with PSVR' }).click()
     await expect(page.getByTestId('compared')).toHaveCount(3)
+    await showView(page, 'Messages')
     await page.getByRole('button', { name: 'Shen', exact: true }).click()
     await ownServer.restart()
     await live(page)

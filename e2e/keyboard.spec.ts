@@ -10,7 +10,7 @@ test('everything a pointer can do, the keyboard can', async ({ page }) => {
     await page.keyboard.press('Tab')
   await expect(network).toBeFocused()
 
-  // Arrows walk from node to node; Enter opens the menu at the one reached.
+  // Arrows walk from node to node; Enter goes to the actions of the node reached.
   await page.keyboard.press('ArrowRight')
   const name = page.getByLabel('Inspector').getByRole('heading', { level: 2 })
   const first = await name.innerText()
@@ -22,8 +22,9 @@ test('everything a pointer can do, the keyboard can', async ({ page }) => {
   await page.keyboard.press('ArrowDown')
   await expect(menu.getByRole('menuitem').nth(1)).toBeFocused()
   await page.keyboard.press('Escape')
-  await expect(menu).toBeHidden()
   await expect(network).toBeFocused()
+  await expect(name).not.toHaveText(first)
+  await expect(menu).toBeVisible()
 
   const down = (): Promise<number> =>
     page.evaluate(() => window.ringcast.nodes().filter((id) => !window.ringcast.node(id)?.alive).length)

@@ -11,7 +11,6 @@ test('a click is visible in the picture @slow', async ({ page }) => {
   await grown(page)
   const victim = await clickable(page)
   await clickNode(page, victim)
-  await page.keyboard.press('Escape') // closes the menu; the node stays selected
   await page.mouse.move(5, 5)
 
   // Measured in the page: from the pointer going down to the animation frame after the one in which the node's own
@@ -50,7 +49,7 @@ test('a click is visible in the picture @slow', async ({ page }) => {
   const inspector = page.getByLabel('Inspector')
   for (let i = 0; i < CLICKS; i++) {
     const box = await inspector
-      .getByRole('button', { name: i % 2 ? 'Switch on' : 'Switch off', exact: true })
+      .getByRole('menuitem', { name: i % 2 ? 'Switch on' : 'Switch off', exact: true })
       .boundingBox()
     if (!box) throw new Error('the action is not there')
     await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2)

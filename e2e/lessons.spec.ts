@@ -91,7 +91,7 @@ test.describe('lessons', () => {
       await rested(page)
       const { screen } = await node(page, 'P')
       await clickNode(page, id)
-      const publish = page.getByRole('button', { name: 'Publish', exact: true })
+      const publish = page.getByRole('menuitem', { name: 'Publish', exact: true })
       await expect(publish).toBeVisible()
       await rested(page)
       expect((await node(page, 'P')).screen, 'the map keeps its size').toEqual(screen)

@@ -61,7 +61,7 @@
   class={['code-view', below ? 'under' : 'beside']}
   aria-label="Code"
   tabindex="-1"
-  style:flex-basis={chosen ? `${limited(chosen)}%` : null}
+  style:flex-basis={chosen ? `calc(${limited(chosen)}% - ${below ? 'var(--lent, 0px)' : '0px'})` : null}
   bind:this={frame}
   bind:offsetWidth={width}
   bind:offsetHeight={height}
@@ -101,14 +101,15 @@
     border-left: 1px solid var(--line);
   }
   .under {
-    flex: 0 0 58%;
+    --share: 58%;
+    flex: 0 0 calc(var(--share) - var(--lent, 0px));
     border-top: 1px solid var(--line);
   }
   :global(.learning) .under {
-    flex-basis: 50%;
+    --share: 50%;
   }
   .under:has(:global(.editor)) {
-    flex-basis: 68%;
+    --share: 68%;
   }
   :global(:has(> .code-view.under)) {
     flex-direction: column;

@@ -50,6 +50,6 @@
 
 <style>
   .all {
-    padding-block: 12px;
+    padding-block: 4px;
   }
 </style>

@@ -77,7 +77,7 @@
 <style>
   .figures {
     display: grid;
-    gap: 14px;
+    gap: 10px;
     align-content: start;
     min-width: 0;
   }
@@ -97,7 +97,7 @@
   }
   th,
   td {
-    padding: 8px 0 8px 12px;
+    padding: 6px 0 6px 12px;
     border-bottom: 1px solid var(--line);
     text-align: right;
     vertical-align: baseline;
@@ -123,7 +123,7 @@
     display: grid;
     grid-template-columns: repeat(var(--runs), minmax(0, 1fr));
     column-gap: 8px;
-    padding: 6px 0;
+    padding: 4px 0;
     border-bottom: 1px solid var(--line);
   }
   .many :is(th, td) {
@@ -160,8 +160,5 @@
   }
   .outline {
     width: 100%;
-    position: sticky;
-    bottom: 0;
-    background: var(--panel);
   }
 </style>

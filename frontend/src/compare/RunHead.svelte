@@ -2,6 +2,7 @@
 <script lang="ts">
   import Icon from '../ui/Icon.svelte'
   import { capitalise, count } from '../util/format'
+  import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { soFar } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
@@ -41,14 +42,18 @@
 <header class={[ui.presenting && 'large']} data-testid="compared">
   <div class="who">
     <div class="title">
-      <h2 class={[of === comparison.inspected && !ui.presenting && 'inspected']}>{title}</h2>
+      <h2 title={of.protocol?.summary} class={[of === comparison.inspected && !ui.presenting && 'inspected']}>
+        {title}
+      </h2>
       {#if of !== run && session.owner && comparison.runs.length > 2}
         <button class="icon" aria-label="Stop comparing with {title}" onclick={remove}>
           <Icon name="close" small />
         </button>
       {/if}
     </div>
-    {#if problem}<p class="problem">{problem}</p>{:else}<p class="mute">
+    {#if problem}<p class="problem">{problem}</p>{:else if comparison.runs.length === 2 && !media.compact}<p
+        class="mute"
+      >
         {of.protocol?.summary ?? ''}
       </p>{/if}
   </div>
@@ -93,9 +98,8 @@
     font-size: var(--t3);
     font-weight: 650;
     letter-spacing: -0.015em;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    line-height: 1.2;
+    overflow-wrap: anywhere;
   }
   .inspected {
     border-bottom: 2px solid var(--ink);
@@ -105,11 +109,6 @@
     color: var(--wrong-ink);
   }
   .who p {
-    display: -webkit-box;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
-    -webkit-box-orient: vertical;
-    overflow: hidden;
     text-wrap: pretty;
   }
   .figure {
@@ -137,9 +136,6 @@
     header {
       min-height: 44px;
       padding: 4px 14px 0;
-    }
-    .who .mute {
-      display: none;
     }
     .figure {
       display: flex;

@@ -1,9 +1,11 @@
 <!--
-  The one place for hints, questions and notices: the most urgent is shown, else what belongs here otherwise. A long
-  message grows upwards, so that the picture never moves.
+  Chooses what the row below the pictures shows: the most urgent hint, notice or question, the sheet of the selection, or
+  else its children.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import { untrack } from 'svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { embedding } from '../util/embedding'
   import { introduction } from '../state/introduction.svelte'
   import { notices } from '../state/notices.svelte'
@@ -16,8 +18,14 @@
   import NobodyListens from './NobodyListens.svelte'
   import SharedMoment from '../share/SharedMoment.svelte'
 
-  let { children }: { children: Snippet } = $props()
-  const notice = $derived(notices.list.at(-1))
+  /** `sheet`: the selection, if it is shown here. */
+  let { sheet, children }: { sheet: Snippet | null; children: Snippet } = $props()
+
+  /** Notices up to this id are older than the selection, and wait until its sheet is closed. */
+  const beforeSelection = $derived(
+    sheet && comparison.inspected.selection ? untrack(() => notices.list.at(-1)?.id ?? 0) : 0,
+  )
+  const notice = $derived(notices.list.findLast(({ id }) => id > beforeSelection))
 </script>
 
 <div class="advice" role="status" aria-live="polite">
@@ -64,6 +72,7 @@
 </div>
 {#if !ui.placing && !notice}
   {#if introduction.chapter}<Introduction />
+  {:else if sheet}{@render sheet()}
   {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />
   {:else}
     {#if ui.lesson === null}<NobodyListens />{/if}

@@ -1,64 +1,79 @@
 <!--
-  The panel on the right. Above, the network in words or what is selected; below, the overlay, the events or the messages.
+  The panel on the right. Above, the network in words or what is selected; below, the picture that does not have the main
+  stage, the events or the messages. The metrics of a comparison need the whole height, so they have a tab too.
 -->
 <script lang="ts">
   import { OVERLAYS } from '../canvas/overlay/overlays'
   import { comparison } from '../state/comparison.svelte'
   import RunChoice from '../ui/RunChoice.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { View } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { overlayOf } from '../structure/overlayOf'
-  import LinkFacts from './LinkFacts.svelte'
-  import NodeFacts from './NodeFacts.svelte'
   import SidePicture from '../structure/SidePicture.svelte'
   import Words from '../guide/Words.svelte'
 
-  /** Whether it is all there is: on small screens the rest has places of its own. */
-  let { alone = false }: { alone?: boolean } = $props()
+  type Tab = [view: View | 'metrics', title: string]
 
   const shown = $derived(comparison.inspected)
   const overlay = $derived(overlayOf(shown))
-  const views = $derived<[View, string][]>([
-    ...(overlay ? ([['overlay', OVERLAYS[overlay]!.title]] as [View, string][]) : []),
-    ['events', 'Events'],
-    ['messages', 'Messages'],
-  ])
-  const view = $derived(ui.view === 'overlay' && !overlay ? 'events' : ui.view)
+  const hasMetrics = $derived(comparison.compares && !shown.selection)
+  /** Each comparison opens with its metrics. */
+  let wantsMetrics = $derived(comparison.compares)
+  const tabs = $derived.by(() => {
+    const all: Tab[] = [
+      ['events', 'Events'],
+      ['messages', 'Messages'],
+    ]
+    if (overlay) all.unshift(['overlay', ui.pane === 'overlay' ? 'Map' : OVERLAYS[overlay]!.title])
+    if (hasMetrics) all.unshift(['metrics', 'Metrics'])
+    return all
+  })
+  const view = $derived(
+    hasMetrics && wantsMetrics ? 'metrics' : ui.view === 'overlay' && !overlay ? 'events' : ui.view,
+  )
+
+  function choose(name: Tab[0]): void {
+    wantsMetrics = name === 'metrics'
+    if (name !== 'metrics') ui.view = name
+  }
 </script>
 
-<aside class={['dock', alone && 'alone']} id="inspector" tabindex="-1" aria-label="Inspector">
-  {#if shown.selection}<RunChoice />{/if}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
-  <div class="upper scroll" tabindex="0" role="group" aria-label="Selection">
-    {#if run.node >= 0}
-      <NodeFacts v={run.node} />
-    {:else if shown.selection && 'link' in shown.selection}
-      <LinkFacts k={shown.selection.link} />
-    {:else if comparison.compares && !alone}
-      {#await import('../compare/Figures.svelte') then { default: Figures }}<Figures />{/await}
-    {:else}
-      <section class="first">
-        <h2 class="aloud">{run.scenario?.name || run.protocol?.title || 'The network'}</h2>
-        <Words />
-      </section>
-    {/if}
-  </div>
-  {#if !alone}
-    {#if !shown.selection}<RunChoice />{/if}
-    <div class="views" role="group" aria-label="What to show below">
-      {#each views as [name, title] (name)}
-        <button aria-pressed={view === name} onclick={() => (ui.view = name)}>{title}</button>
-      {/each}
-    </div>
-    <div class="lower">
-      {#if view === 'events'}{#await import('./EventLog.svelte') then { default: EventLog }}<EventLog
-          />{/await}
-      {:else if view === 'messages'}{#await import('./MessageCounts.svelte') then { default: MessageCounts }}<MessageCounts
-          />{/await}
-      {:else}<SidePicture {shown} />{/if}
+<aside class="dock" id="inspector" tabindex="-1" aria-label="Inspector">
+  {#if !hasMetrics}
+    <RunChoice />
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+    <div class="upper scroll" tabindex="0" role="group" aria-label="Selection">
+      {#if shown.selection}
+        {#await import('./SelectionFacts.svelte') then { default: SelectionFacts }}<SelectionFacts />
+        {:catch}<NotLoaded />{/await}
+      {:else}
+        <section class="first">
+          <h2 class="aloud">{run.scenario?.name || run.protocol?.title || 'The network'}</h2>
+          <Words />
+        </section>
+      {/if}
     </div>
   {/if}
+  <div class="views" role="group" aria-label="What to show below">
+    {#each tabs as [name, title] (name)}
+      <button aria-pressed={view === name} onclick={() => choose(name)}>{title}</button>
+    {/each}
+  </div>
+  {#if hasMetrics && view !== 'metrics'}<RunChoice />{/if}
+  <div class="lower">
+    {#if view === 'metrics'}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+      <div class="metrics scroll" tabindex="0" role="group" aria-label="Comparison">
+        {#await import('../compare/Figures.svelte') then { default: Figures }}<Figures />{/await}
+      </div>
+    {:else if view === 'events'}{#await import('./EventLog.svelte') then { default: EventLog }}<EventLog
+        />{/await}
+    {:else if view === 'messages'}{#await import('./MessageCounts.svelte') then { default: MessageCounts }}<MessageCounts
+        />{/await}
+    {:else}<SidePicture {shown} />{/if}
+  </div>
 </aside>
 
 <style>
@@ -73,7 +88,7 @@
     overflow: hidden;
   }
   .dock:focus-visible,
-  .upper:focus-visible {
+  .scroll:focus-visible {
     outline-offset: -2px;
   }
   .upper {
@@ -91,7 +106,8 @@
   }
   .views {
     display: flex;
-    gap: 18px;
+    flex-wrap: wrap;
+    gap: 0 16px;
     padding: 0 20px;
     border-top: 1px solid var(--line);
     flex: none;
@@ -116,9 +132,8 @@
     display: flex;
     flex-direction: column;
   }
-  .alone {
-    flex: 1;
-    border: 0;
+  .views:first-child {
+    border-top: 0;
   }
   @media (max-height: 760px) {
     .first {

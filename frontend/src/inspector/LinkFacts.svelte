@@ -1,13 +1,12 @@
 <script lang="ts">
   import type { Glyph } from '../run/symbols'
   import { linkKind } from '../canvas/tree'
-  import { linkActions } from '../commands/actions'
   import { loseAsMeasured, losesTooLittle } from '../state/measured'
   import { LINK } from '../run/model'
   import { opening } from '../state/open.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { session } from '../run/session.svelte'
-  import ActionButtons from '../commands/ActionButtons.svelte'
+  import NodeMenu from '../commands/NodeMenu.svelte'
   import Icon from '../ui/Icon.svelte'
   import LossField from '../commands/LossField.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -34,7 +33,6 @@
   /** Share of frames that get through, there and back; null: not known. */
   const quality = $derived([0, 1].map((way) => (shown.world.quality?.[2 * k + way] ?? 0) || null))
   const percent = (q: number | null | undefined): string => (q ? `${Math.round(q * 100)} %` : '–')
-  const actions = $derived((void version, linkActions(k, shown)))
   const way = (works: number, accepted: number): string =>
     !(byte & works) ? 'failed' : byte & accepted ? 'works' : 'works, not used'
 </script>
@@ -47,7 +45,7 @@
       <Icon name="close" small />
     </button>
   </div>
-  {#if session.owner}<ActionButtons {actions} />{/if}
+  <NodeMenu />
 </section>
 <section>
   <dl>
@@ -106,9 +104,7 @@
   dt {
     color: var(--ink-3);
     max-width: 130px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   dd {
     margin: 0;

@@ -104,6 +104,14 @@
           summary.subscribers,
           'subscriber',
         )}{/if}
+      {#if shown.state}
+        <p data-testid="events">
+          {comparison.compares ? `${comparison.titleOf(shown)}: ` : ''}{plural(shown.state.events, 'event')} simulated
+        </p>
+        <p title="A checksum of all messages so far: the same digest means the same run">
+          Digest <span class="mono" data-testid="digest">{shown.state.digest}</span>
+        </p>
+      {/if}
     </section>
   {/if}
 </div>

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { act, alive, nodeActions } from '../commands/actions'
+  import { act, alive } from '../commands/actions'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { media } from '../util/media.svelte'
   import { comparison } from '../state/comparison.svelte'
-  import ActionButtons from '../commands/ActionButtons.svelte'
   import ChannelChoice from '../commands/ChannelChoice.svelte'
+  import NodeMenu from '../commands/NodeMenu.svelte'
   import Icon from '../ui/Icon.svelte'
   import Origin from '../ui/Origin.svelte'
   import Popover from '../ui/Popover.svelte'
@@ -23,10 +23,11 @@
   const name = $derived(run.world.names[v] ?? id)
   const version = $derived(shown.summary?.version ?? 0)
   const seen = $derived((void version, { up: alive(v), role: roleOf(v, shown), glyph: glyphOf(v, shown) }))
-  const actions = $derived((void version, nodeActions(v)))
   const facts = $derived(shown.inspect?.node === id ? shown.inspect : null)
-  /** As many actions as have room for a button; the others are in the menu beside. */
-  const BUTTONS = 4
+  /** The actions need a channel to be chosen, so the choice stands with them and not above the routing table. */
+  const choosesChannel = $derived(
+    session.owner && run.offers('subscribe') && (run.topics.length > 1 || run.protocol?.by_content),
+  )
   const layers = $derived(shown.summary?.layers ?? [])
   const judged = $derived(new Set(shown.summary?.checked ? layers.map((layer) => layer.name) : []))
   /** One list over all layers, bottom up: what a layer has wrong beyond its facts shows at its last fact. */
@@ -64,19 +65,6 @@
         {#snippet button()}<Icon name="more" />{/snippet}
         <div class="more">
           {#if name !== id}<p class="mute">id <span class="mono">{id}</span></p>{/if}
-          {#each actions.slice(BUTTONS) as action (action.label)}
-            <button
-              class="item"
-              onclick={() => {
-                more = false
-                action.run()
-              }}
-            >
-              <GlyphIcon name={action.glyph} />{action.label}{#if action.key}<kbd class="kbd">
-                  {action.key.toUpperCase()}
-                </kbd>{/if}
-            </button>
-          {/each}
           <span class="mute">Corrupt one layer</span>
           {#each run.protocol?.layers ?? [] as layer (layer.name)}
             <button
@@ -97,7 +85,9 @@
       <Icon name="close" small />
     </button>
   </div>
-  {#if session.owner}<ActionButtons actions={actions.slice(0, BUTTONS)} />{/if}
+  <NodeMenu>
+    {#if choosesChannel}<div class="channel"><span class="mute">on</span> <ChannelChoice /></div>{/if}
+  </NodeMenu>
 </section>
 
 {#if facts}
@@ -133,7 +123,9 @@
   {/if}
   {#if facts.table}
     <section>
-      <div class="row head"><b>{facts.table.title}</b><ChannelChoice /></div>
+      <div class="row head">
+        <b>{facts.table.title}</b>{#if !choosesChannel}<ChannelChoice />{/if}
+      </div>
       {#key `${shown.session}/${id}`}<RoutingTable
           session={shown.session}
           table={facts.table}
@@ -173,6 +165,11 @@
     width: 28px;
     height: 28px;
   }
+  .channel {
+    display: flex;
+    gap: 6px;
+    align-items: center;
+  }
   .more {
     display: grid;
     gap: 2px;
@@ -182,9 +179,6 @@
     gap: 10px;
     align-items: center;
     height: 30px;
-  }
-  .item .kbd {
-    margin-left: auto;
   }
   .item:hover:enabled {
     background: var(--sunk);
@@ -206,9 +200,7 @@
     justify-content: space-between;
   }
   dd button {
-    white-space: nowrap;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    overflow-wrap: anywhere;
     text-align: left;
   }
   dd button:hover {

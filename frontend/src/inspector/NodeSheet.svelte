@@ -1,105 +1,125 @@
-<!-- Phone: what is selected, with its four actions; drawn up, everything about it. -->
+<!-- Where the inspector is not docked: the selection with its main actions, or on request everything about it. -->
 <script lang="ts">
-  import { linkActions, nodeActions } from '../commands/actions'
+  import { onDestroy } from 'svelte'
   import { comparison } from '../state/comparison.svelte'
   import { run } from '../run/run.svelte'
-  import { session } from '../run/session.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import ActionButtons from '../commands/ActionButtons.svelte'
-  import Inspector from './Inspector.svelte'
+  import NodeMenu from '../commands/NodeMenu.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import Icon from '../ui/Icon.svelte'
+  import RunChoice from '../ui/RunChoice.svelte'
+  import SelectionFacts from './SelectionFacts.svelte'
   import { roleOf, titleOf, wrongLayers } from '../state/node'
 
   const shown = $derived(comparison.inspected)
   const version = $derived(shown.summary?.version ?? 0)
   const node = $derived(run.node)
-  const actions = $derived.by(() => {
-    void version
-    const { selection } = shown
-    if (!selection || !session.owner) return []
-    return 'node' in selection
-      ? nodeActions(selection.node).slice(0, 4)
-      : linkActions(selection.link, shown).slice(0, 3)
-  })
   const role = $derived((void version, node >= 0 ? roleOf(node, shown) : 'link'))
   const wrong = $derived((void version, wrongLayers(node, shown)))
+
+  onDestroy(() => (ui.sheetOpen = false))
 </script>
 
 {#if shown.selection}
-  <div class={['sheet', ui.sheetOpen && 'open']}>
+  {const title = $derived(titleOf(shown.selection, shown))}
+  <div
+    class={['sheet', ui.sheetOpen && 'open']}
+    role={ui.sheetOpen ? 'dialog' : 'group'}
+    aria-label="Selected: {title}"
+  >
+    {#if !ui.sheetOpen}
+      <p>
+        <b>{title}</b>
+        <span class="mute">{comparison.compares ? `in ${comparison.titleOf(shown)}: ` : ''}{role}</span>
+        {#if wrong.length}
+          <span role="img" aria-label="Wrong: {wrong.join(', ')}" title="Wrong: {wrong.join(', ')}">
+            <GlyphIcon name="bad" size={14} />
+          </span>
+        {/if}
+      </p>
+      <NodeMenu brief />
+    {/if}
     <button
-      class="grip"
-      aria-label={ui.sheetOpen ? 'Less' : 'More about it'}
+      class="link"
+      aria-label={ui.sheetOpen ? null : 'More about it'}
       aria-expanded={ui.sheetOpen}
       onclick={() => (ui.sheetOpen = !ui.sheetOpen)}
-    ></button>
+    >
+      {ui.sheetOpen ? 'Back to the picture' : 'More'}
+    </button>
     {#if ui.sheetOpen}
-      <Inspector alone />
+      <RunChoice />
+      <div class="facts scroll"><SelectionFacts /></div>
     {:else}
-      <div class="row">
-        <div class="names">
-          <b>{titleOf(shown.selection, shown)}</b>
-          <span class="mute">{comparison.compares ? `in ${comparison.titleOf(shown)}: ` : ''}{role}</span>
-        </div>
-        {#if wrong.length}
-          <span class="wrong"><GlyphIcon name="bad" size={14} />{wrong.join(', ').toLowerCase()}</span>
-        {/if}
-        <button class="link" onclick={() => comparison.select(null)}>Close</button>
-      </div>
-      {#if actions.length}<ActionButtons {actions} />{/if}
+      <button class="icon" aria-label="Close" title="Deselect (Esc)" onclick={() => comparison.select(null)}>
+        <Icon name="close" small />
+      </button>
     {/if}
   </div>
 {/if}
 
 <style>
   .sheet {
-    margin: -10px -16px;
-    padding: 0 16px 10px;
-    background: var(--panel);
+    flex: 1;
     display: flex;
-    flex-direction: column;
+    align-items: center;
+    align-content: center;
+    gap: 2px 12px;
+    padding: 4px 8px 4px var(--inset);
+    background: var(--panel);
+    box-shadow: 0 -1px var(--line);
+  }
+  p {
+    min-width: 0;
+    line-height: 1.15;
+    overflow-wrap: anywhere;
+  }
+  b {
+    font-size: var(--t2);
+  }
+  [role='img'] {
+    display: inline-block;
+    vertical-align: middle;
+  }
+  .link,
+  .sheet > :global(.actions) {
+    flex: none;
+  }
+  .icon {
+    margin-left: auto;
+    width: 30px;
+    height: 30px;
+  }
+  /* The actions have a row of their own. */
+  :global(.stage.narrow) .sheet:not(.open) {
+    flex-wrap: wrap;
+    p {
+      flex: 1;
+    }
+    > :global(.actions) {
+      order: 1;
+      flex: 1 0 100%;
+      padding-right: 6px;
+    }
   }
   .open {
+    --around: 0 20px;
     position: absolute;
     z-index: 8;
     inset: 0;
-    margin: 0;
+    flex-direction: column;
+    align-items: stretch;
     padding: 0;
   }
-  .grip {
-    height: 24px;
-    width: 100%;
-    position: relative;
-    flex: none;
+  .open .link {
+    align-self: start;
+    padding: 12px 20px;
   }
-  .grip::before {
-    content: '';
-    position: absolute;
-    left: calc(50% - 18px);
-    top: 8px;
-    width: 36px;
-    height: 4px;
-    border-radius: 2px;
-    background: var(--line-2);
+  .facts {
+    min-height: 0;
   }
-  .names {
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-    flex: 1;
-  }
-  b {
-    font-size: 16px;
-  }
-  .wrong {
-    display: flex;
-    gap: 6px;
-    align-items: center;
-    font-size: var(--t0);
-    color: var(--ink-2);
-  }
-  .sheet :global(.acts) {
-    margin-top: 8px;
+  .facts > :global(section) {
+    padding: 10px 20px;
+    border-top: 1px solid var(--line);
   }
 </style>

@@ -114,9 +114,7 @@
     padding: 3.5px 6px 3.5px 0;
     border-top: 1px solid var(--line);
     max-width: 112px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: break-word;
   }
   td button:hover {
     text-decoration: underline dotted var(--ink-3);
@@ -140,7 +138,6 @@
   }
   tr.use td:first-child {
     position: relative;
-    overflow: visible;
   }
   tr.use td:first-child::before {
     content: '';
@@ -157,6 +154,9 @@
     color: var(--wrong-ink);
     text-decoration: underline wavy var(--wrong) 1px;
     text-underline-offset: 3px;
+  }
+  td:has(.age) {
+    white-space: nowrap;
   }
   .age {
     display: inline-block;

@@ -111,10 +111,6 @@
     height: 38px;
   }
   @media (max-width: 1099px) {
-    /* The code needs more room than the text. */
-    :global(.page.learning-below:has([data-testid='editor']):has([aria-label='Exercise'])) {
-      grid-template-rows: 52px minmax(0, 1fr) 216px;
-    }
     .body,
     .foot {
       padding-inline: 16px;

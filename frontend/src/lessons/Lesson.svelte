@@ -240,9 +240,8 @@
   }
   .foot button {
     height: 38px;
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    white-space: normal;
+    line-height: 1.15;
   }
   @media (max-width: 1099px) {
     .steps,

@@ -168,9 +168,7 @@
     margin-left: auto;
   }
   .name {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    line-height: 1.2;
   }
   .list {
     flex: 1;
@@ -221,10 +219,6 @@
     .top {
       height: 40px;
       padding-left: 16px;
-    }
-    /* The sheet of a node lies over this row and the steps. The text begins below it. */
-    :global(.page:has(.stage.column .sheet:not(.open))) .top {
-      margin-bottom: 54px;
     }
   }
 </style>

@@ -58,9 +58,6 @@
     padding-right: 12px;
     font-size: var(--t0);
     line-height: 1.15;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   p {
     grid-column: 2;

@@ -4,7 +4,6 @@
   import { SPEEDS, redo, undo, undoes, untilText } from '../state/timeActions'
   import { TimelineView } from '../canvas/timeline'
   import type { TimelineGeometry } from '../canvas/types'
-  import { comparison } from '../state/comparison.svelte'
   import { durationText, clock, count, plural, percentOf, times } from '../util/format'
   import { onTick } from '../state/animationLoop'
   import { exposeTimes } from '../state/hook'
@@ -24,7 +23,6 @@
   const UNDO = {
     command: 'Back to the moment before the latest action (U)',
     run: 'Back to the run before this one (U)',
-    nothing: 'Nothing to undo',
   }
 
   let host = $state.raw<HTMLElement>()
@@ -39,6 +37,7 @@
   const playing = $derived(run.state?.playing ?? false)
   const ended = $derived(run.state?.ended ?? false)
   const disabled = $derived(!session.owner || !run.live || run.state === null)
+  const undoable = $derived(session.owner ? undoes() : null)
   const why = $derived(
     !run.welcomed
       ? 'Not connected yet'
@@ -179,15 +178,16 @@
           {untilText(run.state.until)}
         </span>
       {/if}
-      <span class="sep desk"></span>
-      <button
-        class="ghost desk"
-        disabled={disabled || undoes() === null}
-        title={disabled ? why : UNDO[undoes() ?? 'nothing']}
-        onclick={() => void undo()}
-      >
-        <Icon name="undo" />Undo
-      </button>
+      {#if undoable}
+        <button
+          class="ghost desk"
+          {disabled}
+          title={disabled ? why : UNDO[undoable]}
+          onclick={() => void undo()}
+        >
+          <Icon name="undo" />Undo
+        </button>
+      {/if}
       {#if run.state?.redoable}
         <button
           class="ghost desk"
@@ -202,22 +202,10 @@
       {#if !following}
         <button class="ghost" onclick={() => view?.follow()}>Follow the run</button>
       {/if}
-      {#if run.state}
-        {const { events, digest } = $derived(comparison.inspected.state ?? { events: 0, digest: '' })}
-        <span class="mute facts desk" data-testid="events">
-          {comparison.compares ? `${comparison.titleOf(comparison.inspected)}: ` : ''}{plural(
-            events,
-            'event',
-          )}{#if run.state.viewers > 1}, {plural(
-              run.state.viewers,
-              'viewer',
-            )}{/if}{#if session.owner && run.state.followers}, {run.state.followers} following your map{/if}
-        </span>
-        <span
-          class="mono mute facts wide"
-          title="Digest of all messages so far: the same digest means the same run"
-        >
-          {digest}
+      {#if run.state && run.state.viewers > 1}
+        <span class="help desk">
+          {plural(run.state.viewers, 'viewer')}{#if session.owner && run.state.followers}, {run.state
+              .followers} following your map{/if}
         </span>
       {/if}
     </div>
@@ -336,15 +324,6 @@
   .speed:hover {
     background: var(--sunk);
   }
-  .facts:not(.mono) {
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .facts {
-    white-space: nowrap;
-    margin-left: 12px;
-    font-size: var(--t0);
-  }
   .lanes {
     position: relative;
     margin: 0 var(--s4) 8px 20px;
@@ -372,8 +351,8 @@
   }
   .lab b {
     font-weight: 550;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    white-space: normal;
+    line-height: 0.92;
   }
   .cnt {
     font-weight: 650;
@@ -401,9 +380,6 @@
   @media (max-width: 1320px) {
     .transport {
       height: 44px;
-    }
-    .wide {
-      display: none;
     }
   }
   @media (max-width: 640px) {

@@ -5,7 +5,7 @@
   import { embedding, showsPanel } from '../util/embedding'
   import { expose } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
-  import { loadCode, loadDraw, loadLessons, loadSweep, loadWhy } from './laterPanels'
+  import { loadCode, loadDraw, loadLessons, loadSweep, loadWhy, preloadActions } from './laterPanels'
   import { press } from '../commands/actions'
   import { pressTime } from '../state/timeActions'
   import { media } from '../util/media.svelte'
@@ -19,6 +19,7 @@
   import { ui, WATCH_CODE } from '../state/openPanels.svelte'
   import { readSweepPath, watchPath } from '../state/url'
   import Inspector from '../inspector/Inspector.svelte'
+  import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
   import Tabs from '../stage/Tabs.svelte'
   import Timeline from '../playback/Timeline.svelte'
@@ -44,6 +45,8 @@
 
   onMount(() => {
     expose()
+    for (const input of ['pointermove', 'pointerdown', 'keydown'])
+      addEventListener(input, preloadActions, { once: true })
     void opening.start()
     const again = (): void => {
       if (!readSweepPath(location.pathname)) void opening.start()
@@ -137,7 +140,6 @@
         return true
     }
     if (!session.owner || sweepPage.sweep || ui.why !== null) return false
-    ui.menu = null
     return press(pressed.toLowerCase(), comparison.inspected)
   }
 
@@ -147,7 +149,6 @@
     else if (ui.asking) ui.asking = false
     else if (ui.keys) ui.keys = false
     else if (ui.why !== null) ui.why = null
-    else if (ui.menu) ui.menu = null
     else if (ui.sheetOpen) ui.sheetOpen = false
     else if (comparison.inspected.selection || run.selection) comparison.select(null)
     else if (ui.source && !ui.source.editing) ui.source = null
@@ -189,14 +190,6 @@
   <title>{title ? `${title} — Ringcast` : 'Ringcast'}</title>
 </svelte:head>
 
-{#snippet unloaded()}
-  <p class="unloaded" role="alert">
-    This part of the page could not be loaded. <button class="link" onclick={() => location.reload()}>
-      Reload the page
-    </button>
-  </p>
-{/snippet}
-
 <div
   class={[
     'page',
@@ -212,7 +205,7 @@
     {#await loadSweep() then { default: Sweep }}
       <Sweep id={sweepPage.sweep.id} />
     {:catch}
-      {@render unloaded()}
+      <NotLoaded />
     {/await}
   {:else if ui.why !== null}
     {#await loadWhy() then { default: Why }}
@@ -222,14 +215,14 @@
           onleave={() => (ui.why = null)}
         />{/key}
     {:catch}
-      {@render unloaded()}
+      <NotLoaded />
     {/await}
   {:else}
     {#if learning}
       {#await polling ? import('../hall/Hall.svelte') : loadLessons() then { default: Panel }}
         <Panel />
       {:catch}
-        {@render unloaded()}
+        <NotLoaded />
       {/await}
     {/if}
     <main class="work">
@@ -238,13 +231,13 @@
           {#if run.welcomed && run.state?.hunt}
             {#await import('../hall/HuntBar.svelte') then { default: HuntBar }}<HuntBar />{/await}
           {/if}
-          <Stage bind:this={stage} />
+          <Stage bind:this={stage} docked={inspects} />
         </div>
         {#if ui.source}
           {#await loadCode() then { default: CodeView }}
             <CodeView below={inspects} />
           {:catch}
-            {@render unloaded()}
+            <NotLoaded />
           {/await}
         {/if}
       </div>
@@ -260,28 +253,28 @@
     {#await import('./Keys.svelte') then { default: Keys }}
       <Keys />
     {:catch}
-      {@render unloaded()}
+      <NotLoaded />
     {/await}
   {/if}
   {#if ui.drawing}
     {#await loadDraw() then { default: Draw }}
       <Draw />
     {:catch}
-      {@render unloaded()}
+      <NotLoaded />
     {/await}
   {/if}
   {#if ui.code}
     {#await import('../share/QrCode.svelte') then { default: QrCode }}
       <QrCode {...ui.code} onleave={() => (ui.code = null)} />
     {:catch}
-      {@render unloaded()}
+      <NotLoaded />
     {/await}
   {/if}
 </div>
 
 <style>
   .page {
-    height: 100dvh;
+    height: 100%;
     display: grid;
     grid-template: 52px minmax(0, 1fr) / minmax(0, 1fr);
   }
@@ -309,21 +302,30 @@
   .learning > :global(aside) {
     grid-area: 2 / 1 / span 2 / 2;
   }
+  /* The pictures have no height to spare, so the lesson lends the row for a caption or a selection while it is needed. */
   .learning-below {
-    grid-template-rows: 52px minmax(0, 1fr) minmax(0, 1fr);
+    --work: 46dvh;
+    --lent: 0px;
+    grid-template-rows: 52px calc(var(--work) + var(--lent)) minmax(0, 1fr);
+  }
+  .learning-below.presenting {
+    grid-template-rows: 0 calc(var(--work) + var(--lent)) minmax(0, 1fr);
+  }
+  .learning-below > .work {
+    grid-row: 2;
+  }
+  .learning-below:has(:global(.captions :is(.message, .sheet))) {
+    --lent: 56px;
+  }
+  .learning-below:has(:global(.narrow .captions :is(.message, .sheet))) {
+    --lent: 96px;
+  }
+  .learning-below :global(.stage .captions) {
+    --tallest-caption: var(--lent);
+    min-height: var(--lent);
   }
   .learning-below > :global(aside) {
     grid-row: 3;
-  }
-  /* Half of a tablet is wider than high. */
-  @media (min-width: 641px) {
-    .learning-below :global(.stage .pictures[data-pane='both']) {
-      flex-direction: row;
-    }
-  }
-  .learning-below :global(.below) {
-    min-height: 0 !important;
-    padding-block: 0 !important;
   }
   /* On a laptop the inspector is as high as the page, so that a routing table and the ring both fit. */
   @media (max-height: 1000px) {
@@ -358,9 +360,6 @@
     --t4: 38px;
     font-size: var(--t1);
     grid-area: 1 / 1;
-  }
-  .unloaded {
-    padding: 24px;
   }
   .work {
     display: flex;

@@ -36,11 +36,12 @@
         [['←', '↑', '→', '↓'], 'to the next node in that direction (first focus the picture with Tab)'],
         [
           ['Enter'],
-          'open the menu of the selected node; when moving or linking a node, use the selected node as the target',
+          'go to the actions of the selected node; when moving or linking a node, use the selected node as the target',
         ],
         [['+', '−', '0'], 'zoom in, out, show everything'],
         [['Shift', 'arrows'], 'pan'],
         [['/'], 'find a node by its name'],
+        [['O'], 'swap the map and the protocol’s structure, such as the ring'],
         [['V'], 'view the code of the protocol'],
         [['Ctrl', 'Enter'], 'while editing it: run your code'],
         [['T'], 'present: large type, for a projector'],

@@ -293,8 +293,14 @@
     color: var(--ink-3);
   }
   .top :global(.nm) {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
     overflow: hidden;
-    text-overflow: ellipsis;
+    white-space: normal;
+    line-height: 1.15;
+    text-align: left;
   }
   .ok,
   .differs,

@@ -1,4 +1,14 @@
 /** Panels that are loaded when somebody opens them. */
+/** Loads the actions before the first click needs them, so that they also open while the server is unreachable. */
+export function preloadActions(): void {
+  const loading = [
+    import('../inspector/NodeSheet.svelte'),
+    import('../inspector/SelectionFacts.svelte'),
+    import('../commands/NetworkActions.svelte'),
+  ]
+  void Promise.allSettled(loading)
+}
+
 export const loadWhy = () => import('../why/Why.svelte')
 
 export const loadCode = () => import('../code/CodeView.svelte')

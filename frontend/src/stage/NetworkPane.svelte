@@ -1,4 +1,4 @@
-<!-- The picture of the network, with the menu of a node. Of a run that is compared, too: what is done there is done in all. -->
+<!-- The picture of the network. Of a run that is compared, too: what is done there is done in all. -->
 <script lang="ts">
   import { onMount } from 'svelte'
   import { act, alive, isClient } from '../commands/actions'
@@ -15,7 +15,6 @@
   import type { Run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
   import CallToAct from '../guide/CallToAct.svelte'
-  import NodeMenu from '../commands/NodeMenu.svelte'
   import NodeRing from './NodeRing.svelte'
   import StillNetwork from './StillNetwork.svelte'
   import Spotlight from './Spotlight.svelte'
@@ -33,10 +32,7 @@
 
   let host = $state.raw<HTMLElement>()
   let view = $state.raw<TopologyView>()
-  let [width, height] = $state([0, 0])
-  let anchor = $state.raw<Point>({ x: 0, y: 0 })
-  /** The menu that was opened here. */
-  let menu = $state.raw<typeof ui.menu>(null)
+  let width = $state(0)
 
   /** The few nodes of a small network are large. */
   function padding(nodes = shown.world.n): Padding {
@@ -52,11 +48,7 @@
       return void (node !== undefined && act({ do: 'fail-node', node }))
     }
     comparison.select(hit, shown)
-    // On the phone the sheet is the menu.
-    ui.menu = menu =
-      hit && !media.compact && (session.owner || !session.poll) ? { target: hit, at, via } : null
-    if (media.compact && hit) ui.tab = 'run'
-    place()
+    if (hit) ui.showActions(via)
   }
 
   /** Places the node that is being moved, added or linked. */
@@ -102,14 +94,6 @@
     return [...world.ids.keys()].filter(alive).toSorted((a, b) => distance(a) - distance(b))
   }
 
-  /** Moves the menu with its node. */
-  function place(): void {
-    const target = ui.menu?.target
-    if (!target || !view) return
-    if ('node' in target) anchor = view.screenOf(target.node)
-    else if (ui.menu) anchor = ui.menu.at
-  }
-
   onMount(() => {
     if (!host) return
     const made = new TopologyView(host, {
@@ -117,7 +101,6 @@
       onPick: pick,
       onHover: (hit) => (run.hovered = hit),
       onStep: (node) => {
-        ui.menu = null
         comparison.select({ node }, shown)
       },
       onAttach: (client, router) => {
@@ -128,9 +111,6 @@
       },
       onCamera: () => {
         if (session.owner && shown === run) session.presenterMap.show(made.box)
-        if (!ui.menu) return
-        if ('node' in ui.menu.target) place()
-        else ui.menu = null
       },
     })
     view = made
@@ -186,7 +166,7 @@
     return (
       `${count(world.n)} nodes, ${count(summary.alive)} up; ${count(summary.links)} links; ${summary.subscribers} subscribe; ` +
       (run.hunting ? 'a fault is hidden. ' : `${summary.wrong} nodes have incorrect state. `) +
-      'Arrow keys move between nodes, Enter opens the menu, ? lists the keys.'
+      'Arrow keys move between nodes, Enter goes to the actions, ? lists the keys.'
     )
   })
 
@@ -198,14 +178,7 @@
   }
 </script>
 
-<section
-  class="pane"
-  aria-label={label}
-  {hidden}
-  style:--room={media.compact ? null : `${height - 12}px`}
-  bind:clientWidth={width}
-  bind:clientHeight={height}
->
+<section class="pane" aria-label={label} {hidden} bind:clientWidth={width}>
   <div class={['host', ui.placing && 'placing']} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if shown === comparison.inspected}
@@ -228,7 +201,6 @@
       <HeatMap find={(node) => view!.screenOf(node)} />
     {/await}
   {/if}
-  {#if ui.menu && ui.menu === menu}<NodeMenu {shown} x={anchor.x} y={anchor.y} {width} {height} />{/if}
 </section>
 
 <style>

@@ -15,25 +15,10 @@
 </script>
 
 {#if run.live && run.state?.saved === false}
-  <p role="alert" data-testid="unsaved">
-    <b>This run is not being saved.</b> The server’s disk is full. You can continue, and keep a copy with
-    <i>Share</i>.
-  </p>
+  <div class="message" role="alert" data-testid="unsaved">
+    <p class="text">
+      <b>This run is not being saved.</b> The server’s disk is full. You can continue, and keep a copy with
+      <i>Share</i>.
+    </p>
+  </div>
 {/if}
-
-<style>
-  p {
-    position: absolute;
-    z-index: 9;
-    left: 50%;
-    top: 12px;
-    transform: translateX(-50%);
-    width: max-content;
-    max-width: calc(100% - 24px);
-    background: var(--panel);
-    border: 1px solid var(--line-2);
-    border-radius: var(--r2);
-    box-shadow: var(--shadow);
-    padding: 8px 16px;
-  }
-</style>

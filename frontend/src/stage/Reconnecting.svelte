@@ -23,20 +23,18 @@
 </script>
 
 {#if shown?.session === run.session && !run.live}
-  <div class="away" role="status" data-testid="reconnecting">
+  <div class="message away" role="status" data-testid="reconnecting">
     <svg width="92" height="28" viewBox="0 0 92 28" aria-hidden="true">
       <path d="M2 14h56" stroke="var(--legit)" stroke-width="3" />
       <path d="M58 3v22" stroke="var(--ink)" stroke-width="2" />
       <circle cx="58" cy="4" r="4" fill="var(--ink)" />
       <path d="M62 24 74 8m-4 16L82 8m-4 16L90 8" stroke="var(--line-2)" stroke-width="1.5" />
     </svg>
-    <div>
+    <div class="text">
       <b>{run.welcomed ? 'Reconnecting. Your run is saved.' : 'Waiting to connect.'}</b>
-      <p>
-        {#if shown.reason}{capitalise(shown.reason)}.{/if}
-        {#if run.welcomed}You can still look around, and act again when the server is back.
-        {:else}The run opens as soon as the server accepts the connection.{/if}
-      </p>
+      {#if shown.reason}{capitalise(shown.reason)}.{/if}
+      {#if run.welcomed}You can still look around, and act again when the server is back.
+      {:else}The run opens as soon as the server accepts the connection.{/if}
     </div>
     <div class="try">
       <button class="outline" onclick={() => run.retry()}>Try now</button>
@@ -46,39 +44,24 @@
 {/if}
 
 <style>
+  /* It stays visible while the stage says that the run is being opened. */
   .away {
-    position: absolute;
+    position: relative;
     z-index: 10;
-    left: 50%;
-    top: 12px;
-    transform: translateX(-50%);
-    width: min(680px, calc(100% - 24px));
-    background: var(--panel);
-    border: 1px solid var(--line-2);
-    border-radius: var(--r2);
-    box-shadow: var(--shadow);
-    padding: 10px 16px;
-    display: flex;
-    gap: 16px;
-    align-items: center;
   }
   svg {
     flex: none;
   }
-  p {
-    color: var(--ink-2);
-  }
   .try {
-    display: grid;
-    gap: 3px;
-    justify-items: center;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px 10px;
+    align-items: center;
+    justify-content: center;
     white-space: nowrap;
     font-size: var(--t0);
   }
   @media (max-width: 640px), (max-height: 499px) {
-    .away {
-      flex-wrap: wrap;
-    }
     svg {
       display: none;
     }

@@ -1,67 +1,73 @@
 <!--
-  The pictures of the run. A row above them has the stopwatch and the buttons, a row below has hints and notices, so that
+  The pictures of the run. A row above them has the stopwatch and the buttons, and a row below has the captions, so that
   nothing lies over them.
 -->
 <script lang="ts">
-  import { OVERLAYS } from '../canvas/overlay/overlays'
   import { comparison } from '../state/comparison.svelte'
   import RunChoice from '../ui/RunChoice.svelte'
-  import { showsPanel } from '../util/embedding'
+  import { embedding, showsPanel } from '../util/embedding'
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import type { Pane } from '../state/openPanels.svelte'
   import { opening } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import { overlayOf } from '../structure/overlayOf'
   import { session } from '../run/session.svelte'
   import ActionsMenu from '../commands/ActionsMenu.svelte'
-  import Advice from '../guide/Advice.svelte'
   import CannotOpen from './CannotOpen.svelte'
+  import CaptionRow from './CaptionRow.svelte'
   import FindNode from '../inspector/FindNode.svelte'
   import Icon from '../ui/Icon.svelte'
+  import { keepHeight } from './keepHeight'
   import Legend from './Legend.svelte'
-  import NodeSheet from '../inspector/NodeSheet.svelte'
-  import OnDisk from './OnDisk.svelte'
   import OpeningRun from './OpeningRun.svelte'
   import SidePicture from '../structure/SidePicture.svelte'
   import Pictures from './Pictures.svelte'
-  import Reconnecting from './Reconnecting.svelte'
   import Stopwatch from './Stopwatch.svelte'
+  import SwapButton from './SwapButton.svelte'
   import Tabs from './Tabs.svelte'
   import Words from '../guide/Words.svelte'
 
+  /** `docked`: the inspector stands beside the stage, and shows the selection and the second picture. */
+  let { docked }: { docked: boolean } = $props()
+
   const SENTENCE = 'A weather report crosses Leipzig, from router to router.'
+  /** Below this width, in px, captions need more lines and buttons have shorter labels. */
+  const NARROW = 700
 
   let network = $state<ReturnType<typeof Pictures>>()
-  const { compares, inspected } = $derived(comparison)
+  let [width, height] = $state([innerWidth, 0])
+  const { compares, runs } = $derived(comparison)
   const alone = $derived(ui.lesson === null && !ui.asking && !session.poll)
   /** A lesson has its own words. An exercise needs those of the run. */
   const worded = $derived(!compares && (alone || (ui.source?.editing && !ui.asking && !session.poll)))
   /** A phone on its side; beside a lesson, a poll or code there is room for one column only. */
-  const flat = $derived(media.flat && alone && !ui.source)
-  const built = $derived(
-    showsPanel('overlay') && !session.poll ? comparison.runs.flatMap((one) => overlayOf(one) ?? []) : [],
+  const flat = $derived(media.flat && alone && !ui.source && !ui.presenting)
+  const narrow = $derived(flat || width < (ui.presenting ? 1.4 * NARROW : NARROW))
+  const layout = $derived(
+    [
+      width,
+      run.session,
+      runs.length,
+      ui.presenting,
+      ui.source !== null,
+      alone,
+      introduction.shows('layers'),
+    ].join(),
   )
-  const overlay = $derived(built[0])
-  const panes = $derived.by(() => {
-    const title = new Set(built).size > 1 ? 'Overlay' : (OVERLAYS[overlay ?? '']?.title ?? '')
-    const all: [Pane, string][] = [
-      ['network', 'Network'],
-      ['overlay', title],
-      ['both', 'Both'],
-    ]
-    return compares ? all.slice(0, 2) : all
-  })
-  /** Overlays stand beside the maps where neither the inspector nor the inset has them. */
-  const overlays = $derived(
-    overlay !== undefined && (ui.presenting ? compares && !media.compact : media.compact),
+
+  const structures = $derived(
+    showsPanel('overlay') && !session.poll ? runs.flatMap((one) => overlayOf(one) ?? []) : [],
   )
-  const shown = $derived.by<Pane>(() => {
-    if (ui.pane === 'overlay' && overlay !== undefined) return 'overlay'
-    if (!overlays || introduction.chapter) return 'network'
-    if (ui.presenting) return 'both'
-    return panes.some(([pane]) => pane === ui.pane) ? ui.pane : 'network'
+  const pane = $derived(structures.length ? ui.pane : 'network')
+  /** The second picture stands below the first if the space is higher than wide. */
+  const upright = $derived(compares || height > width)
+  /** Where the inspector is not docked, the stage has the second picture, if both pictures stay legible. */
+  const second = $derived.by(() => {
+    if (docked || !structures.length || !introduction.shows('overlay')) return false
+    if (compares) return ui.presenting && !media.compact && !ui.source
+    const room = Math.min(width, height, Math.max(width, height) / 2)
+    return embedding !== null || (!flat && room >= (media.phone ? 250 : 150))
   })
 
   export function placeAtSelection(): void {
@@ -73,85 +79,86 @@
   class={[
     'stage',
     flat ? 'flat' : media.compact && 'column',
-    !introduction.shows('healing') && 'calm',
+    narrow && 'narrow',
+    !introduction.shows('layers') && 'introducing',
     ui.presenting && 'presenting',
     compares && 'compares',
     session.poll && 'polling',
-    ui.lesson !== null && 'teaching',
     !showsPanel('inspector') && 'bare',
   ]}
   aria-label="Run"
+  bind:clientWidth={width}
 >
-  <div class="head">
+  <div class="head" {@attach keepHeight(layout)}>
     {#if compares}
       {#await import('../compare/FirstDifference.svelte') then { default: FirstDifference }}
         <FirstDifference />
       {/await}
     {:else if introduction.shows('healing')}<Stopwatch />{:else}<h2 class="headline">{SENTENCE}</h2>{/if}
-    {#if ui.presenting && !compares}<Words />{/if}
-    {#if ui.presenting && overlay && !compares && !media.compact}<div class="inset">
-        <SidePicture shown={run} />
-      </div>{/if}
-    {#if introduction.shows('layers') && !ui.presenting}<div class="tools">
-        {#if overlays}
-          <div class="seg" role="group" aria-label="What to show">
-            {#each panes as [pane, title] (pane)}
-              <button aria-pressed={shown === pane} onclick={() => (ui.pane = pane)}>{title}</button>
-            {/each}
-          </div>
-        {/if}
-        {#if session.owner && run.welcomed}<ActionsMenu />{/if}
-        {#if !media.phone && !media.flat}<FindNode />{/if}
-        {#if !media.phone && !media.flat}
-          <div class="zoom" role="group" aria-label="Zoom">
-            <button
-              class="icon"
-              aria-label="Zoom in"
-              title="Zoom in (+)"
-              onclick={() => network?.zoomBy(1.4)}
-            >
-              <Icon name="plus" />
-            </button>
-            <button
-              class="icon"
-              aria-label="Zoom out"
-              title="Zoom out (−)"
-              onclick={() => network?.zoomBy(1 / 1.4)}
-            >
-              <Icon name="minus" />
-            </button>
-            <button
-              class="icon"
-              aria-label="Show everything"
-              title="Show everything (0)"
-              onclick={() => network?.fit()}
-            >
-              <Icon name="fit" />
-            </button>
-          </div>
+    {#if ui.presenting && !compares}<div class="sentences"><Words /></div>{/if}
+    {#if introduction.shows('layers')}<div class="tools">
+        {#if structures.length}<SwapButton {structures} brief={narrow} />{/if}
+        {#if !ui.presenting}
+          {#if session.owner && run.welcomed}<ActionsMenu />{/if}
+          {#if !media.phone && !media.flat}<FindNode />{/if}
+          <!-- Keys and gestures zoom, too. -->
+          {#if !narrow && !media.flat}
+            <div class="zoom" role="group" aria-label="Zoom">
+              <button
+                class="icon"
+                aria-label="Zoom in"
+                title="Zoom in (+)"
+                onclick={() => network?.zoomBy(1.4)}
+              >
+                <Icon name="plus" />
+              </button>
+              <button
+                class="icon"
+                aria-label="Zoom out"
+                title="Zoom out (−)"
+                onclick={() => network?.zoomBy(1 / 1.4)}
+              >
+                <Icon name="minus" />
+              </button>
+              <button
+                class="icon"
+                aria-label="Show everything"
+                title="Show everything (0)"
+                onclick={() => network?.fit()}
+              >
+                <Icon name="fit" />
+              </button>
+            </div>
+          {/if}
         {/if}
       </div>{/if}
   </div>
   <div class="tracks">
-    <Pictures bind:this={network} pane={shown} overlays={overlays || shown === 'overlay'} />
+    <div class={['both', upright && 'upright']} bind:clientHeight={height}>
+      <Pictures bind:this={network} {pane} overlays={pane === 'overlay'} />
+      {#if second}
+        <div class="second">
+          {#each runs as shown (shown)}<div><SidePicture {shown} /></div>{/each}
+        </div>
+      {/if}
+    </div>
     {#if ui.tint}
       {#await import('../radioUse/TintLegend.svelte') then { default: TintLegend }}
         <TintLegend tint={ui.tint} />
       {/await}
     {/if}
-    <Reconnecting />
-    <OnDisk />
   </div>
   <div class="below">
-    {#if media.compact && inspected.selection && !ui.presenting && !session.poll}<NodeSheet />{/if}
+    <CaptionRow {docked} {layout}>
+      {#if ui.presenting}
+        {#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}<PresentStrip
+          />{/await}
+      {:else if !media.compact && !(ui.source && worded)}<Legend />
+      {:else if worded && showsPanel('inspector')}<Words />{/if}
+    </CaptionRow>
     {#if !introduction.shows('healing')}
       <button class="link" onclick={() => void opening.growFromNothing()}>Watch it grow from nothing</button>
     {/if}
-    <Advice>
-      {#if ui.presenting}{#await import('../playback/PresentStrip.svelte') then { default: PresentStrip }}<PresentStrip
-          />{/await}{:else if !media.compact && !(ui.source && worded)}<Legend
-        />{:else if !(media.compact && run.selection) && worded && showsPanel('inspector')}<Words />{/if}
-    </Advice>
     {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
       />{/if}
   </div>
@@ -170,20 +177,39 @@
 
 <style>
   .stage {
+    --inset: 22px;
+    --head: 72px;
+    --reserved: 52px;
     flex: 1;
     min-width: 0;
     min-height: 0;
     position: relative;
     display: grid;
-    grid-template: 72px minmax(0, 1fr) 48px / minmax(0, 1fr);
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
+  .compares,
+  .column {
+    --head: 60px;
+  }
+  .column {
+    --reserved: 64px;
+  }
+  .narrow {
+    --inset: 14px;
+    --reserved: 84px;
   }
   .head {
+    grid-area: 1 / 1;
     display: flex;
     align-items: center;
     justify-content: space-between;
-    gap: 8px 16px;
-    padding: 0 14px 0 22px;
+    gap: 4px 16px;
+    padding: 4px 14px 4px var(--inset);
     min-width: 0;
+    min-height: max(var(--head), min(var(--kept, 0px), 30dvh));
+  }
+  .narrow .head {
+    column-gap: 8px;
   }
   .tools {
     display: flex;
@@ -191,153 +217,140 @@
     gap: 8px;
     flex: none;
   }
-  .head > :global(.words) {
-    display: flex;
-    gap: 28px;
+  .narrow .tools {
+    gap: 4px;
   }
-  .head > :global(.words .rest) {
+  .narrow .tools :global(.tool .small) {
     display: none;
-  }
-  .compares {
-    grid-template-rows: minmax(52px, auto) minmax(0, 1fr) 48px;
-  }
-  .below > :global(nav) {
-    margin-left: auto;
-  }
-  .calm .below {
-    background: none !important;
-    border: 0 !important;
-    min-height: 48px !important;
-  }
-  .bare .below:not(:has(:global(.sheet))) {
-    min-height: 0;
-    padding-block: 0;
-    border: 0;
-  }
-  /* Read from the back row. */
-  .presenting {
-    --scale: 1.6;
-    font-size: var(--t1);
-    --t0: 19px;
-    --t1: 21px;
-    --t2: 28px;
-    --t3: 34px;
-    --t5: 104px;
-    grid-template: minmax(0, 1fr) auto / clamp(260px, 25vw, 380px) minmax(0, 1fr);
-  }
-  .presenting .head {
-    flex-direction: column;
-    align-items: stretch;
-    justify-content: flex-start;
-    gap: 28px;
-    padding: 28px 0 0 28px;
-  }
-  .presenting .head > :global([data-testid='stopwatch']) {
-    display: block;
-  }
-  .presenting .head > :global(.words) {
-    display: grid;
-    gap: 18px;
-  }
-  .presenting .head > :global(.words b) {
-    font-size: var(--t2);
-  }
-  .presenting .head > :global(.words li:nth-child(n + 3)) {
-    display: none;
-  }
-  .presenting .below {
-    grid-column: 1 / -1;
-    padding: 12px 28px 16px;
-  }
-  /* The question is the headline. */
-  .presenting.polling:not(.compares) {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  .presenting.polling:not(.compares) .head {
-    display: none;
-  }
-  .presenting.compares {
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
-  }
-  .presenting.compares .head {
-    padding: 20px 20px 0;
-  }
-  .inset {
-    flex: 1;
-    min-height: 0;
-    max-height: 340px;
-    margin-top: auto;
-    display: flex;
-  }
-  .below > .link {
-    margin-left: auto;
-  }
-  .seg button {
-    padding: 0 12px;
-    white-space: nowrap;
   }
   .zoom {
     display: flex;
   }
   .tracks {
-    position: relative;
+    grid-area: 2 / 1;
     display: flex;
     flex-direction: column;
     min-height: 0;
     min-width: 0;
   }
-  .below {
-    position: relative;
+  .both {
+    flex: 1;
     display: flex;
-    align-items: center;
-    gap: 16px;
+    min-height: 0;
+  }
+  .upright {
+    flex-direction: column;
+  }
+  .second {
+    flex: 0 0 min(50%, max(300px, 38%));
+    display: flex;
     min-width: 0;
-    padding: 0 14px 0 22px;
+    min-height: 0;
+    border-left: 1px solid var(--line);
   }
-  /* An open sheet covers all of the stage. */
-  .below:has(:global(.sheet.open)) {
-    position: static;
+  .upright .second {
+    border-left: 0;
+    border-top: 1px solid var(--line);
   }
-  .column {
-    grid-template: 60px minmax(0, 1fr) auto / minmax(0, 1fr);
+  .compares .second {
+    flex-basis: 45%;
   }
-  .column .head {
-    grid-area: 1 / 1;
+  .second > div {
+    flex: 1;
+    display: flex;
+    min-width: 0;
   }
-  .stage.column.presenting {
-    grid-template-rows: auto minmax(0, 1fr) auto;
-  }
-  @media (min-width: 641px) {
-    .column.presenting .head {
-      flex-direction: row;
-      align-items: center;
-      column-gap: 56px;
-      padding: 12px 28px 0;
-    }
-  }
-  .column .tracks {
-    grid-area: 2 / 1;
-  }
-  .column .below {
+  .below {
     grid-area: 3 / 1;
+    display: flex;
+    min-width: 0;
   }
-  .column .below,
+  .below > .link {
+    align-self: center;
+    margin-right: 14px;
+  }
+  .column:not(.introducing, .presenting, .bare) .below,
   .flat .below {
     background: var(--panel);
-    border-top: 1px solid var(--line);
-    padding: 6px 16px;
-    min-height: 64px;
+    box-shadow: 0 -1px var(--line);
   }
-  .below > :global(:is(.words, .sheet)) {
+  .bare {
+    --reserved: 0px;
+  }
+  @media (max-width: 640px) {
+    .stage:not(.bare) {
+      --reserved: 96px;
+    }
+    .stage.introducing {
+      --reserved: 124px;
+    }
+    .compares .head {
+      font-size: var(--t0);
+    }
+    .compares .head > :global(.difference) {
+      flex: 1;
+      flex-wrap: wrap;
+      gap: 2px;
+    }
+  }
+  /* Read from the back row. */
+  .stage.presenting {
+    --scale: 1.6;
+    --inset: 28px;
+    --head: 136px;
+    --reserved: 76px;
+    font-size: var(--t1);
+    --t0: 19px;
+    --t1: 21px;
+    --t2: 26px;
+    --t3: 34px;
+    --t5: 104px;
+  }
+  .presenting .head {
+    gap: 8px 32px;
+    padding: 8px var(--inset);
+  }
+  .presenting.compares {
+    --head: 76px;
+  }
+  .sentences {
+    flex: 1 1 40%;
+  }
+  .stage .sentences :global(.words) {
+    grid-template-columns: none;
+    gap: 6px;
+  }
+  .stage .sentences :global(.words b) {
+    display: inline;
+    font-size: var(--t2);
+  }
+  .sentences :global(:is(.rest, .parts, li:nth-child(n + 3))) {
+    display: none !important;
+  }
+  /* The question is the headline. */
+  .presenting.polling:not(.compares) .head {
+    display: none;
+  }
+  .stage.presenting.narrow {
+    --inset: 14px;
+    --head: 60px;
+    --reserved: 96px;
+    --t0: 14px;
+    --t1: 16px;
+    --t2: 19px;
+    --t3: 22px;
+    --t5: 56px;
+  }
+  .presenting.narrow .head {
+    flex-wrap: wrap;
+    column-gap: 8px;
+  }
+  .presenting.narrow .head > :global(:first-child) {
     flex: 1;
   }
-  /* The map has no height to spare, so the sheet lies over the top of the lesson below. */
-  .column.teaching .below > :global(.sheet:not(.open)) {
-    position: absolute;
-    z-index: 8;
-    inset: 100% 0 auto;
-    margin: 0;
-    border-bottom: 1px solid var(--line-2);
+  .presenting.narrow .sentences {
+    order: 1;
+    flex-basis: 100%;
   }
   .over,
   .opening {
@@ -384,7 +397,7 @@
   }
   .flat .head {
     grid-area: 1 / 2;
-    padding: 6px 12px;
+    flex-wrap: wrap;
     background: var(--panel);
     border-left: 1px solid var(--line);
   }
@@ -392,58 +405,17 @@
     grid-area: 1 / 1 / 3 / 2;
   }
   .flat .below {
+    --tallest-caption: none;
     grid-area: 2 / 2;
     min-height: 0;
     overflow: auto;
     align-items: flex-start;
-    padding: 10px 12px;
     border-left: 1px solid var(--line);
   }
-  /* The choice of the picture has a row of its own. */
-  @media (max-width: 640px), (max-height: 499px) {
-    .stage .head {
-      flex-wrap: wrap;
-      justify-content: flex-start;
-    }
-    .tools {
-      display: contents;
-    }
-    .seg {
-      order: 3;
-      flex: 1 0 100%;
-    }
-    .head > :global([data-testid='stopwatch']) {
-      flex: 1;
-    }
-  }
-  @media (max-width: 640px), (max-height: 499px) {
-    .column {
-      grid-template-rows: auto minmax(0, 1fr) auto;
-    }
+  .flat .below :global(.message) {
+    flex-wrap: wrap;
   }
   @media (max-width: 640px) {
-    .column .head {
-      padding: 8px 14px 0;
-    }
-    .compares .head {
-      padding-top: 6px;
-    }
-    .compares .head > :global(.difference) {
-      flex: 1;
-    }
-    .column.compares .below {
-      min-height: 0;
-      padding-block: 0;
-    }
-    .column.compares .below:has(:global(.moment)) {
-      min-height: 60px;
-    }
-    .column .below {
-      min-height: 104px;
-      align-items: flex-start;
-      flex-wrap: wrap;
-      padding-top: 12px;
-    }
     .column .over {
       grid-area: 1 / 1 / 4 / 2;
     }

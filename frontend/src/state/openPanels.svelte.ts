@@ -1,14 +1,12 @@
 /** Which panels and menus are open. */
-import type { Point, Via } from '../canvas/types'
-import { embedding } from '../util/embedding'
-import { media } from '../util/media.svelte'
+import type { Via } from '../canvas/types'
 import type { Tint } from '../run/tints'
 import type { CommandName } from '../run/scenario'
 
 /** A command that waits for its place in the picture; node: null for a new one. */
 export type Placing = { do: CommandName; node: number | null } | null
 
-export type Pane = 'network' | 'overlay' | 'both'
+export type Pane = 'network' | 'overlay'
 /** Which lesson to open, and from which step on (1 is the first). `result`: a link with a result to beat. */
 export interface LessonAsked {
   name: string
@@ -33,16 +31,16 @@ export interface SourceAsked {
 
 class Ui {
   placing = $state.raw<Placing>(null)
-  /** The small menu at a node or link. */
-  menu = $state.raw<{ target: { node: number } | { link: number }; at: Point; via: Via } | null>(null)
+  /** A key has picked a node or link, so its actions take the focus. */
+  focusActions = $state(false)
   keys = $state(false)
   help = $state(false)
-  pane = $state<Pane>(media.phone && !embedding ? 'network' : 'both')
+  pane = $state<Pane>('network')
   tab = $state<Tab>('run')
   view = $state<View>('overlay')
   /** What the nodes of the maps are tinted by. */
   tint = $state<Tint | null>(null)
-  /** On the phone: the sheet shows everything about the node. */
+  /** Where the inspector is not docked: the sheet shows everything about the selection. */
   sheetOpen = $state(false)
   setup = $state<Setup | null>(null)
   /** The editor for networks is open, with a new network or with that of the run. */
@@ -68,7 +66,6 @@ class Ui {
   present(on: boolean): void {
     if (on === this.presenting) return
     this.presenting = on
-    this.menu = null
     const whole = document.documentElement
     // Browsers may refuse; the page fills its window then.
     if (on) void whole.requestFullscreen?.().catch(() => undefined)
@@ -78,7 +75,12 @@ class Ui {
   /** Swaps the map and the protocol's structure, such as the ring, on the main stage. */
   swap(): void {
     this.pane = this.pane === 'overlay' ? 'network' : 'overlay'
-    this.menu = null
+  }
+
+  /** Brings the actions of a node or link that was picked in a picture into view. */
+  showActions(via: Via): void {
+    this.tab = 'run'
+    this.focusActions = via === 'keyboard'
   }
 
   toggleSource(): void {
@@ -88,7 +90,6 @@ class Ui {
 
   place(placing: Placing): void {
     this.placing = placing
-    this.menu = null
     this.sheetOpen = false
   }
 }

@@ -25,9 +25,9 @@
     const made = new OverlayView(host, overlay, {
       history: shown.attachments,
       padding: media.compact ? { top: 12, bottom: 12 } : { top: 20, bottom: 12 },
-      onPick: (hit) => {
+      onPick: (hit, _at, via) => {
         comparison.select(hit, shown)
-        ui.menu = null
+        if (hit) ui.showActions(via)
       },
       onHover: (hit) => (run.hovered = hit),
       onStep: (node) => comparison.select({ node }, shown),

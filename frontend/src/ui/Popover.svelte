@@ -125,7 +125,7 @@
     position: absolute;
     z-index: 20;
     max-width: calc(100vw - 24px);
-    max-height: min(calc(100dvh - 76px), var(--room, 100dvh));
+    max-height: calc(100dvh - 76px);
     background: var(--panel);
     border: 1px solid var(--line);
     border-radius: var(--r2);

@@ -7,7 +7,7 @@
   <div class="seg" role="group" aria-label="In which run">
     {#each comparison.runs as shown (shown)}
       {const title = $derived(comparison.titleOf(shown))}
-      <button {title} aria-pressed={shown === comparison.inspected} onclick={() => comparison.inspect(shown)}>
+      <button aria-pressed={shown === comparison.inspected} onclick={() => comparison.inspect(shown)}>
         {title}
       </button>
     {/each}
@@ -24,8 +24,8 @@
     flex-basis: auto;
     min-width: 40%;
     padding: 0 6px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    height: auto;
+    min-height: 30px;
+    overflow-wrap: anywhere;
   }
 </style>

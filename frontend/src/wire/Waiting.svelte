@@ -37,11 +37,8 @@
 
 <style>
   .message {
-    position: fixed;
+    position: relative;
     z-index: 40;
-    top: 60px;
-    bottom: auto;
-    margin-inline: auto;
     font-variant-numeric: tabular-nums;
   }
 </style>
