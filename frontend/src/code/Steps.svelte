@@ -112,9 +112,7 @@
   p {
     flex: 1;
     min-width: 0;
-    max-height: 2.9em;
     padding-left: 4px;
-    overflow: hidden;
     overflow-wrap: anywhere;
     color: var(--ink-2);
   }

@@ -158,6 +158,11 @@
   .worth b {
     color: var(--ink);
   }
+  @media (max-height: 760px) {
+    .many tr {
+      padding: 2px 0;
+    }
+  }
   .outline {
     width: 100%;
   }

@@ -40,7 +40,12 @@
   }
 </script>
 
-<aside class="dock" id="inspector" tabindex="-1" aria-label="Inspector">
+<aside
+  class={['dock', view === 'overlay' && !hasMetrics && 'pictured']}
+  id="inspector"
+  tabindex="-1"
+  aria-label="Inspector"
+>
   {#if !hasMetrics}
     <RunChoice />
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
@@ -131,6 +136,13 @@
     min-height: 0;
     display: flex;
     flex-direction: column;
+  }
+  /* The picture keeps its place and size whatever is selected, so that the next click does not miss. */
+  .pictured .upper {
+    flex: 1;
+  }
+  .pictured .lower {
+    flex: 0 0 min(var(--dock) + 40px, 46%);
   }
   .views:first-child {
     border-top: 0;

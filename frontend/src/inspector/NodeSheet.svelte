@@ -39,13 +39,8 @@
       </p>
       <NodeMenu brief />
     {/if}
-    <button
-      class="link"
-      aria-label={ui.sheetOpen ? null : 'More about it'}
-      aria-expanded={ui.sheetOpen}
-      onclick={() => (ui.sheetOpen = !ui.sheetOpen)}
-    >
-      {ui.sheetOpen ? 'Back to the picture' : 'More'}
+    <button class="link" aria-expanded={ui.sheetOpen} onclick={() => (ui.sheetOpen = !ui.sheetOpen)}>
+      {ui.sheetOpen ? 'Back to the picture' : 'More about it'}
     </button>
     {#if ui.sheetOpen}
       <RunChoice />

@@ -283,6 +283,15 @@
     /* A canvas keeps its old width until its next frame. */
     overflow-x: clip;
   }
+  /* The canvas reaches beyond the lanes for the playhead. Buttons and labels lie above it. */
+  .timeline :global([role='toolbar'] > *),
+  .cap,
+  .lab {
+    z-index: 1;
+  }
+  .timeline :global([role='toolbar'] > :has([role='dialog'])) {
+    z-index: 20;
+  }
   .transport {
     display: flex;
     align-items: center;
@@ -376,6 +385,7 @@
     right: 0;
     top: 0;
     bottom: 0;
+    clip-path: inset(-16px -16px -6px);
   }
   @media (max-width: 1320px) {
     .transport {

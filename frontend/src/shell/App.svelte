@@ -337,7 +337,7 @@
     .docked :global(#inspector) {
       grid-row: span 2;
     }
-    /* The ring stays in place while sentences come and go. */
+    /* The tabs stay in place while sentences come and go. */
     .docked :global(#inspector .upper) {
       min-height: 36%;
     }

@@ -80,6 +80,7 @@
     'stage',
     flat ? 'flat' : media.compact && 'column',
     narrow && 'narrow',
+    docked && 'inspected',
     !introduction.shows('layers') && 'introducing',
     ui.presenting && 'presenting',
     compares && 'compares',
@@ -196,6 +197,9 @@
   }
   .narrow {
     --inset: 14px;
+  }
+  /* The sheet of a selection has two rows. */
+  .narrow:not(.inspected) {
     --reserved: 84px;
   }
   .head {
@@ -274,7 +278,7 @@
     background: var(--panel);
     box-shadow: 0 -1px var(--line);
   }
-  .bare {
+  .stage.bare {
     --reserved: 0px;
   }
   @media (max-width: 640px) {
@@ -289,8 +293,11 @@
     }
     .compares .head > :global(.difference) {
       flex: 1;
-      flex-wrap: wrap;
-      gap: 2px;
+      gap: 6px;
+    }
+    .compares .tools {
+      flex-direction: column;
+      align-items: stretch;
     }
   }
   /* Read from the back row. */

@@ -171,8 +171,10 @@
   .bar {
     flex: none;
     display: flex;
+    flex-wrap: wrap;
+    justify-content: end;
     align-items: center;
-    gap: 4px;
+    gap: 0 4px;
     padding: 0 6px;
     border-bottom: 1px solid var(--line);
   }
@@ -195,6 +197,7 @@
     font-weight: 550;
   }
   .run {
+    justify-content: start;
     gap: 8px;
     padding: 6px 12px;
     border-bottom: 0;
@@ -207,7 +210,7 @@
   }
   #editor-keys {
     display: none;
-    margin-left: auto;
+    flex: 1;
     text-align: right;
     line-height: 1.15;
   }

@@ -23,7 +23,7 @@
   }
 </script>
 
-<span class="quiet">
+<label class="quiet">
   <select
     aria-label="Start from"
     title="Start from"
@@ -33,16 +33,17 @@
     {#each [...others, ...titles.keys()] as name (name)}<option value={name}>{titleOf(name)}</option>{/each}
   </select>
   <Icon name="chevron" small />
-</span>
+</label>
 
 <style>
   .quiet {
-    flex: 1;
-    min-width: 0;
-    max-width: 190px;
+    max-width: 100%;
     height: 30px;
     margin-right: auto;
     border-radius: var(--r1);
     font-weight: 600;
+  }
+  select {
+    field-sizing: content;
   }
 </style>
