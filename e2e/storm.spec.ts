@@ -20,7 +20,7 @@ test('a storm with a seed breaks things, is told line by line, heals, and is und
   await speed(page, 10)
   await legitimate(page)
   await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Storm', exact: true }).click()
+  await page.getByRole('button', { name: 'Fault storm', exact: true }).click()
   const menu = page.getByRole('dialog', { name: 'Act on the network' })
   await menu.getByRole('button', { name: 'Gentle' }).click()
   await expect(menu).toContainText('link flaps')

@@ -14,7 +14,7 @@ from engine.networks.node_choice import NodeChoice
 class Partition(Command):
     """Every link between these nodes and all others fails."""
 
-    title = "Cut into two parts"
+    title = "Partition the network"
     wording = Wording("the network", "is cut in two", "was cut in two", "cuts")
     symbol, effect = "cross", "fault"
     covered_by = (Promise.PARTITION,)

@@ -44,7 +44,7 @@ class Storm(Command):
     storm.
     """
 
-    title = "Storm"
+    title = "Fault storm"
     wording = Wording("a storm[ at {nodes}]", "begins, for {duration_s}", "began", "fault storms begin")
     symbol, effect = "storm", "fault"
     covered_by = ()  # its faults are commands of their own

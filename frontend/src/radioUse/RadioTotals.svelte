@@ -20,9 +20,10 @@
     {#if most_energy_j}
       <dt title="The busiest node, by its energy to send and receive">Most energy</dt>
       <dd>
+        {quantityText(most_energy_j, 'J')} at node
         <button class="link" onclick={() => comparison.select({ node: shown.indexOf(busiest) }, shown)}>
           {shown.name(busiest)}
-        </button>, {quantityText(most_energy_j, 'J')}
+        </button>
       </dd>
     {/if}
   </RadioFacts>

@@ -288,7 +288,7 @@ export const COMMANDS = {
     }
   },
   "partition": {
-    "title": "Cut into two parts",
+    "title": "Partition the network",
     "subject": "the network",
     "present": "is cut in two",
     "past": "was cut in two",
@@ -403,7 +403,7 @@ export const COMMANDS = {
     "menu": null
   },
   "storm": {
-    "title": "Storm",
+    "title": "Fault storm",
     "subject": "a storm[ at {nodes}]",
     "present": "begins, for {duration_s}",
     "past": "began",
