@@ -1,19 +1,14 @@
-<!-- In the first minute: a router on the way of the reports, to switch off. -->
+<!-- In the first minute: marks a router on the route of the reports. The caption has the button that switches it off. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'
   import { introduction } from '../state/introduction.svelte'
-  import { media } from '../util/media.svelte'
-  import { act } from '../commands/actions'
   import { nodeToFail } from './nodeToFail'
   import { routeOf } from '../state/route'
   import { run } from '../run/run.svelte'
 
   /** Where a node is in the picture, px. */
-  let { find, width }: { find: (node: number) => Point; width: number } = $props()
-
-  /** What the button needs beside the node, px. */
-  const ROOM = 240
+  let { find }: { find: (node: number) => Point } = $props()
 
   let node = $state(-1)
   let at = $state.raw<Point>({ x: 0, y: 0 })
@@ -25,6 +20,9 @@
     introduction.before = { publication, route }
     if (node < 0) node = nodeToFail(world, state, route)
   })
+  $effect(() => {
+    introduction.marked = node
+  })
   $effect(() =>
     onTick(() => {
       if (node < 0) return
@@ -32,32 +30,16 @@
       if (Math.abs(now.x - at.x) + Math.abs(now.y - at.y) > 0.5) at = now
     }),
   )
-
-  function switchOff(): void {
-    const id = run.world.ids[node]
-    if (id !== undefined) void act({ do: 'fail-node', node: id })
-  }
 </script>
 
 {#if node >= 0}
   <span class="rings" style:left="{at.x}px" style:top="{at.y}px" aria-hidden="true"><i></i><i></i></span>
-  <button
-    class={['call', media.phone ? 'below' : at.x > width - ROOM && 'left']}
-    style:left={media.phone ? null : `${at.x}px`}
-    style:top={media.phone ? null : `${at.y}px`}
-    onclick={switchOff}
-  >
-    Switch {media.phone ? 'the marked' : 'this'} router off.
-  </button>
 {/if}
 
 <style>
-  .rings,
-  .call {
+  .rings {
     position: absolute;
     z-index: 4;
-  }
-  .rings {
     pointer-events: none;
   }
   .rings::before,
@@ -89,26 +71,6 @@
       scale: 1.5;
       opacity: 0;
     }
-  }
-  .call {
-    translate: 30px -50%;
-    height: 42px;
-    padding: 0 18px;
-    border-radius: 21px;
-    background: var(--ink);
-    color: var(--paper);
-    font-size: var(--t2);
-    font-weight: 650;
-    white-space: nowrap;
-    box-shadow: var(--shadow);
-  }
-  .left {
-    translate: calc(-100% - 30px) -50%;
-  }
-  .below {
-    left: 50%;
-    bottom: 16px;
-    translate: -50%;
   }
   @media (prefers-reduced-motion: reduce) {
     i {

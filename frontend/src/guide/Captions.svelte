@@ -1,36 +1,20 @@
-<!-- In the first minute: a sentence about what has just happened. It stays until the reader moves on. -->
+<!-- The steps of the introduction after the fault. Each caption explains the terms that its step brings onto the screen. -->
 <script lang="ts">
   import { act, alive } from '../commands/actions'
   import { introduction } from '../state/introduction.svelte'
-  import type { Chapter } from '../state/introduction.svelte'
+  import type { Caption, Chapter } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { media } from '../util/media.svelte'
   import { detourText } from './detour'
   import { routeOf } from '../state/route'
 
-  let { chapter }: { chapter: Exclude<Chapter, 'fault'> } = $props()
+  let { chapter, show }: { chapter: Exclude<Chapter, 'fault'>; show: (caption: Caption) => void } = $props()
 
   const AGAIN = 'is anybody there?'
   const watch = $derived(run.summary?.stopwatch)
   const isHealed = $derived(watch?.phase === 'legitimate' && Boolean(watch.cause))
-  const sentence = $derived(
-    {
-      healing: [
-        'The router is off, and nobody is told.',
-        'Its neighbours notice only its silence. While the network heals, a report can miss subscribers or flood the network.',
-      ],
-      detour: ['A report after the healing.', detourText(introduction.before, introduction.after)],
-      layers: [
-        'It healed layer by layer.',
-        'Each lane below is a layer of the protocol. Amber shows how much was wrong, and for how long.',
-      ],
-      overlay: [
-        'Messages follow this ring.',
-        'Every router has numbers on it. When a router fails, others are renumbered. That was the wave you saw.',
-      ],
-    }[chapter],
-  )
   let sending = $state(false)
 
   /** The publisher of the earlier report sends another, so that only the fault can change the way. */
@@ -65,21 +49,42 @@
     return () => session.play()
   })
 
-  function next(): void {
-    if (chapter === 'healing') void reportAgain()
-    else introduction.leave(chapter)
-  }
-
   function learn(): void {
     introduction.end()
+    ui.pane = 'network'
     ui.lesson = 'all'
   }
-</script>
 
-<aside class="message" aria-label="What you see">
-  <p class="text"><b>{sentence[0]}</b> {sentence[1]}</p>
-  {#if chapter === 'overlay'}<button class="outline" onclick={learn}>Learn how it works</button>{/if}
-  <button class="outline" disabled={chapter === 'healing' && (!isHealed || sending)} onclick={next}>
-    {chapter === 'healing' ? 'Send a report' : chapter === 'overlay' ? 'Explore' : 'Next'}
-  </button>
-</aside>
+  const next = (): void => introduction.leave(chapter)
+  const CAPTIONS: Record<typeof chapter, () => Caption> = {
+    healing: () => ({
+      title: `The router is off, and ${isHealed ? 'the network has healed' : 'nobody is told'}.`,
+      text: isHealed
+        ? 'The other routers have corrected their information by themselves. Send another report to see which route it takes now.'
+        : 'Its neighbours notice only its silence. Amber marks the routers whose information is out of date, and the stopwatch counts the seconds until the network has healed. Until then, a report can miss subscribers.',
+      action: 'Send a report',
+      next: isHealed && !sending ? () => void reportAgain() : null,
+    }),
+    detour: () => ({
+      title: 'A report after the healing.',
+      text: detourText(introduction.before, introduction.after),
+      action: 'Next',
+      next,
+      busy: !introduction.after?.publication.final,
+    }),
+    layers: () => ({
+      title: 'It healed layer by layer.',
+      text: 'Each row of the timeline is a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how much was wrong. A round is one turn for every router.',
+      action: 'Next',
+      next,
+    }),
+    overlay: () => ({
+      title: 'Messages follow this ring.',
+      text: `A walk around the tree gives each router one numbered position for each visit. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, press Map${media.phone ? '' : ' or the key O'}.`,
+      action: 'Explore',
+      next,
+      learn,
+    }),
+  }
+  $effect(() => show(CAPTIONS[chapter]()))
+</script>

@@ -1,18 +1,91 @@
-<!-- In the first minute: the captions, which are loaded once a router is off. -->
+<!--
+  The caption of the introduction. It keeps one live region and one main button through all steps, so that each caption is
+  announced and the keyboard focus stays where it is. The later steps are loaded once a router is off.
+-->
 <script lang="ts">
-  import { introduction } from '../state/introduction.svelte'
+  import { onMount, tick, untrack } from 'svelte'
+  import { act } from '../commands/actions'
+  import { introduction, type Caption } from '../state/introduction.svelte'
+  import { ui } from '../state/openPanels.svelte'
   import { media } from '../util/media.svelte'
   import { run } from '../run/run.svelte'
-  import { overlayOf } from '../structure/overlayOf'
   import { session } from '../run/session.svelte'
 
   const { chapter } = $derived(introduction)
+  const uid = $props.id()
+  let button = $state.raw<HTMLElement>()
+  let later = $state.raw<Caption | null>(null)
+
+  const marked = $derived(run.world.ids[introduction.marked])
+  const caption = $derived<Caption>(
+    (chapter !== 'fault' && later) || {
+      title: 'These routers in Leipzig pass messages on by radio.',
+      text: 'One router publishes a weather report. The red routers are subscribers: they have asked for such reports. The square router is the root, around which the others organise themselves. The report passes through the marked router.',
+      action: `Switch ${media.phone ? 'the marked' : 'this'} router off.`,
+      next: chapter === 'fault' && marked ? () => void act({ do: 'fail-node', node: marked }) : null,
+    },
+  )
+
   $effect(() => {
     if (chapter === 'fault' && session.diverged) introduction.leave('fault')
-    if (chapter === 'overlay' && (media.compact || !overlayOf(run))) introduction.end()
+  })
+  $effect(() => {
+    if (chapter === 'overlay') ui.pane = 'overlay'
+    else if (chapter && untrack(() => ui.pane) === 'overlay') ui.pane = 'network'
+  })
+
+  const hasLostFocus = (): boolean => document.activeElement === document.body
+  onMount(() => {
+    // A notice may have replaced the caption for a while.
+    if (chapter !== 'fault' && hasLostFocus()) button?.focus()
+    return async () => {
+      await tick()
+      if (introduction.chapter || !hasLostFocus()) return
+      for (const picture of document.querySelectorAll<HTMLElement>('main [data-picture]'))
+        if (hasLostFocus()) picture.focus()
+    }
   })
 </script>
 
+<aside class="message" aria-label="What you see">
+  <p class="text" id={uid} aria-live="polite" aria-atomic="true" aria-busy={caption.busy}>
+    <b>{caption.title}</b>
+    {caption.text}
+  </p>
+  {#if caption.learn}<button class="outline" onclick={caption.learn}>Learn how it works</button>{/if}
+  <!-- A disabled button would lose the focus. -->
+  <button
+    class={['solid', chapter === 'fault' && !marked && 'unready']}
+    aria-disabled={!caption.next}
+    aria-describedby={uid}
+    bind:this={button}
+    onclick={() => caption.next?.()}
+  >
+    {caption.action}
+  </button>
+</aside>
 {#if chapter && chapter !== 'fault'}
-  {#await import('./Captions.svelte') then { default: Captions }}<Captions {chapter} />{/await}
+  {#await import('./Captions.svelte') then { default: Captions }}
+    <Captions {chapter} show={(shown) => (later = shown)} />
+  {/await}
 {/if}
+
+<style>
+  .solid[aria-disabled='true'] {
+    background: var(--line);
+    color: var(--ink-3);
+    cursor: default;
+  }
+  .unready {
+    visibility: hidden;
+  }
+  @media (max-width: 640px) {
+    .message {
+      flex-wrap: wrap;
+      justify-content: flex-end;
+    }
+    .message .text {
+      flex: 1 0 100%;
+    }
+  }
+</style>

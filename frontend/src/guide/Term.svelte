@@ -1,19 +1,17 @@
 <!-- A word that explains itself on demand. -->
 <script lang="ts">
-  import { TERMS } from './terms'
-  import type { Term } from './terms'
-  import Explanation from './Explanation.svelte'
+  import { TITLES, type Term } from './termTitles'
   import Popover from '../ui/Popover.svelte'
 
   let { term, word = term }: { term: Term; word?: string } = $props()
-  const { title } = $derived(TERMS[term])
+  const title = $derived(TITLES[term])
 </script>
 
 <span class="in">
   <Popover label={title} width={280} floats buttonClass="term">
     {#snippet button()}{word}{/snippet}
     <b>{title}</b>
-    <Explanation {term} />
+    {#await import('./Explanation.svelte') then { default: Explanation }}<Explanation {term} />{/await}
   </Popover>
 </span>
 

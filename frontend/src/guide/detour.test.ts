@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Report } from '../state/introduction.svelte'
-import { detourOf, detourText } from './detour'
+import { detourOf, detourText, LABEL, placeLabel } from './detour'
 
 /** A report that goes along these nodes to subscriber "s". */
 function report(nodes: number[], changes: object = {}): Report {
@@ -31,4 +31,15 @@ it('compares only whole routes of one publisher', () => {
   for (const changes of [{ messages: 9 }, { node: 'q' }])
     expect(detourText(before, report([0, 4, 3], changes))).toBe('It reached 1 of 1 subscriber.')
   expect(detourText(null, before)).toBe('It reached 1 of 1 subscriber.')
+})
+
+it('places a label inside the picture and beside all nodes, or not at all', () => {
+  const size = { x: 300, y: 200 }
+  const nodes = Array.from({ length: 100 }, (_, k) => ({ x: 10 + 31 * (k % 10), y: 15 * Math.floor(k / 10) }))
+  for (const anchor of nodes) {
+    const { x, y } = placeLabel([anchor], nodes, size)!.at
+    expect(y - LABEL.y).toBeGreaterThan(135)
+    expect([x >= LABEL.x, x + LABEL.x <= size.x, y + LABEL.y <= size.y]).toEqual([true, true, true])
+  }
+  expect(placeLabel(nodes, nodes, { x: 300, y: 140 })).toBeNull()
 })

@@ -1,4 +1,5 @@
 /** Compares a report after the first fault with one before it. */
+import type { Point } from '../canvas/types'
 import { plural } from '../util/format'
 import type { Report } from '../state/introduction.svelte'
 import { linksOnlyIn } from '../state/route'
@@ -27,8 +28,35 @@ export function detourText(before: Report | null, after: Report | null): string 
   const detour = detourOf(before, after)
   if (!detour) return reached
   if (detour.taken.length)
-    return `${reached} It took another route, over ${plural(detour.taken.length, 'new link')}, marked in blue. The old route is dotted.`
+    return `${reached} It took another route, over ${plural(detour.taken.length, 'new link')}, drawn in thick blue. The old route is dotted, and the thin blue links belong to both.`
   return detour.left.length
     ? `${reached} The links that it no longer used are dotted.`
     : `${reached} It took the same route: that router was not on it.`
+}
+
+/** Half the width and half the height of a route's label, px. */
+export const LABEL = { x: 38, y: 11 }
+const NODE_RADIUS = 10
+
+/**
+ * Places a label near one of the `anchors`, inside a picture of this size, where it covers none of the `taken` points.
+ * null: there is no room.
+ */
+export function placeLabel(
+  anchors: readonly Point[],
+  taken: readonly Point[],
+  size: Point,
+): { at: Point; anchor: Point } | null {
+  const isFree = ({ x, y }: Point): boolean =>
+    Math.min(x, size.x - x) >= LABEL.x &&
+    Math.min(y, size.y - y) >= LABEL.y &&
+    taken.every((p) => Math.abs(p.x - x) > LABEL.x + NODE_RADIUS || Math.abs(p.y - y) > LABEL.y + NODE_RADIUS)
+  for (let distance = 24; distance < size.y; distance += 12)
+    for (const anchor of anchors)
+      for (let k = 0; k < 12; k++) {
+        const angle = (k * Math.PI) / 6
+        const at = { x: anchor.x + distance * Math.sin(angle), y: anchor.y - distance * Math.cos(angle) }
+        if (isFree(at)) return { at, anchor }
+      }
+  return null
 }

@@ -189,7 +189,7 @@
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
   {#if host && view}<Spotlight {host} worldAt={(x, y) => view!.worldAt(x, y)} />{/if}
   {#if view && introduction.chapter === 'fault'}
-    <CallToAct find={(node) => view!.screenOf(node)} {width} />
+    <CallToAct find={(node) => view!.screenOf(node)} />
   {:else if view && introduction.chapter === 'detour'}
     {#await import('../guide/Detour.svelte') then { default: Detour }}
       <Detour find={(node) => view!.screenOf(node)} />

@@ -13,12 +13,26 @@ export interface Report {
   route: Hop[]
 }
 
+export interface Caption {
+  title: string
+  text: string
+  /** The label of the main button, and what it does; null: the visitor has to wait. */
+  action: string
+  next: (() => void) | null
+  /** Opens the lessons. */
+  learn?: () => void
+  /** The text is still changing, so screen readers wait. */
+  busy?: boolean
+}
+
 const CHAPTERS: readonly Chapter[] = ['fault', 'healing', 'detour', 'layers', 'overlay']
 const KEY = 'ringcast.introduced'
 
 class Introduction {
   /** null: it is over, and everything is shown. */
   chapter = $state<Chapter | null>(null)
+  /** The router that the visitor is asked to switch off; -1: it is not chosen yet. */
+  marked = $state(-1)
   /** The last report before the fault, and the one that the visitor sent after the healing. */
   before = $state.raw<Report | null>(null)
   after = $state.raw<Report | null>(null)
