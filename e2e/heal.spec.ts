@@ -1,3 +1,4 @@
+import { expectHealed } from './headline.ts'
 import { test } from './fixtures.ts'
 import {
   clickNode,
@@ -27,7 +28,7 @@ test(
     await expect(page.getByTestId('stopwatch')).toContainText('failed')
     await speed(page, 10)
     await legitimate(page)
-    await expect(page.getByTestId('stopwatch')).toContainText(/All correct.*after .+ failed/)
+    await expectHealed(page)
     expect((await node(page, victim)).alive).toBe(false)
 
     await clickNode(page, victim)
@@ -63,7 +64,7 @@ test('a cut network is judged part by part @slow', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.getByRole('button', { name: 'Act', exact: true }).click()
-  await page.getByRole('button', { name: 'Cut into two parts' }).click()
+  await page.getByRole('button', { name: 'Partition the network' }).click()
   const parts = page.getByRole('list', { name: 'Partitions of the network' })
   await expect(parts.getByRole('listitem').first()).toBeVisible()
   await page.getByRole('button', { name: 'Act', exact: true }).click()

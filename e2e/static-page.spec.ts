@@ -1,5 +1,6 @@
 /** The page that needs no server, as one file from the disk. */
 import type { Page } from '@playwright/test'
+import { expectHealed } from './headline.ts'
 import { test } from './fixtures.ts'
 import { clickNode, clickable, expect, legitimate, live, menuItem, openMesh, speed, until } from './page.ts'
 
@@ -67,7 +68,7 @@ test('a link of a server opens in the file, where a fault heals @firefox', async
   await until(page, () => window.ringcast.phase === 'healing')
   await speed(page, 10)
   await legitimate(page)
-  await expect(page.getByTestId('stopwatch')).toContainText(/All correct.*after .+ failed/)
+  await expectHealed(page)
 })
 
 test('the copy of a student plays in his own browser @slow', async ({ page, context, server }) => {

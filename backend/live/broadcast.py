@@ -32,6 +32,7 @@ from engine.run import views
 from engine.run.copies import Copies
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import copies_of, is_final
+from engine.run.link_measurement import is_measuring
 from engine.run.outlook import outlook
 from engine.run.run import Run
 
@@ -216,6 +217,8 @@ class Broadcast:
             repair=recovery,
             outlook=outlook_of(run, self.present),
             flooded=flooded(run),
+            measuring=is_measuring(run),
+            stopped=playback.problem if self is main.broadcast else "",
             hunt=run_messages.hunt(self.present),
             warnings=self._latest_warnings(),
         )

@@ -405,6 +405,10 @@ class RunState(Outgoing):
     repair: Recovery = Field(description="deprecated: the same as `recovery`")
     outlook: Outlook | None = Field(None, description="null: no layer is judged")
     flooded: Flooded | None = Field(None, description="null: the latest publication was not")
+    measuring: bool = Field(
+        False, description="nodes are still finding out which links are good enough to use"
+    )
+    stopped: str = Field("", description="why the run cannot continue from here; empty: it can")
     hunt: Hunt | None = None
     warnings: list[Short] = Field(
         [], description="warnings about unexpected effects of the parameters, in general or on this network"

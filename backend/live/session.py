@@ -255,6 +255,7 @@ class Session(Actor):
         """Pause before a command of the document that cannot take effect, as when the network grows too large."""
         replayed = self.playback.replaying
         self.playback.fire(Trigger.BLOCK)
+        self.playback.problem = error.problem or str(error)
         self.main.changed = True
         if replayed:
             self.main.broadcast.emit(self.clock())

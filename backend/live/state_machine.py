@@ -148,6 +148,7 @@ class Playback:
         self.goal: float | None = None
         self.present: Present | None = None  # None: it is shown
         self.breakpoint: Breakpoint | None = None  # None from the next transition on
+        self.problem = ""  # why the run is blocked; empty from the next attempt to continue on
         self.sockets: Counter[str] = Counter()  # by track
         self.left_at = wall  # when the last viewer went, or somebody asked for the run
         self._rest(t, play)
@@ -193,6 +194,8 @@ class Playback:
         elif self.state not in WITH_GOAL:
             self.goal = None
         self.breakpoint = None
+        if trigger is not Trigger.PAUSE:
+            self.problem = ""
         self.pace.restart()
         if self.state is State.READY and self.viewers:
             self.fire(Trigger.WATCH)

@@ -42,7 +42,7 @@ class Counterexample:
 
     def document(self) -> dict[str, Any]:
         """The scenario, which ends when the failure has shown."""
-        name = f"Counterexample: {self.failure.kind}"
+        name = f"Counterexample: {self.failure.kind}"  # the headline of the web UI recognises this name
         return {"name": name, **self.case.document(self.protocol, self.failure.end_s)}
 
     def link(self) -> str:

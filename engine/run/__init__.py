@@ -33,6 +33,7 @@ Measuring
     legitimacy             counts the wrong variables of each layer
     recoveries             the duration and cost of the recovery from each fault
     outlook                whether the protocol promises to recover from the present faults
+    link_measurement       whether nodes are still finding out which links are good enough
     deliveries             who should have received each publication, and who did
     copies                 where the copies of a publication are at the moment
     delivery_states        whether a delivery is on its way, kept, arrived or missed

@@ -2,7 +2,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import { andList } from '../util/format'
-  import { run } from '../run/run.svelte'
+  import { causeOf } from '../run/measures/history'
+  import { run, type Run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { firstDifference, sameSoFar } from './difference'
@@ -28,12 +29,22 @@
   )
   const behind = $derived(comparison.behind.map((one) => comparison.titleOf(one)))
   const waiting = $derived(behind.length > 0)
+  const causes = $derived(
+    run.events
+      .map((event) => causeOf(event, run))
+      .filter(({ effect }) => effect !== 'none')
+      .toSorted((a, b) => a.t - b.t),
+  )
+  const topics = $derived(comparison.runs.map(({ headline }) => headline?.topic).join())
+  const isStuck = ({ headline, looksBack }: Run): boolean => headline?.topic === 'wrong' && !looksBack
   const observed = $derived.by(() => {
-    void [progress, histories, waiting, run.state?.jumps]
-    return comparison.runs.map(({ model, measures }, k) => ({
+    void [progress, histories, waiting, run.state?.jumps, topics]
+    return comparison.runs.map((one, k) => ({
       title: comparison.titles[k] ?? '',
-      curves: model.curves,
-      publications: measures.deliveryRatio.settled(moment * EVERY_S),
+      curves: one.model.curves,
+      publications: one.measures.deliveryRatio.settled(moment * EVERY_S),
+      causes,
+      ...untrack(() => ({ spreading: one.headline?.topic === 'spreading', stuck: isStuck(one) })),
     }))
   })
   const until = $derived(Math.min(...comparison.runs.map(({ present }) => present)))

@@ -37,6 +37,26 @@ describe('the first difference', () => {
     expect([firstDifference(runs), sameSoFar(runs)]).toEqual([null, 'Nothing to compare yet.'])
   })
 
+  test('is not a subscription that is merely spreading', () => {
+    const subscribes = { t: 2.5, spreads: 'Subscription' as const }
+    const flooding = observed('B', [9, 0, 0, 0, 0, 0, 0])
+    const found = (wrong: number[], more: Partial<Observed>) =>
+      firstDifference([{ ...observed('A', wrong), ...more }, flooding])?.t
+    const [arrives, goesOn] = [
+      [9, 0, 0, 5, 5, 0, 0],
+      [9, 0, 0, 5, 5, 5, 5],
+    ]
+    expect(found(arrives, { causes: [subscribes] })).toBeUndefined()
+    expect(found(goesOn, { causes: [subscribes] })).toBeUndefined()
+    expect(found(goesOn, { causes: [subscribes], stuck: true })).toBe(3)
+    expect(found(arrives, { causes: [subscribes, { t: 2.6 }] })).toBe(3)
+    expect(found(arrives, { causes: [subscribes, { t: 3.5 }] })).toBe(4)
+    expect(found([9, 0, 0, 5, 0, 0, 5], { causes: [subscribes] })).toBe(6)
+    expect(sameSoFar([{ ...observed('A', goesOn), spreading: true }, flooding])).toBe(
+      'A change of subscriptions is still spreading with A.',
+    )
+  })
+
   test('waits for a run that catches up', () => {
     const main = { t: 60, replaying: null, playing: false, speed: 100 }
     const tracks = [null, { ...main, replaying: 60 }, { ...main, t: 57 }, main]

@@ -1,5 +1,6 @@
 /** Where compared runs first differ in what a user sees: who got a publication, and whether everything is correct. */
 import { andList, momentText, plural } from '../util/format'
+import type { Cause } from '../run/measures/stopwatch'
 import type { Curves } from '../run/model'
 
 export interface Observed {
@@ -7,6 +8,12 @@ export interface Observed {
   curves: Pick<Curves, 'size' | 't' | 'wrong'>
   /** Those that everybody got, or nobody waits for any more. */
   publications: { t: readonly number[]; expected: readonly number[]; reached: readonly number[] }
+  /** The commands that change anything, in the order of time. */
+  causes?: readonly Pick<Cause, 't' | 'spreads'>[]
+  /** Whether its headline says that a subscription or an unsubscription is spreading now. */
+  spreading?: boolean
+  /** Whether its headline calls it wrong now, so that what began to spread is not expected to arrive. */
+  stuck?: boolean
 }
 
 export interface Difference {
@@ -25,6 +32,8 @@ export function firstDifference(runs: readonly Observed[], until = Infinity): Di
 
 /** What to say while there is no difference: it names only what has been compared. */
 export function sameSoFar(runs: readonly Observed[]): string {
+  const spreading = runs.flatMap((run) => (run.spreading ? [run.title] : []))
+  if (spreading.length) return `A change of subscriptions is still spreading with ${andList(spreading)}.`
   const ended = Math.min(...runs.map(({ publications }) => publications.reached.length))
   const what = [
     ended &&
@@ -46,20 +55,49 @@ function inDeliveries(runs: readonly Observed[]): Difference | null {
     const who = runs.map(
       ({ title, publications }, k) => `${reached[k]} of ${publications.expected[i]} with ${title}`,
     )
-    return { t, text: `The publication at ${momentText(t)} reached ${andList(who)}.` }
+    const early = runs.some((run) => phases(run).findLast((phase) => phase.t <= t)?.is === 'spreading')
+    const note = early ? ' A change of subscriptions was still spreading.' : ''
+    return { t, text: `The publication at ${momentText(t)} reached ${andList(who)}.${note}` }
   }
   return null
 }
 
-/** The times at which everything turned correct or stopped being so, beginning with the first time it was. */
-function changes({ curves }: Observed): { t: number; correct: boolean }[] {
-  const out: { t: number; correct: boolean }[] = []
+/** A command shows in the samples within this time, s. */
+const PROMPT_S = 1
+
+type Phase = { t: number; is: 'correct' | 'spreading' | 'wrong' }
+
+/**
+ * The run from the first time that everything was correct. Values are merely spreading if nothing but subscriptions has
+ * changed since they were correct, and if they have become correct again or are still expected to.
+ */
+function phases({ curves, causes = [], stuck }: Observed): Phase[] {
+  const out: Phase[] = []
+  let [first, next] = [0, 0]
   for (let i = 0; i < curves.size; i++) {
-    const correct = curves.wrong.every((wrong) => wrong[i] === 0)
-    if (correct !== (out.at(-1)?.correct ?? false)) out.push({ t: curves.t[i] ?? 0, correct })
+    const t = curves.t[i] ?? 0
+    const before = out.at(-1)?.is ?? 'wrong'
+    while ((causes[next]?.t ?? Infinity) <= t) next++
+    let is: Phase['is'] = 'wrong'
+    if (curves.wrong.every((wrong) => wrong[i] === 0)) {
+      is = 'correct'
+      while ((causes[first]?.t ?? Infinity) < t - PROMPT_S) first++
+    } else if (
+      before !== 'wrong' &&
+      next > first &&
+      causes.slice(first, next).every(({ spreads }) => spreads)
+    )
+      is = 'spreading'
+    if (is !== before) out.push({ t, is })
   }
+  const last = out.at(-1)
+  if (last?.is === 'spreading' && stuck) last.is = 'wrong'
   return out
 }
+
+/** The times at which a run turned correct or wrong. A subscription that is spreading is no fault of a protocol. */
+const changes = (run: Observed): { t: number; correct: boolean }[] =>
+  phases(run).map(({ t, is }) => ({ t, correct: is !== 'wrong' }))
 
 function inCorrectness(runs: readonly Observed[]): Difference | null {
   const all = runs.map(changes)

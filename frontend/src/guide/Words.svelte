@@ -1,6 +1,7 @@
 <!-- The network in three sentences. -->
 <script lang="ts">
   import { clock, count, plural } from '../util/format'
+  import { FIRST_NETWORK } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { publicationSentence } from './publicationSentence'
   import { routingSentences, kindOf, stateSentences } from './sentences'
@@ -11,24 +12,39 @@
 
   const summary = $derived(run.summary)
   const kind = $derived(kindOf(run.protocol, Boolean(summary?.clients || run.scenario?.clients)))
+  const topic = $derived(run.headline?.topic)
   const latest = $derived(run.publications.at(-1))
   const sentences = $derived(
-    summary
+    summary && topic
       ? [
-          ...(run.hunting ? [] : stateSentences(summary, kind, run.state?.outlook ?? null)),
+          ...(run.hunting ? [] : stateSentences(summary, kind, run.state?.outlook ?? null, topic)),
           ...routingSentences(run.state, latest?.number),
           ...(latest && run.offers('publish') ? [publicationSentence(latest)] : []),
         ]
       : [],
   )
+  /** A returning visitor starts on this network, and may have skipped the introduction. */
+  const isFirstScreen = $derived(
+    run.scenario?.topology.name === FIRST_NETWORK && kind.node === 'router' && !ui.presenting && !ui.source,
+  )
   const parts = $derived(
-    !run.hunting && summary?.checked && summary.stopwatch.phase !== 'unjudged' && summary.parts.length > 1
+    !run.hunting &&
+      topic !== 'measuring' &&
+      summary?.checked &&
+      summary.stopwatch.phase !== 'unjudged' &&
+      summary.parts.length > 1
       ? summary.parts
       : [],
   )
 </script>
 
 <ul class="words">
+  {#if isFirstScreen}
+    <li class="about">
+      A simulation of publish/subscribe in a wireless mesh: the protocol {run.protocol?.title} carries each published
+      message to its subscribers, the routers that have asked for it.
+    </li>
+  {/if}
   {#each sentences as { glyph, text, term, more, verdict }, i (i)}
     <li class={[verdict && 'verdict']}>
       <GlyphIcon name={glyph} size={18} />
@@ -50,9 +66,10 @@
   <ul class="parts" aria-label="Partitions of the network">
     {#each parts.slice(0, 3) as part, p (p)}
       <li>
-        <GlyphIcon name={part.since === null ? 'bad' : 'ok'} size={12} />
+        <GlyphIcon name={part.since === null ? 'bad' : part.size > 1 ? 'ok' : 'dead'} size={12} />
         <b>{plural(part.size, 'node')}</b>
-        {#if part.since === null}{count(part.wrong)} wrong{:else}correct since {clock(part.since, 1)}{/if}
+        {#if part.since === null}{count(part.wrong)} wrong{:else if part.size === 1}isolated{:else}correct
+          since {clock(part.since, 1)}{/if}
       </li>
     {/each}
   </ul>
@@ -68,6 +85,12 @@
     grid-template-columns: 20px 1fr;
     gap: 12px;
     align-items: start;
+  }
+  .words .about {
+    display: block;
+    grid-column: 1 / -1;
+    font-size: var(--t0);
+    color: var(--ink-2);
   }
   .words li > :global(svg) {
     margin-top: 3px;

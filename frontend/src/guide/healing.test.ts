@@ -11,7 +11,9 @@ import type { ScenarioEvent } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
 import { addSample } from '../run/frames'
 import type { Outlook, Protocol } from '../wire/messages.gen'
-import { kindOf, stateSentences, stateWord } from './sentences'
+import { headlineOf } from '../run/measures/headline'
+import { quietFacts } from '../run/measures/headlineFixture'
+import { kindOf, stateSentences } from './sentences'
 
 interface Moment {
   t: number
@@ -50,9 +52,11 @@ function pageAt({ protocol, layers }: Variant, { events, samples }: Case, { t, c
   const watch = replayStopwatch(curves, events, t, { name: (id) => id, indexOf: () => -1 }).read()
   const model = { world: worldOf(ids, []), state, curves, flights: createFlights(1), columns: [], frame: 0 }
   const summary = summarise(model, protocol.layers, [], watch)
-  const sentences = stateSentences(summary, kindOf(protocol, summary.clients > 0), outlook)
+  const { topic, word } = headlineOf(quietFacts(summary, outlook))
+  const sentences = stateSentences(summary, kindOf(protocol, summary.clients > 0), outlook, topic)
   return {
-    word: watch.phase === 'unjudged' ? '' : stateWord(summary, outlook),
+    topic,
+    word,
     text: sentences.flatMap(({ text, more }) => [text, more ?? '']).join(' '),
   }
 }
@@ -67,7 +71,7 @@ const seen = variants.flatMap((variant) =>
     })),
   ),
 )
-const promising = seen.filter(({ word }) => word === 'Healing' || word === 'Updating')
+const promising = seen.filter(({ word }) => /^Healing|^Updating|spreading$/.test(word))
 
 describe('after each kind of fault', () => {
   it('the page says "Healing" only of runs that heal', () => {
@@ -84,7 +88,9 @@ describe('after each kind of fault', () => {
   })
 
   it.each(['simple-routing', 'phoenix', 'sf', 'sb renewal=never'])('%s says why it stays wrong', (title) => {
-    const stuck = seen.filter(({ of, heals, word }) => of === title && !heals && word !== 'All correct')
+    const stuck = seen.filter(
+      ({ of, heals, topic }) => of === title && !heals && !['correct', 'partitions'].includes(topic),
+    )
     expect(stuck.length).toBeGreaterThan(4)
     for (const { text } of stuck) expect(text).toMatch(/does not promise to repair that\. \w/)
   })

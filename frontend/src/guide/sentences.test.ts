@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Outlook } from '../wire/messages.gen'
-import { routingSentences, stateSentences, stateWord } from './sentences'
+import { routingSentences, stateSentences } from './sentences'
+import { headlineOf } from '../run/measures/headline'
+import { quietFacts } from '../run/measures/headlineFixture'
 import type { Summary } from '../run/measures/summary'
 
 const healed: Summary = {
@@ -24,10 +26,13 @@ const healed: Summary = {
 const ring = { node: 'router', tree: true, ring: true, neighbours: true, routes: true }
 const zones = { node: 'router', tree: false, ring: false, neighbours: false, routes: true }
 const promised: Outlook = { state: 'promised', reason: '', damage: ['links'] }
-const said = (s: Partial<Summary>, kind = ring, outlook = promised): string[] =>
-  stateSentences({ ...healed, ...s }, kind, outlook).map(({ text, term }) =>
-    term ? `${text} ${term}` : text,
+function said(s: Partial<Summary>, kind = ring, outlook = promised): string[] {
+  const phase = s.wrong ? 'healing' : 'legitimate'
+  const summary: Summary = { ...healed, stopwatch: { ...healed.stopwatch, phase }, ...s }
+  return stateSentences(summary, kind, outlook, headlineOf(quietFacts(summary, outlook)).topic).map(
+    ({ text, term }) => (term ? `${text} ${term}` : text),
   )
+}
 
 describe('what helps publications along', () => {
   const travel = { PUB: { overlay: 1, underlay: 3, access: 1 } }
@@ -51,7 +56,9 @@ describe('the state of the network', () => {
   it('claims nothing about layers without a judge', () => {
     const stopwatch = { ...healed.stopwatch, phase: 'legitimate' as const }
     expect(said({ judgedUpTo: 'Tree' })).toEqual(['209 routers. The layers above Tree are not checked.'])
-    expect(stateWord({ ...healed, stopwatch, judgedUpTo: 'Tree' }, null)).toBe('Tree correct')
+    expect(headlineOf(quietFacts({ ...healed, stopwatch, judgedUpTo: 'Tree' }, null)).word).toBe(
+      'Tree correct',
+    )
   })
 
   it('tells who has lost its place from who needs a number', () => {
@@ -87,6 +94,6 @@ describe('the state of the network', () => {
 
   it('names the parts of a split network', () => {
     const parts = [healed.parts[0]!, { size: 3, wrong: 0, since: 1 }]
-    expect(said({ parts })).toEqual(['209 routers, all correct.', 'The network has 2 partitions.'])
+    expect(said({ parts })).toEqual(['The network has 2 partitions.'])
   })
 })

@@ -1,8 +1,9 @@
 /** The network in three sentences: how it is, what goes on, and what came of the latest publication. */
 import type { Glyph } from '../run/symbols'
-import { count, plural } from '../util/format'
+import { andList, count, plural } from '../util/format'
 import type { Outlook, Protocol, RunState } from '../wire/messages.gen'
 import type { Term } from './terms'
+import type { Topic } from '../run/measures/headline'
 import type { Summary } from '../run/measures/summary'
 
 export interface Sentence {
@@ -40,32 +41,30 @@ export function kindOf(protocol: Pick<Protocol, 'overlays' | 'services'> | null,
   }
 }
 
-/** The stopwatch's word while nodes stand and layers are judged. Only a promise makes it "Healing" or "Updating". */
-export function stateWord(
-  { stopwatch, lost, checked, judgedUpTo }: Summary,
-  outlook: Outlook | null,
-): string {
-  const { phase, cause } = stopwatch
-  const [state, fault] = [outlook?.state, cause?.effect === 'fault']
-  if (phase === 'legitimate') return `${judgedUpTo ?? 'All'} correct`
-  if (state === 'overdue') return 'Still wrong'
-  if (phase === 'growing') return state === 'unpromised' && checked && !lost ? 'Still wrong' : 'Starting'
-  if (state === 'promised') return fault ? 'Healing' : 'Updating'
-  if (state === 'lossy') return 'Disturbed'
-  return fault ? 'Damaged' : 'Still wrong'
-}
-
 const DOUBTS = {
   unpromised: 'This protocol does not promise to repair that.',
   lossy: 'The radio loses messages, so it may stay wrong.',
   overdue: 'This takes longer than it should.',
 }
 
-export function stateSentences(s: Summary, kind: Kind, outlook: Outlook | null): Sentence[] {
+/** Says more about the `topic` of the headline. */
+export function stateSentences(s: Summary, kind: Kind, outlook: Outlook | null, topic: Topic): Sentence[] {
+  if (topic === 'measuring')
+    return [
+      {
+        glyph: 'unchecked',
+        text: `${who(s.alive, kind, 'measure')} the quality of the links.`,
+        more: 'A link is used only after enough messages have arrived over it.',
+      },
+    ]
   if (s.stopwatch.phase === 'unjudged')
     return [{ glyph: 'forwards', text: `${who(s.alive, kind, 'work')}.` }, ...apart(s, false)]
   if (!s.checked) return [{ glyph: 'unchecked', text: `${who(s.alive, kind, 'start')}.` }]
-  if (s.wrong === 0) return [allCorrect(s, kind, outlook), ...apart(s, kind.tree)]
+  if (s.wrong === 0) return [...apart(s, kind.tree), ...nothingWrong(s, kind, outlook, topic)]
+  if (topic === 'spreading') {
+    const what = s.stopwatch.cause?.spreads?.toLowerCase()
+    return [{ glyph: 'learning', text: `${who(s.wrong, kind, 'have')} yet to learn of the ${what}.` }]
+  }
   const starting = s.stopwatch.phase === 'growing'
   // Only then are wrong values those that were right before.
   const outdated = !starting && outlook?.damage.join() === 'links'
@@ -88,15 +87,19 @@ function verb(k: number, word: string): string {
   return word === 'have' ? 'has' : `${word}s`
 }
 
-function allCorrect(s: Summary, kind: Kind, outlook: Outlook | null): Sentence {
-  const verdict = s.judgedUpTo ? `. The layers above ${s.judgedUpTo} are not checked` : ', all correct'
-  const sentence: Sentence = {
-    glyph: s.judgedUpTo ? 'unchecked' : 'ok',
-    text: `${plural(s.alive, kind.node)}${verdict}.`,
-  }
+/** No judged variable is wrong. Only the headline decides whether that deserves a tick. */
+function nothingWrong(s: Summary, kind: Kind, outlook: Outlook | null, topic: Topic): Sentence[] {
+  const nodes = plural(s.alive, kind.node)
+  if (s.judgedUpTo)
+    return [{ glyph: 'unchecked', text: `${nodes}. The layers above ${s.judgedUpTo} are not checked.` }]
+  if (topic === 'partitions') return []
+  const sentence: Sentence =
+    topic === 'correct'
+      ? { glyph: 'ok', text: `${nodes}, all correct.` }
+      : { glyph: 'forwards', text: `${nodes}, with no wrong variable now.` }
   return outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
-    ? { ...sentence, more: 'It has healed, although this protocol does not promise that.' }
-    : sentence
+    ? [{ ...sentence, more: 'It has healed, although this protocol does not promise that.' }]
+    : [sentence]
 }
 
 function lookingForPlace(s: Summary, kind: Kind): Sentence {
@@ -171,7 +174,7 @@ function apart({ parts }: Summary, rooted: boolean): Sentence[] {
     {
       glyph: 'dead',
       text: `The network has ${count(parts.length)} partitions.`,
-      more: `${rooted ? 'Each has its own root: ' : ''}${sizes.join(', ')}${parts.length > 3 ? ' …' : ''} nodes.`,
+      more: `${parts.length > 3 ? 'The largest' : 'They'} have ${andList(sizes)} nodes${rooted ? ', each with its own root' : ''}.`,
     },
   ]
 }

@@ -27,6 +27,7 @@ import type {
 import { Socket, type Link } from '../wire/socket'
 import { Attachments } from './attachments'
 import { divideLayers } from './measures/healing'
+import { factsOf, headlineOf } from './measures/headline'
 import { previewEvent } from './measures/history'
 import { Measures } from './measures/measures.svelte'
 import { clearFlights, createCurves, createFlights, createState } from './model'
@@ -109,6 +110,11 @@ export class Run {
   readonly summary = $derived(this.measures.summary)
   readonly delivery = $derived(this.measures.delivery)
   readonly log = $derived(this.measures.log)
+  readonly facts = $derived(this.summary && factsOf(this.summary, this))
+  readonly headline = $derived.by(() => {
+    const isCut = this.link.state === 'waiting' || this.link.state === 'closed'
+    return this.facts && headlineOf(isCut ? { ...this.facts, stopped: 'the connection is lost' } : this.facts)
+  })
   /** A hidden fault has yet to be found, so nothing says which nodes are wrong. */
   readonly hunting = $derived(this.state?.hunt?.state === 'open')
   /** The commands of the document. */

@@ -16,6 +16,7 @@ import type {
   Until,
   Welcome,
 } from '../wire/messages.gen'
+import type { Glyph } from './symbols'
 import type { Summary } from './measures/summary'
 import type { Curves, Mark } from './model'
 import { PendingCommands, type Outcome } from './pendingCommands'
@@ -25,7 +26,7 @@ import { run, type TrackAddress } from './run.svelte'
 import type { ScenarioEvent, Variant } from './scenario'
 
 /** What stands beside a lane of the time line. */
-export type Lane = Summary['layers'][number]
+export type Lane = Omit<Summary['layers'][number], 'sign'> & { sign: Glyph }
 
 const now = (): number => performance.now() / 1000
 

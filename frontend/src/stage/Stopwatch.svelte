@@ -1,37 +1,22 @@
-<!-- How long starting or healing has taken, and what caused it. -->
+<!-- The headline of the run, and how long starting or healing has taken. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { durationText, clock, count, plural, elapsedTime, warningText } from '../util/format'
-  import { deliveredShare } from '../run/measures/deliveryRatio'
-  import { stopsOrStarts } from '../run/mobility'
+  import { durationText, plural, elapsedTime, warningText } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { onTick } from '../state/animationLoop'
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import { stateWord } from '../guide/sentences'
   import Term from '../guide/Term.svelte'
   import Warning from '../ui/Warning.svelte'
   import Popover from '../ui/Popover.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
-  const summary = $derived(run.summary)
-  const watch = $derived(summary?.stopwatch)
-  const good = $derived(watch?.phase === 'legitimate' && !summary?.judgedUpTo)
-  const replaying = $derived(run.state?.replaying ?? null)
+  const watch = $derived(run.summary?.stopwatch)
+  const headline = $derived(run.headline)
   const warnings = $derived(
     (run.state?.warnings ?? []).map((text) => warningText(text, run.protocol?.params ?? [])),
   )
-
-  /** Somebody moves by themselves. */
-  const moving = $derived(stopsOrStarts(run.scenario, summary?.t ?? 0) === 'halt')
-
-  const word = $derived.by(() => {
-    if (!summary || !watch) return ''
-    if (replaying !== null) return 'Replaying'
-    if (watch.phase === 'unjudged') return moving ? 'Nodes move' : 'Running'
-    return stateWord(summary, run.state?.outlook ?? null)
-  })
 
   // Show each warning once per run. Some appear only when the network is known.
   let said = new Set<string>()
@@ -45,79 +30,36 @@
     untrack(() => notices.show('Check these settings', fresh.join(' '), session.owner ? parameters : null))
   })
 
-  let value = $state.raw<HTMLElement>()
-  let unit = $state.raw<HTMLElement>()
-
-  // Update the figures in every animation frame, like the pictures.
-  $effect(() =>
-    onTick((now) => {
-      const reading = run.summary?.stopwatch
-      if (!value || !unit || !reading) return
-      const { value: figure, unit: of } =
-        reading.phase === 'unjudged'
-          ? deliveredShare(run.delivery)
-          : elapsedTime((reading.stop ?? Math.max(now, reading.start)) - reading.start)
-      if (value.textContent !== figure) value.textContent = figure
-      if (unit.textContent !== of) unit.textContent = of
-    }),
+  /** The stopwatch runs in every animation frame, like the pictures. */
+  let now = $state(0)
+  $effect(() => onTick((t) => (now = t)))
+  const figure = $derived(
+    headline?.figure ?? (watch && elapsedTime((watch.stop ?? Math.max(now, watch.start)) - watch.start)),
   )
 
-  const grown = $derived(summary && summary.joined >= summary.alive)
-  const stillWrong = $derived.by(() => {
-    const top = summary?.layers.at(-1)
-    const layer = summary?.layers.findLast(({ wrong }) => wrong > 0)
-    if (!layer) return ''
-    if (layer === top && layer.sign === 'learning' && run.offers('subscribe'))
-      return `${plural(layer.wrong, 'routing entry', 'routing entries')} still to correct`
-    return `${plural(layer.wrong, `${layer.title.toLowerCase()} value`)} still to correct`
-  })
-
-  /** For screen readers, when the phase changes. */
+  /** For screen readers. It leaves out the numbers that keep changing. */
   const aloud = $derived.by(() => {
-    if (!watch) return ''
-    const cause = watch.cause ? `${watch.cause.subject} ${watch.cause.past}` : ''
-    if (watch.phase === 'legitimate')
-      return `${word} ${durationText((watch.stop ?? 0) - watch.start)} after ${cause || 'the start'}.`
-    if (watch.phase === 'unjudged') return `${word}.`
-    return word === 'Starting'
-      ? 'The network is starting.'
-      : `${word} since ${cause || (watch.start ? 'something went wrong' : 'the start')}.`
+    if (!watch || !headline) return ''
+    const { word, detail } = headline
+    if (headline.figure || watch.phase === 'growing') return `${word}.`
+    return `${word} ${watch.stop === null ? '' : `${durationText(watch.stop - watch.start)} `}${detail}.`
   })
 </script>
 
-<div class="status" data-testid="stopwatch" data-phase={watch?.phase ?? ''}>
-  {#if summary && watch}
-    <div class="big"><span bind:this={value}>0.0</span><i bind:this={unit}>s</i></div>
+<div class="status" data-testid="stopwatch" data-phase={watch?.phase ?? ''} data-topic={headline?.topic}>
+  {#if headline}
+    {#if figure?.value}
+      <div class="big">
+        <span>{figure.value}</span>{#if figure.unit}<i>{figure.unit}</i>{/if}
+      </div>
+    {/if}
     <div class="say">
-      <b class={[good && 'good']}>
-        {#if good}<Term term="legitimate" {word} />{:else}{word}{/if}
-      </b>
-      <span class="sub">
-        {#if replaying !== null}
-          the run up to {clock(replaying, 2)}
-        {:else if watch.phase === 'unjudged'}
-          {typeof run.delivery === 'string' ? run.delivery : 'recent deliveries to subscribers in reach'}
-        {:else if watch.phase === 'growing'}
-          {#if (grown || !run.builds('tree')) && stillWrong}
-            {stillWrong}
-          {:else}
-            {count(summary.joined)} of {count(summary.alive)}
-            {summary.parts.length > 1
-              ? `connected within ${count(summary.parts.length)} partitions`
-              : 'connected'}
-          {/if}
-        {:else if watch.cause}
-          {watch.phase === 'legitimate' ? 'after' : 'since'} <span>{watch.cause.subject}</span>
-          {watch.cause.past}{#if watch.more && watch.phase === 'healing'}{' '}and {plural(
-              watch.more,
-              'more change',
-            )}{/if}
-        {:else if watch.phase === 'legitimate'}
-          after {watch.start ? 'something went wrong' : 'the start'}
-        {:else}
-          since something went wrong
-        {/if}
-      </span>
+      {#if headline.topic === 'correct'}
+        <b class="good"><Term term="legitimate" word={headline.word} /></b>
+      {:else}
+        <b>{headline.word}</b>
+      {/if}
+      <span class="sub">{headline.detail}</span>
     </div>
     {#if warnings.length}
       <div class="warnings" data-testid="warning">

@@ -1,6 +1,7 @@
 /** The tracks of the session: `run`, and those compared with it, each with a connection of its own. */
 import { untrack } from 'svelte'
 import { onTick } from './animationLoop'
+import { headlineOf, type Headline } from '../run/measures/headline'
 import { sameLink } from '../run/network'
 import { Run, run, type Selection } from '../run/run.svelte'
 import { session, type Lane } from '../run/session.svelte'
@@ -38,6 +39,11 @@ class Comparison {
   /** Why a track has stopped; empty: it has not. */
   problemOf(shown: Run): string {
     return session.compared.find(({ id }) => id === shown.session)?.problem ?? ''
+  }
+
+  headlineOf(shown: Run): Headline | null {
+    const stopped = this.problemOf(shown)
+    return stopped && shown.facts ? headlineOf({ ...shown.facts, stopped }) : shown.headline
   }
 
   titleOf(shown: Run): string {
@@ -115,9 +121,10 @@ class Comparison {
     }
   }
 
-  /** Each run as a lane: correct when all of its layers are. */
+  /** Each run as a lane, marked by its headline. */
   private labels(): Lane[] {
-    return this.runs.map(({ session: id, summary }, k) => {
+    return this.runs.map((one, k) => {
+      const { session: id, summary } = one
       const layers = summary?.layers ?? []
       const wrong = layers.reduce((sum, layer) => sum + layer.wrong, 0)
       return {
@@ -125,7 +132,7 @@ class Comparison {
         title: this.titles[k] ?? '',
         wrong,
         since: wrong || !summary?.checked ? null : Math.max(...layers.map(({ since }) => since ?? 0)),
-        sign: wrong ? 'bad' : summary?.checked ? 'ok' : 'unchecked',
+        sign: this.headlineOf(one)?.glyph ?? 'unchecked',
       }
     })
   }

@@ -28,7 +28,7 @@ import { FileReading } from './fileReading.svelte'
 import type { Created, NewSession, Problem, Protocol, UploadedNetwork } from '../wire/messages.gen'
 
 const FIRST_VISIT = 'first-visit'
-const FIRST_NETWORK = 'leipzig'
+export const FIRST_NETWORK = 'leipzig'
 
 /** Why no run can be shown. */
 export type Obstacle =

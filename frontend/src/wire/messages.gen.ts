@@ -1333,6 +1333,10 @@ export interface RunState {
   outlook: Outlook | null;
   /** null: the latest publication was not */
   flooded: Flooded | null;
+  /** nodes are still finding out which links are good enough to use */
+  measuring: boolean;
+  /** why the run cannot continue from here; empty: it can */
+  stopped: string;
   hunt: Hunt | null;
   /** warnings about unexpected effects of the parameters, in general or on this network */
   warnings: string[];

@@ -123,8 +123,9 @@ def test_a_session_pauses_before_a_node_that_needs_too_much_memory(
         viewer.send(type="select", node="4")
         assert viewer.until("inspect")["t"] == 2.0
         assert not viewer.all("run")[-1]["playing"]
+        assert "PSVR needs" in viewer.all("run")[-1]["stopped"]
         viewer.send(type="seek", t=0)
-        viewer.until(lambda m: kind(m) == "run" and m["t"] == 0.0)
+        assert viewer.until(lambda m: kind(m) == "run" and m["t"] == 0.0)["stopped"] == ""
 
 
 def test_a_protocol_for_every_pair_of_nodes_is_refused_on_large_networks(tmp_path: Path) -> None:

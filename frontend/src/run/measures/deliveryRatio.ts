@@ -80,6 +80,12 @@ export class DeliveryRatio {
     return { t: this.t, missed: this.outcomes.map((o) => o.missed) }
   }
 
+  /** How many deliveries of the minute before `time` are missed, also of publications that are still on their way. */
+  missedAt(time: number): number {
+    const isRecent = (t = 0): boolean => t <= time && t > time - WINDOW_S
+    return this.outcomes.reduce((sum, { missed }, i) => (isRecent(this.t[i]) ? sum + missed : sum), 0)
+  }
+
   /** The number of the first publication at this time; null: there was none, or too long ago. */
   numberAt(time: number): number | null {
     const found = this.t.findIndex((t) => Math.abs(t - time) < 1e-6)

@@ -12,13 +12,15 @@ export interface Names {
   indexOf(id: string): number
 }
 
+const SPREADS: Record<string, Cause['spreads']> = { subscribe: 'Subscription', unsubscribe: 'Unsubscription' }
+
 export function causeOf(event: ScenarioEvent, names: Names): Cause {
   const { subject, past } = sentenceOf(event, (id) => names.name(id))
   const t = event.t ?? 0
   // A loss without a duration lasts until another is set.
   const end = event.duration_s === undefined ? (event.loss ? Infinity : undefined) : t + event.duration_s
   const moves = event.do === 'go' ? true : event.do === 'halt' ? false : undefined
-  return { t, end, subject, past, effect: effectOf(event), moves }
+  return { t, end, subject, past, effect: effectOf(event), moves, spreads: SPREADS[event.do] }
 }
 
 /** The latest fault up to `until`, if it was in the minute before; null: there was none. */

@@ -18,6 +18,8 @@ export interface Cause {
   effect: Effect
   /** Everybody who moves walks on (true), or stops (false). */
   moves?: boolean | undefined
+  /** What spreads through the network after this command, which is then no damage. */
+  spreads?: 'Subscription' | 'Unsubscription' | undefined
 }
 
 export interface Reading {
@@ -74,7 +76,9 @@ export class Stopwatch {
     if (reading.stop !== null) {
       this.recentCauses.push(cause)
       if (this.recentCauses.length > 64) this.recentCauses.shift()
-    } else if (reading.phase === 'healing') this.reading = { ...reading, more: reading.more + 1 }
+    } else if (reading.cause?.spreads && !cause.spreads)
+      this.reading = { phase: 'healing', cause, more: 0, start: cause.t, stop: null }
+    else if (reading.phase === 'healing') this.reading = { ...reading, more: reading.more + 1 }
     else if (cause.effect === 'fault')
       this.reading = { phase: 'healing', cause, more: 0, start: cause.t, stop: null }
   }
@@ -101,11 +105,12 @@ export class Stopwatch {
     const { reading, recentCauses } = this
     if (wrong && reading.stop !== null) {
       const recent = recentCauses.filter((cause) => t - cause.t < PROMPT_S)
-      const [cause, ...rest] = recent.length ? recent : recentCauses
+      const causes = recent.length ? recent : recentCauses
+      const cause = causes.find(({ spreads }) => !spreads) ?? causes[0]
       if (cause) {
         // A command that lasts may cause errors late: then count from the first error.
         const start = t - cause.t < EFFECT_S ? cause.t : t
-        this.reading = { phase: 'healing', cause, more: rest.length, start, stop: null }
+        this.reading = { phase: 'healing', cause, more: causes.length - 1, start, stop: null }
       } else if (t - reading.stop < EFFECT_S)
         this.reading = { ...reading, phase: reading.start ? 'healing' : 'growing', stop: null }
       else this.reading = { phase: 'healing', cause: null, more: 0, start: t, stop: null }

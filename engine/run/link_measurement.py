@@ -1,0 +1,38 @@
+"""Whether nodes are still finding out which of their links are good enough to use.
+
+On such radios the layers are judged by the links in use, so nodes that use no link yet count as correct. A poor link is
+never used, which looks the same as a link that is not used yet. The measurement therefore counts as running for the time
+that a good link needs, from the start and from each command that may have brought new links.
+"""
+
+from math import log
+
+from engine.core.declare import Role
+from engine.core.promises import Promise
+from engine.layers.neighbourhood import STEP, WHOLE
+from engine.run.state import RunState
+
+HANDSHAKE_PERIODS = 3
+"""A node hears its neighbour, learns that it is heard, and learns that it is wanted."""
+SLACK = 1.25
+"""Periods jitter, and even a good link loses some hellos."""
+
+
+def measuring_s(run: RunState) -> float:
+    """How long it takes until both ends use a good link."""
+    quality = run.params.get(run.protocol.name_of(Role.QUALITY_IN), 0.0)
+    periods = log(max(1 - quality, 1 / WHOLE)) / log(1 - 1 / STEP)  # of the moving average, from zero
+    return float(SLACK * periods + HANDSHAKE_PERIODS) * float(run.params.get("hello_s", run.round_s))
+
+
+def is_measuring(run: RunState) -> bool:
+    """Whether good links may still be unused because they have not been measured for long enough."""
+    if not run.simulation.by_use:
+        return False
+    since = run.now - measuring_s(run)
+    for command in reversed(run.disturbances()):
+        if command.t <= since:
+            break
+        if command.t <= run.now and command.effect != "fault" and set(command.promises) - {Promise.QUIET}:
+            return True
+    return since < 0

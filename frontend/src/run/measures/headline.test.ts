@@ -1,0 +1,157 @@
+import { expect, it } from 'vitest'
+import type { Outlook, Publication } from '../../wire/messages.gen'
+import { DeliveryRatio } from './deliveryRatio'
+import { factsOf, headlineOf, type Facts } from './headline'
+import { quietFacts } from './headlineFixture'
+import { Stopwatch, type Cause, type Reading } from './stopwatch'
+import type { Summary } from './summary'
+
+const fault: Cause = { t: 50, subject: 'a', past: 'failed', effect: 'fault' }
+const joins: Cause = { t: 50, subject: 'a', past: 'subscribed', effect: 'change', spreads: 'Subscription' }
+const reading = (phase: Reading['phase'], cause: Cause | null = null): Reading => ({
+  phase,
+  cause,
+  more: 0,
+  start: cause?.t ?? 0,
+  stop: phase === 'legitimate' ? 55 : null,
+})
+
+function summaryOf(stopwatch: Reading, sizes: number[], more: Partial<Summary> = {}): Summary {
+  const alive = sizes.reduce((a, b) => a + b, 0)
+  const wrong = ['healing', 'growing'].includes(stopwatch.phase) ? 2 : 0
+  const parts = sizes.map((size) => ({ size, wrong: 0, since: 1 }))
+  const counts = { subscribers: 2, clients: 0, links: 9, lost: 0, learned: 0, learning: 0, ringLength: 0 }
+  return {
+    ...counts,
+    t: 70,
+    alive,
+    joined: alive,
+    wrong,
+    checked: true,
+    layers: [],
+    parts,
+    stopwatch,
+    version: 1,
+    ...more,
+  }
+}
+const calm = summaryOf(reading('legitimate'), [6])
+const promised: Outlook = { state: 'promised', reason: '', damage: [] }
+
+const TROUBLES: Partial<Facts>[] = [
+  { replaying: 12 },
+  { stopped: 'too many messages' },
+  { storm: 5000 },
+  { measuring: true },
+  { missed: 2 },
+  { missedLatest: 1 },
+  { duplicates: 3 },
+  { failure: 'found by the checker' },
+  { hunting: true },
+  { ended: true },
+]
+
+function* everyCombination(): Generator<[Facts, boolean]> {
+  const readings = [
+    reading('growing'),
+    reading('unjudged'),
+    ...[null, fault, joins].flatMap((cause) => [reading('healing', cause), reading('legitimate', cause)]),
+  ]
+  const summaries = readings.flatMap((watch) =>
+    [[], [6], [5, 1], [3, 3]].flatMap((sizes) =>
+      [undefined, 'Tree'].map((judgedUpTo) => summaryOf(watch, sizes, { judgedUpTo })),
+    ),
+  )
+  for (let bits = 0; bits < 1 << TROUBLES.length; bits++) {
+    const troubles = Object.assign({}, ...TROUBLES.filter((_, k) => (bits >> k) & 1)) as Partial<Facts>
+    const base = { ...quietFacts(calm, null), ...troubles }
+    for (const summary of summaries)
+      for (const state of ['promised', 'unpromised', 'lossy', 'overdue'] as const)
+        for (const moving of summary.stopwatch.phase === 'unjudged' ? [false, true] : [false])
+          yield [{ ...base, summary, moving, outlook: { ...promised, state } }, bits > 0]
+  }
+}
+
+it('is green exactly when nothing else is to be said, and names the most urgent matter', () => {
+  const [topics, broken] = [new Set<string>(), new Set<string>()]
+  for (const [f, isTroubled] of everyCombination()) {
+    const { topic, word, detail, glyph } = headlineOf(f)
+    const { stopwatch, parts, judgedUpTo, alive } = f.summary
+    const isFine = !isTroubled && stopwatch.phase === 'legitimate' && parts.length === 1 && !judgedUpTo
+    const runs = f.replaying === null && !f.stopped && !f.storm && alive > 0 && !f.moving
+    const isSettled = runs && !f.measuring && ['legitimate', 'unjudged'].includes(stopwatch.phase)
+    const isSpreading = stopwatch.phase === 'healing' && stopwatch.cause === joins
+    const holds = {
+      green: [topic === 'correct', glyph === 'ok', word === 'All correct'].every((is) => is === isFine),
+      words: Boolean(word && detail) && !/undefined|NaN|null/.test(word + detail),
+      stopped: !f.stopped || f.replaying !== null || detail === f.stopped,
+      missed: !isSettled || word.endsWith('missed') === f.missed + f.missedLatest > 0,
+      measuring: !(runs && f.measuring && parts.length > 1) || word === 'Measuring links',
+      spreading:
+        !(runs && !f.measuring && f.outlook?.state === 'promised') ||
+        word.endsWith('spreading') === isSpreading,
+      promise: !/Healing|Updating/.test(word) || f.outlook?.state === 'promised',
+      hidden: !f.hunting || topic !== 'partitions',
+    }
+    for (const [name, is] of Object.entries(holds)) if (!is) broken.add(`${name}: ${word}`)
+    topics.add(topic)
+  }
+  expect([...broken]).toEqual([])
+  expect(topics.size).toBe(17)
+}, 60_000)
+
+it.each([
+  [[1, 1, 1], '3 Isolated nodes'],
+  [[5, 1], '1 Isolated node'],
+  [[3, 2, 1], '3 Partitions'],
+])('counts the partitions of %j nodes', (sizes, text) => {
+  const { figure, word, detail } = headlineOf(
+    quietFacts(summaryOf(reading('legitimate', fault), sizes), promised),
+  )
+  expect(`${figure?.value} ${word}`).toBe(text)
+  expect(detail).toContain('5.0 s after a failed')
+})
+
+const publication = (number: number, t: number, more: Partial<Publication> = {}): Publication =>
+  ({
+    number,
+    t,
+    expected: ['s'],
+    delivered: { s: {} },
+    on_its_way: [],
+    kept: [],
+    duplicates: 0,
+    messages: 5,
+    final: true,
+    ...more,
+  }) as Publication
+
+function wordAt(t: number, publications: Publication[]): string {
+  const deliveryRatio = new DeliveryRatio()
+  for (const p of publications) deliveryRatio.note(p)
+  const measures = { deliveryRatio, delivery: 'no publication' }
+  return headlineOf(factsOf({ ...calm, t }, { state: null, scenario: null, publications, measures })).word
+}
+
+it('keeps a miss for as long as the Delivery lane or the sentence about the last message shows it', () => {
+  const [lost, later] = [publication(1, 10, { delivered: {} }), publication(2, 20)]
+  expect([69.9, 70].map((t) => wordAt(t, [lost, later]))).toEqual(['Delivery missed', 'All correct'])
+  expect(wordAt(500, [lost])).toBe('Delivery missed')
+})
+
+it('tells a message storm from a flood', () => {
+  const sent = (messages: number): string => wordAt(11, [publication(1, 10, { messages, final: false })])
+  expect([sent(2 * calm.links), sent(5000)]).toEqual(['All correct', 'Message storm'])
+})
+
+it('does not mistake a fault for the subscription before it', () => {
+  for (const isWrongBetween of [false, true]) {
+    const watch = new Stopwatch()
+    watch.sample(1, false)
+    watch.cause(joins)
+    if (isWrongBetween) watch.sample(50.1, true)
+    watch.cause({ ...fault, t: 50.2 })
+    watch.sample(50.3, true)
+    expect(headlineOf(quietFacts(summaryOf(watch.read(), [6]), promised)).word).toBe('Healing')
+  }
+})

@@ -1,0 +1,235 @@
+/**
+ * The headline: the one statement about a run that matters most now. The stopwatch, the sentences beside the map and the
+ * marks of a comparison all show its result, so they cannot contradict each other.
+ */
+import { clock, count, durationText, plural } from '../../util/format'
+import type { Outlook, Publication, RunState } from '../../wire/messages.gen'
+import { stopsOrStarts } from '../mobility'
+import type { Scenario } from '../scenario'
+import type { Glyph } from '../symbols'
+import { deliveredShare, type DeliveryCounts, type DeliveryRatio } from './deliveryRatio'
+import { outcomeOf } from './outcome'
+import type { Summary } from './summary'
+
+export interface Facts {
+  summary: Summary
+  outlook: Outlook | null
+  /** The time up to which the server is replaying the run. */
+  replaying: number | null
+  /** Why the run cannot continue; empty: it can. */
+  stopped: string
+  /** The sends of a publication that is being forwarded without end; 0: there is no such publication. */
+  storm: number
+  measuring: boolean
+  moving: boolean
+  /** What the Delivery lane shows. */
+  delivery: DeliveryCounts | string
+  /** Missed deliveries of the last minute, which lower the Delivery lane. */
+  missed: number
+  /** Missed and duplicate deliveries of the latest publication. Its sentence stays on the screen at any age. */
+  missedLatest: number
+  duplicates: number
+  /** The failure that the checker found in this scenario, as long as no other fact can show it; empty: none. */
+  failure: string
+  hunting: boolean
+  ended: boolean
+}
+
+export interface Headline {
+  topic: Topic
+  word: string
+  detail: string
+  glyph: Glyph
+  /** The large number, which `word` or `detail` names. Without it, the stopwatch's time is shown. */
+  figure?: { value: string; unit: string }
+}
+type Statement = Omit<Headline, 'topic'>
+type Rule = (facts: Facts) => Statement | false
+
+const NO_FIGURE = { value: '', unit: '' }
+const plain = (word: string, detail: string, glyph: Glyph): Statement => ({
+  word,
+  detail,
+  glyph,
+  figure: NO_FIGURE,
+})
+const counted = (k: number, one: string, more: string, detail: string, glyph: Glyph): Statement => ({
+  word: k === 1 ? one : more,
+  detail,
+  glyph,
+  figure: { value: count(k), unit: '' },
+})
+
+/** In the order of priority: the first rule that applies makes the headline. "All correct" needs all of them to fail. */
+const RULES = {
+  replaying: ({ replaying }) =>
+    replaying !== null && plain('Replaying', `the run up to ${clock(replaying, 2)}`, 'unchecked'),
+  stopped: ({ stopped }) => stopped !== '' && plain('Run stopped', stopped, 'bad'),
+  storm: ({ storm }) =>
+    storm > 0 && plain('Message storm', `one publication has caused ${count(storm)} sends so far`, 'bad'),
+  empty: ({ summary }) => !summary.alive && plain('No node works', 'switch a node on to continue', 'failed'),
+  moving: (f) => f.moving && isUnjudged(f) && shareOfDeliveries('Nodes move', f),
+  // A fault in a network that stays connected matters more than the links that may yet be added to it.
+  measuring: ({ measuring, summary: s }) =>
+    measuring &&
+    (s.parts.length > 1 || s.stopwatch.phase !== 'healing' || !s.stopwatch.cause) &&
+    plain(
+      'Measuring links',
+      `${count(s.parts[0]?.size ?? 0)} of ${plural(s.alive, 'node')} connected so far`,
+      'unchecked',
+    ),
+  spreading: (f) => {
+    const { stopwatch, lost } = f.summary
+    const state = f.outlook?.state
+    return (
+      isWrong(f) &&
+      stopwatch.cause?.spreads !== undefined &&
+      (state === 'promised' || (state === 'lossy' && !lost)) && {
+        word: `${stopwatch.cause.spreads} spreading`,
+        detail: since(f.summary),
+        glyph: 'learning',
+      }
+    )
+  },
+  wrong: (f) =>
+    isWrong(f) && {
+      word: wordWhileWrong(f),
+      detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : since(f.summary),
+      glyph: 'bad',
+    },
+  missed: ({ missed, missedLatest, summary }) =>
+    missed + missedLatest > 0 &&
+    counted(
+      Math.max(missed, missedLatest),
+      'Delivery missed',
+      'Deliveries missed',
+      `${missed ? 'in the last minute' : 'by the last message'}${settled(summary, '; nodes correct')}`,
+      'missed',
+    ),
+  duplicates: ({ duplicates }) =>
+    duplicates > 0 &&
+    counted(duplicates, 'Duplicate delivery', 'Duplicate deliveries', 'of the last message', 'duplicates'),
+  failure: ({ failure }) => failure !== '' && plain('Counterexample', failure, 'bad'),
+  // The partitions would give the hidden fault away.
+  hunting: ({ hunting }) => hunting && plain('Find the fault', 'a fault was hidden', 'unchecked'),
+  partitions: ({ summary: s }) => {
+    if (s.parts.length < 2) return false
+    const isolated = s.parts.filter(({ size }) => size === 1).length
+    const others = settled(s, '; nodes correct')
+    return isolated >= s.parts.length - 1
+      ? counted(isolated, 'Isolated node', 'Isolated nodes', `without a usable link${others}`, 'dead')
+      : counted(s.parts.length, '', 'Partitions', `that cannot reach each other${others}`, 'dead')
+  },
+  ended: ({ ended }) => ended && plain('Run ended', 'it has reached its time limit', 'halt'),
+  unjudged: (f) => isUnjudged(f) && shareOfDeliveries('Running', f),
+  partlyJudged: ({ summary: s }) =>
+    s.judgedUpTo !== undefined && {
+      word: `${s.judgedUpTo} correct`,
+      detail: `after ${causeOf(s)}; higher layers are not checked`,
+      glyph: 'unchecked',
+    },
+} satisfies Record<string, Rule>
+
+export type Topic = keyof typeof RULES | 'correct'
+
+export function headlineOf(facts: Facts): Headline {
+  for (const [topic, rule] of Object.entries(RULES) as [Topic, Rule][]) {
+    const statement = rule(facts)
+    if (statement) return { topic, ...statement }
+  }
+  return { topic: 'correct', word: 'All correct', detail: `after ${causeOf(facts.summary)}`, glyph: 'ok' }
+}
+
+const isUnjudged = ({ summary }: Facts): boolean => summary.stopwatch.phase === 'unjudged'
+
+const isWrong = (f: Facts): boolean =>
+  !isUnjudged(f) && (f.summary.stopwatch.phase !== 'legitimate' || f.summary.wrong > 0)
+
+/** Only a promise makes it "Healing" or "Updating". */
+function wordWhileWrong({ summary: { stopwatch, lost, checked }, outlook }: Facts): string {
+  const [state, fault] = [outlook?.state, stopwatch.cause?.effect === 'fault']
+  if (state === 'overdue') return 'Still wrong'
+  if (stopwatch.phase === 'growing')
+    return state === 'unpromised' && checked && !lost ? 'Still wrong' : 'Starting'
+  if (state === 'promised') return fault ? 'Healing' : 'Updating'
+  if (state === 'lossy') return 'Disturbed'
+  return fault ? 'Damaged' : 'Still wrong'
+}
+
+const shareOfDeliveries = (word: string, { delivery }: Facts): Statement => ({
+  word,
+  detail: typeof delivery === 'string' ? delivery : 'of recent deliveries to subscribers in reach arrived',
+  glyph: 'unchecked',
+  figure: deliveredShare(delivery),
+})
+
+function causeOf({ stopwatch: { cause, start } }: Summary): string {
+  return cause ? `${cause.subject} ${cause.past}` : start ? 'something went wrong' : 'the start'
+}
+
+function since(s: Summary): string {
+  const { more } = s.stopwatch
+  return `since ${causeOf(s)}${more ? ` and ${plural(more, 'more change')}` : ''}`
+}
+
+/** Keeps the time to heal on the screen while another number is the large one. */
+function settled(s: Summary, lead: string): string {
+  const { cause, start, stop } = s.stopwatch
+  return cause && stop !== null && !s.judgedUpTo
+    ? `${lead} ${durationText(stop - start)} after ${causeOf(s)}`
+    : ''
+}
+
+/** How far a network that starts has got. */
+function progress({ layers, joined, alive, parts }: Summary): string {
+  const layer = layers.findLast(({ wrong }) => wrong > 0)
+  const growsTree = joined < alive && layers.some(({ name }) => name === 'tree')
+  if (layer && !growsTree)
+    return `${plural(layer.wrong, `${layer.title.toLowerCase()} value`)} still to correct`
+  const within = parts.length > 1 ? ` within ${count(parts.length)} partitions` : ''
+  return `${count(joined)} of ${plural(alive, 'node')} connected${within}`
+}
+
+/** Flooding sends a publication at most twice over each link. A storm has sent it many times as often, and goes on. */
+const STORM_SENDS_PER_LINK = 20
+
+interface Observed {
+  state: Pick<RunState, 'outlook' | 'replaying' | 'stopped' | 'measuring' | 'ended' | 'hunt'> | null
+  scenario: Scenario | null
+  publications: readonly Publication[]
+  measures: { deliveryRatio: DeliveryRatio; delivery: DeliveryCounts | string }
+}
+
+/** Collects the facts from their sources. */
+export function factsOf(summary: Summary, { state, scenario, publications, measures }: Observed): Facts {
+  const latest = publications.at(-1)
+  const most = STORM_SENDS_PER_LINK * (summary.links + summary.alive)
+  return {
+    summary,
+    outlook: state?.outlook ?? null,
+    replaying: state?.replaying ?? null,
+    stopped: state?.stopped ?? '',
+    storm: publications.find((p) => !p.final && !p.kept.length && p.messages > most)?.messages ?? 0,
+    measuring: state?.measuring ?? false,
+    moving: stopsOrStarts(scenario, summary.t) === 'halt',
+    delivery: measures.delivery,
+    missed: measures.deliveryRatio.missedAt(summary.t),
+    missedLatest: latest ? outcomeOf(latest).missed : 0,
+    duplicates: latest?.duplicates ?? 0,
+    failure: failureOf(scenario, summary.t),
+    hunting: state?.hunt?.state === 'open',
+    ended: state?.ended ?? false,
+  }
+}
+
+/**
+ * The checker names its scenarios after the failure, and ends them when the failure has shown. From then on the
+ * deliveries show a miss or a duplicate themselves, so that corrected code is no longer blamed for it.
+ */
+function failureOf(scenario: Scenario | null, t: number): string {
+  const kind = /^Counterexample: (.+)/.exec(scenario?.name ?? '')?.[1]
+  const end = scenario?.duration_s ?? 0
+  if (!kind) return ''
+  if (t < end) return `the checker found a failure here; play on to ${durationText(end)}`
+  return /missed|twice/.test(kind) ? '' : `the checker's finding: ${kind}`
+}

@@ -1,0 +1,83 @@
+"""What the page gets at moments of real runs, and what is true then according to the document and the final report.
+
+`python -m tests.backend.live.headlines_at_moments` prints them as JSON for frontend/src/guide/trueHeadline.test.ts.
+"""
+
+import json
+import sys
+
+from backend.demos.counterexamples import stored
+from backend.live import history, run_messages
+from backend.live.explanations import outlook_of
+from engine.core.promises import Promise
+from engine.registry import BUILT_IN, describe
+from engine.run import views
+from engine.run.link_measurement import is_measuring
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+LINKS = [list(pair) for pair in ("ab", "bc", "cd", "de", "ea", "be", "df")]
+NETWORK = {"kind": "explicit", "nodes": [{"id": v} for v in "abcdef"], "links": LINKS}
+EVENTS = [
+    {"t": 30, "do": "subscribe", "node": "f", "channel": "x"},
+    {"t": 45, "do": "publish", "node": "a", "channel": "x"},
+    {"t": 49.9, "do": "set-loss", "loss": 1},
+    {"t": 50, "do": "publish", "node": "a", "channel": "x"},
+    {"t": 51, "do": "set-loss", "loss": 0},
+    {"t": 80, "do": "publish", "node": "a", "channel": "x"},
+    {"t": 120, "do": "fail-link", "link": ["d", "f"]},
+    {"t": 150, "do": "restore-link", "link": ["d", "f"]},
+    {"t": 190, "do": "unsubscribe", "node": "f", "channel": "x"},
+]
+"""The second publication is lost, and f is isolated for a while."""
+
+
+def documents():
+    story = {
+        "topology": NETWORK,
+        "radio": {"kind": "ideal", "delay_s": 0.15},
+        "events": EVENTS,
+        "duration_s": 200,
+    }
+    for name in ("psvr", "psvr2", "flooding", "shen"):
+        yield name, {**story, "protocol": {"name": name}}
+    yield (
+        "quality",
+        {
+            "topology": NETWORK,
+            "protocol": {"name": "psvr", "params": {"quality_in": 0.95, "quality_out": 0.2}},
+            "duration_s": 60,
+        },
+    )
+    found = (stored(spec, promise) for spec in BUILT_IN.values() for promise in Promise)
+    yield "counterexample", next(one for one in found if one and one.failure.kind == "missed").document()
+
+
+def case(title, document):
+    run, moments = Run(load_scenario({"version": 1, **document}), drawn=False), []
+    for k in range(int(run.scenario.duration_s)):
+        run.advance(k + 0.25)
+        outlook = outlook_of(run, run)
+        moments.append(
+            {
+                "t": run.now,
+                "columns": views.node_columns(run.simulation),
+                "state": {"outlook": outlook and outlook.model_dump(), "measuring": is_measuring(run)},
+                "publications": [run_messages.publication(run, p).model_dump() for p in run.publications],
+                "reached": history.reached(run).model_dump(),
+            }
+        )
+    return {
+        "title": title,
+        "scenario": document,
+        "protocol": describe(run.protocol),
+        "layers": run.layers,
+        "samples": run.samples,
+        "moments": moments,
+        "lost": [p["t"] for p in run_report(run)["publications"] if set(p["expected"]) - set(p["delivered"])],
+    }
+
+
+if __name__ == "__main__":
+    json.dump([case(*one) for one in documents()], sys.stdout)
