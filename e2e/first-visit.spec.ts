@@ -59,6 +59,7 @@ test('a first visit shows a living network at once', async ({ page }) => {
   process.stdout.write(`first living picture after ${shown.toFixed(0)} ms\n`)
   if (MEASURING) expect(shown).toBeLessThan(2000)
   await expect(page.getByTestId('stopwatch')).toContainText('All correct')
+  await expect(page.getByText(/publish\/subscribe in a wireless mesh: the protocol PSVR 2/)).toBeVisible()
   await until(page, () => window.ringcast.publications.length > 0)
   expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.returning)
 })

@@ -218,7 +218,7 @@ class Broadcast:
             outlook=outlook_of(run, self.present),
             flooded=flooded(run),
             measuring=is_measuring(run),
-            stopped=playback.problem if self is main.broadcast else "",
+            stopped=playback.problem if self is main else "",
             hunt=run_messages.hunt(self.present),
             warnings=self._latest_warnings(),
         )

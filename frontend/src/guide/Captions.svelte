@@ -80,7 +80,7 @@
     }),
     overlay: () => ({
       title: 'Messages follow this ring.',
-      text: `A walk around the tree gives each router one numbered position for each visit. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, press Map${media.phone ? '' : ' or the key O'}.`,
+      text: `A walk around the tree gives each router one numbered position for each visit. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, press the map button above${media.phone ? '' : ' or the key O'}.`,
       action: 'Explore',
       next,
       learn,

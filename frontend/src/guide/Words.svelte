@@ -1,10 +1,9 @@
 <!-- The network in three sentences. -->
 <script lang="ts">
-  import { clock, count, plural } from '../util/format'
   import { FIRST_NETWORK } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { publicationSentence } from './publicationSentence'
-  import { routingSentences, kindOf, stateSentences } from './sentences'
+  import { routingSentences, kindOf, stateSentences, type Explain } from './sentences'
   import { outcomeOf } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -14,10 +13,15 @@
   const kind = $derived(kindOf(run.protocol, Boolean(summary?.clients || run.scenario?.clients)))
   const topic = $derived(run.headline?.topic)
   const latest = $derived(run.publications.at(-1))
+  let explain = $state.raw<Explain>()
+  $effect(() => {
+    if (!explain && summary?.wrong)
+      void import('./wrongSentences').then((loaded) => (explain = loaded.wrongSentences))
+  })
   const sentences = $derived(
     summary && topic
       ? [
-          ...(run.hunting ? [] : stateSentences(summary, kind, run.state?.outlook ?? null, topic)),
+          ...(run.hunting ? [] : stateSentences(summary, kind, run.state?.outlook ?? null, topic, explain)),
           ...routingSentences(run.state, latest?.number),
           ...(latest && run.offers('publish') ? [publicationSentence(latest)] : []),
         ]
@@ -63,16 +67,7 @@
   {/each}
 </ul>
 {#if parts.length}
-  <ul class="parts" aria-label="Partitions of the network">
-    {#each parts.slice(0, 3) as part, p (p)}
-      <li>
-        <GlyphIcon name={part.since === null ? 'bad' : part.size > 1 ? 'ok' : 'dead'} size={12} />
-        <b>{plural(part.size, 'node')}</b>
-        {#if part.since === null}{count(part.wrong)} wrong{:else if part.size === 1}isolated{:else}correct
-          since {clock(part.since, 1)}{/if}
-      </li>
-    {/each}
-  </ul>
+  {#await import('./Partitions.svelte') then { default: Partitions }}<Partitions {parts} />{/await}
 {/if}
 
 <style>
@@ -113,24 +108,6 @@
     color: var(--ink-2);
     margin-top: 3px;
     text-wrap: pretty;
-  }
-  .parts {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 3px 14px;
-    margin-top: 10px;
-    font-size: var(--t0);
-  }
-  .parts li {
-    display: flex;
-    gap: 6px;
-    align-items: center;
-  }
-  @media (max-width: 640px) {
-    .parts {
-      flex: 1 0 100%;
-      margin-top: -8px;
-    }
   }
   @media (max-width: 1099px), (max-height: 760px) {
     .words {

@@ -14,6 +14,7 @@ import type { Outlook, Protocol } from '../wire/messages.gen'
 import { headlineOf } from '../run/measures/headline'
 import { quietFacts } from '../run/measures/headlineFixture'
 import { kindOf, stateSentences } from './sentences'
+import { wrongSentences } from './wrongSentences'
 
 interface Moment {
   t: number
@@ -53,7 +54,13 @@ function pageAt({ protocol, layers }: Variant, { events, samples }: Case, { t, c
   const model = { world: worldOf(ids, []), state, curves, flights: createFlights(1), columns: [], frame: 0 }
   const summary = summarise(model, protocol.layers, [], watch)
   const { topic, word } = headlineOf(quietFacts(summary, outlook))
-  const sentences = stateSentences(summary, kindOf(protocol, summary.clients > 0), outlook, topic)
+  const sentences = stateSentences(
+    summary,
+    kindOf(protocol, summary.clients > 0),
+    outlook,
+    topic,
+    wrongSentences,
+  )
   return {
     topic,
     word,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Outlook } from '../wire/messages.gen'
 import { routingSentences, stateSentences } from './sentences'
+import { wrongSentences } from './wrongSentences'
 import { headlineOf } from '../run/measures/headline'
 import { quietFacts } from '../run/measures/headlineFixture'
 import type { Summary } from '../run/measures/summary'
@@ -29,9 +30,13 @@ const promised: Outlook = { state: 'promised', reason: '', damage: ['links'] }
 function said(s: Partial<Summary>, kind = ring, outlook = promised): string[] {
   const phase = s.wrong ? 'healing' : 'legitimate'
   const summary: Summary = { ...healed, stopwatch: { ...healed.stopwatch, phase }, ...s }
-  return stateSentences(summary, kind, outlook, headlineOf(quietFacts(summary, outlook)).topic).map(
-    ({ text, term }) => (term ? `${text} ${term}` : text),
-  )
+  return stateSentences(
+    summary,
+    kind,
+    outlook,
+    headlineOf(quietFacts(summary, outlook)).topic,
+    wrongSentences,
+  ).map(({ text, term }) => (term ? `${text} ${term}` : text))
 }
 
 describe('what helps publications along', () => {

@@ -41,14 +41,16 @@ export function kindOf(protocol: Pick<Protocol, 'overlays' | 'services'> | null,
   }
 }
 
-const DOUBTS = {
-  unpromised: 'This protocol does not promise to repair that.',
-  lossy: 'The radio loses messages, so it may stay wrong.',
-  overdue: 'This takes longer than it should.',
-}
+export type Explain = (s: Summary, kind: Kind, outlook: Outlook | null, topic: Topic) => Sentence[]
 
-/** Says more about the `topic` of the headline. */
-export function stateSentences(s: Summary, kind: Kind, outlook: Outlook | null, topic: Topic): Sentence[] {
+/** Says more about the `topic` of the headline. `explain` is `wrongSentences`, once that is loaded. */
+export function stateSentences(
+  s: Summary,
+  kind: Kind,
+  outlook: Outlook | null,
+  topic: Topic,
+  explain?: Explain,
+): Sentence[] {
   if (topic === 'measuring')
     return [
       {
@@ -61,28 +63,13 @@ export function stateSentences(s: Summary, kind: Kind, outlook: Outlook | null, 
     return [{ glyph: 'forwards', text: `${who(s.alive, kind, 'work')}.` }, ...apart(s, false)]
   if (!s.checked) return [{ glyph: 'unchecked', text: `${who(s.alive, kind, 'start')}.` }]
   if (s.wrong === 0) return [...apart(s, kind.tree), ...nothingWrong(s, kind, outlook, topic)]
-  if (topic === 'spreading') {
-    const what = s.stopwatch.cause?.spreads?.toLowerCase()
-    return [{ glyph: 'learning', text: `${who(s.wrong, kind, 'have')} yet to learn of the ${what}.` }]
-  }
-  const starting = s.stopwatch.phase === 'growing'
-  // Only then are wrong values those that were right before.
-  const outdated = !starting && outlook?.damage.join() === 'links'
-  const lost = s.lost ? [starting ? lookingForPlace(s, kind) : lostPlace(s, kind, outdated)] : []
-  const building = starting && s.lost > 0 && outlook?.state !== 'overdue'
-  if (outlook && outlook.state !== 'promised' && !building)
-    return [
-      lost[0] ?? wrongAbove(s, kind),
-      { glyph: 'bad', text: DOUBTS[outlook.state], more: outlook.reason },
-    ]
-  if (kind.ring && s.learning > 0) return [...lost, ...numbers(s, kind, outdated)]
-  return s.wrong > s.lost ? [...lost, wrongAbove(s, kind)] : lost
+  return explain?.(s, kind, outlook, topic) ?? []
 }
 
 /** "1 router works", "2 routers work". */
-const who = (k: number, kind: Kind, does: string): string => `${plural(k, kind.node)} ${verb(k, does)}`
+export const who = (k: number, kind: Kind, does: string): string => `${plural(k, kind.node)} ${verb(k, does)}`
 
-function verb(k: number, word: string): string {
+export function verb(k: number, word: string): string {
   if (k !== 1) return word
   return word === 'have' ? 'has' : `${word}s`
 }
@@ -100,71 +87,6 @@ function nothingWrong(s: Summary, kind: Kind, outlook: Outlook | null, topic: To
   return outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
     ? [{ ...sentence, more: 'It has healed, although this protocol does not promise that.' }]
     : [sentence]
-}
-
-function lookingForPlace(s: Summary, kind: Kind): Sentence {
-  if (kind.tree && s.joined < s.alive)
-    return {
-      glyph: 'wrong',
-      text: `${count(s.joined)} of ${plural(s.alive, kind.node)} ${verb(s.joined, 'have')} found the root.`,
-    }
-  const what = kind.neighbours && !kind.tree ? 'neighbours' : 'position'
-  return {
-    glyph: 'wrong',
-    text: `${plural(s.lost, kind.node)} still ${verb(s.lost, 'look')} for ${s.lost === 1 ? 'its' : 'their'} ${what}.`,
-  }
-}
-
-/** Wrong nodes need not know that they are, so this does not say what they do about it. */
-function lostPlace(s: Summary, kind: Kind, outdated: boolean): Sentence {
-  const wrong = s.layers.filter(({ sign }) => sign === 'bad')
-  if (kind.neighbours && outdated && wrong.every((layer) => layer === s.layers[0]))
-    return {
-      glyph: 'wrong',
-      text: `${who(s.lost, kind, 'have')} not noticed yet.`,
-      more: 'Nodes detect a change by listening to their neighbours, which takes time.',
-    }
-  return {
-    glyph: 'wrong',
-    text: `${who(s.lost, kind, 'have')} a wrong view of the network.`,
-    more: kind.tree ? 'The neighbours or the routes to the root are wrong.' : inLayers(wrong),
-  }
-}
-
-const inLayers = (layers: Summary['layers']): string =>
-  layers.length
-    ? `Wrong layer${layers.length > 1 ? 's' : ''}: ${layers.map(({ title }) => title).join(', ')}.`
-    : ''
-
-/** Those that have their place, and something wrong above it. */
-function wrongAbove(s: Summary, kind: Kind): Sentence {
-  const k = s.wrong - s.lost
-  const subject = s.lost ? `${count(k)} more ${verb(k, 'have')}` : who(k, kind, 'have')
-  if (kind.routes) return { glyph: 'learning', text: `${subject} wrong routes.` }
-  const more = inLayers(s.layers.filter(({ sign }) => sign === 'learning'))
-  return { glyph: 'learning', text: `${subject} wrong values.`, more }
-}
-
-/** The number that a node lacks may also be a neighbour's, or the length of the ring. */
-function numbers(s: Summary, kind: Kind, outdated: boolean): Sentence[] {
-  const rest = count(s.learning)
-  // In a wave some have learned already.
-  if (s.learned > 3 && s.lost === 0)
-    return [
-      {
-        glyph: 'learned',
-        text: `${plural(s.learned, kind.node)} have their new`,
-        term: 'number',
-        more: 'It comes down the tree from the root.',
-      },
-      {
-        glyph: 'learning',
-        text: `${rest} still ${verb(s.learning, 'use')} ${outdated ? 'an old' : 'a wrong'} number.`,
-        more: kind.routes ? 'Until all agree, a message can miss some subscribers.' : '',
-      },
-    ]
-  const subject = s.lost > 0 ? `${rest} more` : plural(s.learning, kind.node)
-  return [{ glyph: 'learning', text: `${subject} must learn a new`, term: 'number' }]
 }
 
 function apart({ parts }: Summary, rooted: boolean): Sentence[] {

@@ -15,6 +15,7 @@ import { worldOf } from '../run/worldFixture'
 import type { Protocol, Publication, Reached, RunState } from '../wire/messages.gen'
 import { publicationSentence } from './publicationSentence'
 import { kindOf, stateSentences } from './sentences'
+import { wrongSentences } from './wrongSentences'
 
 interface Moment {
   t: number
@@ -60,7 +61,7 @@ function pageAt({ scenario, protocol, layers, samples }: Case, moment: Moment) {
   const measures = { deliveryRatio, delivery: lane ?? deliveryRatio.why(t) }
   const headline = headlineOf(factsOf(summary, { ...moment, scenario, measures }))
   const sentences = [
-    ...stateSentences(summary, kindOf(protocol, false), moment.state.outlook, headline.topic),
+    ...stateSentences(summary, kindOf(protocol, false), moment.state.outlook, headline.topic, wrongSentences),
     ...publications.slice(-1).map(publicationSentence),
   ]
   const showsMiss = sentences.some(({ glyph }) => glyph === 'missed') || lane?.reached !== lane?.expected

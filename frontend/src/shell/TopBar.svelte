@@ -88,7 +88,7 @@
   </div>
   {#if introduction.chapter && !sweepPage.sweep}
     <span class="grow"></span>
-    {@render psvr(media.phone ? 'See PSVR' : 'See PSVR as published', 'ghost')}
+    {@render psvr('See a small example', 'ghost')}
     <button class="ghost" onclick={() => introduction.end()}>Skip introduction</button>
     {#if introduction.shows('healing')}<Help />{/if}
   {:else}

@@ -12,6 +12,8 @@
   const lost = $derived(
     lossReasons.filter(({ reason, glyph }) => reason === glyph && (run.state?.dropped[reason] ?? 0) > 0),
   )
+  const named = (what: string, message?: string | null): string | null =>
+    message ? `${what} (${message})` : null
   const short = $derived.by<[Glyph, string][]>(() => {
     const { runs } = comparison
     const builds = (overlay: string): boolean => runs.some((one) => one.builds(overlay))
@@ -20,8 +22,8 @@
       ['subscriber', serves ? 'subscriber' : null],
       builds('brokers') ? ['broker', 'broker'] : ['forwards', serves ? 'forwards' : 'node'],
       ['wrong', 'wrong'],
-      ['pub', run.messageOf('publication')],
-      ['sub', runs.map((one) => one.messageOf('subscription')).find(Boolean) ?? null],
+      ['pub', named('publication', run.messageOf('publication'))],
+      ['sub', named('subscription', runs.map((one) => one.messageOf('subscription')).find(Boolean))],
       ['tree', builds('tree') ? 'tree' : null],
       run.world.quality
         ? ['quality', 'link quality']

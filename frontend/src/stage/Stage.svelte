@@ -31,7 +31,7 @@
   /** `docked`: the inspector stands beside the stage, and shows the selection and the second picture. */
   let { docked }: { docked: boolean } = $props()
 
-  const SENTENCE = 'A weather report crosses Leipzig, from router to router.'
+  const SENTENCE = 'A simulation of publish/subscribe in a wireless mesh'
   /** Below this width, in px, captions need more lines and buttons have shorter labels. */
   const NARROW = 700
 

@@ -1,16 +1,13 @@
 <!-- The headline of the run, and how long starting or healing has taken. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { durationText, plural, elapsedTime, warningText } from '../util/format'
+  import { durationText, elapsedTime, warningText } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { onTick } from '../state/animationLoop'
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import Term from '../guide/Term.svelte'
-  import Warning from '../ui/Warning.svelte'
-  import Popover from '../ui/Popover.svelte'
-  import GlyphIcon from '../ui/GlyphIcon.svelte'
 
   const watch = $derived(run.summary?.stopwatch)
   const headline = $derived(run.headline)
@@ -62,17 +59,7 @@
       <span class="sub">{headline.detail}</span>
     </div>
     {#if warnings.length}
-      <div class="warnings" data-testid="warning">
-        <Popover label="Warnings" width={320} buttonClass="link">
-          {#snippet button()}<GlyphIcon name="bad" size={12} />{plural(warnings.length, 'warning')}{/snippet}
-          <div class="list">
-            {#each warnings as warning (warning)}<Warning text={warning} />{/each}
-            {#if session.owner}<button class="outline" onclick={() => (ui.setup = 'protocol')}>
-                Parameters
-              </button>{/if}
-          </div>
-        </Popover>
-      </div>
+      {#await import('../guide/Warnings.svelte') then { default: Warnings }}<Warnings {warnings} />{/await}
     {/if}
   {/if}
   <span class="aloud" role="status" aria-live="polite">{aloud}</span>
@@ -118,21 +105,6 @@
     line-height: 1.25;
     color: var(--ink-2);
     overflow-wrap: anywhere;
-  }
-  .warnings {
-    flex: none;
-  }
-  .warnings :global(.link) {
-    display: flex;
-    gap: 6px;
-    align-items: center;
-    font-size: var(--t0);
-    color: var(--wrong-ink);
-  }
-  .warnings .list {
-    display: grid;
-    gap: 10px;
-    justify-items: start;
   }
   @media (max-width: 640px), (max-height: 499px) {
     .status {

@@ -1,0 +1,45 @@
+<!-- The largest partitions of the network, and whether each is correct. -->
+<script lang="ts">
+  import { clock, count, plural } from '../util/format'
+  import type { Part } from '../run/measures/summary'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+
+  let { parts }: { parts: Part[] } = $props()
+</script>
+
+<ul class="parts" aria-label="Partitions of the network">
+  {#each parts.slice(0, 3) as part, p (p)}
+    <li>
+      <GlyphIcon name={part.since === null ? 'bad' : part.size > 1 ? 'ok' : 'dead'} size={12} />
+      <b>{plural(part.size, 'node')}</b>
+      {#if part.since === null}{count(part.wrong)} wrong{:else if part.size === 1}isolated{:else}correct since {clock(
+          part.since,
+          1,
+        )}{/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  b {
+    font-weight: 650;
+  }
+  .parts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px 14px;
+    margin-top: 10px;
+    font-size: var(--t0);
+  }
+  .parts li {
+    display: flex;
+    gap: 6px;
+    align-items: center;
+  }
+  @media (max-width: 640px) {
+    .parts {
+      flex: 1 0 100%;
+      margin-top: -8px;
+    }
+  }
+</style>
