@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { expect, live, rested } from './page.ts'
+import { coveredOrCut } from './uncovered.ts'
 
 test.use({ newcomer: true })
 
@@ -132,6 +133,8 @@ for (const [width, height, tag] of [
             .getByRole('region', { name: 'Run', exact: true })
             .getByRole('region', { name: 'Virtual ring' }),
         ).toBeVisible()
+      await rested(page)
+      await expect.poll(() => coveredOrCut(page), { message: step.caption }).toEqual([])
       await page.keyboard.press('Enter')
     }
     await expect(message).toBeHidden()
