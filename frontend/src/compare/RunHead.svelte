@@ -29,6 +29,13 @@
       of.scenario?.events?.findLast((event) => event.do === 'note' && (event.t ?? 0) <= run.present)?.text,
   )
 
+  /** The run's headline, unless the run is calm. */
+  const news = $derived.by(() => {
+    const { topic = 'correct', figure: counted, word = '', detail = '' } = of.headline ?? {}
+    const isCalm = ['correct', 'partlyJudged', 'unjudged', 'moving', 'replaying'].includes(topic)
+    return isCalm ? '' : counted?.value ? `${counted.value} ${word.toLowerCase()}` : `${word}: ${detail}`
+  })
+
   function askWhy(): void {
     comparison.inspect(of)
     ui.why = number ?? null
@@ -54,7 +61,7 @@
     {#if problem}<p class="problem">{problem}</p>{:else if comparison.runs.length === 2 && !media.compact}<p
         class="mute"
       >
-        {of.protocol?.summary ?? ''}
+        {news || (of.protocol?.summary ?? '')}
       </p>{/if}
   </div>
   <p class="figure">

@@ -50,11 +50,11 @@
     width: 36px;
     height: 36px;
     margin: -18px;
-    border: 2px solid var(--ink);
+    border: 3px solid var(--sub);
     border-radius: 50%;
   }
   .rings::before {
-    border-width: 4px;
+    border-width: 7px;
     scale: 0.6;
   }
   i {

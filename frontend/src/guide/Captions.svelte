@@ -60,7 +60,7 @@
     healing: () => ({
       title: `The router is off, and ${isHealed ? 'the network has healed' : 'nobody is told'}.`,
       text: isHealed
-        ? 'The other routers have corrected their information by themselves. Send another report to see which route it takes now.'
+        ? 'Green marks the routers that have corrected their information, and pink trails are recent reports. Send another report to see which route it takes now.'
         : 'Its neighbours notice only its silence. Amber marks the routers whose information is out of date, and the stopwatch counts the seconds until the network has healed. Until then, a report can miss subscribers.',
       action: 'Send a report',
       next: isHealed && !sending ? () => void reportAgain() : null,
@@ -74,16 +74,16 @@
     }),
     layers: () => ({
       title: 'It healed layer by layer.',
-      text: 'Each row of the timeline is a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how much was wrong. A round is one turn for every router.',
+      text: 'Each row of the timeline is a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. A round is one turn for every router.',
       action: 'Next',
       next,
     }),
     overlay: () => ({
       title: 'Messages follow this ring.',
-      text: `A walk around the tree gives each router one numbered position for each visit. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, press the map button above${media.phone ? '' : ' or the key O'}.`,
+      text: `A walk around the tree gives each router one numbered position for each visit. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, press ${media.phone ? '“Map”' : '“Show map” or the key O'}.`,
       action: 'Explore',
       next,
-      learn,
+      other: { label: 'Learn how it works', run: learn },
     }),
   }
   $effect(() => show(CAPTIONS[chapter]()))

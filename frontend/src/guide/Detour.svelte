@@ -41,8 +41,8 @@
   })
 </script>
 
-<div bind:clientWidth={width} bind:clientHeight={height} aria-hidden="true">
-  <svg>
+<div bind:clientWidth={width} bind:clientHeight={height}>
+  <svg aria-hidden="true">
     <path class="shared" d={path(shared)} data-testid="both-ways" />
     <path class="left" d={path(left)} data-testid="old-way" />
     <path class="taken" d={path(taken)} data-testid="new-way" />

@@ -6,6 +6,7 @@
   import { onMount, tick, untrack } from 'svelte'
   import { act } from '../commands/actions'
   import { introduction, type Caption } from '../state/introduction.svelte'
+  import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { media } from '../util/media.svelte'
   import { run } from '../run/run.svelte'
@@ -20,7 +21,8 @@
   const caption = $derived<Caption>(
     (chapter !== 'fault' && later) || {
       title: 'These routers in Leipzig pass messages on by radio.',
-      text: 'One router publishes a weather report. The red routers are subscribers: they have asked for such reports. The square router is the root, around which the others organise themselves. The report passes through the marked router.',
+      text: 'One router publishes a weather report. The filled dots are subscribers: they have asked for such reports. The square is the root, around which the others organise themselves. The report passes through the router marked in blue.',
+      other: { label: 'Watch it grow from nothing', run: () => void opening.growFromNothing() },
       action: `Switch ${media.phone ? 'the marked' : 'this'} router off.`,
       next: chapter === 'fault' && marked ? () => void act({ do: 'fail-node', node: marked }) : null,
     },
@@ -52,7 +54,7 @@
     <b>{caption.title}</b>
     {caption.text}
   </p>
-  {#if caption.learn}<button class="outline" onclick={caption.learn}>Learn how it works</button>{/if}
+  {#if caption.other}<button class="link" onclick={caption.other.run}>{caption.other.label}</button>{/if}
   <!-- A disabled button would lose the focus. -->
   <button
     class={['solid', chapter === 'fault' && !marked && 'unready']}
@@ -79,12 +81,15 @@
   .unready {
     visibility: hidden;
   }
-  @media (max-width: 640px) {
+  .text {
+    flex: 1;
+  }
+  @media (max-width: 760px), (max-height: 499px) {
     .message {
       flex-wrap: wrap;
       justify-content: flex-end;
     }
-    .message .text {
+    .text {
       flex: 1 0 100%;
     }
   }

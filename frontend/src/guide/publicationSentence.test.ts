@@ -27,7 +27,9 @@ describe('the latest publication', () => {
     expect(publicationSentence(published(13, 14, { on_its_way: ['n13'], final: false })).text).toBe(
       'This message has reached 13 of 14 so far.',
     )
-    expect(publicationSentence(published(14, 14)).text).toBe('Last message reached 14 of 14 with 38 sends.')
+    expect(publicationSentence(published(14, 14)).text).toBe(
+      'Last message reached 14 of 14 subscribers with 38 sends.',
+    )
     expect(publicationSentence(published(12, 14))).toMatchObject({ glyph: 'missed' })
   })
 
@@ -61,7 +63,7 @@ describe('the latest publication', () => {
 
   it('counts those that were out of reach apart', () => {
     expect(publicationSentence(published(2, 1, { out_of_reach: ['n1'] }))).toMatchObject({
-      text: 'Last message reached 1 of 1 with 38 sends.',
+      text: 'Last message reached 1 of 1 subscriber with 38 sends.',
       more: 'It also reached 1 other node.',
     })
     expect(publicationSentence(published(0, 0, { out_of_reach: ['a'], kept: ['a'] }))).toMatchObject({

@@ -15,7 +15,11 @@ export function publicationSentence(p: Publication): Sentence {
       : { glyph: 'pub', text: 'Nobody subscribed to the last message.' }
   const glyph = missed ? 'missed' : arrived < expected ? 'pub' : 'delivered'
   if (p.final)
-    return { glyph, text: `Last message reached ${reachedText(p)} with ${sendsText(p)}.`, ...others(p) }
+    return {
+      glyph,
+      text: `Last message reached ${arrived} of ${subscribers(expected)} with ${sendsText(p)}.`,
+      ...others(p),
+    }
   const more = [
     onItsWay ? `It is on its way to ${subscribers(onItsWay)}.` : '',
     kept ? `It is kept for ${subscribers(kept)}.` : '',

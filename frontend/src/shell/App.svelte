@@ -245,7 +245,7 @@
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
     </main>
     {#if introduction.shows('layers') && !ui.presenting && (!(learning && media.compact) || ui.source?.editing)}
-      {#if showsPanel('timeline')}<Timeline />{/if}
+      {#if showsPanel('timeline') && introduction.chapter !== 'overlay'}<Timeline />{/if}
       {#if (media.phone || media.flat) && !learning && showsPanel('inspector')}<Tabs />{/if}
     {/if}
   {/if}

@@ -141,7 +141,7 @@
     if (host && view) describePicture(host, shown === run ? 'network' : shown.session, label, `${uid}-text`)
   })
   $effect(() => view?.setPadding(padding()))
-  $effect(() => view?.setQuiet(introduction.chapter === 'detour'))
+  $effect(() => view?.setQuiet(introduction.chapter === 'detour' || introduction.chapter === 'layers'))
   $effect(() => view?.setTint(tinting.now?.of(shown) ?? null))
   $effect(() => {
     void shown.world

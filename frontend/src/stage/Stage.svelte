@@ -157,9 +157,6 @@
       {:else if !media.compact && !(ui.source && worded)}<Legend />
       {:else if worded && showsPanel('inspector')}<Words />{/if}
     </CaptionRow>
-    {#if !introduction.shows('healing')}
-      <button class="link" onclick={() => void opening.growFromNothing()}>Watch it grow from nothing</button>
-    {/if}
     {#if media.compact && !media.phone && !media.flat && !ui.presenting && introduction.shows('layers') && showsPanel('inspector')}<Tabs
       />{/if}
   </div>
@@ -268,10 +265,6 @@
     grid-area: 3 / 1;
     display: flex;
     min-width: 0;
-  }
-  .below > .link {
-    align-self: center;
-    margin-right: 14px;
   }
   .column:not(.introducing, .presenting, .bare) .below,
   .flat .below {

@@ -19,8 +19,8 @@ export interface Caption {
   /** The label of the main button, and what it does; null: the visitor has to wait. */
   action: string
   next: (() => void) | null
-  /** Opens the lessons. */
-  learn?: () => void
+  /** A second button, which leaves the introduction. */
+  other?: { label: string; run: () => void }
   /** The text is still changing, so screen readers wait. */
   busy?: boolean
 }
