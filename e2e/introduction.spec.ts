@@ -127,12 +127,10 @@ for (const [width, height, tag] of [
         await expect(page.getByTestId('route-label')).toHaveText(['new route', 'old route'])
         expect(await nodesUnder(page, '[data-testid=route-label] rect')).toBe(0)
       }
-      if (k === 4)
-        await expect(
-          page
-            .getByRole('region', { name: 'Run', exact: true })
-            .getByRole('region', { name: 'Virtual ring' }),
-        ).toBeVisible()
+      if (k === 4) {
+        await expect(page.getByRole('region', { name: 'Virtual ring' }).first()).toBeVisible()
+        await expect(page.getByRole('button', { name: 'Show map' })).toBeVisible()
+      }
       await rested(page)
       await expect.poll(() => coveredOrCut(page), { message: step.caption }).toEqual([])
       await page.keyboard.press('Enter')
