@@ -7,7 +7,6 @@
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { opening } from '../state/open.svelte'
   import Icon from '../ui/Icon.svelte'
   import type { Exercise } from '../wire/messages.gen'
   import { EXERCISE, solvedExercises } from '../state/exercises.svelte'
@@ -35,11 +34,6 @@
       play: true,
     }))
   }
-
-  // Each new run clears the address, but a reload must come back here.
-  $effect(() => {
-    if (run.session && !opening.busy) history.replaceState(null, '', `#lesson.${exercise.name}`)
-  })
 
   edit()
   onDestroy(() => {

@@ -1,6 +1,6 @@
 <!-- The lessons beside the run: a list to choose from, or the open one. -->
 <script lang="ts">
-  import { untrack } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import { capitalise } from '../util/format'
   import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -40,41 +40,58 @@
     } else if (asked !== current.asked) untrack(() => void open(asked))
   })
 
+  $effect(() => {
+    ui.lessonTitle = lesson ? `${lesson.lesson.title}, step ${lesson.at + 1}` : ''
+  })
+
   async function open(asked: LessonAsked): Promise<void> {
-    const { name, step, result } = asked
+    const { name, step, result, returns } = asked
+    const { key } = opening
+    const isLeft = (): boolean => ui.lesson !== asked
+    const known = returns ? current.visited.get(name) : undefined
     current.asked = asked
-    current.lesson = current.exercise = null
+    if (known !== current.lesson) current.lesson = null
+    current.exercise = null
     problem = ''
     introduction.end()
     try {
       await listed
       const found = exercises.some((one) => one.name === name) && (await exerciseOf(EXERCISE + name))
-      if (found) return await begin(found, asked)
-      const opened = new OpenLesson(await api.lesson(name))
-      if (result) await opened.challenge(result)
-      else await opened.go(step - 1)
-      if (current.asked === asked) current.lesson = opened
+      if (found) return isLeft() ? undefined : await begin(found, asked)
+      const opened = known ?? new OpenLesson(await api.lesson(name))
+      if (result) await opened.challengeWith(result)
+      if (isLeft()) return
+      current.visited.set(name, opened)
+      const to = result ? opened.lesson.steps.length - 1 : step - 1
+      const going = opened.returnTo(to) || opened.go(to)
+      const placed = current.asked
+      await going
+      if (current.asked === placed) current.lesson = opened
     } catch (error) {
+      if (isLeft()) return
       problem = asProblem(error).message
       ui.lesson = 'all'
-      if (!run.session) await opening.startExample()
+    } finally {
+      // The page was opened with this lesson, which has failed or was closed before it had a run.
+      const hasNoLesson = ui.lesson === null || ui.lesson === 'all'
+      if (hasNoLesson && !run.session && opening.key === key) void opening.startExample()
     }
   }
 
   /** Shows the exercise's network. It waits there until the student runs code. */
   async function begin(found: Exercise, asked: LessonAsked): Promise<void> {
     const scenario = found.task.scenario as unknown as Scenario
-    if (!(await opening.replace({ scenario, from_s: found.from_s, play: false }))) return
+    const continues = asked.returns && run.edited && opening.isShown()
+    if (!continues && !(await opening.replace({ scenario, from_s: found.from_s, play: false }))) return
     if (current.asked === asked) current.exercise = found
   }
 
   const choose = (name: string): void => void (ui.lesson = { name, step: 1, result: null })
 
-  function close(): void {
-    ui.lesson = null
-    ui.pointed = []
-    history.replaceState(null, '', location.pathname)
-  }
+  // The lesson stays open behind a sweep or an answer.
+  onDestroy(() => {
+    if (ui.lesson === null) ui.pointed = []
+  })
 </script>
 
 {#snippet list(entries: LessonTitle[], bestOf: (entry: LessonTitle) => string)}
@@ -102,7 +119,12 @@
       <button class="link" onclick={() => (ui.lesson = 'all')}>Exercise {place} of {exercises.length}</button>
       <span class="name">{exercise.title}</span>
     {:else}<h2>Lessons</h2>{/if}
-    <button class="icon" aria-label="Close the lessons" title="Close the lessons" onclick={close}>
+    <button
+      class="icon"
+      aria-label="Close the lessons"
+      title="Close the lessons"
+      onclick={() => (ui.lesson = null)}
+    >
       <Icon name="close" small />
     </button>
   </div>

@@ -32,6 +32,10 @@ export class OpenLesson {
   /** The session that plays the lesson, and which of its scenarios. */
   private session = $state('')
   private scenario = -1
+  /** The step whose run was shown last. */
+  private reached = -1
+  /** For each run of the lesson, by its key: the step that it showed last. */
+  private readonly stepOfRun = new Map<string, number>()
 
   readonly step: LessonStep
   readonly isChallenge: boolean
@@ -66,13 +70,16 @@ export class OpenLesson {
   /** Shows a step, at the moment when it begins. */
   async go(to: number): Promise<void> {
     this.at = Math.max(0, Math.min(this.lesson.steps.length - 1, to))
+    // The step becomes the place at once, although its run may take a while.
+    if (ui.lesson === current.asked)
+      ui.lesson = current.asked = { name: this.lesson.name, step: this.at + 1, result: null }
     const { start, run: scenario } = this.step
     const isOurs = this.ready && run.session === this.session && scenario === this.scenario
     if (isOurs && !session.diverged && start <= run.present + NEAR_S) {
       if (run.state?.playing) session.pause()
       if (Math.abs(start - (run.state?.t ?? 0)) > NEAR_S) session.seek(start)
+      this.arrive()
     } else await this.restart()
-    this.arrive()
   }
 
   /** A run of its own from the start of the step on, playing the solution of the challenge if asked for. */
@@ -90,16 +97,29 @@ export class OpenLesson {
     this.arrive()
   }
 
-  /** Shows the challenge, with a shared run to beat. Raises ApiError. */
-  async challenge(fragment: string): Promise<void> {
+  /** Makes a shared run the result to beat in the challenge. Raises ApiError. */
+  async challengeWith(fragment: string): Promise<void> {
     const found = await api.judgeLink(this.lesson.name, fragment)
     if (found.state === 'solved') this.toBeat = found
-    await this.go(this.lesson.steps.length - 1)
+  }
+
+  /** Shows a step again with its run as it was left; false: that run has been moved to another step since. */
+  returnTo(to: number): boolean {
+    const step = this.stepOfRun.get(opening.key)
+    if (to !== (step ?? this.reached) || !opening.isShown()) return false
+    this.at = to
+    if (step !== undefined) {
+      this.session = run.session
+      this.scenario = this.step.run
+    }
+    this.arrive()
+    return true
   }
 
   private arrive(): void {
-    ui.pointed = this.step.point
-    history.replaceState(null, '', `#lesson.${this.lesson.name}.${this.at + 1}`)
+    this.reached = this.at
+    if (run.session === this.session) this.stepOfRun.set(opening.key, this.at)
+    if (ui.lesson === current.asked) ui.pointed = this.step.point
   }
 
   /** Plays to the end of the step, at a speed at which one can follow. */
@@ -122,6 +142,8 @@ class Current {
   lesson = $state.raw<OpenLesson | null>(null)
   exercise = $state.raw<Exercise | null>(null)
   asked: LessonAsked | null = null
+  /** The lessons that this page has opened, by name. They keep the student's predictions. */
+  readonly visited = new Map<string, OpenLesson>()
 }
 
 export const current = new Current()

@@ -14,7 +14,7 @@ import { session } from '../run/session.svelte'
 import { opening } from '../state/open.svelte'
 import { watchPath } from '../state/url'
 import { ApiError, api, asProblem, post } from '../wire/api'
-import { EDITED, diversion, isEdited } from '../wire/diversion.svelte'
+import { EDITED, diversion } from '../wire/diversion.svelte'
 import { CLOSE } from '../wire/messages.gen'
 import type { Code, Created, ErrorBody, Loaded, NewSession, Protocol } from '../wire/messages.gen'
 import { openFrame, withStopAdvice } from './frame'
@@ -93,7 +93,7 @@ class Sandbox {
       },
     )
     if (!loaded.protocol) return loaded
-    if (text !== this.loaded?.text) this.forgetRuns()
+    if (text !== this.loaded?.text) opening.forgetEditedRuns()
     this.protocol = loaded.protocol
     this.loaded = { file, text }
     return loaded
@@ -116,7 +116,7 @@ class Sandbox {
     opening.watched = watched ?? opening.watched
     this.played = this.loaded
     ui.asking = false
-    this.forgetRuns()
+    opening.forgetEditedRuns()
     return true
   }
 
@@ -207,16 +207,12 @@ class Sandbox {
 
   /** Goes back from an edited run that has ended to the latest run of the server. */
   private leave(reason: string): void {
-    this.forgetRuns()
+    opening.forgetEditedRuns()
     if (!run.edited || !run.connected) return
     session.close()
     if (opening.previousRuns.length) opening.goBack()
     else void opening.start()
     notices.show('The edited run has ended', reason)
-  }
-
-  private forgetRuns(): void {
-    opening.previousRuns = opening.previousRuns.filter(({ id }) => !isEdited(id))
   }
 
   /** Only the method and the body go in, and only checked JSON comes out. */

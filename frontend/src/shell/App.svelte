@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte'
+  import { onMount, tick } from 'svelte'
   import { comparison } from '../state/comparison.svelte'
   import EmbedBar from './EmbedBar.svelte'
   import { embedding, showsPanel } from '../util/embedding'
@@ -17,7 +17,7 @@
   import { keepRun } from '../state/keptRun'
   import { inPage } from '../wire/connection'
   import { ui, WATCH_CODE } from '../state/openPanels.svelte'
-  import { readSweepPath, watchPath } from '../state/url'
+  import { startNavigation, tabTitle } from '../state/navigation.svelte'
   import Inspector from '../inspector/Inspector.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
@@ -37,41 +37,23 @@
   /** The code stands beside the map, in place of the inspector. A lesson needs the ring, so its code stands below. */
   const codeBeside = $derived(ui.source !== null && (!learning || ui.source.editing === true))
   const inspects = $derived(!media.compact && !ui.presenting && introduction.shows('overlay') && !codeBeside)
-  const title = $derived(sweepPage.sweep ? sweepPage.title : run.scenario?.name)
 
   comparison.start()
   session.onError = (problem) => notices.showError('That was refused', problem)
-  session.onLed = (id) => location.replace(watchPath(id))
+  session.onLed = (id) => opening.follow(id)
+  opening.watch()
+  startNavigation()
 
   onMount(() => {
     expose()
     for (const input of ['pointermove', 'pointerdown', 'keydown'])
       addEventListener(input, preloadActions, { once: true })
-    void opening.start()
-    const again = (): void => {
-      if (!readSweepPath(location.pathname)) void opening.start()
-    }
-    addEventListener('hashchange', again)
-    const leave = inPage && !embedding ? keepRun() : null
-    return () => {
-      removeEventListener('hashchange', again)
-      leave?.()
-    }
+    return inPage && !embedding ? keepRun(() => opening.shown) : undefined
   })
 
-  // Why? would cover a poll, and is about one run only.
+  // Why? would cover a poll, or the reason why there is no run.
   $effect(() => {
-    void [polling, run.session]
-    ui.why = null
-  })
-  $effect(() => {
-    if (session.diverged) opening.onDiverged()
-  })
-  $effect(() => {
-    if (run.live && run.welcomed) untrack(() => opening.onConnected())
-  })
-  $effect(() => {
-    if (run.link.state === 'closed') void opening.onClosed(run.link.code, run.link.message)
+    if (polling || opening.obstacle) ui.why = null
   })
 
   const typing = (target: EventTarget | null): boolean =>
@@ -187,7 +169,7 @@
   ondrop={dropped}
 />
 <svelte:head>
-  <title>{title ? `${title} — Ringcast` : 'Ringcast'}</title>
+  <title>{tabTitle()}</title>
 </svelte:head>
 
 <div
@@ -207,7 +189,7 @@
     {:catch}
       <NotLoaded />
     {/await}
-  {:else if ui.why !== null}
+  {:else if ui.why !== null && run.welcomed && opening.isShown()}
     {#await loadWhy() then { default: Why }}
       {#key comparison.inspected}<Why
           run={comparison.inspected}

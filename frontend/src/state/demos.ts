@@ -18,7 +18,7 @@ export async function playDemo(demo: Demo): Promise<void> {
     return notices.showError(FAILED, asProblem(error))
   }
   introduction.end()
-  if (sweepPage.sweep) sweepPage.toFreshRun()
+  sweepPage.leave()
   ui.lesson = null
   ui.tab = 'run'
   notices.showWithRun(String(demo.scenario.name), demo.look_for, {

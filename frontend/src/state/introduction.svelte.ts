@@ -37,10 +37,10 @@ class Introduction {
   before = $state.raw<Report | null>(null)
   after = $state.raw<Report | null>(null)
 
-  /** Starts, unless this browser has seen it. */
-  begin(): void {
+  /** Starts, unless this browser has seen it and it is not asked for `again`. */
+  begin(again = false): void {
     try {
-      if (localStorage.getItem(KEY) !== null) return
+      if (!again && localStorage.getItem(KEY) !== null) return
     } catch {
       return // it would appear every time
     }

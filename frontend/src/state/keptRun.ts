@@ -2,6 +2,7 @@
 import { inTab, readJson, saveText } from '../util/storage'
 import { api } from '../wire/api'
 import { run } from '../run/run.svelte'
+import { visitedRuns, type VisitedRun } from './visitedRuns'
 
 const KEY = 'ringcast.run'
 const EVERY_MS = 5_000
@@ -19,16 +20,18 @@ export function readKeptRun(address: string): KeptRun | null {
 }
 
 /** Keeps the run from now on. Returns a function that ends this. */
-export function keepRun(): () => void {
+export function keepRun(shown: () => VisitedRun | null): () => void {
   let latest = ''
   const keep = async (): Promise<void> => {
     const now = `${run.session} ${run.present} ${run.state?.playing}`
-    if (!run.live || run.edited || now === latest) return
+    const visited = shown()
+    if (!visited || !run.live || run.edited || now === latest) return
     latest = now
     const playing = run.state?.playing ?? false
     try {
       const { fragment } = await api.link(run.session, true) // somebody may be stepping by event
-      const kept: KeptRun = { fragment, address: location.hash, playing }
+      const kept: KeptRun = { fragment, address: visited.from, playing }
+      visitedRuns.update(visited.key, { link: fragment, playing })
       saveText(inTab, KEY, JSON.stringify(kept))
     } catch {
       // busy or too long: the one before stays

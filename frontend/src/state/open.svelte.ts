@@ -1,8 +1,10 @@
-/** Opens runs: from links, from saved sessions, on a first visit, and from the forms. */
+/** Opens runs: from links, from saved sessions, from history entries, on a first visit, and from the forms. */
+import { untrack } from 'svelte'
 import { ApiError, OWN_PAGE, api, asProblem, playsHere } from '../wire/api'
-import { home, inPage, sharedRun } from '../wire/connection'
+import { inPage, sharedRun } from '../wire/connection'
 import { isEdited } from '../wire/diversion.svelte'
 import { embedding } from '../util/embedding'
+import { publicPath } from '../util/rootPath'
 import { introduction } from './introduction.svelte'
 import { notices } from './notices.svelte'
 import { ui } from './openPanels.svelte'
@@ -16,13 +18,14 @@ import {
   addressKey,
   readAddress,
   readSavedSession,
-  readSweepPath,
   readWatched,
   saveSession,
   saveWatched,
   watchPath,
 } from './url'
 import type { Address } from './url'
+import { sweepPage } from './sweepPage.svelte'
+import { newRunKey, visitedRuns, type VisitedRun } from './visitedRuns'
 import { CLOSE } from '../wire/messages.gen'
 import { FileReading } from './fileReading.svelte'
 import type { Created, NewSession, Problem, Protocol, UploadedNetwork } from '../wire/messages.gen'
@@ -39,14 +42,10 @@ export type Obstacle =
   | { kind: 'needs-server' }
   | { kind: 'change'; fragment: string }
 
-/** A run that was replaced by another one. */
-interface PreviousRun {
-  id: string
-  token: string
-  playing: boolean
-}
-
 const MAX_PREVIOUS_RUNS = 10
+
+const addressOf = (from: string): Address =>
+  from.startsWith('/') ? readAddress(publicPath(from), '') : readAddress('', from)
 
 class Opening {
   obstacle = $state.raw<Obstacle | null>(null)
@@ -54,56 +53,116 @@ class Opening {
   busy = $state(false)
   /** The network to show until the run is there. */
   still = $state<string | null>(null)
-  /** The run is still the one of its link. */
-  fromLink = $state(false)
+  /** The key of the run that is shown, or is being opened: see visitedRuns.ts. */
+  key = $state('')
+  /** The link that this run was opened from; empty: none, or the run has been changed since. */
+  from = $state('')
+  /** The introduction starts again as soon as its run is there. */
+  introducing = $state(false)
   /** Where the presenter's run is, of which this tab has made a copy; null: of none. */
   watched = $state(readWatched())
-  /** Runs to go back to, the latest last. */
-  previousRuns = $state.raw<PreviousRun[]>([])
-  /** Play the previous run when it is connected again. */
+  /** The keys of the runs that Undo goes back to, the latest last. */
+  previousRuns = $state.raw<string[]>([])
+  /** The run that is connected. It differs from `key` while another run is being opened. */
+  shown = $state.raw<VisitedRun | null>(null)
+  /** Play the run when it is connected again. */
   private resumePlaying = false
   /** Somebody has watched a run of this tab. */
   private hasClass = false
-  private latestAsked: NewSession | null = null
+  /** Counts the requests for a run, so that a later request overtakes an earlier one. */
+  private turn = 0
+  /** Called when the latest attempt to connect has ended. */
+  private onSettled: (() => void)[] = []
 
-  /** Opens the run of the address; without one, the session of this tab, else the first example. */
-  async start(): Promise<void> {
+  get edited(): boolean {
+    return run.edited && this.shown?.key === this.key
+  }
+
+  isShown(key = this.key): boolean {
+    return this.shown?.key === key && run.connected
+  }
+
+  /** Follows the session and its connection. Called while the page is set up. */
+  watch(): void {
+    $effect(() => {
+      if (session.diverged) untrack(() => this.onDiverged())
+    })
+    $effect(() => {
+      const { link } = run
+      if (link.state === 'connecting') return
+      if (link.state === 'live') untrack(() => this.onConnected())
+      if (link.state === 'closed' && !this.busy) untrack(() => void this.onClosed(link.code, link.message))
+      for (const settled of this.onSettled.splice(0)) settled()
+    })
+  }
+
+  /** Overtakes all earlier requests. Returns a function that tells whether this request is still the latest. */
+  private takeTurn(): () => boolean {
+    const turn = ++this.turn
+    this.busy = this.introducing = false
+    return () => turn === this.turn
+  }
+
+  private headFor(key: string, from = ''): () => boolean {
+    this.key = key
+    this.from = from
     this.obstacle = null
-    const address = readAddress(location.pathname, location.hash || (inPage ? `#${sharedRun()}` : ''))
-    if (address.kind === 'lesson') {
-      ui.lesson = address // which opens a run of its own
-      return
-    }
-    if (address.kind === 'change') {
-      this.obstacle = address // until the visitor chooses to run its code
-      return
-    }
-    if (inPage) return this.startInPage(address)
+    return this.takeTurn()
+  }
+
+  /**
+   * Shows the run of a history entry: in its session, else replayed to where it was left, else from its link.
+   * `ofLesson`: a lesson is shown, which opens a run of its own unless the session is still there.
+   */
+  async show(key: string, from: string, ofLesson = false): Promise<void> {
+    const known = visitedRuns.get(key)
+    const isWanted = this.headFor(key, known?.from ?? from)
+    if (this.isShown() || (ofLesson && !(known?.id && run.session))) return
+    // After a reload, the saved session is the latest word on the run that was shown last.
+    if (known?.id && (run.session || !visitedRuns.isLatest(key))) {
+      if (this.hasClass) await this.settled()
+      if (isWanted()) this.connect(known)
+    } else if (known?.link && !known.id) await this.replay(known.link, known.playing ?? false)
+    else await this.open(addressOf(this.from), isWanted)
+  }
+
+  /** Opens the run of the address again. */
+  async start(): Promise<void> {
+    const address = readAddress(location.pathname, location.hash)
+    this.obstacle = null
+    if (address.kind === 'lesson') ui.lesson = address
+    else await this.open(address, this.headFor(this.key, addressKey(address)))
+  }
+
+  /** Opens the run of an address; without one, the session of this tab, else the first example. */
+  private async open(address: Address, isWanted: () => boolean): Promise<void> {
+    const { key, from } = this
     const saved = readSavedSession()
-    if (address.kind === 'watch') {
-      const own = saved?.id === address.session ? saved.token : null
-      return this.connect({ id: address.session, token: own }, address)
-    }
-    // A reload resumes the session instead of opening its link again.
-    if (saved && saved.from === addressKey(address)) return this.connect(saved, address)
-    await this.openAddress(address)
-  }
-
-  /** A reload ends a run in the page, so it is played again to where it was. */
-  private async startInPage(address: Address): Promise<void> {
-    const kept = !embedding && readKeptRun(addressKey(address))
-    if (kept) await this.openAsIs(kept.fragment, address, kept.playing)
-    else if (address.kind === 'watch') this.obstacle = { kind: 'needs-server' }
-    else await this.openAddress(address)
-  }
-
-  private async openAddress(address: Address): Promise<void> {
+    // A reload ends a run in the page, so it is played again to where it was.
+    const kept = inPage && !embedding && readKeptRun(from)
+    if (address.kind === 'none' && inPage) address = addressOf(`#${sharedRun()}`)
     try {
-      if (address.kind === 'link') await this.openLink(address.fragment, address)
-      else if (address.kind === 'short') await this.openLink((await api.stored(address.id)).fragment, address)
-      else await this.firstVisit()
+      // Edited code waits until the visitor chooses to run it.
+      if (address.kind === 'change') this.obstacle = address
+      else if (kept) await this.replay(kept.fragment, kept.playing)
+      else if (address.kind === 'watch' && inPage) this.obstacle = { kind: 'needs-server' }
+      else if (address.kind === 'watch')
+        this.connect({
+          key,
+          from,
+          id: address.session,
+          token: saved?.id === address.session ? saved.token : null,
+        })
+      // A reload resumes the session instead of opening its link again.
+      else if (saved?.from === from) {
+        const known = visitedRuns.get(key)
+        this.connect({ key, ...saved, link: known?.id === saved.id ? known.link : undefined })
+      } else if (address.kind === 'link') await this.openLink(address.fragment, address, isWanted)
+      else if (address.kind === 'short')
+        await this.openLink((await api.stored(address.id)).fragment, address, isWanted)
+      else await this.firstVisit(isWanted)
     } catch (error) {
-      this.fail(error, address)
+      if (isWanted()) this.fail(error, address)
     }
   }
 
@@ -120,26 +179,40 @@ class Opening {
     }
   }
 
-  async firstVisit(): Promise<void> {
-    clearAddress()
+  private async firstVisit(isWanted: () => boolean): Promise<void> {
+    this.from = ''
     this.still = FIRST_NETWORK
-    if (!embedding) introduction.begin()
-    // On a sweep's page, one of its runs may be opened meanwhile.
-    const created = await this.create({ example: FIRST_VISIT })
-    if (created) this.openCreated(created, { kind: 'none' })
+    const again = this.introducing
+    // The introduction would take the faults of a run that is still shown for the visitor's first action.
+    const waits = run.session !== ''
+    if (!embedding && !waits) introduction.begin(again)
+    const created = await this.create({ example: FIRST_VISIT }, isWanted)
+    if (!created) return
+    this.openCreated(created)
+    if (!embedding && waits) introduction.begin(again)
+    this.introducing = false
   }
 
   /** A new session; null: a later request has overtaken it, as while the server was busy. Raises ApiError. */
-  private async create(asked: NewSession, make = api.create): Promise<Created | null> {
-    const before = this.latestAsked
-    const isWanted = (): boolean => this.latestAsked === before
+  private async create(
+    asked: NewSession,
+    isWanted: () => boolean,
+    make = api.create,
+  ): Promise<Created | null> {
     try {
       const created = await make(asked, isWanted)
+      if (this.hasClass) await this.settled()
       return isWanted() ? created : null
     } catch (error) {
       if (isWanted()) throw error
       return null
     }
+  }
+
+  /** Viewers are led on through the connection to their session, so the presenter must not leave before it is open. */
+  private async settled(): Promise<void> {
+    if (run.connected && run.link.state === 'connecting')
+      await new Promise<void>((resolve) => this.onSettled.push(resolve))
   }
 
   /** Starts the first example anew, with nodes that know nothing of each other. */
@@ -149,33 +222,44 @@ class Opening {
   }
 
   /** Opens the run of a link. A link from another engine version asks first. */
-  private async openLink(fragment: string, address: Address): Promise<void> {
+  private async openLink(fragment: string, address: Address, isWanted: () => boolean): Promise<void> {
     const { note, engine } = await api.unlink(fragment)
     const here = note ? (await api.health()).version : engine
+    if (!isWanted()) return
     if (note && here !== engine) {
       this.obstacle = { kind: 'other-version', made: engine, here, note, fragment, address }
     } else await this.openAsIs(fragment, address)
   }
 
   async openAsIs(fragment: string, address: Address, play = embedding?.play ?? null): Promise<void> {
-    this.busy = false // of a request that this one overtakes
     try {
-      const created = await this.create((this.latestAsked = { link: fragment, play }))
-      if (created) this.openCreated(created, address)
+      const created = await this.create({ link: fragment, play }, this.takeTurn())
+      if (created) this.openCreated(created)
     } catch (error) {
       this.fail(error, address)
     }
   }
 
+  private replay(link: string, play: boolean): Promise<void> {
+    return this.openAsIs(link, { kind: 'none' }, play)
+  }
+
   /** Opens the first example, whatever went wrong before. */
-  async startExample(): Promise<void> {
-    this.obstacle = null
+  startExample(): Promise<void> {
     saveSession(null)
-    try {
-      await this.firstVisit()
-    } catch (error) {
-      this.fail(error, { kind: 'none' })
-    }
+    return this.openExample(this.headFor(newRunKey()))
+  }
+
+  /** Starts the introduction from its beginning. It gets a new run, because the user may have gone on with its last run. */
+  introduce(): Promise<void> {
+    introduction.end()
+    const isWanted = this.headFor(newRunKey())
+    this.introducing = true
+    return this.openExample(isWanted)
+  }
+
+  private openExample(isWanted: () => boolean): Promise<void> {
+    return this.firstVisit(isWanted).catch((error: unknown) => this.fail(error, { kind: 'none' }))
   }
 
   /**
@@ -183,12 +267,11 @@ class Opening {
    * current run.
    */
   async begin(scenario: Scenario, notice: { title: string; text: string } | null = null): Promise<void> {
-    await this.replace({ scenario: { ...scenario } })
-    if (notice && this.previousRuns.length)
+    if ((await this.replace({ scenario: { ...scenario } })) && notice && this.previousRuns.length)
       notices.show(notice.title, notice.text, { label: 'Back to the previous run', run: () => this.goBack() })
   }
 
-  /** Starts a run of a sweep, plays it to `from_s` and compares its digest. Raises ApiError. */
+  /** Leaves a sweep for one of its runs, plays it to `from_s` and compares its digest. Raises ApiError. */
   async beginAt(
     scenario: Scenario,
     from_s: number,
@@ -196,7 +279,8 @@ class Opening {
     notice: { title: string; text: string; label: string; run: () => void },
   ): Promise<void> {
     introduction.end()
-    await this.replace({ scenario: { ...scenario }, from_s, digest, play: true })
+    if (!(await this.replace({ scenario: { ...scenario }, from_s, digest, play: true }))) return
+    sweepPage.leave()
     notices.show(notice.title, notice.text, notice)
   }
 
@@ -209,108 +293,147 @@ class Opening {
    * then keeps the run. `make` creates its session.
    */
   async replace(asked: NewSession, make = api.create): Promise<boolean> {
-    this.latestAsked = asked
+    const isWanted = this.takeTurn()
     this.busy = true
     try {
-      const previousRuns = session.token && {
-        id: run.session,
-        token: session.token,
-        playing: run.state?.playing ?? false,
-      }
-      const created = await this.create(asked, make)
+      const created = await this.create(asked, isWanted, make)
       if (!created) return false
-      clearAddress()
-      this.openCreated(created, { kind: 'none' })
-      if (previousRuns) this.previousRuns = [...this.previousRuns, previousRuns].slice(-MAX_PREVIOUS_RUNS)
+      this.key = newRunKey()
+      this.from = ''
+      ui.why = null
+      this.openCreated(created)
       return true
     } finally {
-      if (this.latestAsked === asked) this.busy = false
+      if (isWanted()) this.busy = false
     }
   }
 
   /** Returns to the previous run. */
   goBack(): void {
-    const previousRuns = this.previousRuns.at(-1)
-    if (!previousRuns) return
-    this.previousRuns = this.previousRuns.slice(0, -1)
-    this.resumePlaying = previousRuns.playing
-    clearAddress()
-    saveSession({ id: previousRuns.id, token: previousRuns.token, from: '' })
-    this.connect(previousRuns, { kind: 'none' })
+    const key = this.previousRuns.at(-1)
+    if (key === undefined) return
+    ui.why = null
+    void this.show(key, '')
   }
 
-  /** A run without viewers pauses, so a previous run that was playing is started again. */
-  onConnected(): void {
-    if (this.resumePlaying && session.owner) session.play()
-    this.resumePlaying = false
+  /** The sandbox has ended its runs. */
+  forgetEditedRuns(): void {
+    visitedRuns.forgetEdited()
+    this.previousRuns = this.previousRuns.filter((key) => visitedRuns.get(key))
+  }
+
+  /** The presenter has gone on in another session. For a viewer, that is still the same place. */
+  follow(id: string): void {
+    if (!this.isShown()) return
+    ui.why = null
+    this.from = addressKey({ kind: 'watch', session: id })
+    this.connect({ key: this.key, from: this.from, id, token: null })
   }
 
   /** Copies the watched run, at the same moment. If it can, the copy plays in this browser and costs the server nothing. */
   async copyRun(): Promise<void> {
+    const isWanted = this.takeTurn()
     this.busy = true
     try {
       const { fragment } = await api.link(run.session)
+      const here = await playsHere(run.world.n)
+      if (!isWanted()) return
       this.watched = watchPath(run.session)
       saveWatched(this.watched)
-      if (await playsHere(run.world.n)) return location.assign(`${OWN_PAGE}#${fragment}`)
-      const created = await api.create({ link: fragment })
-      clearAddress()
-      this.openCreated(created, { kind: 'none' })
-      notices.show('This copy is yours', 'The run that you watched continues separately.')
+      if (here) location.assign(`${OWN_PAGE}#${fragment}`)
+      else if (await this.replace({ link: fragment }))
+        notices.show('This copy is yours', 'The run that you watched continues separately.')
     } catch (error) {
       notices.showError('The run could not be copied', asProblem(error))
     } finally {
-      this.busy = false
+      if (isWanted()) this.busy = false
     }
   }
 
-  private openCreated(created: Created, address: Address): void {
-    saveSession({ id: created.id, token: created.token, from: addressKey(address) })
-    this.connect({ id: created.id, token: created.token }, address)
-    if (created.note) notices.show(created.note)
+  private openCreated({ id, token, note }: Created): void {
+    this.connect({ key: this.key, from: this.from, id, token })
+    if (note) notices.show(note)
   }
 
-  private connect(next: { id: string; token: string | null }, address: Address): void {
-    notices.clearOffers()
+  private connect(next: VisitedRun): void {
+    const { key, id, token, from } = next
+    const isSame = id === run.session && run.connected && token === session.token
+    if (!isSame) this.leave(next)
+    const returnsTo = this.previousRuns.indexOf(key)
+    if (returnsTo >= 0) this.previousRuns = this.previousRuns.slice(0, returnsTo)
     this.obstacle = null
-    this.fromLink = address.kind === 'link' || address.kind === 'short'
+    this.shown = next
+    visitedRuns.add(next)
+    if (token && addressOf(from).kind !== 'watch') saveSession({ id, token, from })
+    if (isSame) return
+    notices.clearOffers()
+    this.resumePlaying = next.playing ?? false
+    session.open({ id, token })
+  }
+
+  /** Stops the run that is shown where it is, and keeps what is needed to return to it. */
+  private leave(next: VisitedRun): void {
+    const { shown } = this
+    if (!shown?.token || !run.connected) return
+    const { key, id } = shown
+    if (!visitedRuns.get(key)) visitedRuns.add(shown)
+    if (key !== next.key) this.previousRuns = [...this.previousRuns, key].slice(-MAX_PREVIOUS_RUNS)
+    const state = run.live && run.state
+    if (!state) return
     // A class comes along to the presenter's next run.
-    this.hasClass ||= session.owner && (run.state?.viewers ?? 0) > 1
-    const canFollow = !run.edited && !isEdited(next.id)
-    if (this.hasClass && canFollow && session.owner && next.token && next.id !== run.session)
-      run.send({ type: 'lead', session: next.id })
-    session.open(next)
+    const isWatched = state.viewers > 1
+    this.hasClass ||= isWatched
+    const leads = this.hasClass && next.token !== null && !run.edited && !isEdited(next.id)
+    if (leads) run.send({ type: 'lead', session: next.id })
+    if (state.playing && (leads || !isWatched)) session.pause()
+    // Playing on would pass the moment at which the run was to stop.
+    visitedRuns.update(key, { playing: state.playing && !state.until })
+    // The server may delete the session before the user returns.
+    if (!embedding && !run.edited && state.replaying === null)
+      api.link(id, true).then(
+        ({ fragment }) => visitedRuns.update(key, { link: fragment }),
+        () => undefined,
+      )
+  }
+
+  private onConnected(): void {
+    if (this.resumePlaying && session.owner) session.play()
+    this.resumePlaying = false
   }
 
   /** The run has changed: removes its link from the address. */
-  onDiverged(): void {
-    if (!this.fromLink) return
-    this.fromLink = false
-    clearAddress()
-    if (session.token) saveSession({ id: run.session, token: session.token, from: '' })
+  private onDiverged(): void {
+    const { shown } = this
+    if (!shown?.token || !['link', 'short'].includes(addressOf(shown.from).kind)) return
+    this.shown = { ...shown, from: '' }
+    visitedRuns.update(shown.key, { from: '' })
+    saveSession({ id: shown.id, token: shown.token, from: '' })
+    if (this.isShown()) this.from = ''
   }
 
   /** The server refused the session. */
-  async onClosed(code: number, message: string): Promise<void> {
-    const own = readSavedSession()?.id === run.session
+  private async onClosed(code: number, message: string): Promise<void> {
+    const shown = this.isShown() && this.shown
     session.close()
-    if (!own) {
+    if (!shown) return
+    if (!shown.token || embedding || (inPage && code !== CLOSE.UNKNOWN_SESSION)) {
       this.obstacle = { kind: 'gone', message }
       return
     }
     saveSession(null)
-    if (code === CLOSE.ENDED) clearAddress() // its link would start the same run again
-    await this.start()
-    if (this.obstacle) return
-    if (code === CLOSE.ENDED) notices.show('Your earlier run was ended', message)
-    else notices.show('Your earlier run has expired', 'A new run has started.')
+    // A run that was ended is not started again, neither by a replay nor by its link.
+    const hasEnded = code === CLOSE.ENDED
+    const link = hasEnded ? undefined : visitedRuns.get(shown.key)?.link
+    visitedRuns.update(shown.key, { id: '', link, from: hasEnded ? '' : shown.from })
+    await this.show(shown.key, '')
+    if (this.obstacle || !this.isShown(shown.key)) return
+    if (hasEnded) notices.show('Your earlier run was ended', message)
+    else
+      notices.show(
+        'Your earlier run has expired',
+        link ? 'It was simulated again up to the moment when you left it.' : 'A new run has started.',
+      )
   }
-}
-
-function clearAddress(): void {
-  // While a sweep is shown, the address is the sweep's. An embedded page needs its address to start again.
-  if (embedding || readSweepPath(location.pathname)) return
-  if (location.pathname !== home || location.hash) history.replaceState(null, '', home)
 }
 
 export const opening = new Opening()

@@ -12,6 +12,8 @@ export interface LessonAsked {
   name: string
   step: number
   result: string | null
+  /** Back or Forward has led here, so the step continues with the run that it was left with. */
+  returns?: boolean
 }
 /** What the panel on the right shows below its sentences. */
 export type View = 'overlay' | 'events' | 'messages'
@@ -56,6 +58,8 @@ class Ui {
   presenting = $state(false)
   /** The lesson beside the run; 'all': the list of lessons. */
   lesson = $state.raw<LessonAsked | 'all' | null>(null)
+  /** The lesson and its step, for the title of the tab; empty: the run's name is the title. */
+  lessonTitle = $state('')
   /** Ids of the nodes that the lesson is about. */
   pointed = $state.raw<readonly string[]>([])
   /** The presenter writes a question to the hall. */

@@ -14,7 +14,7 @@ const BEFORE_S = 2
 
 export async function openRun(result: Result, run: SweepRun): Promise<void> {
   result.actionError = null
-  const back = location.href
+  const { chart } = sweepPage
   const outdated = result.job?.outdated ?? false
   const moment =
     run.worst_s === null
@@ -26,12 +26,8 @@ export async function openRun(result: Result, run: SweepRun): Promise<void> {
       title: `Seed ${run.seed}${run.values ? ` of ${pointName(run.values, result.dims)}` : ''}`,
       text: outdated ? warning : moment,
       label: 'Back to the sweep',
-      run: () => {
-        const { pathname, hash } = new URL(back)
-        sweepPage.return(pathname + hash)
-      },
+      run: () => sweepPage.open(result.id, chart),
     })
-    sweepPage.toFreshRun()
   } catch (error) {
     result.actionError = asProblem(error)
   }

@@ -227,7 +227,7 @@ export class Result {
 
   private setInitialView(document: SweepDocument): void {
     const { view, run } = parseView(
-      location.hash,
+      sweepPage.chart,
       defaultView(document, this.dims, this.metrics),
       this.dims,
       this.metrics,
@@ -289,7 +289,7 @@ export class Result {
     const first = defaultView(this.document, this.dims, this.metrics)
     const hash = formatView(this.view, first, this.dims, this.selected)
     this.address = `${location.pathname}${hash ? `#${hash}` : ''}`
-    history.replaceState(null, '', this.address)
+    sweepPage.chart = hash
   }
 
   async cancel(): Promise<void> {

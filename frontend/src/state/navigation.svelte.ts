@@ -1,0 +1,112 @@
+/** Keeps the browser's history in step with the web UI. Nothing else writes to the history; places.ts has the rules. */
+import { untrack } from 'svelte'
+import { run } from '../run/run.svelte'
+import { embedding } from '../util/embedding'
+import { home } from '../wire/connection'
+import { introduction } from './introduction.svelte'
+import { opening } from './open.svelte'
+import { ui } from './openPanels.svelte'
+import { Entries, type Place } from './places'
+import { sweepPage } from './sweepPage.svelte'
+import { addressKey, readAddress, readSweepPath } from './url'
+import { newRunKey } from './visitedRuns'
+
+const ACTIONS = ['pointerdown', 'click', 'keydown', 'change', 'drop']
+
+const entries = new Entries(history, home + location.search, window !== window.top)
+
+function currentPlace(): Place {
+  const { lesson } = ui
+  return {
+    run: opening.key,
+    from: opening.from,
+    edited: opening.edited,
+    introduction: introduction.chapter !== null || opening.introducing,
+    lesson:
+      lesson && lesson !== 'all' ? { name: lesson.name, step: lesson.step, result: lesson.result } : lesson,
+    editing: ui.source?.editing ?? false,
+    drawing: ui.drawing !== null,
+    why: ui.why,
+    sweep: sweepPage.sweep,
+    chart: sweepPage.chart,
+  }
+}
+
+/** The place of an entry that has only an address, because the user has followed a link or typed it. */
+function placeOfAddress(): Place {
+  const address = readAddress(location.pathname, location.hash)
+  const sweep = readSweepPath(location.pathname)
+  const lesson = address.kind === 'lesson' ? address : null
+  const keepsRun = opening.key !== '' && (sweep ?? lesson) !== null
+  return {
+    run: keepsRun ? opening.key : newRunKey(),
+    from: lesson ? '' : addressKey(address),
+    edited: false,
+    introduction: false,
+    lesson,
+    editing: false,
+    drawing: false,
+    why: null,
+    sweep,
+    chart: sweep ? location.hash.slice(1) : '',
+  }
+}
+
+/** Shows the place of the browser's current entry. `loads`: the page has just been loaded. */
+function restore(loads: boolean): void {
+  const state = history.state as Place | null
+  const stored = typeof state?.run === 'string' ? state : null
+  const place = stored ?? placeOfAddress()
+  entries.arrived(stored)
+
+  const { lesson } = place
+  const isLesson = lesson !== null && lesson !== 'all'
+  if (JSON.stringify(lesson) !== JSON.stringify(currentPlace().lesson))
+    ui.lesson = isLesson ? { ...lesson, returns: stored !== null } : lesson
+  if (place.introduction) ui.source = null
+  else if (!loads && place.editing !== (ui.source?.editing ?? false))
+    ui.source = place.editing ? { editing: true } : null
+  // As 'new', the editor shows the unfinished drawing instead of replacing it with the run's network.
+  ui.drawing = place.drawing ? (ui.drawing ?? 'new') : null
+  ui.why = place.why
+  ui.setup = ui.menu = ui.placing = ui.code = null
+  ui.share = false
+  ui.tab = 'run'
+  sweepPage.sweep = place.sweep
+  sweepPage.chart = place.chart
+
+  if (!place.introduction) introduction.end()
+  const startsAgain = place.introduction && !(introduction.chapter && opening.isShown(place.run))
+  if (startsAgain) void opening.introduce()
+  else void opening.show(place.run, place.from, isLesson && !place.sweep && place.why === null)
+  record()
+}
+
+/** An embedded page keeps its address, from which it starts again. */
+function record(): void {
+  if (!embedding) entries.record(currentPlace())
+}
+
+export function tabTitle(): string {
+  const name = run.scenario?.name
+  const parts = ui.drawing
+    ? ['Network editor']
+    : sweepPage.sweep
+      ? [sweepPage.title]
+      : ui.why !== null
+        ? ['Why?', name]
+        : ui.lesson
+          ? [ui.lesson === 'all' ? 'Lessons' : ui.lessonTitle || name]
+          : [introduction.chapter ? 'Introduction' : name]
+  return [...parts, 'Ringcast'].filter(Boolean).join(' — ')
+}
+
+/** Opens the place of the address, and records places from then on. Called while the page is set up. */
+export function startNavigation(): void {
+  untrack(() => restore(true))
+  // Following a link that changes only the hash causes this event too.
+  addEventListener('popstate', () => restore(false))
+  for (const action of ACTIONS) addEventListener(action, () => entries.acted(), { capture: true })
+  // Before the page is updated, so that the entry that is left keeps its title.
+  $effect.pre(record)
+}

@@ -1,0 +1,83 @@
+/**
+ * The places between which Back and Forward move, and when a change of place becomes an entry of the browser's history.
+ *
+ * The web UI reports its place after every change. The first move after an action of the user adds an entry, and every
+ * other change replaces the current entry. An action with several effects therefore adds one entry, and nothing that
+ * happens automatically after Back can remove the entries ahead or make the user press Back twice.
+ */
+import { publicPath } from '../util/rootPath'
+import type { LessonAsked } from './openPanels.svelte'
+
+/** What the window shows. It is the state of a history entry, so it holds no token. */
+export interface Place {
+  /** The key of the run in this tab: see visitedRuns.ts. */
+  run: string
+  /** The link that the run was opened from, as `addressKey` writes it; empty: none. */
+  from: string
+  edited: boolean
+  introduction: boolean
+  lesson: LessonAsked | 'all' | null
+  /** The code editor is open. */
+  editing: boolean
+  drawing: boolean
+  why: number | null
+  sweep: { id: string | null } | null
+  /** The settings of the sweep's chart. */
+  chart: string
+}
+
+/** The path and hash of a place. `home` is the address of the page without a run. */
+export function addressOf({ sweep, chart, lesson, from }: Place, home: string): string {
+  if (sweep) return publicPath(sweep.id === null ? '/sweep' : `/sweep/${sweep.id}${chart && `#${chart}`}`)
+  if (lesson && lesson !== 'all') {
+    const more = lesson.result ?? (lesson.step > 1 && lesson.step)
+    return `${home}#lesson.${lesson.name}${more ? `.${more}` : ''}`
+  }
+  return from.startsWith('/') ? publicPath(from) : home + from
+}
+
+/** What a user would call the place. Lessons and the introduction start runs of their own, and so does each edit. */
+function nameOf({ sweep, lesson, introduction, edited, run, why, drawing }: Place): string {
+  if (sweep) return JSON.stringify([sweep.id, drawing])
+  if (lesson && lesson !== 'all') return JSON.stringify([lesson.name, lesson.step, why, drawing])
+  return JSON.stringify([introduction ? 'introduction' : edited ? 'edited' : run, lesson, why, drawing])
+}
+
+export class Entries {
+  /** The place of the current entry; null: it has only an address so far. */
+  private current: Place | null = null
+  private mayPush = false
+
+  /** `framed`: the history belongs to another page, which must get no entries from this one. */
+  constructor(
+    private readonly history: Pick<History, 'pushState' | 'replaceState'>,
+    private readonly home: string,
+    private readonly framed: boolean,
+  ) {}
+
+  /** The user has clicked, pressed a key or dropped a file. */
+  acted(): void {
+    this.mayPush = !this.framed
+  }
+
+  /** The browser has gone to an entry with this place. */
+  arrived(place: Place | null): void {
+    this.current = place
+    this.mayPush = false
+  }
+
+  record(place: Place): void {
+    const { current } = this
+    if (JSON.stringify(place) === JSON.stringify(current)) return
+    // A drawing that is played gives its entry to its run.
+    if (current?.drawing && current.run !== place.run) this.mayPush = false
+    const pushes = this.mayPush && current !== null && nameOf(current) !== nameOf(place)
+    try {
+      this.history[pushes ? 'pushState' : 'replaceState'](place, '', addressOf(place, this.home))
+    } catch {
+      return // Browsers refuse in a sandboxed frame, or after many calls. The next change tries again.
+    }
+    this.current = place
+    if (pushes) this.mayPush = false
+  }
+}
