@@ -43,8 +43,8 @@ test('parameters that mislead, or cannot be, are told where they are @slow', asy
   await panel.getByLabel(/^Hello timeout/).fill('3.2')
   await panel.getByLabel(/^Most neighbours/).fill('3')
   await expect(panel.getByRole('alert')).toBeHidden()
+  await expect(panel.getByTestId('caution')).toContainText(/at most 3 of its links.*\d+ partitions/)
   await newRun(page, () => start.click())
-  // That the limit cuts this network shows only when it runs.
   await expect(page.getByTestId('notice').filter({ hasText: 'cuts the network into' })).toBeVisible()
   await page.getByTestId('warning').getByRole('button', { name: '1 warning' }).click()
   await expect(page.getByRole('dialog', { name: 'Warnings' })).toContainText(

@@ -6,7 +6,9 @@ import {
   newRun,
   openCondition,
   openMesh,
+  openNetworks,
   openScenario,
+  openSession,
   showView,
   speed,
   until,
@@ -30,11 +32,50 @@ test('a radio that needs metres says so where it was chosen, and the run is unto
   const before = await page.evaluate(() => window.ringcast.session)
   const panel = await openCondition(page, 'Radio')
   await panel.getByRole('button', { name: /^IEEE 802.15.4(?! at)/ }).click()
-  await panel.getByRole('button', { name: 'Start a new run' }).click()
   await expect(panel.getByRole('alert')).toContainText('no positions in metres')
-  await expect(panel.getByRole('alert')).toContainText('Allowed: unit-disk or ideal here')
-  await expect(panel).toContainText('Your current run continues')
+  await expect(panel.getByRole('button', { name: 'Start a new run on a random network' })).toBeEnabled()
+  await expect(panel.getByRole('button', { name: 'Start a new run', exact: true })).toHaveCount(0)
   expect(await page.evaluate(() => window.ringcast.session)).toBe(before)
+})
+
+test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network connected', async ({ page }) => {
+  const leipzig = { ...MOTES, topology: { kind: 'builtin', name: 'leipzig' } }
+  await openSession(page, leipzig)
+  const panel = await openCondition(page, 'Radio')
+  const standard = panel.getByRole('button', { name: /^IEEE 802.15.4(?! at)/ })
+  await expect(standard).toContainText(/unavailable.*no positions in metres/s)
+  await standard.click()
+  await newRun(page, () => panel.getByRole('button', { name: 'Start a new run on a random network' }).click())
+  await expect(conditions(page)).toContainText('IEEE 802.15.4')
+
+  await openNetworks(page)
+  const networks = page.getByRole('dialog', { name: 'Choose a network' })
+  await networks.getByRole('button', { name: 'Generate' }).click()
+  await expect(networks).toContainText(/Nodes send with \d+ dBm instead of 0 dBm/)
+  await newRun(page, () => networks.getByRole('button', { name: 'Start' }).click())
+  await expect(conditions(page)).toContainText(/IEEE 802.15.4 at \d+ dBm/)
+  const reached = await page.evaluate(() => {
+    const seen = new Set(['0'])
+    for (const v of seen)
+      for (const link of window.ringcast.links) if (link.includes(v)) link.forEach((w) => seen.add(w))
+    return seen.size
+  })
+  expect(reached).toBe(100)
+
+  await openCondition(page, 'Radio')
+  await panel.getByLabel(/^Transmit power/).fill('0')
+  await expect(panel.getByTestId('caution')).toContainText(/about \d+ partitions; the largest has \d+ of 100/)
+  await expect(panel.getByRole('button', { name: /^Start with \d+ dBm/ })).toBeVisible()
+  await page.keyboard.press('Escape')
+
+  await openNetworks(page)
+  await networks.getByRole('button', { name: 'Networks', exact: true }).click()
+  const mesh = networks.getByRole('group', { name: '17-node mesh' })
+  await newRun(page, () => mesh.getByRole('button', { name: 'Start with the ideal radio' }).click())
+  expect(await page.evaluate(() => [window.ringcast.radio, window.ringcast.nodes().length])).toEqual([
+    'ideal',
+    17,
+  ])
 })
 
 test('a real radio brings its parameters along, loses messages for a reason, and can be undone', async ({

@@ -32,10 +32,10 @@ test('what only the server can know is refused where it was asked for @slow', as
   await panel.getByText(/^Parameters/).click()
   await panel.getByLabel('Root').fill('nobody')
   await panel.getByLabel('Root').blur()
-  await panel.getByRole('button', { name: 'Start a new run' }).click()
   await expect(panel.getByRole('alert')).toContainText('nobody')
   await expect(panel.getByRole('alert')).toContainText('Allowed')
-  await expect(panel).toContainText('Your current run continues')
+  await expect(panel.getByRole('button', { name: 'Start a new run' })).toHaveCount(0)
+  await expect(panel.getByRole('button', { name: 'Start with the default value' })).toBeEnabled()
   expect(await page.evaluate(() => window.ringcast.session)).toBe(before)
 })
 

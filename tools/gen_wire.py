@@ -15,6 +15,7 @@ from pydantic import BaseModel
 from pydantic.json_schema import models_json_schema
 
 from backend import demos, errors, examples, file_formats, networks, protocols
+from backend.choices import answers as choices
 from backend.http import bodies, check_bodies, code_answer, run_figures, why_answer
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
@@ -55,6 +56,7 @@ def models() -> list[type[BaseModel]]:
             lessons,
             exercise_task,
             workbench,
+            choices,
             errors,
         )
         for m in vars(module).values()

@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Base64Bytes, BaseModel, ConfigDict, Field, model_validator
 
+from backend.choices.answers import Chosen
 from engine.documents.limits import MAX_NODES
 from engine.scenario.share_link import Question
 
@@ -140,6 +141,20 @@ class Checked(BaseModel):
     nodes: int
     links: int
     events: int
+
+
+class ScenarioAsked(Asked):
+    """A scenario whose parts the user may replace."""
+
+    scenario: Document
+
+
+class ChoiceAsked(Asked):
+    """A scenario that the user is about to start."""
+
+    scenario: Document
+    chosen: Chosen = Field("other", description="the part that the user has chosen, which a way out keeps")
+    fit_power: bool = Field(False, description="adapt the transmit power to the distances in the network")
 
 
 class ProtocolAsked(Asked):

@@ -1,13 +1,23 @@
 """How many nodes a session may have, so that none of its steps holds up the others."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
 from backend.networks import node_count
 from backend.settings import Settings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.storage import columns
+from engine.networks.network import Network
 from engine.registry import protocol
+from engine.run.checks import check_channels
 from engine.run.run import Run
+from engine.run.setup import Setup
 from engine.scenario.scenario import Scenario
+
+if TYPE_CHECKING:
+    from engine.run.movement import Movement
 
 MOST_ENTRIES = 5_000_000
 """Of a field with an entry for each neighbour and each node: more take longer than a quarter of a second to change."""
@@ -27,24 +37,51 @@ def _pairwise(spec: ProtocolSpec) -> bool:
 
 def build(scenario: Scenario, settings: Settings) -> Run:
     """The run of a new session; for worker threads. Raises ScenarioError, also for a network that is too large."""
-    spec = protocol(scenario.protocol.name)
-    clients = 0 if scenario.clients is None else scenario.clients.count or 0
-    _check(node_count(scenario.topology.model_dump(exclude_none=True)) + clients, spec, settings)
-    if _pairwise(spec):  # the state of a large network takes long to build
-        network = scenario.network(drawn=False)
-        _check(network.n, spec, settings)
-        _check_links(len(network.links), network.n, spec)
+    _check_before_building(scenario, settings)
     run = Run(scenario, trace="none", engine="live")
-    _check(len(run.network.ids), spec, settings)
-    movement = run.simulation.movement
+    _check(len(run.network.ids), run.protocol, settings)
+    _check_movement(run.simulation.movement, len(run.network.ids))
+    return run
+
+
+def check(scenario: Scenario, settings: Settings) -> Setup:
+    """Raises ScenarioError where `build` does, but neither draws the network nor allocates the state of its nodes."""
+    _check_before_building(scenario, settings)
+    made = Setup(scenario, None, drawn=False, judged=False)
+    made.check_memory(compiled=made.is_large)
+    check_channels(scenario, made.protocol, made.room)
+    _check(len(made.network.ids), made.protocol, settings)
+    _check_movement(made.movement, len(made.network.ids))
+    return made
+
+
+def check_node_count(scenario: Scenario, settings: Settings) -> None:
+    """Raises ScenarioError if the document asks for too many nodes. It builds nothing."""
+    clients = 0 if scenario.clients is None else scenario.clients.count or 0
+    nodes = node_count(scenario.topology.model_dump(exclude_none=True)) + clients
+    _check(nodes, protocol(scenario.protocol.name), settings)
+
+
+def check_network(network: Network, spec: ProtocolSpec, settings: Settings) -> None:
+    """Raises ScenarioError for a network that is too large or too dense for a session with this protocol."""
+    _check(network.n, spec, settings)
+    if _pairwise(spec):
+        _check_links(len(network.links), network.n, spec)
+
+
+def _check_before_building(scenario: Scenario, settings: Settings) -> None:
+    check_node_count(scenario, settings)
+    spec = protocol(scenario.protocol.name)
+    if _pairwise(spec):  # the state of a large network takes long to build
+        check_network(scenario.network(drawn=False), spec, settings)
+
+
+def _check_movement(movement: Movement | None, nodes: int) -> None:
     if movement is not None and movement.slots is not None:
         from engine.run.movement import MOST_NODES, SLOTS_FOR_ALL  # and numpy, which is here by now
 
         allowed = f"at most {SLOTS_FOR_ALL} nodes, or `ringcast run` and sweeps, which simulate up to {MOST_NODES:,}"
-        raise ScenarioError(
-            "topology", f"{len(run.network.ids)} nodes", allowed, "too many mobile nodes to watch"
-        )
-    return run
+        raise ScenarioError("topology", f"{nodes} nodes", allowed, "too many mobile nodes to watch")
 
 
 def _check_links(links: int, nodes: int, spec: ProtocolSpec) -> None:

@@ -131,13 +131,17 @@ class Propagation(SharedMedium):
             physical, self.gain(seed, positions), ratios=ratios, bit_hazards=bit_hazards, fades=fades
         )
 
-    def linked(self, network: Network, seed: int) -> Network:
-        """A link wherever enough frames get through."""
+    def check_network(self, network: Network) -> None:
+        """It needs positions in metres."""
         if not network.metric:
             allowed = (
                 f"unit-disk or ideal here; {self.kind} with positions in metres (geometric, IoT-LAB, range_m)"
             )
             raise ScenarioError("radio.kind", self.kind, allowed, "this network has no positions in metres")
+
+    def linked(self, network: Network, seed: int) -> Network:
+        """A link wherever enough frames get through."""
+        self.check_network(network)
         import numpy as np
 
         a, b, mw = self._heard(seed, np.array(network.positions))

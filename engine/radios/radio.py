@@ -64,6 +64,9 @@ class Radio(Variant):
         """
         raise NotImplementedError
 
+    def check_network(self, network: Network) -> None:
+        """Raises ScenarioError for a network on which this radio cannot work."""
+
     def linked(self, network: Network, seed: int) -> Network:
         """The network with the links that this radio makes. Raises ScenarioError."""
         return network

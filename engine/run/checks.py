@@ -28,7 +28,7 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[st
     subscriptions = most_subscriptions(spec, values, network, scenario)
     for k, event in enumerate(scenario.events):
         event.check_protocol(spec, f"events[{k}]")
-    _check_workload(scenario, spec)
+    check_workload(scenario, spec)
     return network, values, subscriptions
 
 
@@ -41,7 +41,8 @@ def most_subscriptions(
     return check_events(scenario, network, kept_s)
 
 
-def _check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
+def check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
+    """Raises ScenarioError for a workload that the protocol cannot serve."""
     if scenario.workload is not None and not {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
         allowed = f"no workload with protocol {spec.name}, or another protocol"
         raise ScenarioError("workload", "a workload", allowed, f"{spec.title} serves no applications")

@@ -42,7 +42,7 @@ class Movement:
     ) -> None:
         self.of_clients = network.home is not None
         if self.of_clients:
-            _check_clients(ways, network, has_brokers)
+            check_clients(ways, network, has_brokers)
         else:
             if network.range_m is None:
                 allowed = "static here, or a network with positions in metres (geometric, IoT-LAB, range_m)"
@@ -116,7 +116,7 @@ class Movement:
         return list(zip(walking[found].tolist(), nearest[found].tolist(), strict=True))
 
 
-def _check_clients(ways: Ways, network: Network, has_brokers: bool) -> None:
+def check_clients(ways: Ways, network: Network, has_brokers: bool) -> None:
     """Refuse clients that keep their router, and routers that move. Raises ScenarioError."""
     if network.access_links and not has_brokers:
         allowed = "static, or a protocol whose clients can change their router, such as spine, hash or mft"

@@ -107,18 +107,20 @@ class Setup:
         in_pairs = self.scenario.mobility.moves or self.protocol.has_far_messages
         return len(self.network.ids) > LARGE_NODES and not in_pairs
 
+    def check_memory(self, *, compiled: bool) -> None:
+        """Raises ScenarioError if the run would need too much memory."""
+        reused = None if self.movement is None else self.movement.slots
+        degrees = list(map(len, self.network.peers() if reused is None else reused.peers))
+        commands = [*self.schedule.planned, *self.scenario.events]
+        parts = parts_of(commands, compiled=compiled, medium=self.scenario.radio.constant_delay_s is None)
+        check_memory(
+            self.protocol, degrees, self.room, as_tuple(self.protocol, self.params), "topology", parts
+        )
+
     def simulate(self, engine: str, compiling: Callable[[str], None] | None) -> Simulation:
         """The simulation on the chosen engine."""
-        movement = self.movement
+        movement, planned, nodes = self.movement, self.schedule.planned, len(self.network.ids)
         spec, par = self.protocol, as_tuple(self.protocol, self.params)
-        reused = None if movement is None else movement.slots
-        degrees = list(map(len, self.network.peers() if reused is None else reused.peers))
-        planned, medium = self.schedule.planned, self.scenario.radio.constant_delay_s is None
-
-        def check(*, compiled: bool) -> None:
-            parts = parts_of([*planned, *self.scenario.events], compiled=compiled, medium=medium)
-            check_memory(spec, degrees, self.room, par, "topology", parts)
-
         model = Model(
             spec,
             self.network,
@@ -131,10 +133,10 @@ class Setup:
             movement=movement,
             measured={} if movement is not None and not movement.of_clients else self._measured,
         )
-        is_long = self.events_per_s * self.scenario.duration_s > WORTH_COMPILING or len(degrees) > MAX_NODES
+        is_long = self.events_per_s * self.scenario.duration_s > WORTH_COMPILING or nodes > MAX_NODES
         pays = (engine == "auto" and is_long) or (engine == "live" and self.is_large)
         if engine == "compiled" or (pays and spec.compiled and HAS_NUMBA):
-            check(compiled=True)
+            self.check_memory(compiled=True)
             # Importing numba takes half a second, so only runs that need it do.
             from engine.run.compiled_simulation import CompiledSimulation
 
@@ -143,7 +145,7 @@ class Setup:
             except OutsideSubset:
                 if engine == "compiled":
                     raise
-        check(compiled=False)
+        self.check_memory(compiled=False)
         return InterpretedSimulation(model)
 
 

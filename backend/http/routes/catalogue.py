@@ -8,18 +8,23 @@ from typing import Annotated, Any
 from fastapi import Path, Query, Request
 
 from backend import demos, examples, file_formats, networks, originals
+from backend.choices.answers import Proposal, Unavailable
+from backend.choices.proposal import propose
+from backend.choices.unavailable import unavailable
 from backend.errors import Refusal
 from backend.http import json_schemas
 from backend.http.addresses import http_url, lan_host
 from backend.http.bodies import (
     Caution,
     Checked,
+    ChoiceAsked,
     Document,
     Health,
     MovementFile,
     ProtocolAsked,
     RadioAsked,
     RadioSummary,
+    ScenarioAsked,
 )
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
@@ -228,3 +233,17 @@ async def check(server: Server, scenario: Document) -> Checked:
     """Validate a scenario. If it cannot be run, the error says why."""
     run = await asyncio.to_thread(lambda: build(load_scenario(scenario), server.settings))
     return Checked(nodes=len(run.network.ids), links=len(run.network.links), events=len(run.scenario.events))
+
+
+@router.post("/scenarios/propose", Where.SHARED, Cost.COUNTED, responses=refusals(413))
+async def propose_run(server: Server, body: ChoiceAsked) -> Proposal:
+    """Say what would happen if a scenario were started: what to adapt, warnings, or a refusal with a way out."""
+    return await asyncio.to_thread(
+        propose, body.scenario, body.chosen, server.settings, fit_power=body.fit_power
+    )
+
+
+@router.post("/scenarios/unavailable", Where.SHARED, Cost.COUNTED, responses=refusals(413))
+async def unavailable_choices(server: Server, body: ScenarioAsked) -> Unavailable:
+    """The built-in networks, radios and protocols that cannot replace their part of a scenario, with the reasons."""
+    return await asyncio.to_thread(unavailable, body.scenario, server.settings)

@@ -4,11 +4,17 @@
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { startingParams } from '../run/suited'
+  import UnavailableEntry from '../setup/UnavailableEntry.svelte'
+  import { ALL_AVAILABLE, catalogue, unavailable, verdictOn, wayOutOf } from '../setup/preflight.svelte'
+  import { opening, withTopology } from '../state/open.svelte'
   import { api, asProblem } from '../wire/api'
   import type { Problem, Protocol } from '../wire/messages.gen'
 
   let { ondone }: { ondone: () => void } = $props()
   let problem = $state.raw<Problem | null>(null)
+  let marks = $state.raw(ALL_AVAILABLE)
+  void unavailable().then((answer) => (marks = answer))
 
   /** Protocols with a tree of brokers are compared with those for channels, too, unless the workload is by content. */
   const needsContent = $derived(
@@ -26,8 +32,8 @@
         run.protocol?.services.every((service) => services.includes(service)),
     )
 
-  /** Parameters that both have keep their values, so that only the protocol differs. */
-  function paramsFor(protocol: Protocol): Record<string, unknown> {
+  /** Parameters that both have keep their values, so that only the protocol differs. The others suit the radio. */
+  async function paramsFor(protocol: Protocol): Promise<Record<string, unknown>> {
     const known = new Set(
       protocol.params
         .filter((p) =>
@@ -36,14 +42,39 @@
         .map(({ name }) => name),
     )
     const params = Object.entries(run.scenario?.protocol.params ?? {})
-    return Object.fromEntries(params.filter(([name]) => known.has(name)))
+    const own = Object.entries(startingParams(protocol, run.scenario, (await catalogue()).models))
+    return Object.fromEntries([
+      ...own.filter(([name]) => !known.has(name)),
+      ...params.filter(([name]) => known.has(name)),
+    ])
   }
 
   async function choose(protocol: Protocol): Promise<void> {
-    const variant = { protocol: { name: protocol.name, params: paramsFor(protocol) } }
+    const variant = { protocol: { name: protocol.name, params: await paramsFor(protocol) } }
     const outcome = await session.compare([...session.compared.map((other) => other.variant), variant])
     if (outcome.ok) ondone()
     else problem = outcome.problem
+  }
+
+  /** Starts both protocols under conditions that the other protocol accepts. */
+  async function takeWayOut(other: Protocol): Promise<void> {
+    const current = run.scenario
+    if (!current) return
+    try {
+      const protocol = { name: other.name, params: await paramsFor(other) }
+      const fixed = await wayOutOf(
+        await verdictOn({ scenario: { ...current, protocol }, chosen: 'protocol' }),
+      )
+      const own = fixed.topology === current.topology ? current : withTopology(fixed.topology, '')
+      const notice = { title: `New run, compared with ${other.title}`, text: '' }
+      await opening.begin(
+        { ...fixed, protocol: own.protocol, compare: [{ protocol: fixed.protocol }] },
+        notice,
+      )
+      ondone()
+    } catch (error) {
+      problem = asProblem(error)
+    }
   }
 
   function leadTo(setup: 'protocol' | 'radio'): void {
@@ -58,10 +89,17 @@
 {#await api.protocols() then protocols}
   <ul>
     {#each suitable(protocols) as protocol (protocol.name)}
+      {const obstacle = $derived(marks.protocols[protocol.name])}
       <li>
-        <button class="entry" onclick={() => void choose(protocol)}>
-          <b>{protocol.title}</b><span class="help">{protocol.summary}</span>
-        </button>
+        {#if obstacle}<UnavailableEntry
+            title={protocol.title}
+            {obstacle}
+            onwayout={() => void takeWayOut(protocol)}
+          />{:else}
+          <button class="entry" onclick={() => void choose(protocol)}>
+            <b>{protocol.title}</b><span class="help">{protocol.summary}</span>
+          </button>
+        {/if}
       </li>
     {/each}
   </ul>

@@ -5,6 +5,7 @@
   import type { Scenario } from '../run/scenario'
   import { partsOf } from '../setup/network/reach'
   import { radioModels, radioName, radioOf } from '../run/radios'
+  import { suited } from '../run/suited'
   import { download } from '../state/files'
   import { opening, withTopology } from '../state/open.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
@@ -43,7 +44,9 @@
   const ready = $derived(names.length > 0 && !editor.mistake)
   const scenario = $derived.by(() => {
     const title = editor.title.trim() || BLANK.title
-    const fresh = onDrawnLinks(withTopology(toTopology(editor.drawing), title), models)
+    const drawn = withTopology(toTopology(editor.drawing), title)
+    const protocols = run.protocol ? [run.protocol] : []
+    const fresh = suited(drawn, onDrawnLinks(drawn, models), { protocols, models })
     const quiet = withNodeParams(fresh, run.scenario, run.protocol?.params ?? [], names)
     return traffic && publishes ? withTraffic(quiet, names.length) : quiet
   })

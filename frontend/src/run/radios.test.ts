@@ -1,5 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { companions, edited, longestLink, powerFor, radioModels, radioName, radioOf } from './radios'
+import {
+  companions,
+  edited,
+  longestLink,
+  powerFor,
+  radioLabel,
+  radioModels,
+  radioName,
+  radioOf,
+} from './radios'
 import { SCHEMA } from '../wire/schemaFixture'
 import type { Param, Protocol } from '../wire/messages.gen'
 
@@ -48,6 +57,10 @@ describe('what goes with a radio', () => {
     expect(asked({ hello_s: 0.5 }, 'ideal', 'unit-disk')).toContainEqual(['hello_s', 0.5, 1])
   })
 
+  it('does not speed up timers that were never slowed down', () => {
+    expect(asked({}, 'log-distance', 'ideal')).toEqual([])
+  })
+
   it('leaves alone what suits already, and takes it back for an ideal radio', () => {
     const slow = { hello_s: 4, hello_timeout_s: 20, quality_in: 0.7, quality_out: 0.4 }
     expect(asked(slow, 'log-distance', 'log-distance')).toEqual([])
@@ -69,6 +82,13 @@ describe('a radio', () => {
     )
     expect(radioName({ kind: 'log-distance', tx_dbm: -5 }, models)).toBe('Log-distance')
     expect(radioName({ kind: 'ideal' }, [])).toBe('Ideal')
+  })
+
+  it('keeps the name of its preset at another power', () => {
+    const radio = { kind: 'log-distance', mac: 'ieee802.15.4' }
+    expect(radioLabel(radio, models)).toBe('IEEE 802.15.4')
+    expect(radioLabel({ ...radio, tx_dbm: -7 }, models)).toBe('IEEE 802.15.4 at −7 dBm')
+    expect(radioLabel({ ...radio, tx_dbm: 7, backoffs: 1 }, models)).toBe('Log-distance')
   })
 
   it('is ideal where a document has none', () => {

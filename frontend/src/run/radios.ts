@@ -40,6 +40,13 @@ export const radioName = (radio: Radio, models: readonly Variant[]): string =>
   models.find(({ name }) => name === radio.kind)?.title ??
   capitalise(radio.kind)
 
+/** Like `radioName`, but a preset keeps its name when only its transmit power was adapted. */
+export function radioLabel(radio: Radio, models: readonly Variant[]): string {
+  const { tx_dbm, ...rest } = radio
+  const preset = presetOf(radio, models) ? undefined : presetOf(rest, models)
+  return preset ? `${preset.title} at ${String(tx_dbm).replace('-', '−')} dBm` : radioName(radio, models)
+}
+
 /** The values of a form after an edit. Where the edit changes defaults, fields that had the old one get the new one. */
 export function edited(
   model: Variant | undefined,
@@ -111,6 +118,8 @@ function suitable(param: Param, is: unknown, from: ProtocolHints, to: ProtocolHi
   if (param.role in from.values) return Number(param.default)
   if (param.kind !== 'float' || param.unit !== 's') return null
   const factor = param.role === 'timeout' ? 'timeout_factor' : 'period_factor'
-  const scaled = Number(((Number(is) * to[factor]) / from[factor]).toPrecision(6))
+  // A timer at its default was never adapted to the old radio, as in a scenario from a file.
+  const adaptedBy = is === param.default && from !== to ? 1 : from[factor]
+  const scaled = Number(((Number(is) * to[factor]) / adaptedBy).toPrecision(6))
   return Math.min(param.hi, Math.max(param.lo, scaled))
 }

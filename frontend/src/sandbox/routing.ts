@@ -14,7 +14,7 @@ export function isForSandbox(path: string, body: unknown, { edited, known }: Pre
   if (path.startsWith(`/api/sessions/${EDITED}`)) return true
   if (!edited) return false
   if (path === '/api/moments') return true
-  if (path === '/api/sessions')
+  if (path === '/api/sessions' || path.startsWith('/api/scenarios/'))
     return protocolsIn(JSON.parse(String(body)) as NewSession).some((name) => !known.has(name))
   const name = /^\/api\/protocols\/([^/]*)\//.exec(path)?.[1]
   return name !== undefined && !known.has(decodeURIComponent(name)) && !path.endsWith('/editable')

@@ -71,6 +71,11 @@ describe('a request', () => {
     expect(goesIn('/api/sessions', false, { scenario: changed })).toBe(false)
   })
 
+  it.each(['propose', 'unavailable'])('to check a choice (%s) goes where the run would start', (route) => {
+    expect(goesIn(`/api/scenarios/${route}`, true, { scenario: changed })).toBe(true)
+    expect(goesIn(`/api/scenarios/${route}`, true, { scenario: original })).toBe(false)
+  })
+
   it('for an original, a sweep or a short link never goes into the sandbox', () => {
     expect(goesIn('/api/protocols/my-psvr/source', true)).toBe(true)
     for (const path of [

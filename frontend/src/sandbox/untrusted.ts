@@ -40,6 +40,8 @@ const BODIES: [RegExp, Model | Exclude<Shape, string>][] = [
   [/^\/protocols\/.*\/demos$/, 'Demos'],
   [/^\/protocols\/.*\/editable$/, 'Code'],
   [/^\/protocols\/.*\/source$/, 'ProtocolSource'],
+  [/^\/scenarios\/propose$/, 'Proposal'],
+  [/^\/scenarios\/unavailable$/, 'Unavailable'],
   [/^\/unlink$/, 'Unlinked'],
   [/^\/workbench\/check/, 'CheckState'],
   [/^\/workbench\/code$/, 'Loaded'],

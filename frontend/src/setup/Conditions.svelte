@@ -3,16 +3,12 @@
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { mobilityOf } from '../run/mobility'
-  import { radioModels, radioName, radioOf } from '../run/radios'
+  import { radioModels, radioLabel, radioOf } from '../run/radios'
   import { run } from '../run/run.svelte'
   import type { Schema } from '../wire/schema'
   import WhenOpen from '../ui/WhenOpen.svelte'
   import Icon from '../ui/Icon.svelte'
-  import MobilityPicker from './MobilityPicker.svelte'
   import Popover from '../ui/Popover.svelte'
-  import RadioPicker from './RadioPicker.svelte'
-  import SeedPicker from './SeedPicker.svelte'
-  import Traffic from './Traffic.svelte'
 
   let { schema }: { schema: Schema } = $props()
 
@@ -23,7 +19,7 @@
     ['seed', 'Seed'],
   ] as const
   const shown = $derived(PARTS.find(([part]) => part === ui.setup)?.[0] ?? null)
-  const radio = $derived(radioName(radioOf(run.scenario), radioModels(schema)))
+  const radio = $derived(radioLabel(radioOf(run.scenario), radioModels(schema)))
   const rest = $derived(
     [
       run.scenario?.workload ? 'traffic' : '',
@@ -60,12 +56,9 @@
       {/if}
     {/each}
   </div>
-  <WhenOpen>
-    {#if shown === 'radio'}<RadioPicker />
-    {:else if shown === 'traffic'}<Traffic />
-    {:else if shown === 'mobility'}<MobilityPicker />
-    {:else}<SeedPicker />{/if}
-  </WhenOpen>
+  {#await import('./ConditionForms.svelte') then { default: ConditionForms }}
+    <WhenOpen><ConditionForms {shown} /></WhenOpen>
+  {/await}
 </Popover>
 
 <style>

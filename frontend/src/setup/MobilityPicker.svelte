@@ -1,16 +1,13 @@
 <!-- How nodes move: not at all, by a model, or as recorded in a file. Starts a new run. -->
 <script lang="ts">
   import { plural } from '../util/format'
-  import { generatorsOf, topologyOf } from './network/generators'
   import { MovementFile } from './movementFile.svelte'
   import { suggestField, mobilityOf } from '../run/mobility'
-  import { withTopology } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
-  import type { Scenario } from '../run/scenario'
   import { api, asProblem } from '../wire/api'
   import type { Problem } from '../wire/messages.gen'
   import { allValid, changed, valuesOf, variants } from '../wire/schema'
-  import type { Schema, Variant } from '../wire/schema'
+  import type { Variant } from '../wire/schema'
   import ChoiceList from '../ui/ChoiceList.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import FileDrop from '../ui/FileDrop.svelte'
@@ -22,13 +19,10 @@
   import { submit } from '../util/forms'
   import { RADIO_RANGE } from '../util/numberRange'
 
-  /** Nodes of a network that is made because the present one cannot move. */
-  const MOST_NODES = 40
   const before = mobilityOf(run.scenario)
   /** Links follow from a range, so they change when nodes move. */
   const metric = run.world.z !== null
 
-  let schema = $state.raw<Schema>({})
   let models = $state.raw<Variant[]>([])
   let kind = $state(before.kind)
   let values = $state.raw<Record<string, unknown>>({})
@@ -39,7 +33,7 @@
   void load()
   async function load(): Promise<void> {
     try {
-      schema = await api.schema('scenario')
+      const schema = await api.schema('scenario')
       models = variants(schema, schema.properties?.['mobility'])
       take(before.kind)
     } catch (error) {
@@ -52,7 +46,7 @@
   const recorded = $derived(kind === 'trace')
   const fields = $derived(recorded ? [] : (model?.fields ?? []))
   /** The new run has another network. */
-  const elsewhere = $derived(recorded ? !file.keepsNetwork : !metric && kind !== 'static')
+  const elsewhere = $derived(recorded && !file.keepsNetwork)
   const invalid = $derived(!model || (recorded && !file.movements) || !allValid(fields, values))
 
   function take(name: string): void {
@@ -62,25 +56,13 @@
     values = valuesOf(found?.fields ?? [], name === before.kind ? before : suggested)
   }
 
-  /** A network in which nodes can move, instead of the present one. */
-  function replaced(): Scenario {
-    const generator = generatorsOf(schema).find((found) => found.metric)!
-    const n = Math.min(MOST_NODES, run.world.n)
-    const { width_m, height_m } = { ...suggestField(null), ...values }
-    const side_m = Math.min(width_m, height_m)
-    return withTopology({ ...topologyOf(generator, generator.settings), n, side_m }, generator.title)
-  }
+  /** What a file changes is known only when the server has read it for this network. */
+  const change = $derived(invalid || recorded ? null : { mobility: { kind, ...changed(fields, values) } })
 
   async function start(): Promise<void> {
     if (invalid) return
     const notice = { title: `New run: ${model?.title.toLowerCase()}`, text: '' }
-    if (recorded) {
-      const change = await file.change()
-      if (change) void startRun?.start(change, notice)
-      return
-    }
-    const network = elsewhere ? { ...replaced(), workload: null } : {}
-    void startRun?.start({ ...network, mobility: { kind, ...changed(fields, values) } }, notice)
+    await startRun?.start(notice, recorded ? await file.change() : change)
   }
 </script>
 
@@ -123,14 +105,8 @@
       {/if}
     {/if}
   {:else if fields.length}
-    {#if elsewhere}
-      <p class="help">
-        The links of this network are fixed, so its nodes cannot move. The new run has a random network
-        instead.
-      </p>
-    {/if}
     <SchemaForm {fields} bind:values id="mobility" />
   {/if}
   {#if problem}<ErrorMessage {problem} />{/if}
-  <StartRun bind:this={startRun} disabled={invalid} {elsewhere} />
+  <StartRun bind:this={startRun} {change} disabled={invalid} {elsewhere} />
 </form>

@@ -9,9 +9,12 @@
   import { run } from '../run/run.svelte'
 
   import type { Caution, Param, Problem, Protocol } from '../wire/messages.gen'
+  import type { Variant } from '../wire/schema'
   import Warning from '../ui/Warning.svelte'
   import ProtocolProfile from './ProtocolProfile.svelte'
   import { byFamily } from './families'
+  import { ALL_AVAILABLE, catalogue, unavailable } from './preflight.svelte'
+  import { startingParams } from '../run/suited'
   import StartRun from './StartRun.svelte'
   import NumberField from '../ui/NumberField.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
@@ -24,8 +27,18 @@
   let seed = $state<number | null>(run.scenario?.seed ?? 1)
   let startRun = $state.raw<ReturnType<typeof StartRun>>()
 
+  let marks = $state.raw(ALL_AVAILABLE)
+  void unavailable().then((answer) => (marks = answer))
+  let models = $state.raw<readonly Variant[]>([])
+  const listed = catalogue().then((all) => {
+    models = all.models
+    return all.protocols
+  })
+
   const same = $derived(chosen?.name === run.protocol?.name)
-  const currentParams = $derived(same ? (run.scenario?.protocol.params ?? {}) : {})
+  const currentParams = $derived(
+    same ? (run.scenario?.protocol.params ?? {}) : startingParams(chosen, run.scenario, models),
+  )
   const value = (p: Param): unknown => draft[p.name] ?? currentParams[p.name] ?? p.default
   const integer = (p: Param): boolean => p.kind === 'int'
   const bounds = (p: Param): { lo: number; hi: number } => ({ lo: p.lo, hi: p.hi })
@@ -87,13 +100,12 @@
 
   function start(): void {
     if (!chosen || invalid) return
-    const change = { protocol: { name: chosen.name, params }, seed: seed ?? 1 }
-    void startRun?.start(change, { title: `New run with ${chosen.title}`, text: '' })
+    void startRun?.start({ title: `New run with ${chosen.title}`, text: '' })
   }
 </script>
 
 <div class={['picker', !media.compact && !media.flat && 'columns']}>
-  {#await api.protocols() then protocols}
+  {#await listed then protocols}
     {const families = $derived(byFamily(protocols))}
     <div class="field which">
       <label for="protocol">Protocol</label>
@@ -109,7 +121,9 @@
       >
         {#each families as [family, members] (family)}
           <optgroup label={family}>
-            {#each members as p (p.name)}<option value={p.name}>{p.full_name}</option>{/each}
+            {#each members as p (p.name)}<option value={p.name} class={{ mute: marks.protocols[p.name] }}>
+                {p.full_name}{marks.protocols[p.name] ? ' (unavailable)' : ''}
+              </option>{/each}
           </optgroup>
         {/each}
       </select>
@@ -197,13 +211,19 @@
       <StartRun
         bind:this={startRun}
         protocol={chosen}
-        disabled={invalid || clash !== null}
+        change={invalid || clash ? null : { protocol: { name: chosen.name, params }, seed: seed ?? 1 }}
+        chosen="protocol"
         variant={{ protocol: { name: chosen.name, params } }}
       >
         {#each general as caution (caution.text)}<Warning
             text={warningText(caution.text, chosen.params)}
           />{/each}
-        <span class="help">The network stays the same: {plural(run.world.n, 'node')}.</span>
+        <span class="help">
+          The network stays the same: {plural(
+            run.world.n,
+            'node',
+          )}.{#if !same && Object.keys(currentParams).length}{' '}The parameters are adjusted to the radio.{/if}
+        </span>
       </StartRun>
     </form>
   {/if}

@@ -11,8 +11,8 @@
     powerFor,
     presetOf,
     presetsOf,
+    radioLabel,
     radioModels,
-    radioName,
     radioOf,
   } from '../run/radios'
   import type { Radio } from '../run/radios'
@@ -22,6 +22,8 @@
 
   import type { Problem } from '../wire/messages.gen'
   import ChoiceList from '../ui/ChoiceList.svelte'
+  import { ALL_AVAILABLE, unavailable as askUnavailable } from './preflight.svelte'
+  import { withCompanions } from '../run/suited'
   import StartRun from './StartRun.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import SchemaForm from '../ui/SchemaForm.svelte'
@@ -38,6 +40,11 @@
   /** Settings are shown; at first where no preset says it all. */
   let settings = $state(false)
 
+  /** A preset was chosen and not edited, so its power may be adapted to the network. */
+  let fitPower = $state(false)
+  let marks = $state.raw(ALL_AVAILABLE)
+  void askUnavailable().then((answer) => (marks = answer))
+
   let startRun = $state.raw<ReturnType<typeof StartRun>>()
 
   void load()
@@ -53,12 +60,17 @@
 
   const model = (name: string): Variant | undefined => models.find((m) => m.name === name)
   const chosen = $derived(model(kind))
-  /** A radio as measured needs measurements. */
-  const offered = $derived(models.filter(({ schema }) => !schema.needs_quality || run.world.quality !== null))
+  const presets = $derived(
+    presetsOf(models).map((one) => ({ ...one, unavailable: marks.radios[one.radio.kind]?.reason })),
+  )
   const fields = $derived(fieldsWith(chosen, values))
   const invalid = $derived(!fields.length || !allValid(fields, values))
   const radio = $derived<Radio>({ kind, ...changed(fields, values) })
   const preset = $derived(presetOf(radio, models))
+  const verdict = $derived(startRun?.preflight.verdict)
+  /** The radio with the power that the server proposes. */
+  const fitted = $derived((verdict?.change['radio'] as Radio | undefined) ?? radio)
+  const shownValues = $derived(fitted === radio ? values : { ...values, tx_dbm: fitted['tx_dbm'] })
   const along = $derived(companions(run.protocol, currentParams, model(before.kind), chosen))
 
   /** What these settings amount to, in the server's words; and why they cannot be. */
@@ -67,37 +79,39 @@
   const linksReach = $derived(model(before.kind)?.schema.needs_metres ? 0 : longestLink(run.world))
   let power = $state<number | null>(null)
   $effect(() => {
-    const [asked, all] = [radio, values]
+    const [asked, all] = [fitted, shownValues]
     if (invalid) return
     return debounce(async (signal) => {
       const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
       if (signal.aborted) return
       summary = answer?.summary ?? ''
-      power = answer?.range_m ? powerFor(all, answer.range_m, linksReach) : null
+      power = answer?.range_m && !fitPower ? powerFor(all, answer.range_m, linksReach) : null
     })
   })
 
-  function take({ kind: wanted, ...given }: Radio): void {
+  function take({ kind: wanted, ...given }: Radio, isPreset = false): void {
+    fitPower = isPreset
     kind = wanted
     values = valuesOf(fieldsWith(model(wanted), given), given)
   }
 
   const taken = $derived(along.filter(({ param }) => !declined[param.name]))
-  const protocol = $derived.by(() => {
-    const params: Record<string, unknown> = { ...currentParams }
-    for (const { param, to } of taken) {
-      if (to === param.default) delete params[param.name]
-      else params[param.name] = to
-    }
-    return { name: run.scenario?.protocol.name ?? 'psvr', params }
+  const protocol = $derived({
+    name: run.scenario?.protocol.name ?? 'psvr',
+    params: withCompanions(currentParams, taken),
   })
+
+  function edit(after: Record<string, unknown>): void {
+    values = edited(chosen, shownValues, after)
+    fitPower = false
+  }
 
   function start(): void {
     if (invalid) return
     const text = taken.length
       ? `${plural(taken.length, 'parameter')} of ${run.protocol?.title ?? ''} changed to suit the radio.`
       : ''
-    void startRun?.start({ radio, protocol }, { title: `New run on ${radioName(radio, models)}`, text })
+    void startRun?.start({ title: `New run on ${radioLabel(fitted, models)}`, text })
   }
 
   const shown = (x: unknown): string => (typeof x === 'number' ? x.toLocaleString('en-GB') : String(x))
@@ -108,9 +122,9 @@
   <form class="stack" onsubmit={submit(start)}>
     <ChoiceList
       label="Presets"
-      choices={presetsOf(offered)}
+      choices={presets}
       chosen={preset?.title}
-      onchoose={(p) => take(p.radio)}
+      onchoose={(p) => take(p.radio, true)}
     />
     <details bind:open={settings}>
       <summary>{plural(fields.length, 'setting')}</summary>
@@ -126,13 +140,9 @@
         </select>
         <span class="help">{chosen?.about}</span>
       </div>
-      <SchemaForm
-        {fields}
-        bind:values={() => values, (after) => (values = edited(chosen, values, after))}
-        id="radio"
-      />
+      <SchemaForm {fields} bind:values={() => shownValues, edit} id="radio" />
     </details>
-    {#if summary}
+    {#if summary && !verdict?.problem}
       <p class="help">
         {summary}
         {#if power !== null}
@@ -143,7 +153,7 @@
         {/if}
       </p>
     {/if}
-    {#if along.length}
+    {#if along.length && !marks.radios[kind]}
       <fieldset>
         <legend>{run.protocol?.title} is adjusted to this radio</legend>
         <ul class="along">
@@ -163,7 +173,13 @@
         </ul>
       </fieldset>
     {/if}
-    <StartRun bind:this={startRun} disabled={invalid} variant={{ radio, protocol }} />
+    <StartRun
+      bind:this={startRun}
+      change={invalid ? null : { radio, protocol }}
+      chosen="radio"
+      {fitPower}
+      variant={{ radio, protocol }}
+    />
   </form>
 {:else if !unavailable}
   <p class="mute">Loading…</p>

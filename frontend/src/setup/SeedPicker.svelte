@@ -7,15 +7,9 @@
 
   let seed = $state<number | null>((run.scenario?.seed ?? 1) + 1)
   let startRun = $state.raw<ReturnType<typeof StartRun>>()
-  const invalid = $derived(checkNumber(SEED, seed) !== null)
 </script>
 
-<form
-  class="stack"
-  onsubmit={submit(() => {
-    if (seed !== null && !invalid) void startRun?.start({ seed })
-  })}
->
+<form class="stack" onsubmit={submit(() => startRun?.start())}>
   <NumberField
     id="seed"
     label="Seed"
@@ -23,5 +17,8 @@
     help="The same seed gives the same run, on every machine."
     bind:value={seed}
   />
-  <StartRun bind:this={startRun} disabled={invalid} />
+  <StartRun
+    bind:this={startRun}
+    change={seed === null || checkNumber(SEED, seed) !== null ? null : { seed }}
+  />
 </form>

@@ -5,17 +5,26 @@
   import { ui } from '../state/openPanels.svelte'
   import { fits } from '../run/commands'
   import { opening, withChange } from '../state/open.svelte'
+  import { radioOf } from '../run/radios'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Scenario, Variant } from '../run/scenario'
   import { asProblem } from '../wire/api'
   import type { Problem, Protocol } from '../wire/messages.gen'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import StartButton from './StartButton.svelte'
+  import { Preflight, wayOutOf } from './preflight.svelte'
+  import type { Choice, Verdict } from './preflight.svelte'
 
   interface Props {
+    /** What the form changes in the scenario; null while the form is incomplete. */
+    change: Partial<Scenario> | null
+    chosen?: Choice['chosen']
+    /** The server may adapt the transmit power to the network. */
+    fitPower?: boolean
     /** Protocol of the new run. */
     protocol?: Protocol | null
-    disabled: boolean
+    disabled?: boolean
     /** The new run has another network, so nothing can be repeated. */
     elsewhere?: boolean
     /** What is chosen, if that can be played beside the present run. */
@@ -25,8 +34,11 @@
     button?: Snippet
   }
   let {
+    change,
+    chosen = 'other',
+    fitPower = false,
     protocol = run.protocol,
-    disabled,
+    disabled = change === null,
     elsewhere = false,
     variant = null,
     children,
@@ -39,32 +51,51 @@
   const events = $derived(all.filter((event) => fits(event, protocol)))
   const serves = $derived((protocol?.services.length ?? 0) > 0)
 
-  /** Starts a run with this change; `notice` then offers the way back. */
-  export async function start(
-    change: Partial<Scenario>,
-    notice: { title: string; text: string } | null = null,
-  ): Promise<void> {
+  function choiceOf(changed: Partial<Scenario> | null): Choice | null {
+    const scenario = changed && withChange(changed, repeat && !elsewhere, protocol)
+    return scenario && { scenario, chosen, fit_power: fitPower }
+  }
+  export const preflight = new Preflight(() => choiceOf(change))
+  const refused = $derived(Boolean(preflight.verdict?.problem))
+
+  type Notice = { title: string; text: string } | null
+
+  /** Starts a run with this change unless the server objects; `notice` then offers the way back. */
+  export async function start(notice: Notice = null, changed = change): Promise<void> {
+    const choice = choiceOf(changed)
+    const scenario = choice && (await preflight.confirm(choice))
+    if (scenario) await begin(scenario, notice)
+  }
+
+  async function begin(scenario: Scenario | Promise<Scenario>, notice: Notice): Promise<void> {
     problem = null
-    const scenario = withChange(change, repeat && !elsewhere, protocol)
-    if (!scenario) return
     try {
-      await opening.begin(scenario, notice)
+      await opening.begin(await scenario, notice)
       ui.setup = null
     } catch (error) {
       problem = asProblem(error)
     }
   }
 
-  async function compare(chosen: Variant): Promise<void> {
-    const outcome = await session.compare([...session.compared.map((other) => other.variant), chosen])
+  function takeWayOut(verdict: Verdict): void {
+    const title = verdict.way_out?.label.replace(/^Start( a new run)?/, 'New run') ?? ''
+    void begin(wayOutOf(verdict), { title, text: '' })
+  }
+
+  async function compare(other: Variant): Promise<void> {
+    const choice = choiceOf(change)
+    const scenario = choice && (await preflight.confirm(choice))
+    if (!scenario) return
+    const adapted = other.radio ? { ...other, radio: radioOf(scenario) } : other
+    const outcome = await session.compare([...session.compared.map((one) => one.variant), adapted])
     problem = outcome.ok ? null : outcome.problem
     if (outcome.ok) ui.setup = null
   }
 </script>
 
 <div class="end">
-  {@render children?.()}
-  {#if events.length}
+  {#if !refused}{@render children?.()}{/if}
+  {#if events.length && !refused}
     <label class="check">
       <input type="checkbox" bind:checked={repeat} />
       <span>
@@ -75,7 +106,7 @@
       </span>
     </label>
   {/if}
-  {#if events.length < all.length}
+  {#if events.length < all.length && !refused}
     <p class="help">
       Left out: {plural(all.length - events.length, 'action')} that {protocol?.title} does not support.
     </p>
@@ -84,8 +115,7 @@
     <ErrorMessage {problem} />
     <p class="mute">Your current run continues.</p>
   {/if}
-  <div class="row">
-    <button class="solid" disabled={disabled || opening.busy}>Start a new run</button>
+  <StartButton {preflight} label="Start a new run" {disabled} onwayout={takeWayOut}>
     {#if variant && session.owner}
       <button
         type="button"
@@ -98,7 +128,7 @@
       </button>
     {/if}
     {@render button?.()}
-  </div>
+  </StartButton>
 </div>
 
 <style>
@@ -111,8 +141,5 @@
     padding: 12px 16px 14px;
     display: grid;
     gap: 8px;
-  }
-  .solid {
-    flex: 1;
   }
 </style>

@@ -6,6 +6,7 @@
 
   import { run } from '../run/run.svelte'
   import { TRAFFIC_S } from '../run/scenario'
+  import type { Scenario } from '../run/scenario'
   import { allValid, changed, countChosen, fieldsOf, resolve, valuesOf } from '../wire/schema'
   import type { Chosen, SchemaField } from '../wire/schema'
 
@@ -47,15 +48,19 @@
   const nodes = (chosen: unknown): number => countChosen((chosen ?? 0) as Chosen, run.world.ids)
   const aMinute = $derived(60 * nodes(values['publishers']) * Number(values['rate_per_s'] ?? 0))
 
-  function begin(workload: Record<string, unknown> | null): void {
+  function withWorkload(workload: Record<string, unknown> | null): Partial<Scenario> {
     const end_s = Number(workload?.['end_s'] ?? 0)
     const longer = end_s > (run.scenario?.duration_s ?? 0)
+    return { workload, ...(longer ? { duration_s: end_s } : {}) }
+  }
+
+  function begin(workload: Record<string, unknown> | null): void {
     void startRun?.start(
-      { workload, ...(longer ? { duration_s: end_s } : {}) },
       {
         title: workload ? 'New run with automatic traffic' : 'New run without automatic traffic',
         text: workload ? `About ${plural(aMinute, 'publication')} a minute.` : '',
       },
+      withWorkload(workload),
     )
   }
 </script>
@@ -77,7 +82,7 @@
   {:else}
     <p class="mute">Loading…</p>
   {/if}
-  <StartRun bind:this={startRun} disabled={invalid}>
+  <StartRun bind:this={startRun} change={invalid ? null : withWorkload(changed(fields, values))}>
     {#if !invalid}<p class="help">
         {count(nodes(values['publishers']))} of {plural(n, 'node')} publish and {count(
           nodes(values['subscribers']),

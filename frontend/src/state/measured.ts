@@ -2,11 +2,8 @@
 import { notices } from './notices.svelte'
 import { api, asProblem } from '../wire/api'
 import { opening } from './open.svelte'
-import { companions, presetsOf, radioModels, radioOf } from '../run/radios'
+import { radioModels, radioOf } from '../run/radios'
 import { run } from '../run/run.svelte'
-import type { Scenario } from '../run/scenario'
-
-const KIND = 'measured'
 
 /** Whether the network was measured, and the run loses nothing of it. */
 export const losesTooLittle = (): boolean =>
@@ -14,24 +11,15 @@ export const losesTooLittle = (): boolean =>
 
 /** Starts the present run anew on this radio. */
 export async function loseAsMeasured(): Promise<void> {
-  if (!run.scenario) return
+  const { scenario, protocol } = run
+  if (!scenario || !protocol) return
   try {
-    await opening.begin(await asMeasured(run.scenario), {
+    const [{ onMeasuredRadio }, schema] = await Promise.all([import('../run/suited'), api.schema('scenario')])
+    await opening.begin(onMeasuredRadio(scenario, { protocols: [protocol], models: radioModels(schema) }), {
       title: 'New run with measured link loss',
       text: '',
     })
   } catch (error) {
     notices.showError('The run could not be started', asProblem(error))
   }
-}
-
-/** The same scenario on this radio, with what the protocol should change along with it. */
-export async function asMeasured(scenario: Scenario): Promise<Scenario> {
-  const models = radioModels(await api.schema('scenario'))
-  const model = (kind: string) => models.find(({ name }) => name === kind)
-  const radio = presetsOf(models).find((preset) => preset.radio.kind === KIND)?.radio
-  const { name, params = {} } = scenario.protocol
-  const changes = companions(run.protocol, params, model(radioOf(scenario).kind), model(KIND))
-  const changed = Object.fromEntries(changes.map(({ param, to }) => [param.name, to]))
-  return { ...scenario, radio, protocol: { name, params: { ...params, ...changed } } }
 }

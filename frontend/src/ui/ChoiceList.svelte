@@ -1,5 +1,5 @@
-<!-- Things to choose one of, each with a sentence. -->
-<script lang="ts" generics="T extends { title: string; summary: string }">
+<!-- Things to choose one of, each with a sentence. An unavailable choice shows its reason, and can be selected to see the way out. -->
+<script lang="ts" generics="T extends { title: string; summary: string; unavailable?: string | undefined }">
   interface Props {
     label: string
     choices: readonly T[]
@@ -19,7 +19,12 @@
         aria-pressed={choice.title === chosen}
         onclick={() => onchoose(choice)}
       >
-        <i></i><b>{choice.title}</b><span class="help">{choice.summary}</span>
+        <i></i>
+        <span>
+          <b class={{ mute: choice.unavailable }}>{choice.title}</b>
+          {#if choice.unavailable}<span class="mute">· unavailable</span>{/if}
+        </span>
+        <span class="help">{choice.unavailable ?? choice.summary}</span>
       </button>
     </li>
   {/each}

@@ -156,6 +156,16 @@ export interface Choice {
   title: string;
 }
 
+/** A scenario that the user is about to start. */
+export interface ChoiceAsked {
+  /** a scenario document; GET /api/schemas/scenario describes it */
+  scenario: Record<string, unknown>;
+  /** the part that the user has chosen, which a way out keeps */
+  chosen?: 'network' | 'radio' | 'protocol' | 'other';
+  /** adapt the transmit power to the distances in the network */
+  fit_power?: boolean;
+}
+
 /** Take no more answers, and show them to everybody. */
 export interface ClosePoll {
   type: 'close-poll';
@@ -899,6 +909,13 @@ export interface NewSession {
   digest?: string | null;
 }
 
+/** Why a choice is unavailable. */
+export interface Obstacle {
+  reason: string;
+  /** the label of the way out that a proposal for this choice has */
+  way_out: string;
+}
+
 /** Which node or command set a value that a node shows, and what caused that. */
 export interface Origin {
   /** since when the node shows it */
@@ -1062,6 +1079,22 @@ export interface PromiseResult {
   deliveries: number;
   /** why it is not promised */
   reason: string;
+}
+
+/** What would happen if a scenario were started. */
+export interface Proposal {
+  /** top-level fields to replace so that the run is sensible */
+  change: Record<string, unknown>;
+  /** what `change` adapts, and what to expect of the run */
+  notes: string[];
+  /** why the run would probably not be what the user wants */
+  warnings: string[];
+  /** why the scenario cannot start; null: it can start */
+  problem: Problem | null;
+  /** `problem` in a student's words; empty if there are no simpler words */
+  reason: string;
+  /** a remedy for `problem` or for the warnings */
+  way_out: WayOut | null;
 }
 
 /** A protocol's declaration. */
@@ -1340,6 +1373,12 @@ export interface RunState {
   hunt: Hunt | null;
   /** warnings about unexpected effects of the parameters, in general or on this network */
   warnings: string[];
+}
+
+/** A scenario whose parts the user may replace. */
+export interface ScenarioAsked {
+  /** a scenario document; GET /api/schemas/scenario describes it */
+  scenario: Record<string, unknown>;
 }
 
 /** Show another moment of the run to everybody; the run itself stays as it is. */
@@ -1657,6 +1696,16 @@ export interface Travel {
   access: number;
 }
 
+/** The choices that cannot replace their part of a scenario. */
+export interface Unavailable {
+  /** by the name of a built-in network */
+  networks: Record<string, Obstacle>;
+  /** by the kind of radio */
+  radios: Record<string, Obstacle>;
+  /** by the name of a protocol */
+  protocols: Record<string, Obstacle>;
+}
+
 /** Back to the moment before the latest command, which leaves the document; or back from a fork. */
 export interface Undo {
   type: 'undo';
@@ -1740,6 +1789,14 @@ export interface Vote {
   voter: string;
   /** an option, a node id, or the ends of a link */
   answer: string[];
+}
+
+/** A change after which the scenario starts. */
+export interface WayOut {
+  /** the text of a button, such as `Start with the ideal radio` */
+  label: string;
+  /** the top-level fields of the scenario to replace */
+  change: Record<string, unknown>;
 }
 
 /** Everything a viewer needs to start; replaces whatever it knew. */

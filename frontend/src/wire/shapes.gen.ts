@@ -32,6 +32,8 @@ export const SHAPES = {
 
   Choice: {"value": "string", "title": "string"},
 
+  ChoiceAsked: {"scenario": {"map": "unknown"}, "chosen": {"is": ["network", "radio", "protocol", "other"]}, "fit_power": "boolean"},
+
   ClosePoll: {"type": {"is": ["close-poll"]}, "forget": "boolean"},
 
   Code: {"file": "string", "text": "string"},
@@ -170,6 +172,8 @@ export const SHAPES = {
 
   NewSession: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}},
 
+  Obstacle: {"reason": "string", "way_out": "string"},
+
   Origin: {"t": "number", "text": "string", "messages": {"list": "OriginMessage"}},
 
   OriginMessage: {"name": "string", "sender": "string", "receiver": "string", "sent": "number", "received": "number"},
@@ -208,6 +212,8 @@ export const SHAPES = {
 
   PromiseResult: {"promise": "string", "title": "string", "state": {"is": ["ok", "failed", "not promised", "not tested"]}, "cases": "number", "deliveries": "number", "reason": "string"},
 
+  Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
+
   Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "compiled": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "by_content": "boolean", "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
 
   ProtocolAsked: {"params": {"map": "unknown"}},
@@ -245,6 +251,8 @@ export const SHAPES = {
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
   RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "measuring": "boolean", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
+
+  ScenarioAsked: {"scenario": {"map": "unknown"}},
 
   Seek: {"type": {"is": ["seek"]}, "t": {"any": ["number", "null"]}},
 
@@ -306,6 +314,8 @@ export const SHAPES = {
 
   Travel: {"overlay": "number", "underlay": "number", "access": "number"},
 
+  Unavailable: {"networks": {"map": "Obstacle"}, "radios": {"map": "Obstacle"}, "protocols": {"map": "Obstacle"}},
+
   Undo: {"type": {"is": ["undo"]}, "ref": "number"},
 
   Unlinked: {"scenario": {"map": "unknown"}, "engine": "string", "digest": {"any": ["string", "null"]}, "end_s": {"any": ["number", "null"]}, "note": {"any": ["string", "null"]}},
@@ -319,6 +329,8 @@ export const SHAPES = {
   VariableChange: {"name": "string", "label": "string", "old": "string", "new": "string"},
 
   Vote: {"type": {"is": ["vote"]}, "poll": "string", "voter": "string", "answer": {"list": "string"}},
+
+  WayOut: {"label": "string", "change": {"map": "unknown"}},
 
   Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "protocol": "Protocol", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}},
 

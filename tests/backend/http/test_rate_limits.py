@@ -64,7 +64,7 @@ def test_exactly_the_routes_that_declare_a_limit_have_one(own_server):
         *("networks", "mobility", "scenarios/check", "links", "lessons/{name}", "lessons/{name}/results"),
         *("sessions", "sessions/{id}/publications/{number}/why", "sessions/{id}/nodes/{node}/origin"),
         *("sessions/{id}/layers/{layer}/messages", "sweeps", "sweeps/estimate", "sweeps/values"),
-        *("networks/{name}", "sweeps/{id}/resume"),
+        *("networks/{name}", "sweeps/{id}/resume", "scenarios/propose", "scenarios/unavailable"),
         *(
             f"sweeps/{{id}}/{name}"
             for name in ("dots", "failures", "rows.csv", "rows.parquet", "summary.csv")

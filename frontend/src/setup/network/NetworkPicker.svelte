@@ -6,10 +6,13 @@
   import { generatorsOf, topologyOf } from './generators'
   import type { Generator } from './generators'
   import { opening, upload, withTopology } from '../../state/open.svelte'
-  import type { Topology } from '../../run/scenario'
+  import type { Scenario, Topology } from '../../run/scenario'
   import { allValid } from '../../wire/schema'
   import { ui } from '../../state/openPanels.svelte'
   import type { CatalogueEntry, Problem } from '../../wire/messages.gen'
+  import UnavailableEntry from '../UnavailableEntry.svelte'
+  import { ALL_AVAILABLE, unavailable, verdictOn, wayOutOf } from '../preflight.svelte'
+  import StartNetwork from './StartNetwork.svelte'
   import DrawChoices from './DrawChoices.svelte'
   import FileDrop from '../../ui/FileDrop.svelte'
   import FileFormat from './FileFormat.svelte'
@@ -36,6 +39,13 @@
   let generator = $state.raw<Generator | null>(null)
   let values = $state.raw<Record<string, unknown>>({})
 
+  let startNetwork = $state.raw<ReturnType<typeof StartNetwork>>()
+  let marks = $state.raw(ALL_AVAILABLE)
+
+  $effect(() => {
+    if (section === 'networks') void unavailable().then((answer) => (marks = answer))
+  })
+
   const bad = $derived(!generator || !allValid(generator.fields, values))
 
   // A file that was dropped on the page shows up here.
@@ -54,15 +64,30 @@
     }
   }
 
-  const run = (topology: Topology, name: string): Promise<void> =>
-    go(() => opening.begin(withTopology(topology, name)))
+  const begin = (scenario: Scenario): void => void go(() => opening.begin(scenario))
 
-  function take(entry: CatalogueEntry): void {
+  function builtin({ name, title }: CatalogueEntry, range_m: number | null): Scenario {
+    const topology: Topology = { kind: 'builtin', name, ...(range_m === null ? {} : { range_m }) }
+    return withTopology(topology, title)
+  }
+
+  /** Starts on a network that needs no settings. The form takes over if the server has something to say. */
+  async function take(entry: CatalogueEntry): Promise<void> {
     problem = null
-    if (entry.range_m === null) return void run({ kind: 'builtin', name: entry.name }, entry.title)
+    if (entry.range_m === null && chosen !== entry) {
+      const scenario = builtin(entry, null)
+      const verdict = await verdictOn({ scenario, chosen: 'network' })
+      if (!verdict.problem && !verdict.warnings.length) return begin(scenario)
+    }
     chosen = chosen === entry ? null : entry
     range = entry.range_m
   }
+
+  const takeWayOut = (entry: CatalogueEntry): Promise<void> =>
+    go(async () => {
+      const scenario = builtin(entry, entry.range_m)
+      await opening.begin(await wayOutOf(await verdictOn({ scenario, chosen: 'network', fit_power: true })))
+    })
 
   function choose(found: Generator | undefined): void {
     generator = found ?? null
@@ -128,34 +153,41 @@
   {:then networks}
     <ul class="entries">
       {#each networks as entry (entry.name)}
+        {const obstacle = $derived(marks.networks[entry.name])}
         <li>
-          <button
-            class="entry"
-            disabled={opening.busy}
-            aria-expanded={entry.range_m === null ? undefined : chosen === entry}
-            onclick={() => take(entry)}
-          >
-            <span class="row">
-              <b>{entry.title}</b>
-              <span class="mute">
-                {plural(entry.nodes, 'node')}{#if entry.links !== null}, {plural(entry.links, 'link')}{/if}
-              </span>
-            </span>
-            <span class="help">{entry.summary}</span>
-          </button>
-          {#if chosen === entry}
-            <form
-              class="inline"
-              onsubmit={submit(() => {
-                if (checkNumber(RADIO_RANGE, range) === null)
-                  void run({ kind: 'builtin', name: entry.name, range_m: range }, entry.title)
-              })}
+          {#if obstacle}
+            <UnavailableEntry title={entry.title} {obstacle} onwayout={() => void takeWayOut(entry)} />
+          {:else}
+            <button
+              class="entry"
+              disabled={opening.busy}
+              aria-expanded={entry.range_m === null ? undefined : chosen === entry}
+              onclick={() => void take(entry)}
             >
-              <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={range} />
-              <button class="solid" disabled={opening.busy || checkNumber(RADIO_RANGE, range) !== null}>
-                Start
-              </button>
-            </form>
+              <span class="row">
+                <b>{entry.title}</b>
+                <span class="mute">
+                  {plural(entry.nodes, 'node')}{#if entry.links !== null}, {plural(entry.links, 'link')}{/if}
+                </span>
+              </span>
+              <span class="help">{entry.summary}</span>
+            </button>
+            {#if chosen === entry}
+              {const valid = $derived(entry.range_m === null || checkNumber(RADIO_RANGE, range) === null)}
+              <form class="inline" onsubmit={submit(() => startNetwork?.start())}>
+                {#if entry.range_m !== null}<NumberField
+                    label="Radio range"
+                    unit="m"
+                    {...RADIO_RANGE}
+                    bind:value={range}
+                  />{/if}
+                <StartNetwork
+                  bind:this={startNetwork}
+                  scenario={valid ? builtin(entry, range) : null}
+                  onstart={begin}
+                />
+              </form>
+            {/if}
           {/if}
         </li>
       {/each}
@@ -167,12 +199,7 @@
   {#await generators()}
     <p class="mute">Asking the server…</p>
   {:then all}
-    <form
-      class="stack"
-      onsubmit={submit(() => {
-        if (generator && !bad) void run(topologyOf(generator, values), generator.title)
-      })}
-    >
+    <form class="stack" onsubmit={submit(() => startNetwork?.start())}>
       <div class="field">
         <label for="generator">Kind</label>
         <select
@@ -186,7 +213,11 @@
         <span class="help">{generator?.summary}</span>
       </div>
       <SchemaForm fields={generator?.fields ?? []} bind:values id="generator" />
-      <button class="solid" disabled={bad || opening.busy}>{opening.busy ? 'Starting…' : 'Start'}</button>
+      <StartNetwork
+        bind:this={startNetwork}
+        scenario={generator && !bad ? withTopology(topologyOf(generator, values), generator.title) : null}
+        onstart={begin}
+      />
     </form>
   {:catch error}
     <ErrorMessage problem={asProblem(error)} />
@@ -213,11 +244,7 @@
   {#if upload.network}
     <div class="answer">
       {#key upload.network}
-        <NetworkPreview
-          network={upload.network}
-          name={upload.file}
-          onstart={(scenario) => void go(async () => opening.begin(await scenario()))}
-        />
+        <NetworkPreview network={upload.network} name={upload.file} onstart={begin} />
       {/key}
     </div>
   {/if}
@@ -241,9 +268,8 @@
   }
   .inline {
     padding: 4px 8px 10px;
-    display: flex;
-    gap: 10px;
-    align-items: end;
+    display: grid;
+    gap: 8px;
   }
   .answer {
     display: grid;

@@ -2,9 +2,12 @@
 <script lang="ts">
   import { count, plural } from '../../util/format'
   import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
-  import { asMeasured } from '../../state/measured'
+  import { catalogue } from '../preflight.svelte'
+  import { onMeasuredRadio } from '../../run/suited'
+  import type { Catalogue } from '../../run/suited'
+  import StartNetwork from './StartNetwork.svelte'
   import { movesUntil } from '../../run/mobility'
-  import { opening, withTopology } from '../../state/open.svelte'
+  import { withTopology } from '../../state/open.svelte'
   import { keepNodes, linksWithin, partsOf } from './reach'
   import type { Written } from './reach'
   import { TRAFFIC_S } from '../../run/scenario'
@@ -19,7 +22,7 @@
     network: UploadedNetwork
     /** Of the file. */
     name: string
-    onstart: (scenario: () => Promise<Scenario>) => void
+    onstart: (scenario: Scenario) => void
   }
   let { network, name, onstart }: Props = $props()
 
@@ -34,6 +37,12 @@
   let publishers = $derived<number | null>(Number(network.workload['publishers'] ?? 1))
   let measured = $state(false)
   let largestOnly = $state(false)
+  let startNetwork = $state.raw<ReturnType<typeof StartNetwork>>()
+  let known = $state.raw<Catalogue | null>(null)
+  catalogue().then(
+    (all) => (known = all),
+    () => undefined,
+  )
 
   /** The range was changed. */
   const again = $derived(range !== offered && range !== null && nodes <= MOST_NODES)
@@ -53,7 +62,7 @@
   const picture = $derived({ ...network.drawing, links, parent: null, roots: [] })
   const degree = $derived((links.length / nodes).toFixed(1))
 
-  async function scenario(): Promise<Scenario> {
+  function scenario(): Scenario {
     const ranged = range === offered ? topology : { ...topology, range_m: range ?? 0 }
     const chosen = largestOnly ? keepNodes(ranged, largest) : ranged
     const { mobility, workload } = network
@@ -64,15 +73,11 @@
     }
     if (subscribers || publishers)
       made['workload'] = { ...workload, subscribers, publishers, end_s: TRAFFIC_S }
-    return measured ? asMeasured(made) : made
+    return measured && known ? onMeasuredRadio(made, known) : made
   }
 </script>
 
-<form
-  onsubmit={submit(() => {
-    if (!invalid) onstart(scenario)
-  })}
->
+<form onsubmit={submit(() => startNetwork?.start())}>
   <div class="picture" role="img" aria-label="The network"><NetworkPicture network={picture} /></div>
   <p data-testid="network-facts">
     {plural(nodes, 'node')}, {plural(links.length / 2, 'link')}, mean degree {degree}{#if !again}, {network
@@ -96,7 +101,7 @@
       <span>Only the largest partition, {plural(largest.length, 'node')}</span>
     </label>
   {/if}
-  {#if network.weak_links !== null}
+  {#if network.weak_links !== null && known}
     <label class="check">
       <input type="checkbox" bind:checked={measured} />
       <span>
@@ -108,7 +113,9 @@
       </span>
     </label>
   {/if}
-  <button class="solid" disabled={opening.busy || invalid}>{opening.busy ? 'Starting…' : 'Start'}</button>
+  <div class="end">
+    <StartNetwork bind:this={startNetwork} scenario={invalid ? null : scenario()} {onstart} />
+  </div>
 </form>
 
 <style>
@@ -125,9 +132,12 @@
     overflow: hidden;
   }
   /* In sight, however long the notes are. */
-  .solid {
+  .end {
     position: sticky;
     bottom: 0;
+    display: grid;
+    gap: 8px;
+    background: var(--panel);
     box-shadow: 0 6px 0 10px var(--panel);
   }
   .fields {

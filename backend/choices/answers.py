@@ -1,0 +1,43 @@
+"""The answers to the pickers of the web UI."""
+
+from typing import Any, Literal, TypeAlias
+
+from pydantic import BaseModel, Field
+
+from backend.errors import Problem
+
+Chosen: TypeAlias = Literal["network", "radio", "protocol", "other"]
+"""The part of a scenario that the user has just chosen. A way out changes the other parts if it can."""
+
+
+class WayOut(BaseModel):
+    """A change after which the scenario starts."""
+
+    label: str = Field(description="the text of a button, such as `Start with the ideal radio`")
+    change: dict[str, Any] = Field(description="the top-level fields of the scenario to replace")
+
+
+class Proposal(BaseModel):
+    """What would happen if a scenario were started."""
+
+    change: dict[str, Any] = Field({}, description="top-level fields to replace so that the run is sensible")
+    notes: list[str] = Field([], description="what `change` adapts, and what to expect of the run")
+    warnings: list[str] = Field([], description="why the run would probably not be what the user wants")
+    problem: Problem | None = Field(None, description="why the scenario cannot start; null: it can start")
+    reason: str = Field("", description="`problem` in a student's words; empty if there are no simpler words")
+    way_out: WayOut | None = Field(None, description="a remedy for `problem` or for the warnings")
+
+
+class Obstacle(BaseModel):
+    """Why a choice is unavailable."""
+
+    reason: str
+    way_out: str = Field(description="the label of the way out that a proposal for this choice has")
+
+
+class Unavailable(BaseModel):
+    """The choices that cannot replace their part of a scenario."""
+
+    networks: dict[str, Obstacle] = Field(description="by the name of a built-in network")
+    radios: dict[str, Obstacle] = Field(description="by the kind of radio")
+    protocols: dict[str, Obstacle] = Field(description="by the name of a protocol")

@@ -1,0 +1,91 @@
+"""What a radio and a protocol make of the links of a network: partitions, weak routes, and the wait for neighbours."""
+
+from dataclasses import replace
+from math import ceil, log
+
+from engine.core.declare import NONE, Role
+from engine.layers.neighbourhood import NEIGHBOURHOOD, STEP
+from engine.layers.truth import parts, structure
+from engine.networks.network import Network
+from engine.run.setup import Setup
+
+LUCK = 0.2
+"""The share of hellos heard is a moving average, which now and then exceeds the true share by this much."""
+USABLE = 0.5
+"""A link that a radio makes from positions counts if it delivers this share of frames."""
+NOTICEABLE_S = 10.0
+
+
+def usable(made: Setup) -> Network:
+    """The network with those links only that the protocol can be expected to use."""
+    network, radio = made.first_network, made.scenario.radio
+    quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
+    losses = radio.link_losses(network)
+
+    def is_usable(k: int, a: int, b: int) -> bool:
+        arrives = network.quality[k][0] if radio.needs_metres and network.quality else 1.0
+        lost = max(radio.loss, losses.get((a, b), 0.0), losses.get((b, a), 0.0))
+        return arrives >= USABLE and lost < 1.0 and arrives * (1.0 - lost) >= quality_in - LUCK
+
+    links = tuple(link for k, link in enumerate(network.links) if is_usable(k, *link))
+    return replace(network, links=links, quality=None)
+
+
+def warnings(made: Setup, own: Network) -> list[str]:
+    """`own`: the network with the links of its topology, before the radio replaces them."""
+    network = usable(made)
+    found, sizes = [], _sizes(network.components(), own.n)
+    if len(sizes) > len(own.components()):
+        found.append(f"Too few links are good enough with these settings. {_falls_apart(sizes, 'about ')}")
+    name = made.protocol.name_of(Role.MOST_NEIGHBOURS)
+    peers, most = network.adjacency, made.params.get(name, network.n)
+    if max(map(len, peers)) > most:
+        works = [[1] * len(row) for row in peers]
+        limited = parts(structure(peers, works, [1] * network.n, root=NONE, most=most))
+        if len(limited) > len(network.components()):
+            cut = _falls_apart(_sizes(limited, network.n))
+            found.append(f"Each node may use at most {most:,} of its links. {cut}")
+    return found
+
+
+def weak_routes(made: Setup) -> list[str]:
+    """A warning if messages to distant nodes take shortest paths, which prefer the long and weak links of a radio."""
+    network, spec = made.first_network, made.protocol
+    if not spec.has_far_messages or not made.scenario.radio.needs_metres:
+        return []
+    if not (weak := sum(there < USABLE for there, _ in network.quality or ())):
+        return []
+    return [
+        f"{spec.title} sends along shortest paths, even over weak links. With this radio, {weak:,} of "
+        f"{len(network.links):,} links lose most frames, so many publications will be lost."
+    ]
+
+
+def of_range(own: Network) -> list[str]:
+    """A warning if the range that the user has chosen does not connect the nodes."""
+    sizes = _sizes(own.components(), own.n)
+    if own.range_m is None or len(sizes) == 1:
+        return []
+    return [f"A range of {own.range_m:.3g} m is too short. {_falls_apart(sizes)}"]
+
+
+def waiting_note(made: Setup) -> list[str]:
+    """How long nodes measure perfect links before they use them, if the user would notice it."""
+    quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
+    if NEIGHBOURHOOD not in made.protocol.layers or not quality_in:
+        return []
+    periods = ceil(log(max(1.0 - quality_in, 0.005)) / log(1.0 - 1.0 / STEP))
+    seconds = 5 * round(periods * made.params["hello_s"] / 5)
+    if seconds < NOTICEABLE_S:
+        return []
+    return [f"Nodes measure their links for about {seconds:,} s before they use them."]
+
+
+def _sizes(components: list[list[int]], nodes: int) -> list[int]:
+    """How many of the first `nodes` nodes each component has, the largest first. Later nodes are clients."""
+    counts = (sum(v < nodes for v in component) for component in components)
+    return sorted(filter(None, counts), reverse=True)
+
+
+def _falls_apart(sizes: list[int], about: str = "") -> str:
+    return f"The network falls into {about}{len(sizes):,} partitions; the largest has {sizes[0]:,} of {sum(sizes):,} nodes."

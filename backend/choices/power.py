@@ -1,0 +1,74 @@
+"""The transmit power at which a radio suits the distances of a network."""
+
+from math import ceil, log10
+
+from engine.documents.limits import MAX_LINKS
+from engine.networks.network import Network, linked_within
+from engine.radios import scalar
+from engine.radios.propagation import Propagation
+
+LOWEST_DBM, HIGHEST_DBM = -150, 50
+GOOD = 0.99
+"""The share of frames that a link must deliver in silence, since collisions and longer frames lose more."""
+CANDIDATES = 1.6
+"""Shadowing spoils some links of the network. Pairs up to this many ranges apart may replace them."""
+CROWDED = 40
+"""With more neighbours per node, hellos fill the channel and the map is a solid area."""
+FAR = 1.5
+"""A radio that reaches this many times as far as the links of the network may be too strong."""
+
+
+def suitable_power(radio: Propagation, network: Network, seed: int) -> float:
+    """The radio's own power if it suits; else the power in whole dBm that reaches as far as the network's links.
+
+    A power suits if good links connect all nodes that the network connects, without crowding them.
+    """
+    if network.range_m is None or not network.links:
+        return radio.tx_dbm
+    needed = _connecting_power(radio, network, network.range_m, seed)
+    reach_m = radio.range_m()
+    if needed is None:
+        return radio.tx_dbm
+    if reach_m is None:
+        return max(radio.tx_dbm, needed)
+    degree = min(network.n - 1, 2 * len(network.links) / network.n * (reach_m / network.range_m) ** 2)
+    is_crowded = degree > CROWDED and reach_m > FAR * network.range_m
+    if radio.tx_dbm >= needed and not is_crowded:
+        return radio.tx_dbm
+    more_db = radio.loss_db(max(1.0, network.range_m) ** 2, scalar) - radio.loss_db(reach_m**2, scalar)
+    return min(HIGHEST_DBM, max(needed, round(radio.tx_dbm + float(more_db))))
+
+
+def _connecting_power(radio: Propagation, network: Network, range_m: float, seed: int) -> int | None:
+    """The least power at which good links keep the network's components together; None if no power does."""
+    is_small = CANDIDATES**3 * len(network.links) < MAX_LINKS / 2
+    pairs = network.links
+    if is_small:
+        pairs = linked_within(network.x, network.y, CANDIDATES * range_m, network.z, MAX_LINKS)
+    heard = sorted(zip(radio.mean_powers(seed, network.positions, pairs), pairs, strict=True), reverse=True)
+    weakest_mw = _bottleneck(network, heard)
+    if weakest_mw <= 0.0:
+        return None
+    # Signals below -150 dBm are never received, so the search begins there.
+    first = max(LOWEST_DBM, ceil(radio.tx_dbm + LOWEST_DBM - 10 * log10(weakest_mw)))
+    for dbm in range(first, HIGHEST_DBM + 1):
+        if radio.quality(weakest_mw * 10 ** ((dbm - radio.tx_dbm) / 10)) >= GOOD:
+            return dbm
+    return None
+
+
+def _bottleneck(network: Network, heard: list[tuple[float, tuple[int, int]]]) -> float:
+    """The weakest signal of a maximum spanning forest of the network's components (Kruskal); strongest pairs first."""
+    component = {v: k for k, nodes in enumerate(network.components()) for v in nodes}
+    above, weakest_mw = list(range(network.n)), 0.0
+
+    def top(v: int) -> int:
+        while above[v] != v:
+            above[v] = above[above[v]]
+            v = above[v]
+        return v
+
+    for mw, (a, b) in heard:
+        if component[a] == component[b] and top(a) != top(b):
+            above[top(a)], weakest_mw = top(b), mw
+    return weakest_mw

@@ -1,0 +1,141 @@
+"""For each kind of refusal: the reason in a student's words, and the change that removes it."""
+
+from math import ceil, log
+from typing import Any, NamedTuple
+
+from backend.choices.answers import Chosen
+from engine.core.errors import ScenarioError
+from engine.networks.network import Network
+from engine.networks.random_networks import Geometric, range_for_degree
+from engine.radios.ideal import IdealRadio
+from engine.radios.radio import Radio
+from engine.registry import protocol
+from engine.scenario.proposal import PROTOCOL
+from engine.scenario.scenario import Scenario
+
+NODES, MEAN_DEGREE = 40, 8
+"""Of a network that replaces the user's."""
+MARGIN = 0.8
+"""Its links are this share of the radio's range long at most, because links near the full range lose many frames."""
+MEASURED_NETWORK = {"name": "Leipzig mesh", "topology": {"kind": "builtin", "name": "leipzig"}}
+NOT_MEASURED = "this network has no measured link qualities"
+
+
+class Remedy(NamedTuple):
+    """`reason`: empty if the refusal is plain enough. `phrase`: continues "Start". `change`: fields of the document."""
+
+    reason: str
+    phrase: str
+    change: dict[str, Any]
+
+
+WITHOUT_WEAK_LINKS = Remedy("", "with the unit-disk radio", {"radio": {"kind": "unit-disk"}})
+
+
+def check_measured(radio: Radio, network: Network) -> None:
+    """Raises ScenarioError where the engine would start, but the radio would only pretend to lose what was measured."""
+    if radio.needs_quality and network.quality is None:
+        raise ScenarioError("radio.kind", radio.kind, "another radio, or a map with qualities", NOT_MEASURED)
+
+
+def label(remedies: list[Remedy]) -> str:
+    """The text of the button that applies these remedies."""
+    return "Start " + " and ".join(dict.fromkeys(remedy.phrase for remedy in remedies))
+
+
+def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
+    """What removes this refusal and keeps the chosen part, as far as possible; None if only the user can tell."""
+    part, *rest = error.path.partition("[")[0].split(".")
+    match part, rest:
+        case "radio", ["kind"]:
+            return _for_radio(scenario, chosen)
+        case "topology", []:
+            return _for_size(error, scenario, chosen)
+        case "topology", ["mean_degree"]:
+            return _for_sparse_network(scenario)
+        case "mobility", _:
+            return _for_mobility(error, scenario, chosen)
+        case "workload", _ if chosen != "other":
+            reason = f"{_sentence(error)} So it cannot run with this automatic traffic."
+            return Remedy(reason, "without automatic traffic", {"workload": None})
+        case "events", _:
+            reason = f"An action of the current run cannot be repeated in the new run: {error.problem}."
+            return Remedy(reason, "without the earlier actions", {"events": []})
+        case "protocol", ["params", name]:
+            given = scenario.protocol.params
+            kept = {key: value for key, value in given.items() if key != name} if name in given else {}
+            phrase = "with the default value" if name in given else "with the default parameters"
+            return Remedy("", phrase, {"protocol": {"name": scenario.protocol.name, "params": kept}})
+    return None
+
+
+def _sentence(error: ScenarioError) -> str:
+    return f"{error.problem[:1].upper()}{error.problem[1:]}."
+
+
+def _for_radio(scenario: Scenario, chosen: Chosen) -> Remedy:
+    if scenario.radio.needs_quality:
+        reason = "The radio needs measured link losses, and this network has none."
+    else:
+        reason = "The radio needs distances, and this network has no positions in metres."
+    if chosen != "network":
+        return _other_network(reason, scenario)
+    return Remedy(
+        reason, "with the ideal radio", {"radio": {"kind": "ideal", **IdealRadio.presets[0].settings}}
+    )
+
+
+def _for_size(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy:
+    spec, scalable = protocol(scenario.protocol.name), protocol(PROTOCOL)
+    is_about_protocol = error.problem.startswith(spec.title)
+    reason = _sentence(error) if is_about_protocol else f"{_sentence(error)} Choose {error.allowed}."
+    if is_about_protocol and chosen == "network" and spec is not scalable:
+        return Remedy(reason, f"with {scalable.title}", {"protocol": {"name": scalable.name}})
+    return _other_network(reason, scenario)
+
+
+def _for_sparse_network(scenario: Scenario) -> Remedy:
+    topology = scenario.topology.model_dump(mode="json", exclude_none=True)
+    nodes = scenario.topology.count if isinstance(scenario.topology, Geometric) else topology["n"]
+    degree = min(nodes - 1, ceil(max(log(nodes) + 5, topology["mean_degree"] + 2)))
+    reason = f"With {topology['mean_degree']:g} links per node, no random network of this size was connected."
+    return Remedy(reason, f"with {degree} links per node", {"topology": {**topology, "mean_degree": degree}})
+
+
+def _for_mobility(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
+    if chosen != "other":
+        reason = f"The nodes cannot move in this run: {error.problem}."
+        events = [e.model_dump(mode="json", by_alias=True, exclude_none=True) for e in scenario.events]
+        kept = [event for event in events if event["do"] not in ("halt", "go")]
+        return Remedy(reason, "with static nodes", {"mobility": {"kind": "static"}, "events": kept})
+    if error.path == "mobility.kind":
+        return _other_network("The links of this network are fixed, so its nodes cannot move.", scenario)
+    return None
+
+
+def _other_network(reason: str, scenario: Scenario) -> Remedy:
+    """A small network that suits the radio and the mobility. Whatever names a node of the old network is dropped."""
+    own = {p.name for p in protocol(scenario.protocol.name).all_params() if p.kind == "node" or p.size}
+    params = {name: value for name, value in scenario.protocol.params.items() if name not in own}
+    fresh = {
+        "protocol": {"name": scenario.protocol.name, "params": params},
+        "clients": None,
+        "workload": None,
+        "events": [],
+        "compare": [],
+        "mobility": {"kind": "static"},
+    }
+    mobility = scenario.mobility.model_dump(mode="json")
+    if "width_m" in mobility:
+        side_m = min(mobility["width_m"], mobility["height_m"])
+        fresh["mobility"] = (
+            mobility if not isinstance(mobility["nodes"], list) else {**mobility, "nodes": "*"}
+        )
+    elif scenario.radio.needs_quality:
+        return Remedy(reason, f"a new run on the {MEASURED_NETWORK['name']}", fresh | MEASURED_NETWORK)
+    else:
+        side_m = ceil(MARGIN * (scenario.radio.range_m() or 100.0) / range_for_degree(NODES, MEAN_DEGREE))
+    topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE, "side_m": side_m}
+    return Remedy(
+        reason, "a new run on a random network", fresh | {"name": Geometric.title, "topology": topology}
+    )

@@ -1,0 +1,79 @@
+"""Marks for the lists of the pickers. They come from those checks only that need no more than the network."""
+
+from collections.abc import Callable, Iterable
+from functools import partial
+from typing import Any, get_args
+
+from backend.choices.answers import Chosen, Obstacle, Unavailable
+from backend.choices.remedies import Remedy, check_measured, label, remedy_for
+from backend.live import limits
+from backend.settings import Settings
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
+from engine.mobility.static import Static
+from engine.networks.builtin import Builtin, catalogue
+from engine.networks.network import Network
+from engine.radios.registry import Models
+from engine.registry import protocol, protocols
+from engine.run.checks import check_workload
+from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
+
+Check = Callable[[], None]
+
+
+def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
+    """For worker threads. Raises ScenarioError for a scenario whose own network cannot be built."""
+    scenario = load_scenario(document)
+    limits.check_node_count(scenario, settings)
+    topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
+    own = topology.build(scenario.seed, drawn=False)
+    linked = scenario.network(drawn=False) if scenario.radio.needs_metres or scenario.clients else own
+    found = Unavailable(networks={}, radios={}, protocols={})
+
+    for entry in catalogue():
+        builtin = Builtin(kind="builtin", name=entry.name, range_m=entry.range_m)
+        network = builtin.build()
+        there = scenario.model_copy(update={"topology": builtin, "mobility": Static()})
+        size = partial(limits.check_network, network, protocol(scenario.protocol.name), settings)
+        found.networks |= _marked(entry.name, there, "network", [size, partial(_check_radio, there, network)])
+
+    for model in get_args(Models):
+        (kind,) = get_args(model.model_fields["kind"].annotation)
+        with_radio = scenario.model_copy(update={"radio": model(kind=kind)})
+        found.radios |= _marked(kind, with_radio, "radio", [partial(_check_radio, with_radio, own)])
+
+    for name, spec in protocols().items():
+        with_protocol = scenario.model_copy(update={"protocol": ProtocolChoice(name=name)})
+        checks = [
+            partial(limits.check_network, linked, spec, settings),
+            partial(check_workload, scenario, spec),
+            partial(_check_mobile_clients, scenario, linked, spec),
+        ]
+        found.protocols |= _marked(name, with_protocol, "protocol", checks)
+    return found
+
+
+def _check_radio(scenario: Scenario, network: Network) -> None:
+    scenario.radio.check_network(network)
+    check_measured(scenario.radio, network)
+
+
+def _check_mobile_clients(scenario: Scenario, network: Network, spec: ProtocolSpec) -> None:
+    if scenario.mobility.moves and network.home is not None and not spec.has_far_messages:
+        from engine.run.movement import check_clients  # and numpy, only where nodes move
+
+        check_clients(scenario.mobility.ways(network, scenario.seed), network, "brokers" in spec.overlays)
+
+
+def _marked(name: str, scenario: Scenario, chosen: Chosen, checks: Iterable[Check]) -> dict[str, Obstacle]:
+    """The obstacle under this name, or nothing if all checks pass."""
+    remedies: list[Remedy] = []
+    for check in checks:
+        try:
+            check()
+        except ScenarioError as error:
+            if remedy := remedy_for(error, scenario, chosen):
+                remedies.append(remedy)
+                if "topology" in remedy.change:  # which removes the other obstacles, too
+                    break
+    return {name: Obstacle(reason=remedies[0].reason, way_out=label(remedies))} if remedies else {}

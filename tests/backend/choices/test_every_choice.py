@@ -1,0 +1,213 @@
+"""Every combination that the pickers allow starts, or is refused beforehand with a way out that starts."""
+
+from contextlib import nullcontext
+from itertools import permutations
+
+import networkx as nx
+import pytest
+
+from backend.choices.proposal import propose
+from backend.choices.unavailable import unavailable
+from backend.live import limits
+from engine.core.errors import ScenarioError
+from engine.registry import BUILT_IN
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.backend.choices.pickers import EXAMPLES, NETWORKS, PLAIN, RADIOS, SETTINGS, pickers, start
+
+STANDARD = RADIOS["IEEE 802.15.4"]
+SMALL = {"kind": "geometric", "n": 12, "mean_degree": 5}
+LARGE = {"leipzig", "bremen", "munich", "iotlab-grenoble", "iotlab-lille"}
+WAYPOINT = {"kind": "waypoint", "speed_m_per_s": 2, "width_m": 100, "height_m": 100}
+TRAFFIC = {"publishers": 1, "subscribers": {"share": 0.2}, "rate_per_s": 0.2, "start_s": 15, "end_s": 60}
+
+
+@pytest.fixture(scope="module")
+def user():
+    with pickers() as found:
+        yield found
+
+
+def graph(network, least=0.0):
+    found = nx.empty_graph(network.n)
+    found.add_edges_from(
+        link for k, link in enumerate(network.links) if not least or network.quality[k][0] >= least
+    )
+    return found
+
+
+def delivered(document, at_s):
+    """The share of the expected deliveries that take place, for publications from `at_s` on."""
+    workload = {"publishers": 2, "subscribers": 3, "subscribe_s": at_s - 15, "publications": "periodic"}
+    workload |= {"start_s": at_s, "end_s": at_s + 4, "rate_per_s": 0.5}
+    run = Run(load_scenario({**document, "workload": workload}), judged=False, drawn=False, trace="none")
+    run.advance(at_s + 14)
+    got = sum(len(p.delivered) for p in run.publications)
+    return got / sum(len(p.expected) + len(p.out_of_reach) for p in run.publications)
+
+
+def assert_marked(obstacle, proposal):
+    """A list marks exactly what a proposal refuses, with the same words."""
+    shown = obstacle and (obstacle.reason, obstacle.way_out)
+    assert shown == (proposal.problem and (proposal.reason, proposal.way_out.label))
+
+
+def test_the_standard_radio_on_leipzig_is_refused_with_a_way_out_that_delivers(user):
+    proposal, document = user.choose(EXAMPLES["first-visit"], "radio", STANDARD)
+    assert proposal.reason == "The radio needs distances, and this network has no positions in metres."
+    assert document["radio"]["mac"] == "ieee802.15.4"
+    assert nx.is_connected(graph(load_scenario(document).network(), 0.95))
+    assert delivered(document, 100) > 0.7
+
+
+def test_the_standard_radio_keeps_a_generated_network_connected_or_warns_with_the_numbers(user):
+    before = {**PLAIN, "topology": NETWORKS["Random geometric"]}
+    proposal, document = user.choose(before, "radio", STANDARD)
+    assert nx.is_connected(graph(load_scenario(document).network(), 0.95))
+    assert "7 dBm instead of 0 dBm" in proposal.notes[0]
+    assert not proposal.warnings
+
+    own = user.changed(before, "radio", STANDARD)
+    warned = propose(own, "radio", SETTINGS)
+    sizes = [len(part) for part in nx.connected_components(graph(load_scenario(own).network(), 0.75))]
+    assert f"{len(sizes)} partitions; the largest has {max(sizes)} of 100 nodes" in warned.warnings[0]
+    assert own | warned.way_out.change == document
+
+
+@pytest.mark.parametrize(
+    ("change", "words"),
+    [
+        ({"topology": {"kind": "star", "n": 6}, "params": {"max_neighbours": 2}}, "4 partitions; the largest has 3 of 6"),
+        ({"radio": {"loss": 0.6}, "params": {"quality_in": 0.95}}, "6 partitions; the largest has 1 of 6"),
+        ({"topology": {**NETWORKS["iotlab-lille"], "range_m": 0.01}}, "A range of 0.01 m is too short"),
+    ],
+)  # fmt: skip
+def test_own_values_that_partition_the_network_are_named(change, words):
+    parts = {key: value for key, value in change.items() if key != "params"}
+    document = PLAIN | parts | {"protocol": {"name": "psvr2", "params": change.get("params", {})}}
+    (warning,) = propose(document, "network", SETTINGS).warnings
+    assert words in warning
+
+
+def test_a_generator_that_finds_no_connected_network_has_a_way_out(user):
+    proposal, document = user.choose(PLAIN, "network", {"kind": "gnp", "n": 60, "mean_degree": 1})
+    assert proposal.way_out.label == "Start with 10 links per node"
+    assert nx.is_connected(graph(load_scenario(document).network(drawn=False)))
+
+
+def test_the_routes_answer_for_good_and_bad_scenarios(server):
+    def post(route, **body):
+        return server.http.post(f"/api/scenarios/{route}", json=body)
+
+    assert post("propose", scenario=PLAIN).json()["problem"] is None
+    assert post("propose", scenario={**PLAIN, "seed": -1}).json()["problem"]["path"] == "seed"
+    assert (
+        post("propose", scenario={**PLAIN, "protocol": {"name": "x"}}).json()["problem"]["path"]
+        == "protocol.name"
+    )
+    assert post("propose", scenario=PLAIN, chosen="weather").status_code == 422
+    assert post("unavailable", scenario=PLAIN).json()["radios"].keys() == {"measured", "log-distance"}
+    assert post("unavailable", scenario={}).status_code == 422
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("network", NETWORKS)
+def test_every_network_radio_and_protocol(user, network):
+    """Each triple passes the checks of a session. The next test shows that these agree with a real start."""
+    _, on_network = user.choose(PLAIN, "network", NETWORKS[network])
+    own = graph(load_scenario(on_network).network(drawn=False))
+    marks, seen = unavailable(on_network, SETTINGS), []
+    for radio in RADIOS.values():
+        proposal, on_radio = user.choose(on_network, "radio", radio)
+        assert_marked(marks.radios.get(radio["kind"]), proposal)
+        scenario = load_scenario(on_radio)
+        if scenario.radio.needs_metres:
+            good = graph(scenario.network(drawn=False), 0.95)
+            assert nx.number_connected_components(good) <= (
+                1 if proposal.problem else nx.number_connected_components(own)
+            )
+            assert 2 * good.number_of_edges() / len(good) < 40
+        # A way out leads to a network with a case of its own, and presets of one model differ only in numbers.
+        if proposal.problem or radio["kind"] in seen:
+            limits.check(scenario, SETTINGS)
+            continue
+        seen.append(radio["kind"])
+        protocols = unavailable(on_radio, SETTINGS).protocols
+        for name in BUILT_IN:
+            proposal, document = user.choose(on_radio, "protocol", name)
+            assert_marked(protocols.get(name), proposal)
+            assert document["protocol"]["name"] == name
+            if proposal.way_out:
+                limits.check(load_scenario(document), SETTINGS)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("example", EXAMPLES)
+def test_every_choice_starts_from_every_example(user, example):
+    """A protocol in a comparison gets the same document, without the actions that it does not support."""
+    before = EXAMPLES[example]
+    choices = [("radio", radio) for radio in RADIOS.values()] + [("protocol", name) for name in BUILT_IN]
+    choices += [("mobility", WAYPOINT), ("mobility", {"kind": "static"}), ("workload", TRAFFIC), ("seed", 77)]
+    for part, value in choices:
+        asked = user.changed(before, part, value)
+        if part in ("protocol", "radio") and propose(asked, part, SETTINGS, fit_power=True).problem:
+            with (
+                pytest.raises(ScenarioError)
+                if not load_scenario(asked).radio.needs_quality
+                else nullcontext()
+            ):
+                start(asked)
+        start(user.choose(before, part, value)[1])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("radio", ["Ideal", "As measured", "IEEE 802.15.4"])
+@pytest.mark.parametrize("name", ["psvr2", "hash", "aodv"])
+def test_every_network_can_be_chosen_last(user, radio, name):
+    before = {**PLAIN, "topology": NETWORKS["file with qualities"] if radio == "As measured" else SMALL}
+    before = user.choose(user.choose(before, "radio", RADIOS[radio])[1], "protocol", name)[1]
+    marks = unavailable(before, SETTINGS).networks
+    for network, topology in NETWORKS.items():
+        proposal, document = user.choose(before, "network", topology)
+        assert document["topology"] == topology
+        if topology["kind"] == "builtin":
+            assert_marked(marks.get(network), proposal)
+        limits.check(load_scenario(document), SETTINGS)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("radio", RADIOS)
+def test_the_order_of_choosing_does_not_matter(user, radio):
+    topology = NETWORKS["file with qualities"] if radio == "As measured" else SMALL
+    for name in BUILT_IN:
+        found = []
+        for steps in permutations([("network", topology), ("radio", RADIOS[radio]), ("protocol", name)]):
+            document = PLAIN
+            for part, value in steps:
+                document = user.changed(document, part, value)
+            found.append({**document, "protocol": {"params": {}, **document["protocol"]}})
+        assert all(document == found[0] for document in found)
+        start(found[0] | propose(found[0], "network", SETTINGS, fit_power=True).change)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("radio", ["Ideal", "Unfair scheduler", "As measured", "Unit disk", "IEEE 802.15.4"])
+def test_every_protocol_delivers_on_every_radio_or_warns(user, radio):
+    topology = NETWORKS["file with qualities" if radio == "As measured" else "file with positions"]
+    _, before = user.choose({**PLAIN, "topology": topology}, "radio", RADIOS[radio])
+    for name in (name for name, spec in BUILT_IN.items() if spec.services):
+        proposal, document = user.choose(before, "protocol", name)
+        if proposal.warnings:
+            document = user.suited(document, proposal.way_out.change)
+        assert delivered(document, 90) > 0.5, name
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("network", [name for name in NETWORKS if name not in LARGE])
+def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
+    """With flooding, which needs nothing but accepted links. Large networks are left to the test of all triples."""
+    before = {**PLAIN, "protocol": {"name": "flooding"}, "topology": NETWORKS[network]}
+    for title, radio in RADIOS.items():
+        proposal, document = user.choose(before, "radio", radio)
+        if not proposal.problem:
+            assert delivered(document, 56 if radio["kind"] == "log-distance" else 20) > 0.5, title
