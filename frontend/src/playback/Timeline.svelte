@@ -54,7 +54,15 @@
       run.state.achieved < run.state.speed * 0.8 &&
       run.state.replaying === null,
   )
-  const layers = $derived(session.lanes?.labels() ?? run.summary?.layers ?? [])
+  // A node that uses no link yet is correct by itself, which deserves no tick.
+  const layers = $derived(
+    session.lanes?.labels() ??
+      (run.summary?.layers ?? []).map((layer) =>
+        layer.sign === 'ok' && run.headline?.topic === 'measuring'
+          ? { ...layer, sign: 'unchecked' as const }
+          : layer,
+      ),
+  )
   const delivers = $derived(run.offers('publish') && !session.lanes)
   // While a network starts, commands are no faults to recover from.
   const recovery = $derived(run.summary?.stopwatch.start && !session.lanes ? run.state?.recovery : null)

@@ -91,7 +91,7 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
     if (kind[k] !== LinkKind.tree) continue
     const child = state.parent[from[k]!] === to[k]! ? from[k]! : to[k]!
     const size = subtree[child]!
-    const bucket = size === 1 ? 0 : Math.max(1, Math.round(treeWidth(size, n, r) * 4))
+    const bucket = size === 1 || scene.quiet ? 0 : Math.max(1, Math.round(treeWidth(size, n, r) * 4))
     const list = buckets.get(bucket)
     if (list) list.push(k)
     else buckets.set(bucket, [k])
