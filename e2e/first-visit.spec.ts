@@ -9,6 +9,9 @@ const MOST_CONTROLS = { newcomer: 4, returning: 27 }
 const controls = (page: Page): Promise<number> =>
   page.locator('button, a[href], input, select, textarea, summary').filter({ visible: true }).count()
 
+/** The same holds for script, in bytes without compression: new code on the first screen must make room for itself. */
+const MOST_SCRIPT = { newcomer: 418_361, returning: 418_361 }
+
 const without = (all: Set<string>, some: Set<string>): Set<string> =>
   new Set([...all].filter((one) => !some.has(one)))
 
@@ -63,6 +66,27 @@ test('a first visit shows a living network at once', async ({ page }) => {
   await until(page, () => window.ringcast.publications.length > 0)
   expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.returning)
 })
+
+for (const visitor of ['newcomer', 'returning'] as const)
+  test.describe(`the first screen (${visitor})`, () => {
+    test.use({ newcomer: visitor === 'newcomer' })
+
+    test('loads no more script than its limit', async ({ page }) => {
+      const sizes = new Map<string, Promise<number>>()
+      page.on('request', (request) => {
+        if (request.resourceType() !== 'script') return
+        const size = request.response().then(async (response) => (await response?.body())?.length ?? 0)
+        sizes.set(request.url(), size)
+      })
+      await page.goto('/')
+      await live(page)
+      await until(page, () => window.ringcast.publications.length > 0)
+      await rested(page)
+      const bytes = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size, 0)
+      expect(bytes).toBeGreaterThan(0)
+      expect(bytes, [...sizes.keys()].join('\n')).toBeLessThanOrEqual(MOST_SCRIPT[visitor])
+    })
+  })
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test(`until the run is there, the page waits in its own colours: ${colorScheme} @slow`, async ({

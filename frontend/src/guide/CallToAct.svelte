@@ -14,7 +14,8 @@
   let at = $state.raw<Point>({ x: 0, y: 0 })
   $effect(() => {
     const publication = run.publications.findLast(({ final }) => final)
-    if (!publication) return
+    // When the introduction starts again, the publications are those of the previous run until the server has answered.
+    if (!publication || !run.welcomed) return
     const { world, state, flights } = run.model
     const route = routeOf(flights, publication.number)
     introduction.before = { publication, route }

@@ -1,0 +1,266 @@
+/** Back and Forward. frontend/src/state/places.test.ts checks the rules for entries over all short sequences. */
+import { cp, writeFile } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Locator, Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { clickNode, expect, live, menuItem, newRun, openMesh, openNetworks } from './page.ts'
+import { openScenario, until, watcherOf } from './page.ts'
+
+const SWEEPS = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
+const SWEEP = '5220bb464c5ff1a1'
+
+const line = (name: string) => ({
+  version: 1,
+  name,
+  topology: { kind: 'line', n: 5 },
+  protocol: { name: 'flooding' },
+  events: [
+    { t: 0.1, do: 'subscribe', node: '4', channel: 'c' },
+    { t: 0.2, do: 'fail-link', link: ['2', '3'] },
+    { t: 0.3, do: 'publish', node: '0', channel: 'c' },
+  ],
+  duration_s: 600,
+})
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
+const entries = (page: Page): Promise<number> => page.evaluate(() => history.length)
+const sessionOf = (page: Page): Promise<string> => page.evaluate(() => window.ringcast.session)
+const shows = (page: Page, id: string): Promise<unknown> =>
+  page.waitForFunction((wanted) => window.ringcast?.live && window.ringcast.session === wanted, id)
+
+/** Moves through the history, and returns as soon as the browser has arrived. */
+const go = (page: Page, by: number): Promise<unknown> =>
+  page.evaluate(
+    (delta) =>
+      new Promise((arrived) => {
+        addEventListener('popstate', () => arrived(null), { once: true })
+        history.go(delta)
+      }),
+    by,
+  )
+
+/** Switches a node off and pauses. Returns a check that the same run is shown at the same moment. */
+async function leaveWithFault(page: Page, id: string): Promise<() => Promise<unknown>> {
+  await clickNode(page, id)
+  await menuItem(page, 'Switch off')
+  await page.waitForFunction((node) => window.ringcast.node(node)?.alive === false, id)
+  await button(page, 'Pause').click()
+  await until(page, () => !window.ringcast.playing)
+  const t = await page.evaluate(() => window.ringcast.t)
+  return () =>
+    page.waitForFunction(
+      ([node, left]) => {
+        const view = window.ringcast
+        return (
+          view?.live && view.node(node)?.alive === false && Math.abs(view.t - left) < 0.01 && !view.playing
+        )
+      },
+      [id, t] as const,
+    )
+}
+
+test('Back returns to a run as it was left, and takes the viewers along', async ({ page }) => {
+  await openMesh(page)
+  const isAsLeft = await leaveWithFault(page, 'K')
+  const first = await sessionOf(page)
+  const viewer = await watcherOf(page)
+  const viewerEntries = await entries(viewer)
+  await page.bringToFront()
+  await openScenario(page, line('Second'))
+  const second = await sessionOf(page)
+  await openScenario(page, line('Third'))
+  const third = await sessionOf(page)
+  await shows(viewer, third)
+
+  // Without waiting for the runs in between.
+  for (const by of [-1, -1, 1, -1]) await go(page, by)
+  await isAsLeft()
+  await shows(page, first)
+  await shows(viewer, first)
+  await expect(viewer).toHaveURL(`/#watch.${first}`)
+  expect(await entries(viewer)).toBe(viewerEntries)
+
+  await go(page, 1)
+  await shows(page, second)
+  await until(page, () => window.ringcast.playing)
+  await shows(viewer, second)
+})
+
+test('a run whose session the server has deleted is replayed @slow', async ({ page, server }) => {
+  await openMesh(page)
+  const isAsLeft = await leaveWithFault(page, 'K')
+  const first = await sessionOf(page)
+  await openScenario(page, line('Second'))
+  await until(page, () => /"link":"s/.test(sessionStorage.getItem('ringcast.visited') ?? ''))
+  await newRun(page, () => server.endSessions())
+  await page.goBack()
+  await isAsLeft()
+  expect(await sessionOf(page)).not.toBe(first)
+  await expect(page.getByText('It was simulated again')).toBeVisible()
+})
+
+test('a frame adds no entry to the history of its host page @slow', async ({ page, server }) => {
+  const host = test.info().outputPath('course.html')
+  await writeFile(
+    host,
+    `<iframe src="${server.url}/?embed=#lesson.publish-subscribe" width="1400" height="850"></iframe>`,
+  )
+  await page.goto(pathToFileURL(host).href)
+  const before = await entries(page)
+  const frame = page.frameLocator('iframe')
+  await frame.getByRole('button', { name: /^Step 2/ }).click()
+  await expect(frame.getByRole('group', { name: 'Step 2' })).toBeVisible()
+  await frame.getByRole('button', { name: 'Start again' }).click()
+  await expect(frame.getByRole('group', { name: 'Step 1' })).toBeVisible()
+  await frame.getByRole('button', { name: 'Close the lessons' }).click()
+  await expect(frame.getByRole('complementary', { name: 'Lessons' })).toBeHidden()
+  expect(await entries(page)).toBe(before)
+})
+
+test(
+  'Back and Forward replay the runs of a page that was reloaded @slow',
+  { tag: '@static' },
+  async ({ page, home }) => {
+    await page.goto(`${home}#lesson.publish-subscribe`)
+    await live(page)
+    await button(page, 'Close the lessons').click()
+    await openScenario(page, line('First'))
+    const isAsLeft = await leaveWithFault(page, '1')
+    await openScenario(page, line('Second'))
+    await until(page, () => {
+      const kept = JSON.parse(sessionStorage.getItem('ringcast.visited') ?? '[]') as { link: string }[]
+      return Boolean(kept.at(-2)?.link)
+    })
+    await page.reload()
+    await live(page)
+    await page.goBack()
+    await isAsLeft()
+    await go(page, -2)
+    await expect(page.getByRole('group', { name: 'Step 1' })).toBeVisible()
+  },
+)
+
+test.describe('a newcomer', () => {
+  test.use({ newcomer: true })
+
+  test('visits every kind of place, and finds each again by Back, Forward, jumps and reloads @slow', async ({
+    page,
+    ownServer,
+  }) => {
+    test.setTimeout(300_000)
+    await cp(SWEEPS, join(ownServer.data, 'sweeps'), { recursive: true })
+    await ownServer.up()
+    // The editor would start Python, which this test does not need.
+    await page.route('**/page/', () => undefined)
+    const lessons = page.getByRole('complementary', { name: 'Lessons' })
+    const code = page.getByTestId('editor').locator('.cm-content')
+    const marks = {
+      introduction: button(page, 'Skip introduction'),
+      lessons: lessons.getByRole('heading', { name: 'Lessons', exact: true }),
+      step1: lessons.getByRole('group', { name: 'Step 1' }),
+      step2: lessons.getByRole('group', { name: 'Step 2' }),
+      exercise: lessons.getByRole('group', { name: 'Exercise' }),
+      code: code.filter({ hasText: '# mine' }),
+      why: page.getByTestId('why'),
+      drawing: page.getByRole('dialog', { name: 'New network' }),
+      sweep: page.getByRole('main', { name: 'Sweep' }),
+      chart: page.getByTestId('sweep-chart'),
+    }
+    type Mark = keyof typeof marks
+    const places: { name: string; check: () => Promise<void> }[] = []
+
+    async function showsOnly(wanted: Mark[]): Promise<void> {
+      const names = Object.keys(marks) as Mark[]
+      const visible = async (): Promise<Mark[]> => {
+        const found = await Promise.all(names.map((name) => marks[name].isVisible()))
+        return names.filter((_, i) => found[i])
+      }
+      await expect.poll(visible, { intervals: [50] }).toEqual(wanted)
+    }
+
+    /** Notes the place that the latest action has led to, which must have added exactly one entry. */
+    async function arrive(title: RegExp, wanted: Mark[], more?: () => Promise<unknown>): Promise<void> {
+      await showsOnly(wanted)
+      const url = page.url()
+      const check = async (): Promise<void> => {
+        await showsOnly(wanted)
+        await live(page)
+        await expect(page).toHaveTitle(title)
+        await more?.()
+        expect([page.url(), await entries(page)]).toEqual([url, before + places.length])
+      }
+      places.push({ name: `${places.length + 1}. ${title.source}`, check })
+      await check()
+    }
+    const sameRun = async (): Promise<() => Promise<unknown>> => {
+      const id = await sessionOf(page)
+      return () => shows(page, id)
+    }
+
+    const before = await entries(page)
+    await page.goto(ownServer.url)
+    await arrive(/^Introduction/, ['introduction'], () => expect(button(page, /router off/)).toBeEnabled())
+    await marks.introduction.click()
+    await arrive(/^(?!Introduction).+ — Ringcast/, [], await sameRun())
+    await openScenario(page, line('A line'))
+    await until(page, () => window.ringcast.t > 3)
+    const isAsLeft = await leaveWithFault(page, '1')
+    await arrive(/^A line/, [], isAsLeft)
+    await button(page, 'Deselect').click()
+    await button(page, /^(Why\?|Its route)$/).click()
+    await arrive(/^Why\? — A line/, ['why'], isAsLeft)
+    await button(page, 'Sweep').click()
+    await arrive(/^New sweep/, ['sweep'], isAsLeft)
+    await marks.sweep.locator('button.entry').first().click()
+    await page.getByRole('combobox', { name: 'Measure' }).selectOption('stabilised_s.pubsub')
+    await page.getByRole('button', { name: '3 did not heal' }).click()
+    await arrive(/^(?!New sweep|A line)/, ['sweep', 'chart'], () =>
+      expect(page.getByTestId('sweep-run')).toHaveAttribute('data-run', '0'),
+    )
+    await newRun(page, () => button(page, 'Open this run').click())
+    await arrive(/ — Ringcast/, [], await sameRun())
+    await openNetworks(page)
+    await button(page, 'New network').click()
+    await arrive(/^Network editor/, ['drawing'])
+    await page.keyboard.press('Escape')
+    await arrive(/^(?!Network editor)/, [], await sameRun())
+    await button(page, 'Lessons').click()
+    await arrive(/^Lessons/, ['lessons'], await sameRun())
+    await lessons.getByRole('button', { name: 'Publish and subscribe' }).click()
+    await arrive(/^Publish and subscribe, step 1/, ['step1'])
+    await lessons.getByRole('button', { name: /^Step 2/ }).click()
+    await arrive(/^Publish and subscribe, step 2/, ['step2'])
+    await lessons.getByRole('button', { name: /^Lesson 1 of/ }).click()
+    await arrive(/^Lessons/, ['lessons'])
+    await lessons.getByRole('button', { name: 'Write flooding' }).click()
+    await code.click()
+    await page.keyboard.press('ControlOrMeta+Home')
+    await page.keyboard.insertText('# mine\n')
+    await arrive(/^Exercise/, ['exercise', 'code'])
+
+    let at = places.length - 1
+    async function visit(to: number, how: string): Promise<void> {
+      await test.step(`${how} from ${places[at]?.name} to ${places[to]?.name}`, async () => {
+        await (to === at ? page.reload() : go(page, to - at))
+        at = to
+        await places[to]?.check()
+      })
+    }
+    while (at > 0) await visit(at - 1, 'Back')
+    while (at < places.length - 1) await visit(at + 1, 'Forward')
+    // Jumps combine places that are not neighbours. The stride reaches every place, as it is coprime to their number.
+    expect(places).toHaveLength(14)
+    for (const _ of places) {
+      await visit((at + 5) % places.length, 'a jump')
+      await visit(at, 'a reload')
+    }
+
+    const addresses = await page.evaluate(() => JSON.stringify([history.state, location.href]))
+    const tokens = await page.evaluate(() => sessionStorage.getItem('ringcast.visited') ?? '')
+    for (const { token } of JSON.parse(tokens) as { token: string }[]) expect(addresses).not.toContain(token)
+    await visit(0, 'a jump')
+    await page.goBack()
+    expect(page.url(), 'Back from the first place leaves the site').toBe('about:blank')
+  })
+})
