@@ -56,7 +56,11 @@ function findProblems(): string[] {
     const { backgroundColor, backgroundImage } = style(element)
     // A large drawing that is hidden from screen readers marks something in the picture below it.
     if (element.localName === 'svg') return element.clientWidth < 100 || element.ariaHidden !== 'true'
-    return element.matches('canvas, img') || backgroundImage !== 'none' || !/[,/] 0\)$/.test(backgroundColor)
+    return (
+      element.matches('canvas, img') ||
+      backgroundImage !== 'none' ||
+      !/^rgba.*, 0\)$|\/ 0\)$/.test(backgroundColor)
+    )
   }
 
   /** The ancestors whose overflow applies to an element, and the element itself if the part lies inside it. */
@@ -159,7 +163,8 @@ function findProblems(): string[] {
     cover.contains(element) ||
     (kind !== 'text' && element.contains(cover)) ||
     (cover.closest('[role=dialog]')?.contains(element) ?? true) === false ||
-    // The arrow of a select, and the inline parts of a line.
+    // The arrow of a select, and the parts of a label or button.
+    (element.matches('select') && element.nextElementSibling === cover && cover.matches('svg')) ||
     (element.closest('label, button')?.contains(cover) ?? false) ||
     (element.contains(cover) && style(cover).position === 'static')
 

@@ -76,7 +76,7 @@
   {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />
   {:else}
     {#if ui.lesson === null}<NobodyListens />{/if}
-    {#if !ui.offering}{@render children()}{/if}
+    {@render children()}
   {/if}
 {/if}
 

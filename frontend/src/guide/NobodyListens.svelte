@@ -4,8 +4,6 @@
   import { plural } from '../util/format'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import { media } from '../util/media.svelte'
-  import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
 
   let dismissed = $state('')
@@ -20,14 +18,9 @@
       !run.events.some((event) => event.do === 'subscribe' && (event.t ?? 0) >= (run.summary?.t ?? 0)) &&
       dismissed !== run.session,
   )
-  // On the phone the sheet of the selection is at the same place.
-  const shown = $derived(empty && !ui.placing && !(media.compact && run.selection))
-  $effect(() => {
-    ui.offering = shown
-  })
 </script>
 
-{#if shown}
+{#if empty}
   <aside class="message" aria-label="No subscribers">
     <div class="text">
       <h2>No subscribers yet</h2>

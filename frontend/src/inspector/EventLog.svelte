@@ -176,9 +176,9 @@
     white-space: nowrap;
     border-radius: 0;
   }
-  .line > span {
-    overflow: hidden;
-    text-overflow: ellipsis;
+  .line > :nth-child(3) {
+    white-space: normal;
+    overflow-wrap: anywhere;
   }
   .line > :global(.ic) {
     color: var(--ink-3);

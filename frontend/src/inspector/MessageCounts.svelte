@@ -144,9 +144,7 @@
   }
   .who {
     color: var(--ink-2);
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   .n {
     font-weight: 600;
@@ -184,8 +182,7 @@
   }
   .bars .mono {
     color: var(--ink-2);
-    overflow: hidden;
-    text-overflow: ellipsis;
+    overflow-wrap: anywhere;
   }
   .bars .n {
     font-weight: 400;

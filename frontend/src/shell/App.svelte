@@ -85,7 +85,8 @@
       case 'i':
       case 'I':
         if (codeBeside && !media.compact) ui.source = null
-        void tick().then(() => document.querySelector<HTMLElement>('#inspector')?.focus())
+        ui.sheetOpen = !inspects && comparison.inspected.selection !== null
+        void tick().then(() => document.querySelector<HTMLElement>('#inspector, .sheet > .link')?.focus())
         return true
       case '/':
         ui.finding = introduction.shows('layers') && !ui.presenting

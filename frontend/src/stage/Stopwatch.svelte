@@ -97,11 +97,7 @@
     color: var(--legit);
   }
   .sub {
-    display: -webkit-box;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
-    overflow: hidden;
+    display: block;
     line-height: 1.25;
     color: var(--ink-2);
     overflow-wrap: anywhere;

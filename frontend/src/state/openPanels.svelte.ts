@@ -64,8 +64,6 @@ class Ui {
   pointed = $state.raw<readonly string[]>([])
   /** The presenter writes a question to the hall. */
   asking = $state(false)
-  /** The panel "No subscribers yet" is shown. */
-  offering = $state(false)
 
   present(on: boolean): void {
     if (on === this.presenting) return

@@ -1,8 +1,10 @@
 <!-- Stands in for a part of the page whose script could not be loaded. -->
+<script lang="ts">
+  const reload = (): void => location.reload()
+</script>
+
 <p role="alert">
-  This part of the page could not be loaded. <button class="link" onclick={() => location.reload()}>
-    Reload the page
-  </button>
+  This part of the page could not be loaded. <button class="link" onclick={reload}> Reload the page </button>
 </p>
 
 <style>
