@@ -58,6 +58,8 @@ test('the page asks once for the key for sweeps @slow', async ({ page, ownServer
   page.on('request', (request) => addresses.push(request.url()))
   await openMesh(page, ownServer.url)
   await page.getByRole('button', { name: 'Sweep' }).click()
+  await expect(page.getByText('need a key from its operator')).toBeVisible()
+  await page.getByRole('button', { name: 'Set up your own' }).click()
   await page.getByRole('button', { name: /^Lease s\b/ }).click()
   await page.getByRole('button', { name: 'Start the sweep' }).click()
   const dialog = page.getByRole('dialog', { name: 'Sweeps on this server need a key' })

@@ -66,6 +66,7 @@ test('a sweep belongs to the page that started it, without a cookie @slow', asyn
   })
   await openMesh(page)
   await page.getByRole('button', { name: 'Sweep' }).click()
+  await page.getByRole('button', { name: 'Set up your own' }).click()
   await page.getByRole('button', { name: /^Lease s\b/ }).click()
   await page.getByRole('button', { name: 'Start the sweep' }).click()
   // This server has no Spark, so the sweep fails. Only its owner may resume it.

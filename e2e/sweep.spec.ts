@@ -56,6 +56,7 @@ test.describe('a sweep', () => {
     await openScenario(page, SCENARIO)
 
     await page.getByRole('button', { name: 'Sweep' }).click()
+    await page.getByRole('button', { name: 'Set up your own' }).click()
     await expect(page).toHaveURL(/\/sweep$/)
     await page.getByRole('searchbox', { name: 'Search parameters' }).fill('degree')
     await page.getByRole('button', { name: /^Mean degree/ }).click()
@@ -124,6 +125,47 @@ test.describe('a sweep', () => {
     await expect(picked).toHaveAttribute('data-digest', `${digest}`)
   })
 
+  test('answers a ready question after two clicks, also after a reload @slow', async ({ page }) => {
+    await page.goto('/')
+    await live(page)
+    const events = [{ t: 0, do: 'fail-node', node: '3' }]
+    await openScenario(page, { ...SCENARIO, workload: undefined, events })
+
+    await page.getByRole('button', { name: 'Sweep' }).click()
+    const questions = page.getByRole('list', { name: 'Ready questions' }).getByRole('listitem')
+    await expect(questions).toHaveText([
+      /How does loss affect delivery\?.*\d+ runs.*adds a publisher/s,
+      /Which protocol heals fastest after this fault\?.*3 fails/s,
+      /How does cost grow with size\?/,
+    ])
+    await expect(page.getByRole('searchbox', { name: 'Search parameters' })).toBeHidden()
+    await page.getByRole('button', { name: 'How does loss affect delivery?' }).click()
+
+    await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
+    const finding = page.getByTestId('finding')
+    await expect(finding).toHaveText(
+      /^Delivery ratio falls from 100\s% to [\d.]+\s% as loss grows from\s0 to\s0.5$/,
+    )
+    await expect(page.getByTestId('finding-details')).toContainText('±')
+    const answer = await finding.innerText()
+    await page.reload()
+    await expect(finding).toHaveText(answer)
+  })
+
+  test('opens a ready question in the form, and returns to the questions @slow', async ({ page }) => {
+    await page.goto('/')
+    await live(page)
+    await openScenario(page, SCENARIO)
+    await page.getByRole('button', { name: 'Sweep' }).click()
+    await page.getByRole('button', { name: 'Edit question 3' }).click()
+    await expect(page.getByRole('textbox', { name: 'Values of Nodes' })).toHaveValue('10, 20, 40, 80')
+    await expect(page.getByRole('button', { name: 'Start the sweep' })).toBeEnabled()
+    await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeFocused()
+    await page.getByRole('button', { name: 'Back to the run' }).click()
+    await page.getByRole('button', { name: 'Sweep' }).click()
+    await expect(page.getByRole('list', { name: 'Ready questions' })).toBeVisible()
+  })
+
   test('of an imported network gets traffic, and values that go together @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
@@ -138,6 +180,7 @@ test.describe('a sweep', () => {
     await newRun(page, () => panel.getByRole('button', { name: 'Start' }).click())
 
     await page.getByRole('button', { name: 'Sweep' }).click()
+    await page.getByRole('button', { name: 'Set up your own' }).click()
     await expect(page.getByRole('button', { name: 'Start without traffic' })).toBeVisible()
     await expect(page.getByText('Nobody subscribes in this run')).toBeVisible()
     await page.getByRole('button', { name: 'Add traffic' }).click()
@@ -202,6 +245,7 @@ test.describe('a sweep', () => {
     await live(page)
     await openScenario(page, SCENARIO)
     await page.getByRole('button', { name: 'Sweep' }).click()
+    await page.getByRole('button', { name: 'Set up your own' }).click()
     const listed = (group: string) => page.getByRole('region', { name: group }).getByRole('button')
     await listed('Network').filter({ hasText: 'Leipzig mesh' }).click()
     const form = page.locator('form')

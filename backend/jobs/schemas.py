@@ -58,6 +58,14 @@ class SweepEstimate(BaseModel):
     warnings: list[str] = Field(description="what to know before starting")
 
 
+class SweepAvailability(BaseModel):
+    """What a user should know before starting a sweep on this server."""
+
+    refusal: str | None = Field(description="why this server runs no sweeps; null: it runs sweeps")
+    warning: str | None = Field(description="why a sweep may fail; null: no reason is known")
+    needs_key: bool = Field(description="whether starting a sweep needs the operator's key")
+
+
 class SweepValues(BaseModel):
     """Which values of an axis can be simulated."""
 

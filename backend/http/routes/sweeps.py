@@ -23,6 +23,7 @@ from backend.jobs.job import SweepJob
 from backend.jobs.limits import load_within_limits, spark_advice
 from backend.jobs.schemas import (
     Job,
+    SweepAvailability,
     SweepDocument,
     SweepDots,
     SweepEstimate,
@@ -48,18 +49,27 @@ FREE_CHUNKS = 32
 """Reading so few files takes milliseconds, so a class can follow a small sweep without using up its rate limit."""
 
 
+@router.get("/availability", Where.SERVER, Cost.FREE)
+async def availability(server: Server) -> SweepAvailability:
+    """Whether this server runs sweeps, and whether they need a key."""
+    advice, trouble = spark_advice(), server.jobs.scheduler.trouble
+    refusal = advice and f"This server cannot run sweeps: it {advice}"
+    if server.settings.max_sweeps == 0:
+        refusal = "Sweeps are disabled on this server."
+    warning = trouble and f"Spark could not be used the last time: {trouble}"
+    return SweepAvailability(refusal=refusal, warning=warning, needs_key=bool(server.settings.sweep_key))
+
+
 @router.post("/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503) | REFUSED)
 async def estimate(server: Server, document: SweepDocument, may_sweep: MaySweep) -> SweepEstimate:
     """Validate a sweep and estimate its cost. This also starts Spark, unless the request lacks the server's key."""
     sweep = await load_within_limits(document, server.settings)
-    scheduler, advice = server.jobs.scheduler, spark_advice()
-    if advice is None and may_sweep:
+    scheduler, state = server.jobs.scheduler, await availability(server)
+    if state.refusal is None and may_sweep:
         scheduler.prepare(sweep)
     answer = await estimates.estimate_in_thread(sweep, server.settings.master, scheduler.worker.ready)
-    if advice is not None:
-        answer.warnings.insert(0, f"This server cannot run sweeps: it {advice}")
-    elif scheduler.trouble is not None:
-        answer.warnings.insert(0, f"Spark could not be used the last time: {scheduler.trouble}")
+    if warning := state.refusal or state.warning:
+        answer.warnings.insert(0, warning)
     return answer
 
 

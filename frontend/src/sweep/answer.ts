@@ -10,6 +10,8 @@ export interface Answer {
   details: string[]
   /** The intervals do not tell yet; more seeds may. */
   open: boolean
+  /** A sentence with the confidence intervals behind the headline. */
+  uncertainty?: string
 }
 
 export const answer = (headline: string, open = false): Answer => ({ headline, details: [], open })
@@ -20,9 +22,12 @@ export const NOT_YET = 'it is not yet clear'
 const AMID: Record<string, string> = { topology: 'on', radio: 'with', protocol: 'with' }
 export const amid = (dim: Dimension): string => AMID[dim.key] ?? 'at'
 
+/** The path of the number of nodes. */
+export const SIZE = 'topology.n'
+
 /** "loss", but "the network". */
 export const named = ({ key, title }: Dimension): string =>
-  `${isComposite(key) ? 'the ' : ''}${title.toLowerCase()}`
+  key === SIZE ? 'the number of nodes' : `${isComposite(key) ? 'the ' : ''}${title.toLowerCase()}`
 
 /** "protocols", "values of lease" */
 export const kinds = ({ key, title }: Dimension): string =>

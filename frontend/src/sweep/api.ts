@@ -4,6 +4,7 @@ import { json, part, post } from '../wire/api'
 import { socketUrl } from '../wire/connection'
 import type {
   Job,
+  SweepAvailability,
   SweepDots,
   SweepEstimate,
   SweepFailure,
@@ -37,6 +38,7 @@ const withKey = <T>(path: string, options: RequestInit, asks = true): Promise<T>
   }, asks)
 
 export const sweepsApi = {
+  availability: () => json<SweepAvailability>('/api/sweeps/availability'),
   estimate: (document: SweepDocument, signal: AbortSignal) =>
     withKey<SweepEstimate>('/api/sweeps/estimate', { ...post(document), signal }, false),
   values: (document: SweepDocument, path: string) =>

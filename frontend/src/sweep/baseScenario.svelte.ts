@@ -71,9 +71,19 @@ export class BaseScenario {
   /** Has the server write down the network of the run. Throws ApiError. */
   async writeNetwork(): Promise<void> {
     if (!this.source) return
-    const { version, seed = 1, topology, protocol, duration_s } = this.source
-    const text = JSON.stringify({ version, seed, topology, protocol, duration_s })
-    const { topology: written } = await api.upload(new File([text], 'scenario.json'))
-    this.written = { from: topology, topology: written as Topology }
+    const { topology } = this.source
+    this.written = { from: topology, topology: await writtenNetwork(this.source) }
   }
+}
+
+/** The network of a scenario as a list of nodes and links, which is the same for every seed. Throws ApiError. */
+export async function writtenNetwork({
+  version,
+  seed = 1,
+  topology,
+  protocol,
+  duration_s,
+}: Scenario): Promise<Topology> {
+  const text = JSON.stringify({ version, seed, topology, protocol, duration_s })
+  return (await api.upload(new File([text], 'scenario.json'))).topology as Topology
 }

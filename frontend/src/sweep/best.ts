@@ -24,7 +24,7 @@ interface Ranking {
 /** A headline has room for so many outcomes. */
 const MOST_CLAUSES = 3
 
-function ranked(cells: readonly Cell[], measure: Measure, relate: Relate): Ranking {
+export function ranked(cells: readonly Cell[], measure: Measure, relate: Relate): Ranking {
   const at = cells[0]?.xi ?? 0
   const sign = measure.better === 'less' ? 1 : -1
   const fair = cells.filter(({ biased }) => !biased)

@@ -20,6 +20,10 @@ class Draft {
   protocols = $state.raw<Protocol[]>([])
   private networks = $state.raw<CatalogueEntry[]>([])
   readonly scenario = new BaseScenario()
+  /** Whether the full form is shown instead of the ready questions. */
+  editing = $state(false)
+  /** Why the protocols and the schema could not be loaded. */
+  loadProblem = $state.raw<Problem | null>(null)
   origin = $state('')
   /** Empty: the default title. */
   name = $state('')
@@ -109,8 +113,9 @@ class Draft {
         api.schema('scenario'),
         api.networks(),
       ])
+      this.loadProblem = null
     } catch (error) {
-      this.problem = asProblem(error)
+      this.problem = this.loadProblem = asProblem(error)
     }
   }
 
@@ -217,6 +222,7 @@ class Draft {
   /** Starts from a copy of a document. `origin` says in words where it comes from. */
   copyDocument(document: SweepDocument, origin = 'Copy of another sweep'): void {
     this.origin = origin
+    this.editing = true
     const { version: _, name, base, axes, repetitions, first_seed, compare, metrics, ...rest } = document
     this.scenario.start(base)
     this.name = name

@@ -1,10 +1,10 @@
 /** Answers "How does it change the measure?" and "Does it matter?". In these cells `xi` is the place along the axis. */
-import { capitalise } from '../util/format'
-import { NOT_YET, amid, answer, kinds, named, where } from './answer'
+import { capitalise, times } from '../util/format'
+import { NOT_YET, SIZE, amid, answer, kinds, named, where } from './answer'
 import type { Answer } from './answer'
 import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
-import { alike, below, few, groupsOf, mean } from './intervals'
+import { alike, below, few, groupsOf, mean, withInterval } from './intervals'
 import { formatMeasure } from './measures'
 import type { Measure } from './measures'
 import type { Cell } from './results'
@@ -34,6 +34,24 @@ const verb = (word: string, { counted }: Measure): string => (counted ? word : `
 
 /** Describes how a single line changes with a number. */
 export function trend(line: readonly Cell[], measure: Measure, x: Dimension): Answer {
+  const found = headlineOf(line, measure, x)
+  const along = ordered(line, x)
+  const [first, last] = [along[0], along.at(-1)]
+  if (!first || !last || line.some(few)) return found
+  const middle = along.length > 2 ? along.slice(along.length >> 1).slice(0, 1) : []
+  const means = [first, ...middle, last].map(
+    (cell) =>
+      `${withInterval(cell, measure)} ${x.key === SIZE ? `with ${x.names[cell.xi]} nodes` : where(x, [cell.xi])}`,
+  )
+  const grows = x.key === SIZE && measure.counted && mean(first) > 0 && shapeOf(line, x) === 'rise'
+  const nodes = Number(x.values[last.xi]) / Number(x.values[first.xi])
+  const details = grows
+    ? [`That is ${times(mean(last) / mean(first))} as many for ${times(nodes)} as many nodes.`]
+    : []
+  return { ...found, details, uncertainty: `Means with 95 % confidence intervals: ${means.join(', ')}.` }
+}
+
+function headlineOf(line: readonly Cell[], measure: Measure, x: Dimension): Answer {
   const name = capitalise(measure.title)
   const [along, sorted] = [ordered(line, x), byMean(line)]
   const [first, last, lowest, highest] = [along[0], along.at(-1), sorted[0], sorted.at(-1)]

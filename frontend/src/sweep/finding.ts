@@ -7,6 +7,7 @@ import { whichIsBest } from './best'
 import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
 import { effectOf, trend } from './effect'
+import { HEALING_TIME, whichHealsFastest } from './healing'
 import { few, relating } from './intervals'
 import { DELIVERY_RATIO, formatMeasure, formatMean, unitOf } from './measures'
 import type { Measure } from './measures'
@@ -60,11 +61,6 @@ export function findingOf(shown: Shown): Answer {
 
 function answerOf(shown: Shown): Answer {
   const name = capitalise(shown.measure.title)
-  const unhealed = unhealedRuns(shown.cells)
-  if (unhealed) {
-    const runs = shown.cells.reduce((sum, { spread }) => sum + spread.n, unhealed)
-    return answer(`${name}: ${count(unhealed)} of ${plural(runs, 'run')} did not heal`)
-  }
   // The axis that is asked about comes first, wherever the chart has it. A third axis is held at its first value.
   const roles = [
     { dim: shown.x, at: (c: Cell) => c.xi },
@@ -75,6 +71,15 @@ function answerOf(shown: Shown): Answer {
     ...roles.filter(({ dim }) => dim?.key === shown.compared),
     ...roles.filter(({ dim }) => dim?.key !== shown.compared),
   ]
+  if (asked?.dim && asked.dim.key === shown.compared && !other && shown.measure.name === HEALING_TIME) {
+    const compared = shown.cells.map((c) => ({ ...c, si: asked.at(c), xi: 0 }))
+    return whichHealsFastest(compared, shown.measure, asked.dim, relating(shown.differences, HEALING_TIME))
+  }
+  const unhealed = unhealedRuns(shown.cells)
+  if (unhealed) {
+    const runs = shown.cells.reduce((sum, { spread }) => sum + spread.n, unhealed)
+    return answer(`${name}: ${count(unhealed)} of ${plural(runs, 'run')} did not heal`)
+  }
   const cells = shown.cells
     .map((c) => ({ ...c, si: asked?.at(c) ?? 0, xi: other?.at(c) ?? 0, fi: third?.at(c) ?? 0 }))
     .filter((c) => c.fi === 0 && c.spread.mean !== null)

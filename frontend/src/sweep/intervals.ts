@@ -1,11 +1,21 @@
 /** What the confidence intervals of a sweep's points allow one to say about them. */
 import type { SweepDifference } from '../wire/messages.gen'
+import { formatMean, unitOf } from './measures'
+import type { Measure } from './measures'
 import type { Cell } from './results'
 
 export const mean = (cell: Cell): number => cell.spread.mean ?? 0
 
 /** Too few runs for an interval. */
 export const few = ({ spread: s }: Cell): boolean => s.n < 2 || s.ci95_low === null || s.ci95_high === null
+
+/** The mean and half its confidence interval: "4.50 ± 0.31 s". */
+export function withInterval(cell: Cell, measure: Measure): string {
+  const { name, size } = unitOf(measure, [mean(cell)])
+  const half = few(cell) ? null : (cell.spread.ci95_high ?? NaN) - mean(cell)
+  const [value, margin] = formatMean(mean(cell), half, measure, size)
+  return [value, margin && `± ${margin}`, name].filter(Boolean).join(' ')
+}
 
 /** Equal but for rounding errors. */
 export const equal = (a: number, b: number): boolean =>

@@ -17,6 +17,11 @@ class SweepKey {
   /** For a browser that keeps nothing. */
   private key: string | null = null
 
+  /** Whether this browser has a key. */
+  get known(): boolean {
+    return Boolean(this.key ?? readText(inBrowser, STORED))
+  }
+
   /** Makes a request with the key. If that is missing or wrong, it `asks` for one, or else goes on without. */
   async send<T>(request: (headers: Record<string, string>) => Promise<T>, asks: boolean): Promise<T> {
     const key = this.key ?? readText(inBrowser, STORED)

@@ -1520,6 +1520,16 @@ export interface StoredLink {
   kept_until: string;
 }
 
+/** What a user should know before starting a sweep on this server. */
+export interface SweepAvailability {
+  /** why this server runs no sweeps; null: it runs sweeps */
+  refusal: string | null;
+  /** why a sweep may fail; null: no reason is known */
+  warning: string | null;
+  /** whether starting a sweep needs the operator's key */
+  needs_key: boolean;
+}
+
 /** Point b minus point a, which differ on the compared axis only. Runs with the same seed form a pair. */
 export interface SweepDifference {
   point_a: number;

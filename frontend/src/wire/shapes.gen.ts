@@ -282,6 +282,8 @@ export const SHAPES = {
 
   StoredLink: {"fragment": "string", "kept_until": "string"},
 
+  SweepAvailability: {"refusal": {"any": ["string", "null"]}, "warning": {"any": ["string", "null"]}, "needs_key": "boolean"},
+
   SweepDifference: {"point_a": "number", "point_b": "number", "metric": "string", "n": "number", "mean": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}},
 
   SweepDots: {"run": {"list": "number"}, "point": {"list": "number"}, "seed": {"list": "number"}, "value": {"list": "number"}, "of": "number"},

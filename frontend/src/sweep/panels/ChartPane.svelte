@@ -50,7 +50,8 @@
     const varied = (...keys: string[]): boolean => result.dims.some((d) => keys.includes(d.key))
     const size = typeof n === 'number' && !varied('topology', 'topology.n') ? plural(n, 'node') : ''
     const name = varied('protocol') ? '' : (result.protocol?.title ?? '')
-    return [size, name].filter(Boolean).join(', ')
+    const network = varied('topology') ? '' : scenario.name
+    return [network, size, name].filter(Boolean).join(', ')
   })
   const held = $derived(view ? fixedAxes(view, result.dims).map(({ dim, at }) => valueName(dim, at)) : [])
   const shown = $derived(view?.dots ?? false)
@@ -126,9 +127,9 @@
   </div>
 {:else if view && spec}
   <h1 class="page-title" data-testid="finding">{withoutBreaks(finding.headline)}</h1>
-  {#if finding.details.length || finding.open}
+  {#if finding.details.length || finding.uncertainty || finding.open}
     <div class="answer">
-      <p data-testid="finding-details">{finding.details.join(' ')}</p>
+      <p data-testid="finding-details">{[...finding.details, finding.uncertainty ?? ''].join(' ').trim()}</p>
       {#if finding.open}
         <button class="solid" disabled={adding} onclick={() => void addSeeds()}>
           Run with {plural(result.moreSeeds, 'seed')}

@@ -1,0 +1,82 @@
+/** The fault that a question about healing repeats: the latest fault of the run, or else a node failure. */
+import { effectOf, eventTitle, fits } from '../../run/commands'
+import type { CommandName, ScenarioEvent } from '../../run/scenario'
+import { plural } from '../../util/format'
+import type { Protocol } from '../../wire/messages.gen'
+import type { Situation } from './situation'
+
+export interface Fault {
+  /** The earlier, lasting changes of the network. They take place at the start of each run. */
+  before: ScenarioEvent[]
+  events: ScenarioEvent[]
+  /** "A – B fails" */
+  title: string
+  /** Whether it is a fault of the run. */
+  own: boolean
+  notes: string[]
+}
+
+export const RANDOM_FAILURE: Fault = {
+  before: [],
+  events: [{ do: 'fail-node', nodes: { role: 'router', count: 1 } }],
+  title: 'a random node fails',
+  own: false,
+  notes: [],
+}
+
+const DAMAGE: readonly CommandName[] = ['fail-node', 'fail-link', 'remove-node', 'remove-link', 'partition']
+const CHANGES: readonly CommandName[] = ['add-node', 'add-link', 'move-node', 'attach']
+/** Faults that come to an end and mean the same to every protocol. */
+const REPEATABLE: readonly CommandName[] = [...DAMAGE, 'corrupt', 'loss-burst', 'storm']
+const LONGEST_S = 60
+
+const time = ({ t = 0 }: ScenarioEvent): number => t
+
+/** A fault storm may add and remove nodes, which later events may name. With another seed these nodes differ. */
+function reshapes(event: ScenarioEvent): boolean {
+  const { joins_per_s, leaves_per_s } = event as { joins_per_s?: number; leaves_per_s?: number }
+  return Boolean(joins_per_s || leaves_per_s)
+}
+
+/** The latest fault of the run, or else the first fault that is still to come. */
+export function faultOf({ scenario, now, network }: Situation, protocols: readonly Protocol[]): Fault {
+  const all = (scenario.events ?? []).toSorted((a, b) => time(a) - time(b))
+  const end = all.findIndex(reshapes)
+  const events = end < 0 ? all : all.slice(0, end + 1)
+  const faults = events.filter((event) => REPEATABLE.includes(event.do) && effectOf(event) === 'fault')
+  const last = faults.findLast((event) => time(event) <= now) ?? faults[0]
+  if (!last) {
+    const lacks = all.some((event) => effectOf(event) === 'fault')
+      ? 'The faults of this run cannot be repeated with other protocols'
+      : 'This run has no fault yet'
+    return { ...RANDOM_FAILURE, notes: [`${lacks}, so the sweep switches off a random node.`] }
+  }
+  const together = faults.filter((event) => time(event) === time(last))
+  const before = events
+    .slice(0, events.indexOf(together[0] ?? last))
+    .filter((e) => [...DAMAGE, ...CHANGES].includes(e.do) || (effectOf(e) === 'repair' && !('loss' in e)))
+  // The variables of one protocol mean nothing to another protocol.
+  const specific = (event: ScenarioEvent): boolean =>
+    event.field !== undefined || protocols.some((protocol) => !fits(event, protocol))
+  const general = together.map((event): ScenarioEvent => {
+    const { node, nodes, duration_s = 0 } = event
+    if (specific(event)) return { do: 'corrupt', layer: '*', ...(nodes ? { nodes } : { node: node ?? '*' }) }
+    return duration_s > LONGEST_S ? { ...event, duration_s: LONGEST_S } : event
+  })
+  const more = general.length > 1 ? `, with ${plural(general.length - 1, 'other fault')}` : ''
+  return {
+    before: before.map((event) => ({ ...event, t: 0 })),
+    events: general,
+    title: eventTitle(general[0] ?? last, network.nameOf) + more,
+    own: true,
+    notes: together.some(specific)
+      ? ['All variables are corrupted, because each protocol has different variables.']
+      : [],
+  }
+}
+
+/** The events of a run in which the fault begins at `t`, and the time at which the fault is over. */
+export function scheduled({ before, events }: Fault, t: number): { events: ScenarioEvent[]; over: number } {
+  const over = t + Math.max(...events.map(({ duration_s = 0 }) => duration_s))
+  return { events: [...before, ...events.map((event) => ({ ...event, t }))], over }
+}

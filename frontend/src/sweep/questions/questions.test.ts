@@ -1,0 +1,262 @@
+/// <reference types="node" />
+/**
+ * The ready questions about every built-in starting point, with the real engine in a plain loop instead of Spark.
+ *
+ * Every question is always validated. RINGCAST_QUESTIONS says which questions are also simulated: by default those about
+ * three small runs; `reduced`: those about all examples and protocols, with two seeds and two points; `complete`: all.
+ */
+import { execFileSync } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { beforeAll, describe, expect, it } from 'vitest'
+import type { Scenario, Topology } from '../../run/scenario'
+import { worldOf } from '../../run/worldFixture'
+import type { Protocol, SweepSummary } from '../../wire/messages.gen'
+import type { Schema } from '../../wire/schema'
+import { canonicalJson } from '../compositeAxes'
+import { dimensionsOf } from '../dimensions'
+import { runsOf } from '../document'
+import type { ListAxis, SweepDocument } from '../document'
+import { fieldsToVary, titleOfPath } from '../fields'
+import { findingOf } from '../finding'
+import { measureOf } from '../measures'
+import { cellsOf, defaultView } from '../results'
+import { questionsAbout } from './questions'
+import type { Question } from './questions'
+import { needsWriting } from './setting'
+import { shapeOf } from './situation'
+
+interface Start {
+  group: string
+  title: string
+  scenario: Scenario
+  ids: string[]
+  links: [number, number][]
+  judged: boolean
+  written: Topology | null
+}
+type Row = Record<string, number | string | null>
+
+const root = fileURLToPath(new URL('../../../../', import.meta.url))
+function engine<T>(task: string, documents: readonly SweepDocument[] = []): T {
+  const options = {
+    cwd: root,
+    encoding: 'utf8',
+    maxBuffer: 1 << 28,
+    input: JSON.stringify(documents),
+  } as const
+  const module = 'tests.backend.jobs.ready_questions'
+  return JSON.parse(execFileSync(`${root}.venv/bin/python`, ['-m', module, task], options)) as T
+}
+
+const { starts, protocols, schema } = engine<{ starts: Start[]; protocols: Protocol[]; schema: Schema }>(
+  'starts',
+)
+
+function ask({ scenario, ids, links, judged, written }: Start, now = 600): Question[] {
+  return questionsAbout({
+    scenario,
+    protocol: protocols.find(({ name }) => name === scenario.protocol.name)!,
+    protocols,
+    schema,
+    judged,
+    now,
+    network: shapeOf(worldOf(ids, links)),
+    written: needsWriting(scenario, schema, ids.length) ? written : null,
+  })
+}
+const start = (title: string): Start => starts.find((one) => one.title === title)!
+const names = (title: string): string[] => ask(start(title)).map(({ document }) => document.name)
+const healing = (one: Start, now?: number): Question =>
+  ask(one, now).find(({ document }) => document.compare)!
+
+/** The questions about these runs, each document once. */
+function distinct(
+  some: readonly Start[],
+  times: readonly number[],
+): { title: string; document: SweepDocument }[] {
+  const all = some.flatMap((one) =>
+    times.flatMap((now) =>
+      ask(one, now).map(({ document }) => ({
+        title: `${one.group} ${one.title}: ${document.name}`,
+        document,
+      })),
+    ),
+  )
+  return [...new Map(all.toReversed().map((one) => [canonicalJson(one.document), one])).values()].toReversed()
+}
+
+describe('the ready questions', () => {
+  it('are two or three for every run, with at most 100 runs each', () => {
+    expect(starts.length).toBeGreaterThan(100)
+    for (const one of starts) {
+      const runs = ask(one).map(({ document }) => runsOf(document))
+      expect([2, 3], one.title).toContain(runs.length)
+      expect(Math.max(...runs), one.title).toBeLessThanOrEqual(100)
+    }
+  })
+
+  it('are accepted by a server with the default limits, after one second and after ten minutes', () => {
+    const all = distinct(starts, [1, 600])
+    const documents = all.map(({ document }) => document)
+    const problems = engine<(string | null)[]>('check', documents)
+    expect(all.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`))).toEqual([])
+  }, 120_000)
+
+  it('ask about loss, healing and size on the first visit', () =>
+    expect(names('first-visit')).toEqual([
+      'How does loss affect delivery?',
+      'Which protocol heals fastest after a node fails?',
+      'How does cost grow with size?',
+    ]))
+
+  it('do not ask what a protocol or moving nodes cannot answer', () => {
+    expect(names('token-ring').join()).not.toContain('delivery')
+    expect(names('aodv').join()).not.toContain('heal')
+    expect(names('psvr-walk')).toContain('How does speed affect delivery?')
+  })
+
+  it('repeat the latest fault on the network as it was then', () => {
+    const one = start('a cut after ten minutes')
+    const [first, second] = [50, 590].map((t, i) => ({ t, do: 'fail-node' as const, node: `${i}` }))
+    const twice = { ...one, scenario: { ...one.scenario, events: [first!, second!] } }
+    const { name, base } = healing(twice).document
+    expect(name).toBe('Which protocol heals fastest after this fault?')
+    expect(base.events).toMatchObject([{ node: '0', t: 0 }, { node: '1' }])
+    expect(base.duration_s).toBeLessThan(120)
+    expect(healing(twice, 100).document.base.events).toMatchObject([{ node: '0' }])
+  })
+
+  it('compare the protocols of a comparison', () =>
+    expect(healing(start('a comparison')).document.axes).toMatchObject([
+      { values: [{ name: 'psvr2' }, { name: 'aodv' }, { name: 'sf' }] },
+    ]))
+
+  it.each([
+    ['psvr2', /adds a publisher and \d subscribers.*no fault yet/],
+    ['only a subscriber', /adds a publisher\./],
+    ['munich', /too large/],
+    ['a single node', /has no links/],
+    ['a lossy radio', /radio is ideal/],
+    ['shen-loss', /All variables are corrupted/],
+    ['lasting loss', /cannot be repeated/],
+  ])('say what they supply for %s', (title, note) =>
+    expect(
+      ask(start(title))
+        .flatMap(({ notes }) => notes)
+        .join(' '),
+    ).toMatch(note),
+  )
+})
+
+const LEVEL = process.env['RINGCAST_QUESTIONS'] ?? ''
+const simulated = starts.filter(({ group, title }) =>
+  LEVEL
+    ? LEVEL === 'complete' || group === 'example' || group === 'protocol'
+    : ['psvr-fig5', 'a comparison', 'token-ring'].includes(title),
+)
+
+/** Two seeds, and two points: the ends of the axis, or the two smallest networks. All compared protocols remain. */
+function reduced(document: SweepDocument): SweepDocument {
+  const axis = document.axes[0] as ListAxis
+  const ends = axis.path === 'topology.n' ? axis.values.slice(0, 2) : [axis.values[0]!, axis.values.at(-1)!]
+  const axes = document.compare ? document.axes : [{ ...axis, values: ends }]
+  return { ...document, axes, repetitions: 2, method: 'interpreted' }
+}
+
+/** What the result page shows first for this document and summary. */
+function pageOf(document: SweepDocument, summary: SweepSummary) {
+  const fields = fieldsToVary(document.base, schema, protocols)
+  const dims = dimensionsOf(document.axes, (path) => titleOfPath(path, fields))
+  const view = defaultView(document, dims, document.metrics)
+  const runs = runsOf(document)
+  const finding = findingOf({
+    cells: cellsOf(summary, dims, view),
+    measure: measureOf(view.metric),
+    x: dims.find(({ key }) => key === view.x) ?? null,
+    series: dims.find(({ key }) => key === view.series) ?? null,
+    compared: document.compare ?? null,
+    differences: summary.differences,
+    progress: { state: 'final', runs, done: runs, failed: 0, truncated: false },
+  })
+  return { view, ...finding }
+}
+
+const average = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length
+const number = (text = ''): number => Number(text.replaceAll(',', ''))
+/** Whether the mean is more than 1.96 standard errors above 0, which every 95 % interval that excludes 0 implies. */
+function clearlyPositive(values: readonly number[]): boolean {
+  const mean = average(values)
+  const variance = average(values.map((x) => (x - mean) ** 2)) / (values.length - 1)
+  return mean > 1.96 * Math.sqrt(variance)
+}
+const closeTo = (shown: number, value: number): boolean =>
+  Math.abs(shown - value) <= 0.006 * Math.abs(value) + 1e-3
+
+/** `points`: the values of the runs by point; null: the run has no value. */
+function checkHealing(
+  headline: string,
+  labels: readonly string[],
+  points: readonly (number | null)[][],
+): void {
+  const always = labels.flatMap((label, i) =>
+    points[i]!.includes(null) ? [] : { label, times: points[i] as number[] },
+  )
+  const [best, ...others] = always.toSorted((a, b) => average(a.times) - average(b.times))
+  if (!best) return expect(headline).toBe('None healed in every run')
+  const ahead = others.every(({ times }) => clearlyPositive(times.map((t, seed) => t - best.times[seed]!)))
+  const [, winner, time] =
+    /^(?:Of the \d that always healed, |Only )?(.*) (?:heals fastest|healed in every run), in ([\d.]+)/.exec(
+      headline,
+    ) ?? []
+  if (winner === undefined) {
+    expect(headline).toMatch(/^No clear difference|heal equally fast/)
+    return expect(headline).toContain(best.label)
+  }
+  expect([winner, ahead, closeTo(number(time), average(best.times))]).toEqual([best.label, true, true])
+}
+
+function checkTrend(headline: string, scale: number, points: readonly (number | null)[][]): void {
+  const unhealed = points.flat().filter((value) => value === null).length
+  if (headline.includes('did not heal'))
+    return expect(headline).toContain(`: ${unhealed} of ${points.flat().length} runs`)
+  const means = points.map((values) => scale * average(values.filter((value) => value !== null)))
+  const [first, last, lowest, highest] = [means[0]!, means.at(-1)!, Math.min(...means), Math.max(...means)]
+  const [, way, from, to] = /(rise|fall|move)s? (?:from|between) ([\d.,]+)\D+([\d.,]+)/.exec(headline) ?? []
+  const [, extreme, value] = /(lowest|highest) at .*: ([\d.,]+)/.exec(headline) ?? []
+  if (way) {
+    const [a, b] = way === 'move' ? [lowest, highest] : [first, last]
+    expect([closeTo(number(from), a), closeTo(number(to), b), a > b]).toEqual([true, true, way === 'fall'])
+  } else if (extreme) expect(closeTo(number(value), extreme === 'lowest' ? lowest : highest)).toBe(true)
+  else if (headline.includes('hardly change')) expect(highest - lowest).toBeLessThanOrEqual(0.1 * highest)
+  else expect(headline).toMatch(/^It is not yet clear how/)
+}
+
+describe('a ready question gets a chart that varies, and a true headline', () => {
+  const cases = distinct(simulated, [600]).map(({ title, document }, i) => {
+    return [title, LEVEL === 'complete' ? document : reduced(document), i] as const
+  })
+  let results: { rows: Row[]; summary: SweepSummary }[] = []
+  beforeAll(() => {
+    results = engine(
+      'simulate',
+      cases.map(([, document]) => document),
+    )
+  }, 7_200_000)
+
+  it.each(cases)('%s', (_, document, i) => {
+    const { rows, summary } = results[i]!
+    expect(rows.flatMap(({ error }) => error ?? [])).toEqual([])
+    const axis = document.axes[0] as ListAxis
+    const { view, headline } = pageOf(document, summary)
+    const { name } = document
+    const metric = /deliver/.test(name) ? 'delivery_ratio' : /heal/.test(name) ? 'healed_s' : 'messages'
+    expect([view.x, view.metric]).toEqual([axis.path, metric])
+    const points = axis.values.map((_value, k) =>
+      rows.filter(({ point }) => point === k).map((row) => row[metric] as number | null),
+    )
+    expect(points.flat().some((value) => value !== null)).toBe(true)
+    expect(new Set(points.map(String)).size).toBeGreaterThan(1)
+    if (document.compare) checkHealing(headline, axis.labels!, points)
+    else checkTrend(headline, metric === 'delivery_ratio' ? 100 : 1, points)
+  })
+})

@@ -1,0 +1,218 @@
+/**
+ * The ready questions about a run. Each question is an ordinary sweep document whose first metric and only axis make the
+ * initial chart and its headline, so a reload or a link needs nothing else.
+ *
+ * A question takes the network, radio, protocol, subscribers and fault from the run, but not its timeline: a run may be
+ * one second or one hour old, and its faults would blur the effect of anything else.
+ */
+import { mobilityOf } from '../../run/mobility'
+import type { Scenario } from '../../run/scenario'
+import { andList, capitalise } from '../../util/format'
+import type { Protocol } from '../../wire/messages.gen'
+import type { ListAxis, SweepDocument } from '../document'
+import { DELIVERY_RATIO } from '../measures'
+import { axisOfOptions } from '../proposals'
+import { RANDOM_FAILURE, faultOf, scheduled } from './fault'
+import type { Fault } from './fault'
+import { contendersOf } from './rivals'
+import { GENERATED_ROLES, TRAFFIC_S, rolesOf, workloadOf } from './roles'
+import type { Roles } from './roles'
+import { USUAL_NODES, generated, isMobile, publishes, radioNeeds } from './setting'
+import { randomExtent, randomNetwork, settingOf, withoutLoss } from './setting'
+import type { Setting } from './setting'
+import type { Situation } from './situation'
+import { effortOf, timingOf, workOf } from './timing'
+
+export interface Question {
+  /** What varies, in one sentence. */
+  varies: string
+  /** What the question supplies or changes, because the run lacks it. */
+  notes: string[]
+  /** Its name is the question. */
+  document: SweepDocument
+}
+
+const MOST_QUESTIONS = 3
+const LOSSES = [0, 0.05, 0.1, 0.25, 0.5]
+const SPEED_FACTORS = [0.25, 1, 2, 4]
+const FASTEST_M_PER_S = 100
+const SIZES = [10, 20, 40, 80]
+const DEGREES = [6, 9, 14, 20]
+
+/** Two or three questions. The list is in the order of preference, and a question is null if it does not fit the run. */
+export const questionsAbout = (situation: Situation): Question[] =>
+  [deliveryByLoss, healingByProtocol, deliveryBySpeed, costBySize, healingBySize, costByDensity]
+    .flatMap((question) => question(situation) ?? [])
+    .slice(0, MOST_QUESTIONS)
+
+function deliveryByLoss(situation: Situation): Question | null {
+  if (!publishes(situation.protocol)) return null
+  const varies = `The radio loses from 0 to ${100 * Math.max(...LOSSES)} % of the messages`
+  const axis = { path: 'radio.loss', values: LOSSES }
+  return delivery(situation, 'How does loss affect delivery?', varies, axis)
+}
+
+function deliveryBySpeed(situation: Situation): Question | null {
+  const given = mobilityOf(situation.scenario)['speed_m_per_s']
+  if (given === undefined || !publishes(situation.protocol) || !settingOf(situation).own) return null
+  const own = Math.max(0.04, ...[given].flat().map(Number))
+  const middle = Math.min(own, FASTEST_M_PER_S / Math.max(...SPEED_FACTORS))
+  const values = SPEED_FACTORS.map((factor) => Number((factor * middle).toPrecision(3)))
+  const varies = `The nodes move at ${values[0]} to ${values.at(-1)} m/s`
+  return delivery(situation, 'How does speed affect delivery?', varies, {
+    path: 'mobility.speed_m_per_s',
+    values,
+  })
+}
+
+function delivery(situation: Situation, name: string, varies: string, axis: ListAxis): Question {
+  const { protocol } = situation
+  const setting = settingOf(situation)
+  const roles = rolesOf(situation, setting)
+  const base = withTraffic(setting, protocol, roles)
+  const work = axis.values.length * workOf(setting, base.duration_s)
+  const faulty = situation.scenario.events?.some((event) => !ROUTINE.has(event.do))
+  return {
+    varies: `${varies}, with ${protocol.title}${setting.own ? ' on this network' : ''}.`,
+    notes: [
+      ...setting.notes,
+      roles.note,
+      faulty ? 'Faults and changes during the run are left out.' : '',
+    ].filter(Boolean),
+    document: sweep(name, base, axis, [DELIVERY_RATIO, 'transmissions_per_delivery', 'messages'], work, [
+      protocol,
+    ]),
+  }
+}
+
+const ROUTINE = new Set(['subscribe', 'unsubscribe', 'publish', 'note', 'guess', 'plant'])
+
+/** Moving nodes never let a protocol heal, and without a radio that makes the links the network would be another. */
+function healingByProtocol(situation: Situation): Question | null {
+  const { scenario, protocol, judged } = situation
+  if (!judged || !publishes(protocol) || isMobile(scenario) || radioNeeds(situation).metres) return null
+  const setting = withoutLoss(settingOf(situation), protocol)
+  const contenders = contendersOf(situation, setting.scenario.protocol)
+  if (contenders.length < 2) return null
+  const protocols = contenders.map((contender) => contender.protocol)
+  const fault = setting.own ? faultOf(situation, protocols) : RANDOM_FAILURE
+  const roles = rolesOf(situation, setting)
+  const { base, healing } = withFault(setting, protocols, roles, fault)
+  const name = `Which protocol heals fastest after ${fault.own ? 'this fault' : 'a node fails'}?`
+  const work = contenders.length * workOf(setting, base.duration_s)
+  const axis = axisOfOptions('protocol', contenders)
+  return {
+    varies: `${capitalise(fault.title)}. ${andList(contenders.map(({ label }) => label))} each get ${healing} s to heal.`,
+    notes: [...setting.notes, ...fault.notes, roles.note].filter(Boolean),
+    document: {
+      ...sweep(name, base, axis, ['healed_s', DELIVERY_RATIO, 'messages'], work, protocols),
+      compare: 'protocol',
+    },
+  }
+}
+
+function costBySize(situation: Situation): Question {
+  const { settings, axis, networks } = growing(situation)
+  return cost(situation, 'How does cost grow with size?', networks, axis, settings)
+}
+
+function costByDensity(situation: Situation): Question {
+  const settings = DEGREES.map((degree) =>
+    generated(situation, randomNetwork(USUAL_NODES), randomExtent(USUAL_NODES, degree)),
+  )
+  const networks = `random networks of ${USUAL_NODES} nodes, with ${DEGREES[0]} to ${DEGREES.at(-1)} neighbours per node`
+  const axis = { path: 'topology.mean_degree', values: DEGREES }
+  return cost(situation, 'How does cost change with density?', networks, axis, settings)
+}
+
+function cost(
+  situation: Situation,
+  name: string,
+  networks: string,
+  axis: ListAxis,
+  settings: Setting[],
+): Question {
+  const { protocol } = situation
+  const slowest = widest(settings)
+  const base = withTraffic(slowest, protocol, GENERATED_ROLES)
+  const work = settings.reduce((sum, setting) => sum + workOf(setting, base.duration_s), 0)
+  const metrics = [
+    'messages',
+    'bytes',
+    ...(publishes(protocol) ? ['transmissions_per_delivery', DELIVERY_RATIO] : []),
+  ]
+  return {
+    varies: `${protocol.title} runs for ${base.duration_s} s on ${networks}, and all its messages are counted.`,
+    notes: slowest.notes,
+    document: sweep(name, base, axis, metrics, work, [protocol]),
+  }
+}
+
+/** A protocol that does not promise to survive a node failure would leave the chart empty. */
+function healingBySize(situation: Situation): Question | null {
+  const { protocol, judged } = situation
+  if (!judged || 'node-fails' in protocol.weaknesses) return null
+  const { settings: lossy, axis, networks } = growing(situation)
+  const settings = lossy.map((setting) => withoutLoss(setting, protocol))
+  const slowest = widest(settings)
+  const { base, healing } = withFault(slowest, [protocol], GENERATED_ROLES, RANDOM_FAILURE)
+  const work = settings.reduce((sum, setting) => sum + workOf(setting, base.duration_s), 0)
+  return {
+    varies: `A random node fails in ${networks}. ${protocol.title} gets ${healing} s to heal.`,
+    notes: slowest.notes,
+    document: sweep('Do larger networks heal more slowly?', base, axis, ['healed_s', 'messages'], work, [
+      protocol,
+    ]),
+  }
+}
+
+/** Networks of growing size: grids if the run has a grid or a lattice, and otherwise random networks. */
+function growing(situation: Situation): { settings: Setting[]; axis: ListAxis; networks: string } {
+  const grid = ['grid', 'zones'].includes(situation.scenario.topology.kind)
+  const values = grid ? [9, 25, 49, 81] : SIZES
+  const settings = values.map((n) =>
+    grid
+      ? generated(situation, { kind: 'grid', n }, { nodes: n, links: 2 * n, diameter: 2 * Math.sqrt(n) })
+      : generated(situation, randomNetwork(n), randomExtent(n)),
+  )
+  const networks = `${grid ? 'grids' : 'random networks'} of ${values[0]} to ${values.at(-1)} nodes`
+  return { settings, axis: { path: 'topology.n', values }, networks }
+}
+
+/** All points of a sweep last equally long, so the network with the largest diameter sets the times. */
+const widest = (settings: readonly Setting[]): Setting =>
+  settings.reduce((a, b) => (b.extent.diameter > a.extent.diameter ? b : a))
+
+type Timed = Scenario & { duration_s: number }
+
+function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed {
+  const { built, ready, arrival } = timingOf(setting, [protocol])
+  const workload = publishes(protocol) ? { workload: workloadOf(roles, built, ready) } : {}
+  return { ...setting.scenario, ...workload, duration_s: ready + TRAFFIC_S + arrival }
+}
+
+/** The publications begin with the fault, so that the delivery ratio shows what the fault costs. */
+function withFault(
+  setting: Setting,
+  protocols: readonly Protocol[],
+  roles: Roles,
+  fault: Fault,
+): { base: Timed; healing: number } {
+  const { built, ready, healing } = timingOf(setting, protocols)
+  const { events, over } = scheduled(fault, ready)
+  const workload = protocols.every(publishes) ? { workload: workloadOf(roles, built, ready) } : {}
+  const name = [setting.scenario.name, fault.title].filter(Boolean).join(': ').slice(0, 200)
+  return { base: { ...setting.scenario, name, ...workload, events, duration_s: over + healing }, healing }
+}
+
+/** `work`: that of one seed at all points. */
+function sweep(
+  name: string,
+  base: Scenario,
+  axis: ListAxis,
+  metrics: string[],
+  work: number,
+  protocols: readonly Protocol[],
+): SweepDocument {
+  return { version: 1, name, base, axes: [axis], first_seed: 1, metrics, ...effortOf(work, protocols) }
+}

@@ -1,0 +1,48 @@
+/** The protocols that a question compares with the protocol of the run. */
+import type { Scenario } from '../../run/scenario'
+import type { Protocol } from '../../wire/messages.gen'
+import { isSameValue } from '../compositeAxes'
+import { publishes } from './setting'
+import type { Situation } from './situation'
+
+export interface Contender {
+  protocol: Protocol
+  value: Scenario['protocol']
+  label: string
+}
+
+/** These protocols stabilise, so a chart of healing times always has values. */
+const USUAL = ['psvr2', 'single-tree', 'psvr']
+const CONTENDERS = 3
+
+/**
+ * The run's own protocol first. In a comparison the compared protocols follow; otherwise a relative and a protocol of
+ * another kind do, with their default parameters and the same root.
+ */
+export function contendersOf(
+  { scenario, protocol, protocols }: Situation,
+  own: Scenario['protocol'],
+): Contender[] {
+  const named = (name: string): Protocol[] => protocols.filter((p) => p.name === name && publishes(p))
+  const root = ({ params }: Protocol): string => params.find(({ role }) => role === 'root')?.name ?? ''
+  const ownRoot = own.params?.[root(protocol)]
+  const chosen = [{ protocol, value: own }]
+  for (const { protocol: value } of scenario.compare ?? [])
+    if (value && !isSameValue(value, scenario.protocol) && !chosen.some((c) => isSameValue(c.value, value)))
+      chosen.push(...named(value.name).map((other) => ({ protocol: other, value })))
+  const compares = chosen.length > 1 && chosen.some((c) => c.protocol.stabilises)
+  const relative = protocols.find(
+    (p) => p.family === protocol.family && p.stabilises && p.name !== protocol.name,
+  )
+  for (const other of compares ? [] : [relative?.name ?? '', ...USUAL].flatMap(named)) {
+    const enough = chosen.length >= CONTENDERS && chosen.some((c) => c.protocol.stabilises)
+    if (enough || chosen.some((c) => c.protocol.name === other.name)) continue
+    const params = ownRoot && root(other) ? { [root(other)]: ownRoot } : {}
+    chosen.push({ protocol: other, value: { name: other.name, params } })
+  }
+  return chosen.map((contender) => {
+    const namesakes = chosen.filter((c) => c.protocol.name === contender.protocol.name)
+    const variant = namesakes.length > 1 ? ` (variant ${namesakes.indexOf(contender) + 1})` : ''
+    return { ...contender, label: contender.protocol.title + variant }
+  })
+}

@@ -1,0 +1,139 @@
+/** The network, radio and protocol that a question is asked about: those of the run, as far as they suit the question. */
+import { mobilityOf } from '../../run/mobility'
+import { radioModels, radioOf } from '../../run/radios'
+import type { Radio } from '../../run/radios'
+import { withoutDefaults } from '../../run/scenario'
+import type { Scenario, Topology } from '../../run/scenario'
+import { generatorsOf } from '../../setup/network/generators'
+import type { Param, Protocol } from '../../wire/messages.gen'
+import type { Schema } from '../../wire/schema'
+import type { Extent, Situation } from './situation'
+
+export interface Setting {
+  /** A scenario without traffic, events and duration. */
+  scenario: Scenario
+  extent: Extent
+  /** Whether this is the network of the run, so that its nodes can be named. */
+  own: boolean
+  /** Sentences that say what differs from the run. */
+  notes: string[]
+}
+
+const IDEAL_DELAY_S = 0.05
+export const MEAN_DEGREE = 7
+/** The size of the network that stands in for an unsuitable network. */
+export const USUAL_NODES = 30
+/** Larger networks take too long. The cost of mobility and of routed overlays grows with the square of the size. */
+const MOST_NODES = { usual: 900, routed: 250, mobile: 100, interpreted: 100 }
+
+export const isMobile = (scenario: Scenario): boolean => mobilityOf(scenario).kind !== 'static'
+
+export const publishes = ({ services }: Protocol): boolean =>
+  services.includes('publish') && services.includes('subscribe') && services.includes('unsubscribe')
+
+/** Whether other seeds would generate other networks. Mobile nodes leave their first network anyway. */
+export const needsWriting = (scenario: Scenario, schema: Schema, nodes: number): boolean =>
+  nodes <= MOST_NODES.usual &&
+  !isMobile(scenario) &&
+  generatorsOf(schema).some(({ kind, random }) => random && kind === scenario.topology.kind)
+
+export function radioNeeds({ scenario, schema }: Situation): { metres: boolean; quality: boolean } {
+  const model = radioModels(schema).find(({ name }) => name === radioOf(scenario).kind)
+  return { metres: Boolean(model?.schema.needs_metres), quality: Boolean(model?.schema.needs_quality) }
+}
+
+/** Whether the network of the run is too small to show anything, or too large for a quick answer. */
+function unsuitable({ scenario, protocol, network }: Situation): string {
+  if (network.connected.length < 2 && !isMobile(scenario)) return 'has no links'
+  if (network.nodes < 2) return 'has only one node'
+  const most = Math.min(
+    MOST_NODES.usual,
+    isMobile(scenario) ? MOST_NODES.mobile : Infinity,
+    protocol.by_content ? MOST_NODES.routed : Infinity,
+    protocol.compiled ? Infinity : MOST_NODES.interpreted,
+  )
+  return network.nodes > most || network.links > 5 * most ? 'is too large for a quick answer' : ''
+}
+
+/** The run's own setting, or random networks if its network is unsuitable. */
+export function settingOf(situation: Situation): Setting {
+  const { scenario, protocol, network, written } = situation
+  const why = unsuitable(situation)
+  if (why) {
+    const other = generated(situation, randomNetwork(USUAL_NODES), randomExtent(USUAL_NODES))
+    const note = `This network ${why}, so random networks of ${USUAL_NODES} nodes stand in for it.`
+    return { ...other, notes: [note, ...other.notes] }
+  }
+  const { version, name, clients, radio, mobility } = scenario
+  // The tables that the run has sized for its own traffic are sized again.
+  const choice = keeping(situation, ({ role }) => role !== 'records')
+  const own = { version, name, topology: written ?? scenario.topology, clients, radio, mobility }
+  // Mobile nodes may spread out, and any two of them may come within range.
+  const extent = isMobile(scenario)
+    ? { ...randomExtent(network.nodes), links: Math.min(network.nodes ** 2 / 2, 10 * network.nodes) }
+    : network
+  const kept = { ...own, protocol: withoutDefaults(choice, protocol.params) } as Scenario
+  return { scenario: kept, extent, own: true, notes: [] }
+}
+
+export const randomNetwork = (n: number): Topology => ({ kind: 'geometric', n, mean_degree: MEAN_DEGREE })
+
+export const randomExtent = (nodes: number, degree = MEAN_DEGREE): Extent => ({
+  nodes,
+  links: (nodes * degree) / 2,
+  diameter: Math.ceil(3.5 * Math.sqrt(nodes / degree)),
+})
+
+/** The run's protocol on generated, static networks. It keeps the radio, unless that depends on the run's network. */
+export function generated(situation: Situation, topology: Topology, extent: Extent): Setting {
+  const { scenario, protocol } = situation
+  // Nodes, and limits that were chosen for one network, do not carry over to other networks.
+  const choice = keeping(situation, ({ kind }) => kind === 'float' || kind === 'choice')
+  const setting: Setting = {
+    scenario: {
+      version: scenario.version,
+      topology,
+      radio: scenario['radio'],
+      protocol: withoutDefaults(choice, protocol.params),
+    },
+    extent,
+    own: false,
+    notes: isMobile(scenario) ? ['The nodes do not move.'] : [],
+  }
+  const { metres, quality } = radioNeeds(situation)
+  if (!metres && !quality) return setting
+  return withIdealRadio(setting, protocol, 'The radio is ideal, because this radio depends on the network.')
+}
+
+/** Lost messages are faults, too, so a protocol never counts as healed while the radio loses messages. */
+export function withoutLoss(setting: Setting, protocol: Protocol): Setting {
+  const radio = radioOf(setting.scenario)
+  if (radio.kind === 'ideal' && !radio['loss']) return setting
+  return withIdealRadio(
+    setting,
+    protocol,
+    'The radio is ideal, because lost messages would be further faults.',
+  )
+}
+
+/** Timers and thresholds that were chosen for another kind of radio return to their defaults. */
+function withIdealRadio(setting: Setting, protocol: Protocol, note: string): Setting {
+  const { scenario, notes } = setting
+  const before = radioOf(scenario)
+  const wasIdeal = before.kind === 'ideal'
+  const radio: Radio = wasIdeal
+    ? { ...before, loss: 0 }
+    : { kind: 'ideal', delay_s: before['delay_s'] ?? IDEAL_DELAY_S }
+  const choice = keeping({ scenario, protocol }, ({ kind }) => wasIdeal || kind !== 'float')
+  return { ...setting, scenario: { ...scenario, radio, protocol: choice }, notes: [...notes, note] }
+}
+
+/** The scenario's protocol with only some of its parameters. */
+function keeping(
+  { scenario, protocol }: Pick<Situation, 'scenario' | 'protocol'>,
+  keeps: (param: Param) => boolean,
+): Scenario['protocol'] {
+  const kept = new Set(protocol.params.filter(keeps).map(({ name }) => name))
+  const params = Object.entries(scenario.protocol.params ?? {}).filter(([name]) => kept.has(name))
+  return { name: scenario.protocol.name, params: Object.fromEntries(params) }
+}

@@ -1,0 +1,63 @@
+/** What the ready questions know about a run. */
+import type { World } from '../../run/model'
+import type { Scenario, Topology } from '../../run/scenario'
+import type { Protocol } from '../../wire/messages.gen'
+import type { Schema } from '../../wire/schema'
+
+export interface Situation {
+  scenario: Scenario
+  protocol: Protocol
+  /** All protocols of the server. */
+  protocols: readonly Protocol[]
+  schema: Schema
+  /** Whether the protocol has a judge, without which nobody can tell that it has healed. */
+  judged: boolean
+  /** How far the run has been simulated, in seconds. */
+  now: number
+  network: NetworkShape
+  /** The network as a list of nodes and links, if other seeds would generate other networks. */
+  written: Topology | null
+}
+
+/** The measures of a network that decide how long its simulation must last, and how much that costs. */
+export interface Extent {
+  nodes: number
+  links: number
+  /** In hops. */
+  diameter: number
+}
+
+export interface NetworkShape extends Extent {
+  /** The ids in the largest component. */
+  connected: string[]
+  nameOf: (id: string) => string
+}
+
+export function shapeOf({ n, m, ids, names, from, to }: World): NetworkShape {
+  const peers = Array.from({ length: n }, (): number[] => [])
+  from.forEach((v, link) => {
+    const w = to[link] ?? v
+    peers[v]?.push(w)
+    peers[w]?.push(v)
+  })
+  const seen = new Set<number>()
+  let largest: number[] = []
+  for (let v = 0; v < n; v++) {
+    if (seen.has(v)) continue
+    const component = [...hopsFrom(v, peers).keys()]
+    for (const w of component) seen.add(w)
+    if (component.length > largest.length) largest = component
+  }
+  // A second search from the farthest node of the first search gives the diameter, or nearly so.
+  const diameter = [...hopsFrom(largest.at(-1) ?? 0, peers).values()].at(-1) ?? 0
+  const connected = largest.map((v) => ids[v] ?? '')
+  return { nodes: n, links: m, diameter, connected, nameOf: (id) => names[ids.indexOf(id)] ?? id }
+}
+
+/** Breadth-first search: the distance of each reachable node, the nearest first. */
+function hopsFrom(start: number, peers: readonly (readonly number[])[]): Map<number, number> {
+  const hops = new Map([[start, 0]])
+  for (const [v, distance] of hops)
+    for (const w of peers[v] ?? []) if (!hops.has(w)) hops.set(w, distance + 1)
+  return hops
+}

@@ -1,0 +1,82 @@
+/** How long the runs of a question last, how many seeds there is time for, and which engine is quicker. */
+import { radioOf } from '../../run/radios'
+import type { Protocol } from '../../wire/messages.gen'
+import type { SweepDocument } from '../document'
+import type { Setting } from './setting'
+
+/** Simulated times in seconds. */
+export interface Timing {
+  /** The protocol has built its structure, so nodes can subscribe. */
+  built: number
+  /** The subscriptions have spread. */
+  ready: number
+  /** How long a publication may take. */
+  arrival: number
+  /** How long the protocol gets to heal. */
+  healing: number
+}
+
+const DEFAULT_DELAY_S = 0.01
+/** A hop on a shared medium, with its backoffs. */
+const MEDIUM_HOP_S = 0.05
+const MOST_SLOWDOWN = 4
+const LONGEST_S = 600
+
+/** `protocols`: all that are simulated in this setting. */
+export function timingOf({ scenario, extent }: Setting, protocols: readonly Protocol[]): Timing {
+  const radio = radioOf(scenario)
+  const unfair = (radio['order'] ?? 'fifo') !== 'fifo'
+  const given = radio[unfair ? 'worst_delay_s' : 'delay_s']
+  const hop = Number(given ?? (radio.kind === 'ideal' && !unfair ? DEFAULT_DELAY_S : MEDIUM_HOP_S))
+  const slowdown = slowdownOf(scenario.protocol, protocols)
+  const has = (overlay: string): boolean => protocols.some(({ overlays }) => overlay in overlays)
+  // Trees and rings grow by about one hop per period. Nodes join a hash ring or a zone one after another.
+  const growth = extent.diameter * Math.max(slowdown, 2 * hop)
+  const built = (has('chord') || has('zones') ? 40 : 10) * slowdown + growth
+  const crossing = extent.diameter * hop
+  // On a ring, a publication may visit one subscriber after another.
+  const route = has('ring') ? Math.min(2 * extent.nodes * hop, 8 * crossing) : 3 * crossing
+  const seconds = (s: number): number => Math.min(LONGEST_S, Math.ceil(s))
+  return {
+    built: seconds(built),
+    ready: seconds(built) + seconds(10 * slowdown + 2 * crossing),
+    arrival: seconds(3 + route),
+    healing: 10 * Math.ceil(seconds(50 * slowdown + growth) / 10),
+  }
+}
+
+/** How much longer than by default the protocol's periods are. */
+function slowdownOf(choice: Setting['scenario']['protocol'], protocols: readonly Protocol[]): number {
+  const factors = (protocols.find(({ name }) => name === choice.name)?.params ?? [])
+    .filter(({ unit, role, default: usual }) => unit === 's' && !role && Number(usual) > 0)
+    .map(({ name, default: usual }) => Number(choice.params?.[name] ?? usual) / Number(usual))
+  return Math.min(MOST_SLOWDOWN, Math.max(1, ...factors))
+}
+
+const FEWEST_SEEDS = 6
+const MOST_SEEDS = 20
+/**
+ * Work is counted as simulated seconds times nodes and link directions, because every node broadcasts periodically.
+ * Either engine does this much work in roughly half a minute on one core.
+ */
+const WORK = { interpreted: 1.2e6, compiled: 12e6 }
+const MEDIUM_FACTOR = 3
+
+export const workOf = ({ scenario, extent }: Setting, duration_s: number): number =>
+  (extent.nodes + 2 * extent.links) * duration_s * ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
+
+/**
+ * The seeds and the engine for this `work` per seed. A protocol that is not in the cache takes about half a minute to
+ * compile, so a sweep is interpreted unless that would take longer than compiling all its protocols.
+ */
+export function effortOf(
+  work: number,
+  protocols: readonly Protocol[],
+): Pick<SweepDocument, 'repetitions' | 'method'> {
+  const compilations = new Set(protocols.map(({ name }) => name)).size
+  const interpreted =
+    work * FEWEST_SEEDS <= WORK.interpreted * compilations || protocols.some(({ compiled }) => !compiled)
+  const affordable = Math.floor((interpreted ? WORK.interpreted : WORK.compiled) / work)
+  const repetitions = Math.max(FEWEST_SEEDS, Math.min(MOST_SEEDS, affordable))
+  return { repetitions, method: interpreted ? 'interpreted' : 'auto' }
+}
