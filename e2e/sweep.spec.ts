@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test'
 import { test as base } from './fixtures.ts'
 import { conditions, expect, live, newRun, openNetworks, openScenario, speed, until } from './page.ts'
 import { Server } from './server.ts'
+import { expectUncovered } from './uncovered.ts'
 
 /** Spark takes its time to start: once for all of these tests, on a server that no other test waits for. */
 const test = base.extend({
@@ -150,6 +151,7 @@ test.describe('a sweep', () => {
     const answer = await finding.innerText()
     await page.reload()
     await expect(finding).toHaveText(answer)
+    await expectUncovered(page, 'the answer')
   })
 
   test('opens a ready question in the form, and returns to the questions @slow', async ({ page }) => {
@@ -163,7 +165,10 @@ test.describe('a sweep', () => {
     await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeFocused()
     await page.getByRole('button', { name: 'Back to the run' }).click()
     await page.getByRole('button', { name: 'Sweep' }).click()
-    await expect(page.getByRole('list', { name: 'Ready questions' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'How does loss' })).toBeVisible()
+    await expectUncovered(page, 'the questions')
+    await page.getByRole('button', { name: 'Set up your own' }).click()
+    await expectUncovered(page, 'the form')
   })
 
   test('of an imported network gets traffic, and values that go together @slow', async ({ page }) => {

@@ -77,6 +77,7 @@ def test_on_windows_the_sweep_button_says_what_spark_needs(own_server, monkeypat
     server = own_server()
     estimate = server.http.post("/api/sweeps/estimate", json=served.SWEEP).json()
     assert estimate["warnings"][0] == f"This server cannot run sweeps: it {platforms.NO_SPARK}"
+    assert server.http.get("/api/sweeps/availability").json()["refusal"] == estimate["warnings"][0]
     refused = server.http.post("/api/sweeps", json=served.SWEEP)
     assert (refused.status_code, refused.json()["error"]["message"]) == (503, f"a sweep {platforms.NO_SPARK}")
     assert not server.server.state.jobs.scheduler.worker.exists

@@ -38,17 +38,20 @@ export function whichHealsFastest(
       details,
     }
 
-  const { kind, leaders } = ranked(healing, measure, relate)
+  const { kind, leaders, beaten } = ranked(healing, measure, relate)
   const among = failing.length ? `of the ${healing.length} that always healed, ` : ''
   const time = withInterval(fastest, measure)
+  const ahead = beaten.length > 0 && leaders.every((a) => beaten.every((b) => relate(a, b) === 'apart'))
   const headline = {
     winner: `${among}${who(leaders)} heals fastest, in ${time}`,
     tie: `${among}${who(leaders)} heal equally fast, in ${time}`,
-    open: `no clear difference in the time to heal between ${who(leaders)}`,
+    open: ahead
+      ? `${among}${who(leaders)} heal fastest, with no clear difference between them`
+      : `no clear difference in the time to heal between ${who(leaders)}`,
     alone: `${failing.length ? 'only ' : ''}${who(leaders)} healed in every run, in ${time}`,
     none: '',
   }[kind]
-  const times = healing.map((cell) => `${who([cell])} ${withInterval(cell, measure)}`)
+  const times = healing.map((cell) => `${withInterval(cell, measure)} for ${who([cell])}`)
   const uncertainty = `Means with 95 % confidence intervals: ${times.join(', ')}.`
   return { headline: capitalise(headline), details, open: kind === 'open', uncertainty }
 }

@@ -9,10 +9,10 @@ export const mean = (cell: Cell): number => cell.spread.mean ?? 0
 /** Too few runs for an interval. */
 export const few = ({ spread: s }: Cell): boolean => s.n < 2 || s.ci95_low === null || s.ci95_high === null
 
-/** The mean and half its confidence interval: "4.50 ± 0.31 s". */
+/** The mean and half its confidence interval: "4.50 ± 0.31 s". Only the mean if all runs are equal. */
 export function withInterval(cell: Cell, measure: Measure): string {
   const { name, size } = unitOf(measure, [mean(cell)])
-  const half = few(cell) ? null : (cell.spread.ci95_high ?? NaN) - mean(cell)
+  const half = few(cell) || constant(cell) ? null : (cell.spread.ci95_high ?? NaN) - mean(cell)
   const [value, margin] = formatMean(mean(cell), half, measure, size)
   return [value, margin && `± ${margin}`, name].filter(Boolean).join(' ')
 }
@@ -20,6 +20,8 @@ export function withInterval(cell: Cell, measure: Measure): string {
 /** Equal but for rounding errors. */
 export const equal = (a: number, b: number): boolean =>
   Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(a), Math.abs(b))
+
+const constant = ({ spread: s }: Cell): boolean => s.min !== null && s.max !== null && equal(s.min, s.max)
 
 /** The intervals do not overlap, and the first is the lower one. */
 export const below = (low: Cell, high: Cell): boolean =>
@@ -35,8 +37,6 @@ export function alike(cells: readonly Cell[]): boolean {
 /** `same`: in every run. `open`: more runs may tell. */
 export type Relation = 'apart' | 'same' | 'open'
 export type Relate = (a: Cell, b: Cell) => Relation
-
-const constant = ({ spread: s }: Cell): boolean => s.min !== null && s.max !== null && equal(s.min, s.max)
 
 /** Relates two points by their paired difference if there is one, else by the intervals of their means. */
 export function relating(differences: readonly SweepDifference[], metric: string): Relate {

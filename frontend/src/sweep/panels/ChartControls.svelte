@@ -117,14 +117,7 @@
   }
   @media (max-width: 640px) {
     .controls {
-      flex-wrap: nowrap;
-      overflow-x: auto;
-      scrollbar-width: none;
-      margin: 10px -16px 4px;
-      padding: 0 10px;
-    }
-    .controls > :global(*) {
-      flex: none;
+      margin-inline: -6px;
     }
     .chip {
       height: 36px;

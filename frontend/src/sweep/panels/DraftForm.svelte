@@ -53,83 +53,85 @@
 {/snippet}
 
 <form onsubmit={submit(start)}>
-  <header>
-    <p class="over">
-      {#if draft.scenario.ofThisRun}New sweep from this run{:else}{draft.origin} ·
-        <button type="button" class="link" onclick={() => draft.reset()}>
-          start from this run instead
-        </button>{/if}
-    </p>
-    <textarea
-      class="title"
-      rows="2"
-      maxlength="200"
-      aria-label="Title of the sweep"
-      placeholder={draft.defaultTitle}
-      bind:value={draft.name}></textarea>
-  </header>
+  <div class="fields scroll">
+    <header>
+      <p class="over">
+        {#if draft.scenario.ofThisRun}New sweep from this run{:else}{draft.origin} ·
+          <button type="button" class="link" onclick={() => draft.reset()}>
+            start from this run instead
+          </button>{/if}
+      </p>
+      <textarea
+        class="title"
+        rows="2"
+        maxlength="200"
+        aria-label="Title of the sweep"
+        placeholder={draft.defaultTitle}
+        bind:value={draft.name}></textarea>
+    </header>
 
-  {#if text}
-    <DocumentText onclose={() => (text = false)} />
-  {:else}
-    <section aria-label="Vary">
-      <h2>Vary</h2>
-      {#each varied as axis (pathOf(axis))}{@render box(axis)}
-      {:else}<p class="help">
-          Nothing yet. Click a parameter in <button type="button" class="link" onclick={toList}>
-            the list
-          </button>.
-        </p>{/each}
-    </section>
-    <section aria-label="Compare">
-      <h2>Compare</h2>
-      {#each compared as axis (pathOf(axis))}{@render box(axis)}
-      {:else}<p class="help">Nothing yet. Protocols, rules and other choices are compared here.</p>{/each}
-    </section>
-    <section aria-label="Measure">
-      <h2>Measure</h2>
-      <MeasurePicker />
-    </section>
-    <section aria-label="Repeat">
-      <h2>Repeat</h2>
-      <div class="seeds">
-        <NumberField
-          id="sweep-seeds"
-          label="Seeds"
-          {...SEEDS}
-          help="the same for all"
-          bind:value={draft.repetitions}
-        />
-        <NumberField
-          id="sweep-first"
-          label="From seed"
-          {...FIRST_SEED}
-          help="then the next ones"
-          bind:value={draft.firstSeed}
-        />
-      </div>
-      {#if draft.scenario.random && draft.scenario.namesLinks}
-        <p class="help">All seeds use the network of the run, because its events name links.</p>
-      {:else if draft.scenario.random}
-        <label class="same">
-          <input type="checkbox" bind:checked={draft.scenario.sameNetwork} />the same network for all seeds
-        </label>
-      {/if}
-      {#if draft.has('duration_s')}<p class="help">The duration of a run is varied.</p>{:else}
-        <NumberField
-          id="sweep-duration"
-          label="A run lasts"
-          unit="s"
-          {...DURATION}
-          help={draft.scenario.late
-            ? `too short for ${plural(draft.scenario.late, 'event')} of the run`
-            : 'of simulated time'}
-          bind:value={draft.scenario.duration}
-        />
-      {/if}
-    </section>
-    <button type="button" class="link text" onclick={() => (text = true)}>Edit as JSON</button>
-  {/if}
+    {#if text}
+      <DocumentText onclose={() => (text = false)} />
+    {:else}
+      <section aria-label="Vary">
+        <h2>Vary</h2>
+        {#each varied as axis (pathOf(axis))}{@render box(axis)}
+        {:else}<p class="help">
+            Nothing yet. Click a parameter in <button type="button" class="link" onclick={toList}>
+              the list
+            </button>.
+          </p>{/each}
+      </section>
+      <section aria-label="Compare">
+        <h2>Compare</h2>
+        {#each compared as axis (pathOf(axis))}{@render box(axis)}
+        {:else}<p class="help">Nothing yet. Protocols, rules and other choices are compared here.</p>{/each}
+      </section>
+      <section aria-label="Measure">
+        <h2>Measure</h2>
+        <MeasurePicker />
+      </section>
+      <section aria-label="Repeat">
+        <h2>Repeat</h2>
+        <div class="seeds">
+          <NumberField
+            id="sweep-seeds"
+            label="Seeds"
+            {...SEEDS}
+            help="the same for all"
+            bind:value={draft.repetitions}
+          />
+          <NumberField
+            id="sweep-first"
+            label="From seed"
+            {...FIRST_SEED}
+            help="then the next ones"
+            bind:value={draft.firstSeed}
+          />
+        </div>
+        {#if draft.scenario.random && draft.scenario.namesLinks}
+          <p class="help">All seeds use the network of the run, because its events name links.</p>
+        {:else if draft.scenario.random}
+          <label class="same">
+            <input type="checkbox" bind:checked={draft.scenario.sameNetwork} />the same network for all seeds
+          </label>
+        {/if}
+        {#if draft.has('duration_s')}<p class="help">The duration of a run is varied.</p>{:else}
+          <NumberField
+            id="sweep-duration"
+            label="A run lasts"
+            unit="s"
+            {...DURATION}
+            help={draft.scenario.late
+              ? `too short for ${plural(draft.scenario.late, 'event')} of the run`
+              : 'of simulated time'}
+            bind:value={draft.scenario.duration}
+          />
+        {/if}
+      </section>
+      <button type="button" class="link text" onclick={() => (text = true)}>Edit as JSON</button>
+    {/if}
+  </div>
 
   <div class="foot">
     <section class="cost" aria-live="polite">
@@ -167,13 +169,28 @@
 </form>
 
 <style>
-  form,
-  section {
+  /* The fields scroll above the start button, which therefore covers none of them. */
+  form {
+    display: flex;
+    flex-direction: column;
+    flex: 1;
+    min-height: 0;
+    margin: -20px -20px -24px;
+  }
+  .fields {
+    flex: 1;
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
     gap: 16px;
+    padding: 20px 20px 16px;
   }
   section {
+    display: grid;
     gap: 6px;
+  }
+  section h2 {
+    font-size: var(--t2);
   }
   .title {
     width: calc(100% + 12px);
@@ -215,12 +232,8 @@
     font-size: var(--t0);
   }
   .foot {
-    position: sticky;
-    bottom: -24px;
-    background: var(--panel);
     border-top: 1px solid var(--line);
-    padding: 12px 0 20px;
-    margin-bottom: -24px;
+    padding: 12px 20px 20px;
     display: grid;
     gap: 10px;
   }
@@ -230,5 +243,19 @@
   .warning {
     font-size: var(--t0);
     color: var(--wrong-ink);
+  }
+  @media (max-width: 900px) {
+    form {
+      flex: none;
+      margin: -16px;
+    }
+    .fields {
+      flex: none;
+      overflow: visible;
+    }
+    .fields,
+    .foot {
+      padding: 16px;
+    }
   }
 </style>

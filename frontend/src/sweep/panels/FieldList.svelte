@@ -56,7 +56,9 @@
             {field.title}{#if field.unit}<span class="mute">{' '}{field.unit}</span>{/if}
           </span>
           <span class="now">{now(field)}</span>
-          <span class="range">{draft.trying === field.path ? 'trying the values…' : allowed(field)}</span>
+          <span class={['range', field.options.length > 5 && 'long']}>
+            {draft.trying === field.path ? 'trying the values…' : allowed(field)}
+          </span>
         </button>
         {#if draft.refusal?.path === field.path}
           <p class="refusal" role="alert">
@@ -117,7 +119,7 @@
   .field {
     display: grid;
     grid-template-columns: 16px minmax(0, 1.2fr) minmax(0, 0.6fr) minmax(0, 1.2fr);
-    gap: 12px;
+    gap: 2px 12px;
     align-items: center;
     text-align: left;
     padding: 7px 8px;
@@ -141,17 +143,16 @@
   .now {
     font-family: var(--mono);
     font-size: 0.94em;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   .range {
     color: var(--ink-3);
     font-size: var(--t0);
     font-weight: 400;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
+  }
+  .long {
+    grid-column: 2 / -1;
   }
   .refusal {
     padding: 6px 8px 8px 28px;

@@ -108,7 +108,7 @@
       <button
         class="link edit"
         aria-label="Edit question {i + 1}"
-        onclick={() => draft.copyDocument(question.document, 'A ready question')}
+        onclick={() => draft.copyDocument({ ...question.document, method: 'auto' }, 'A ready question')}
       >
         Edit
       </button>

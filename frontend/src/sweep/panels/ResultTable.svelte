@@ -96,7 +96,7 @@
                 {const found = $derived(figures(row, xi))}
                 {const spread = $derived(row.cells.get(xi)?.spread)}
                 <td class="r">
-                  {#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1]}{' '}<span
+                  {#if found}{found[0]}{#if row.cells.get(xi)?.biased}*{/if}{#if found[1] && spread?.min !== spread?.max}{' '}<span
                         class="mute"
                       >
                         ± {found[1]}

@@ -181,11 +181,10 @@
     gap: 6px;
   }
   .box .mono {
-    white-space: nowrap;
     flex: none;
     max-width: 62%;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    text-align: right;
+    overflow-wrap: anywhere;
   }
   .select {
     padding: 0 10px;

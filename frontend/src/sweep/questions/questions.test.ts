@@ -209,7 +209,7 @@ function checkHealing(
       headline,
     ) ?? []
   if (winner === undefined) {
-    expect(headline).toMatch(/^No clear difference|heal equally fast/)
+    expect(headline).toMatch(/[Nn]o clear difference|heal equally fast/)
     return expect(headline).toContain(best.label)
   }
   expect([winner, ahead, closeTo(number(time), average(best.times))]).toEqual([best.label, true, true])

@@ -15,7 +15,7 @@ import { axisOfOptions } from '../proposals'
 import { RANDOM_FAILURE, faultOf, scheduled } from './fault'
 import type { Fault } from './fault'
 import { contendersOf } from './rivals'
-import { GENERATED_ROLES, TRAFFIC_S, rolesOf, workloadOf } from './roles'
+import { GENERATED_ROLES, TRAFFIC_S, USUAL_SUBSCRIBERS, rolesOf, workloadOf } from './roles'
 import type { Roles } from './roles'
 import { USUAL_NODES, generated, isMobile, publishes, radioNeeds } from './setting'
 import { randomExtent, randomNetwork, settingOf, withoutLoss } from './setting'
@@ -68,7 +68,8 @@ function deliveryBySpeed(situation: Situation): Question | null {
 function delivery(situation: Situation, name: string, varies: string, axis: ListAxis): Question {
   const { protocol } = situation
   const setting = settingOf(situation)
-  const roles = rolesOf(situation, setting)
+  // A ratio over one or two routes says little about a network. Mobile subscribers are the point of their run.
+  const roles = rolesOf(situation, setting, isMobile(setting.scenario) ? 1 : USUAL_SUBSCRIBERS)
   const base = withTraffic(setting, protocol, roles)
   const work = axis.values.length * workOf(setting, base.duration_s)
   const faulty = situation.scenario.events?.some((event) => !ROUTINE.has(event.do))

@@ -14,11 +14,14 @@ export interface Roles {
 
 const MOST_PUBLISHERS = 2
 const MOST_SUBSCRIBERS = 30
-const SUPPLIED_SUBSCRIBERS = 6
+export const USUAL_SUBSCRIBERS = 6
 export const GENERATED_ROLES: Roles = { publishers: 2, subscribers: { share: 0.3 }, note: '' }
 
-/** The publishers and subscribers of the run. If it lacks either, they are chosen from its largest component. */
-export function rolesOf({ scenario, network }: Situation, { own }: Setting): Roles {
+/**
+ * The publishers and subscribers of the run. If it lacks either, or has fewer subscribers than `fewest`, more are chosen
+ * from its largest component.
+ */
+export function rolesOf({ scenario, network }: Situation, { own }: Setting, fewest = 1): Roles {
   if (!own) return GENERATED_ROLES
   const events = scenario.events ?? []
   // The question has its own timeline, in which nodes that joined or left the run may not exist.
@@ -42,10 +45,10 @@ export function rolesOf({ scenario, network }: Situation, { own }: Setting): Rol
   const named = { publishers: who('publish').slice(0, MOST_PUBLISHERS), subscribers: who('subscribe') }
   const publishers = named.publishers.length ? named.publishers : spaced(lasting, named.subscribers, 1)
   const heard = named.subscribers.some((id) => publishers.some((publisher) => publisher !== id))
-  const subscribers = heard
-    ? named.subscribers.slice(0, MOST_SUBSCRIBERS)
-    : spaced(lasting.toReversed(), publishers, SUPPLIED_SUBSCRIBERS)
-  if (!publishers.length || !subscribers.length)
+  const kept = heard ? named.subscribers.slice(0, MOST_SUBSCRIBERS) : []
+  const lacking = Math.max(0, (heard ? fewest : USUAL_SUBSCRIBERS) - kept.length)
+  const more = spaced(lasting.toReversed(), [...publishers, ...kept], lacking)
+  if (!publishers.length || !(kept.length + more.length))
     return {
       publishers: 1,
       subscribers: { share: 1 },
@@ -53,20 +56,22 @@ export function rolesOf({ scenario, network }: Situation, { own }: Setting): Rol
     }
   const added = [
     named.publishers.length ? '' : 'a publisher',
-    heard ? '' : plural(subscribers.length, 'subscriber'),
-  ].filter(Boolean)
-  const note = added.length
-    ? `This run has nothing to deliver, so the sweep adds ${added.join(' and ')}.`
-    : ''
-  return { publishers, subscribers, note }
+    more.length ? plural(more.length, 'subscriber') : '',
+  ]
+  const what = added.filter(Boolean).join(' and ')
+  const has = heard && named.publishers.length ? 'few subscribers' : 'nothing to deliver'
+  return {
+    publishers,
+    subscribers: [...kept, ...more],
+    note: what && `This run has ${has}, so the sweep adds ${what}.`,
+  }
 }
 
-/** Up to `most` ids at equal distances in the list, if possible without the `taken` ids. */
+/** Up to `most` ids at equal distances in the list, without the `taken` ids. */
 function spaced(ids: readonly string[], taken: readonly string[], most: number): string[] {
   const free = ids.filter((id) => !taken.includes(id))
-  const among = free.length ? free : ids
-  const step = Math.ceil(among.length / most)
-  return among.filter((_, i) => i % step === 0)
+  const length = Math.min(most, free.length)
+  return Array.from({ length }, (_, i) => free[Math.floor((i * free.length) / length)] ?? '')
 }
 
 const PUBLICATIONS = 20

@@ -41,7 +41,7 @@ export function timingOf({ scenario, extent }: Setting, protocols: readonly Prot
     built: seconds(built),
     ready: seconds(built) + seconds(10 * slowdown + 2 * crossing),
     arrival: seconds(3 + route),
-    healing: 10 * Math.ceil(seconds(50 * slowdown + growth) / 10),
+    healing: 10 * Math.ceil(seconds(60 * slowdown + growth) / 10),
   }
 }
 

@@ -1,0 +1,35 @@
+"""What the Sweep button offers: whether the server can run sweeps, and the ready questions."""
+
+import os
+import subprocess
+
+import pytest
+
+from backend.settings import ROOT
+
+
+def run_questions(level):
+    """The questions are written in TypeScript, so vitest holds the test. It says what each level simulates."""
+    command = [ROOT / "node_modules/.bin/vitest", "run", "--root", "frontend", "src/sweep/questions"]
+    env = os.environ | {"RINGCAST_QUESTIONS": level}
+    done = subprocess.run(command, cwd=ROOT, env=env, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(600)
+def test_the_questions_about_every_example_and_protocol_get_an_answer():
+    run_questions("reduced")
+
+
+@pytest.mark.parametrize(
+    ("settings", "refusal", "needs_key"),
+    [
+        ({}, None, False),
+        ({"sweep_key": "correct-horse-battery"}, None, True),
+        ({"max_sweeps": 0}, "Sweeps are disabled on this server.", False),
+    ],
+)
+def test_the_server_says_beforehand_whether_it_runs_sweeps(own_server, settings, refusal, needs_key):
+    answer = own_server(**settings).http.get("/api/sweeps/availability").json()
+    assert answer == {"refusal": refusal, "warning": None, "needs_key": needs_key}
