@@ -103,19 +103,25 @@ const RULES = {
       Math.max(missed, missedLatest),
       'Delivery missed',
       'Deliveries missed',
-      `${missed ? 'in the last minute' : 'by the last message'}${settled(summary, '; nodes correct')}`,
+      `${missed ? 'in the last minute' : 'by the last message'}${settled(summary)}`,
       'missed',
     ),
-  duplicates: ({ duplicates }) =>
+  duplicates: ({ duplicates, summary }) =>
     duplicates > 0 &&
-    counted(duplicates, 'Duplicate delivery', 'Duplicate deliveries', 'of the last message', 'duplicates'),
+    counted(
+      duplicates,
+      'Duplicate delivery',
+      'Duplicate deliveries',
+      `of the last message${settled(summary)}`,
+      'duplicates',
+    ),
   failure: ({ failure }) => failure !== '' && plain('Counterexample', failure, 'bad'),
   // The partitions would give the hidden fault away.
   hunting: ({ hunting }) => hunting && plain('Find the fault', 'a fault was hidden', 'unchecked'),
   partitions: ({ summary: s }) => {
     if (s.parts.length < 2) return false
     const isolated = s.parts.filter(({ size }) => size === 1).length
-    const others = settled(s, '; nodes correct')
+    const others = settled(s)
     return isolated >= s.parts.length - 1
       ? counted(isolated, 'Isolated node', 'Isolated nodes', `without a usable link${others}`, 'dead')
       : counted(s.parts.length, '', 'Partitions', `that cannot reach each other${others}`, 'dead')
@@ -173,10 +179,10 @@ function since(s: Summary): string {
 }
 
 /** Keeps the time to heal on the screen while another number is the large one. */
-function settled(s: Summary, lead: string): string {
+function settled(s: Summary): string {
   const { cause, start, stop } = s.stopwatch
   return cause && stop !== null && !s.judgedUpTo
-    ? `${lead} ${durationText(stop - start)} after ${causeOf(s)}`
+    ? `; nodes correct ${durationText(stop - start)} after ${causeOf(s)}`
     : ''
 }
 
