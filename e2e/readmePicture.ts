@@ -1,5 +1,5 @@
 /**
- * Records the README's moving picture: `make picture`.
+ * Records the README's moving picture: `make picture`. It shows a fault, the healing, and the swap to the ring.
  *
  * The page runs on a fake clock, and the server plays only up to the time of each frame. So a slow machine drops none.
  */
@@ -60,6 +60,9 @@ async function record(page: Page, url: string): Promise<void> {
   do await film(5, 2.7)
   while (await page.evaluate(() => window.ringcast.phase !== 'legitimate'))
   await film(10, 1.5)
+  await page.keyboard.press('o')
+  await page.locator('[data-picture=swap]').waitFor()
+  while (await page.locator('[data-swap]').count()) await film(1, 1)
   command(PUBLISH)
   await film(52, 1)
 }

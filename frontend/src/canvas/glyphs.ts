@@ -156,11 +156,14 @@ export function glyph(name: Glyph, r: number): Part[] {
     case 'excluded':
       return [{ d: shape.line(r), stroke: 'excl', width: 1.4, dash: [1, 4] }]
     case 'dead':
-      return [{ d: shape.line(r), stroke: 'ghost', width: 1.4, dash: [5, 4] }]
+      return [
+        { d: shape.line(r), stroke: 'ghost', width: 1.2, dash: [3, 3] },
+        { d: shape.cross(r * 0.35), stroke: 'ink', width: 1.6 },
+      ]
     case 'oneway':
       return [
         { d: shape.line(r), stroke: 'ghost', width: 1.4, dash: [5, 4] },
-        { d: `M${n(r * 0.1)} -3.2L${n(r * 0.55)} 0L${n(r * 0.1)} 3.2`, stroke: 'ghost', width: 1.4 },
+        { d: `M${n(r * 0.1)} -3.2L${n(r * 0.55)} 0L${n(r * 0.1)} 3.2`, stroke: 'ink', width: 1.4 },
       ]
     case 'region':
       return [{ d: shape.circle(r), fill: 'wrong-soft', stroke: 'wrong', width: 1.25 }]

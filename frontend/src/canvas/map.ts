@@ -13,7 +13,6 @@ import { readTheme } from './theme'
 import { nearestRouter, type Carried } from './map/clients'
 import { absorbLooks, absorbState, noChanges } from './map/changes'
 import { pressKey } from './map/keyboard'
-import type { Focus } from './map/names'
 import { Painter, type Moment } from './map/painter'
 import { centremost, pickAt } from './map/pick'
 import { createScene, project, reach, type Scene, type TintPainter } from './map/scene'
@@ -26,15 +25,11 @@ export class TopologyView extends Picture {
   protected readonly stage: Surface
   private readonly painter: Painter
   private readonly view: Viewpoint
-  private scene: Scene | null = null
+  /** What is painted. The animation of a swap reads it. */
+  scene: Scene | null = null
   private grid = new Grid([], [], 0)
-  private pointed: readonly number[] = []
-  private selected: Hit | null = null
-  private hovered: Hit | null = null
   private quiet = false
   private carried: Carried | null = null
-  /** Where the pointer has moved to since the last frame; null: away. */
-  private pointer: Point | null | undefined
   protected seen = { state: -1, paths: -1 }
   private places: Places | null = null
   /** What was painted last. */
@@ -51,21 +46,16 @@ export class TopologyView extends Picture {
       () => this.stage.reducedMotion,
       options.onMove,
     )
+    this.view.fixed = options.fixed ?? false
     this.painter = new Painter(this.stage.surface)
     this.setTheme()
   }
 
-  setWorld(world: World): void {
-    const before = this.world
-    this.view.setWorld(world, before === null)
+  override setWorld(world: World): void {
+    this.view.setWorld(world, this.world === null)
+    super.setWorld(world)
     this.grid = new Grid(world.x, world.y, world.n)
-    const node = this.selected && 'node' in this.selected ? before?.ids[this.selected.node] : undefined
-    const again = node === undefined ? -1 : world.ids.indexOf(node)
-    this.selected = again < 0 ? null : { node: again }
-    this.hovered = this.carried = null
-    this.world = world
-    this.scene = null
-    this.paths.forget()
+    this.scene = this.carried = null
     this.painter.replaceNames()
   }
 
@@ -90,26 +80,7 @@ export class TopologyView extends Picture {
     this.quiet = quiet
   }
 
-  select(node: number | null): void {
-    this.selected = node === null ? null : { node }
-    this.painter.refocus()
-  }
-
-  /** Names these nodes, however small the picture is. */
-  name(nodes: readonly number[]): void {
-    this.pointed = nodes
-    this.painter.refocus()
-  }
-
-  selectLink(link: number | null): void {
-    this.selected = link === null ? null : { link }
-    this.painter.refocus()
-  }
-
-  /** Hovers a node from elsewhere; null leaves a link alone that the pointer is on here. */
-  hover(node: number | null): void {
-    if (node === null && this.hovered && 'link' in this.hovered) return
-    this.hovered = node === null ? null : { node }
+  protected refocus(): void {
     this.painter.refocus()
   }
 
@@ -182,7 +153,7 @@ export class TopologyView extends Picture {
     if (!scene) return
     if (gliding || panned) project(scene)
     if (panned) this.options.onCamera?.()
-    this.point()
+    this.point(painter.messageSprites, this.options)
     this.moment = {
       scene,
       paths,
@@ -195,7 +166,7 @@ export class TopologyView extends Picture {
       settled: view.settled(wall),
       reducedMotion: this.stage.reducedMotion,
       grid: this.grid,
-      focus: this.focus(),
+      focus: this.focus,
       carried: this.carried,
       focused: this.stage.focused,
     }
@@ -205,11 +176,6 @@ export class TopologyView extends Picture {
   /** Paints what is shown on another context, for a picture or a clip. */
   draw(ctx: CanvasRenderingContext2D): void {
     if (this.moment) this.painter.draw(ctx, this.moment)
-  }
-
-  /** Size of the picture, px. */
-  get size(): { width: number; height: number } {
-    return this.stage.size()
   }
 
   private absorb(): void {
@@ -233,18 +199,6 @@ export class TopologyView extends Picture {
       project(scene)
       painter.everything()
     } else painter.note(changes)
-  }
-
-  private focus(): Focus {
-    const { selected, hovered } = this
-    return {
-      node: selected && 'node' in selected ? selected.node : -1,
-      link: selected && 'link' in selected ? selected.link : -1,
-      hoveredNode: hovered && 'node' in hovered ? hovered.node : -1,
-      hoveredLink: hovered && 'link' in hovered ? hovered.link : -1,
-      publisher: this.paths.publisher,
-      pointed: this.pointed,
-    }
   }
 
   private gestures(): GestureTarget {
@@ -283,20 +237,8 @@ export class TopologyView extends Picture {
     }
   }
 
-  /** Finds what the pointer is on, once a frame. */
-  private point(): void {
-    if (this.pointer === undefined) return
-    const hit = this.pointer ? this.pick(this.pointer.x, this.pointer.y) : null
-    this.pointer = undefined
-    if (JSON.stringify(hit) === JSON.stringify(this.hovered)) return
-    this.hovered = hit
-    this.stage.surface.style.cursor = hit ? 'pointer' : ''
-    this.painter.refocus()
-    this.options.onHover?.(hit)
-  }
-
   private key(e: KeyboardEvent): boolean {
-    const { node } = this.focus()
+    const { node } = this.focus
     return pressKey(e, {
       step: (direction) => {
         const next = this.neighbourInDirection(node, direction)

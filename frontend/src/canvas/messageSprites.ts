@@ -28,6 +28,8 @@ interface Burst {
 export class MessageSprites {
   private readonly sprites: Record<Shape, number[]> = { publication: [], subscription: [], structure: [] }
   private bursts: Burst[] = []
+  /** x, y and slot in `Flights` of each message. */
+  private readonly places: number[] = []
   count = 0
 
   /** @param crowd above this number, squares are filled */
@@ -36,13 +38,34 @@ export class MessageSprites {
   clear(): void {
     for (const list of Object.values(this.sprites)) list.length = 0
     this.bursts = []
-    this.count = 0
+    this.count = this.places.length = 0
   }
 
   /** `size`: 1 in flight, then smaller as it shrinks into its node. */
-  add(of: Shape, x: number, y: number, angle: number, size: number): void {
+  add(of: Shape, x: number, y: number, angle: number, size: number, slot = -1): void {
     this.sprites[of].push(x, y, angle, size)
+    this.places.push(x, y, slot)
     this.count++
+  }
+
+  /** The slot of the message nearest to a point, within `reach` px; -1: none. */
+  at(x: number, y: number, reach = 9): number {
+    const { places } = this
+    let best = -1
+    for (let i = 0; i < places.length; i += 3) {
+      const distance = Math.hypot(places[i]! - x, places[i + 1]! - y)
+      if (distance < reach) [best, reach] = [places[i + 2]!, distance]
+    }
+    return best
+  }
+
+  /** Paints a ring around the message in a slot, if that message is drawn. */
+  highlight(ctx: CanvasRenderingContext2D, theme: Theme, slot: number): void {
+    const { places } = this
+    if (slot < 0) return
+    for (let i = 0; i < places.length; i += 3)
+      if (places[i + 2] === slot)
+        paint(ctx, [{ d: shape.circle(15), stroke: 'focus', width: 2.4 }], theme, places[i]!, places[i + 1]!)
   }
 
   /** Adds a lost message that came along `angle`; `u`: progress of its burst, 0 … 1. */

@@ -1,49 +1,50 @@
 /** The picture of a structure that a protocol builds. The lower canvas has what is built, the upper one all that moves. */
 import { Attachments } from '../run/attachments'
 import { FLAG, type State, type World } from '../run/model'
-import { Camera } from './camera'
-import { arrowDirection, neighbourInDirection } from './direction'
+import { Camera, zoomed, type Frame } from './camera'
+import { neighbourInDirection } from './direction'
 import { Layer } from './layer'
+import { pressKey } from './map/keyboard'
 import { MessageSprites } from './messageSprites'
-import type { Drawing, Focus, Label, Overlay, Seat } from './overlay/drawing'
-import { Marks } from './overlay/nodes'
+import type { Drawing, Overlay, Seat } from './overlay/drawing'
+import { Figure } from './overlay/figure'
+import { paintGround, paintLive } from './overlay/painter'
 import { paintParts, placeParts, ROW, type SmallPart } from './overlay/parts'
 import { partsOf, type Part } from './overlay/positions'
-import { paintMessages, paintPaths, type Moment, type Picture as Shown } from './overlay/traffic'
+import { paintMessages, type Moment } from './overlay/traffic'
 import { Picture } from './picture'
 import { Surface } from './surface'
 import { readTheme } from './theme'
-import type { Direction, Hit, Padding, PictureOptions, Point, Spot, Via } from './types'
+import type { Direction, Hit, PictureOptions, Point, Spot, Via } from './types'
 
-const PADDING: Padding = { top: 48, right: 12, bottom: 48, left: 12 }
-/** How far from a seat the pointer may be, px. */
-const REACH = { mouse: 22, touch: 32, keyboard: 0 }
+/** Free space at the edges, px. */
+const PADDING = 10
+const CLOSEST = 24
+const WHOLE: Frame = { scale: 1, x: 0, y: 0 }
 
 export interface OverlayOptions extends PictureOptions {
   history?: Attachments
-  padding?: Partial<Padding>
 }
 
 export class OverlayView extends Picture {
+  /** What is painted. The animation of a swap reads it. */
+  figure: Figure | null = null
+  /** The other components of a partitioned network. */
+  private small: SmallPart[] = []
   protected readonly stage: Surface
   private readonly sprites = new MessageSprites(300)
   private readonly ground: Layer
   private readonly live: Layer
-  /** Layers need a camera, though this picture does not pan or zoom. */
+  /** Layers need a camera. It stays still, because zooming lays the structure out again in a larger box. */
   private readonly camera = new Camera()
-  private readonly padding: Padding
+  private zoom = WHOLE
   private wrongMask = FLAG.anyWrong
-  private shown: (Shown & { marks: Marks }) | null = null
   private parts: Part[] = []
-  private small: SmallPart[] = []
-
-  private selected = -1
-  private hovered = -1
-  /** The seat that the arrow keys go on from. */
+  /** The seat that was picked last. The arrow keys go on from it. */
   private seat = -1
-  private pointer: Point | null | undefined
+  private moment: Moment = { now: NaN, speed: 1, reducedMotion: false }
   private stale = { drawing: true, ground: true, live: true }
-  protected seen = { state: -1, paths: -1, now: NaN }
+  protected seen = { state: -1, paths: -1 }
   private painted = 0
 
   constructor(
@@ -52,14 +53,16 @@ export class OverlayView extends Picture {
     private readonly options: OverlayOptions = {},
   ) {
     super()
-    this.padding = { ...PADDING, ...options.padding }
     this.stage = new Surface(
       host,
       {
-        pan: () => undefined,
-        zoomAt: () => undefined,
-        click: (at, via) => options.onPick?.(this.pick(at.x, at.y, via), at, via),
-        doubleClick: () => undefined,
+        pan: (dx, dy) => this.pan(dx, dy),
+        zoomAt: (x, y, factor) => this.zoomAt(x, y, factor),
+        click: (at, via) => {
+          this.seat = this.figure?.pick(at, via)?.seat ?? -1
+          options.onPick?.(this.pick(at.x, at.y, via), at, via)
+        },
+        doubleClick: ({ x, y }) => !this.pick(x, y) && this.zoomAt(x, y, 2),
         point: (at) => (this.pointer = at),
         grab: () => undefined,
       },
@@ -70,12 +73,9 @@ export class OverlayView extends Picture {
     this.setTheme()
   }
 
-  setWorld(world: World): void {
-    this.selected = this.world ? world.ids.indexOf(this.world.ids[this.selected] ?? '\0') : -1
-    this.world = world
-    this.hovered = -1
-    this.paths.forget()
-    this.shown = null
+  override setWorld(world: World): void {
+    super.setWorld(world)
+    this.figure = null
     this.seen.state = -1
   }
 
@@ -90,74 +90,122 @@ export class OverlayView extends Picture {
     this.stale.drawing = true
   }
 
-  select(node: number | null): void {
-    const part = (v: number): number => this.state?.part[v] ?? -1
-    if (part(node ?? -1) !== part(this.selected)) this.stale.drawing = true
-    this.selected = node ?? -1
+  protected refocus(): void {
     this.stale.live = true
   }
 
-  hover(node: number | null): void {
-    this.hovered = node ?? -1
-    this.stale.live = true
+  get isZoomed(): boolean {
+    return this.zoom.scale > 1
+  }
+
+  zoomBy(factor: number): void {
+    this.zoomAt(this.size.width / 2, this.size.height / 2, factor)
+  }
+
+  fit(): void {
+    this.look(WHOLE)
+  }
+
+  private zoomAt(x: number, y: number, factor: number): void {
+    const { scale } = this.zoom
+    this.look(zoomed(this.zoom, x, y, Math.max(1, Math.min(CLOSEST, scale * factor)) / scale))
+  }
+
+  private pan(dx: number, dy: number): void {
+    const { scale, x, y } = this.zoom
+    this.look({ scale, x: x + dx, y: y + dy })
+  }
+
+  /** Zooms and pans, but not beyond the edges of the structure. */
+  private look({ scale, x, y }: Frame): void {
+    if (this.options.fixed) return
+    const within = (offset: number, size: number): number => Math.min(0, Math.max(size * (1 - scale), offset))
+    const { width, height } = this.size
+    this.zoom = scale < 1.001 ? WHOLE : { scale, x: within(x, width), y: within(y, height) }
+    this.stale.drawing = true
+    this.painted = -Infinity
+    this.options.onCamera?.()
   }
 
   spots(): Spot[] {
-    const { shown } = this
-    return shown?.drawing.seats.flatMap((seat) => (seat ? { ...seat, r: shown.marks.radius } : [])) ?? []
+    const { figure } = this
+    return figure?.seats.flatMap((seat) => (seat ? { ...seat, r: figure.marks.radius } : [])) ?? []
+  }
+
+  screenOf(node: number): Point | null {
+    const seat = this.figure?.seats[this.seatOf(node)]
+    return seat ? { x: seat.x, y: seat.y } : null
+  }
+
+  private seatOf(node: number): number {
+    const own = this.figure?.seatsOf(node) ?? []
+    return own.includes(this.seat) ? this.seat : (own[0] ?? -1)
   }
 
   pick(x: number, y: number, via: Via = 'mouse'): Hit | null {
-    if (!this.shown) return null
     const part = this.small.find((p) => p.root >= 0 && Math.hypot(x - p.x, y - p.y) < p.r + 14)
-    if (part) return { node: part.root }
-    const { drawing } = this.shown
-    const at = drawing.seatAt?.({ x, y }) ?? nearest(drawing, { x, y }, REACH[via])
-    const seat = drawing.seats[at]
-    if (!seat) return null
-    this.seat = at
-    return { node: seat.node }
+    return part ? { node: part.root } : (this.figure?.pick({ x, y }, via)?.hit ?? null)
   }
 
   frame(now: number, speed = 1): void {
     const { width, height, ratio } = this.stage.size()
     for (const layer of [this.ground, this.live])
       if (layer.resize(width, height, ratio)) {
+        if (width && this.isZoomed) this.look(this.zoom)
         this.stale.drawing = true
         this.painted = -Infinity // a resized canvas is black, so it cannot wait for its turn
       }
-    if (!this.world || !this.state || width < 60 || height < 60) return
-    if (this.flights) this.paths.read(this.flights, this.kinds, now)
+    if (!this.world || !this.state || width < 40 || height < 40) return
+    const { paths, flights, sprites } = this
+    if (flights) paths.read(flights, this.kinds, now)
     this.absorb(this.world, this.state, width, height)
-    if (!this.shown) return
-    this.point()
-    const { drawing } = this.shown
+    const { figure } = this
+    if (!figure) return
+    this.point(sprites, this.options)
     const wall = performance.now()
     if (this.stale.ground && wall - this.painted > this.ground.cost * 5) {
-      this.ground.repaint(this.camera, (ctx) => {
-        ctx.fillStyle = this.theme.color.paper
-        ctx.fillRect(0, 0, width, height)
-        drawing.paintGround(ctx)
-        paintParts(ctx, this.theme, this.small, this.parts.length - 1 - this.small.length)
-      })
+      this.ground.repaint(this.camera, (ctx) => this.drawGround(ctx, figure))
       this.painted = wall
       this.stale.ground = false
       this.stale.live = true
     }
-    this.paintLive(this.shown, { now, speed, reducedMotion: this.stage.reducedMotion })
+    const busy =
+      figure.ends !== undefined &&
+      flights !== null &&
+      now !== this.moment.now &&
+      (flights.size > 0 || flights.losses.size > 0 || sprites.count > 0)
+    this.moment = { now, speed, reducedMotion: this.stage.reducedMotion }
+    if (!this.stale.live && !busy && paths.version === this.seen.paths) return
+    this.live.repaint(this.camera, (ctx) => this.drawLive(ctx, figure))
+    this.stale.live = false
+    this.seen.paths = paths.version
+  }
+
+  draw(ctx: CanvasRenderingContext2D): void {
+    if (!this.figure) return
+    this.drawGround(ctx, this.figure)
+    this.drawLive(ctx, this.figure)
+  }
+
+  /** The component of the selected node or link, or else the largest component. */
+  private partToShow({ from, to }: World, state: State): number {
+    const { node, link } = this.focus
+    const chosen = (link < 0 ? [node] : [from[link]!, to[link]!]).map((v) => state.part[v])
+    return (this.parts.find(({ part }) => chosen.includes(part)) ?? this.parts[0])?.part ?? 0
   }
 
   private absorb(world: World, state: State, width: number, height: number): void {
     if (state.flags.length !== world.n || state.link.length !== world.m) return
-    if (state.version === this.seen.state && !this.stale.drawing) return
+    const changed = state.version !== this.seen.state || this.stale.drawing
+    if (changed) this.parts = this.overlay.whole ? [] : partsOf(state)
+    const part = this.partToShow(world, state)
+    if (!changed && part === this.figure?.scene.part) return
     this.seen.state = state.version
-    this.parts = this.overlay.whole ? [] : partsOf(state)
-    const wanted = this.selected >= 0 ? state.part[this.selected]! : -1
-    const part = wanted >= 0 ? wanted : (this.parts[0]?.part ?? 0)
-    const split = this.parts.length > 1
+    // A low picture has no room for the row of the other components.
+    const split = this.parts.length > 1 && height > 3 * ROW
     this.small = split ? placeParts(this.parts, part, width, height) : []
-    const { left, top, right, bottom } = this.padding
-    const scene = {
+    const { scale, x, y } = this.zoom
+    this.figure = new Figure(this.overlay, {
       world,
       state,
       theme: this.theme,
@@ -165,127 +213,60 @@ export class OverlayView extends Picture {
       nodes: [...world.ids.keys()].filter((v) => state.part[v] === part && state.flags[v]! & FLAG.alive),
       history: this.options.history ?? new Attachments(),
       wrongMask: this.wrongMask,
-      box: { left, top, right: width - right, bottom: height - (split ? Math.max(bottom, ROW) : bottom) },
-    }
-    const drawing = this.overlay.draw(scene)
-    this.shown = { ends: this.overlay.ends, scene, drawing, marks: new Marks(scene, drawing) }
+      box: {
+        left: x + PADDING,
+        top: y + PADDING,
+        right: x + width * scale - PADDING,
+        bottom: y + height * scale - (split ? ROW : PADDING),
+      },
+    })
     this.stale = { drawing: false, ground: true, live: true }
   }
 
-  private paintLive(shown: Shown & { marks: Marks }, moment: Moment): void {
-    const { paths, flights, seen, sprites } = this
-    const busy =
-      shown.ends !== undefined &&
-      flights !== null &&
-      moment.now !== seen.now &&
-      (flights.size > 0 || flights.losses.size > 0 || sprites.count > 0)
-    if (!this.stale.live && !busy && paths.version === seen.paths) return
-    const focus: Focus = {
-      node: this.hovered >= 0 ? this.hovered : this.selected,
-      publisher: paths.publisher,
-      delivered: paths.delivered,
-    }
-    this.live.repaint(this.camera, (ctx) => {
-      shown.drawing.paintFocus?.(ctx, focus)
-      if (shown.ends) paintPaths(ctx, shown, paths, moment)
-      shown.marks.paint(ctx, focus)
-      if (this.hovered !== this.selected) this.paintOutlines(ctx, shown, this.hovered, 1.6)
-      this.paintOutlines(ctx, shown, this.selected, 2.6)
-      if (flights && shown.ends)
-        paintMessages(ctx, shown, sprites, flights, this.kinds, paths.longest, moment)
-    })
-    this.stale.live = false
-    this.seen = { state: seen.state, paths: paths.version, now: moment.now }
+  private drawGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
+    const { theme, small } = this
+    ctx.fillStyle = theme.color.paper
+    ctx.fillRect(0, 0, this.size.width, this.size.height)
+    paintGround(ctx, figure)
+    paintParts(ctx, theme, small, this.parts.length - 1 - small.length)
   }
 
-  /** Rings around the seats of a node, joined if there are several, and what is written there. */
-  private paintOutlines(
-    ctx: CanvasRenderingContext2D,
-    { drawing, marks }: Shown & { marks: Marks },
-    node: number,
-    width: number,
-  ): void {
-    const own = this.seatsOf(node)
-    const seats = own.map((at) => drawing.seats[at]!)
-    const { color, sans } = this.theme
-    ctx.strokeStyle = color.ink
-    ctx.lineWidth = width / 2
-    ctx.beginPath()
-    for (const { x, y } of seats) ctx.lineTo(x, y)
-    ctx.closePath()
-    if (own.length > 1) ctx.stroke()
-    ctx.lineWidth = width
-    for (const seat of seats) {
-      marks.outline(ctx, seat, 3.5)
-      ctx.stroke()
-    }
-    if (!own.length || marks.named) return
-    ctx.font = `700 12px ${sans}`
-    ctx.textAlign = 'center'
-    ctx.textBaseline = 'alphabetic'
-    ctx.lineJoin = 'round'
-    ctx.lineWidth = 4
-    ctx.strokeStyle = color.paper
-    ctx.fillStyle = color.ink
-    const widthOf = (text: string): number => ctx.measureText(text).width
-    const taken: (Label & { half: number })[] = []
-    const names = seats.slice(0, 1).map(({ x, y }) => ({ text: this.world?.names[node] ?? '', x, y: y + 22 }))
-    for (const label of drawing.labels?.(own, widthOf) ?? names) {
-      const half = widthOf(label.text) / 2
-      if (taken.some((t) => Math.abs(t.x - label.x) < t.half + half + 4 && Math.abs(t.y - label.y) < 15))
-        continue
-      taken.push({ ...label, half })
-      ctx.strokeText(label.text, label.x, label.y)
-      ctx.fillText(label.text, label.x, label.y)
-    }
-  }
-
-  private seatsOf(node: number): number[] {
-    const seats = this.shown?.drawing.seats ?? []
-    return [...seats.keys()].filter((at) => node >= 0 && seats[at]?.node === node)
-  }
-
-  private point(): void {
-    if (this.pointer === undefined) return
-    const hit = this.pointer ? this.pick(this.pointer.x, this.pointer.y) : null
-    this.pointer = undefined
-    const node = hit && 'node' in hit ? hit.node : -1
-    if (node === this.hovered) return
-    this.hovered = node
-    this.stage.surface.style.cursor = hit ? 'pointer' : ''
-    this.stale.live = true
-    this.options.onHover?.(hit)
+  private drawLive(ctx: CanvasRenderingContext2D, figure: Figure): void {
+    const { paths, flights, sprites, moment, focus } = this
+    paintLive(ctx, figure, paths, focus, moment)
+    if (!flights || !figure.ends) return
+    paintMessages(ctx, figure, sprites, flights, this.kinds, paths.longest, moment)
+    sprites.highlight(ctx, this.theme, focus.message ?? -1)
   }
 
   private key(e: KeyboardEvent): boolean {
-    if (!this.shown) return false
-    const { seats, order } = this.shown.drawing
-    const own = this.seatsOf(this.selected)
-    const at = own.includes(this.seat) ? this.seat : (own[0] ?? -1)
-    const direction = arrowDirection(e.key)
-    if (direction) {
-      const next = order ? nextSeat(seats, order, at, direction) : seatInDirection(seats, at, direction)
-      const seat = seats[next]
-      if (!seat) return false
-      this.seat = next
-      this.options.onStep?.(seat.node)
-      return true
-    }
-    const seat = seats[at]
-    if (e.key !== 'Enter' || !seat) return false
-    this.options.onPick?.({ node: seat.node }, seat, 'keyboard')
-    return true
+    const { figure } = this
+    if (!figure) return false
+    const { seats, drawing } = figure
+    const at = this.seatOf(this.focus.node)
+    return pressKey(e, {
+      step: (direction) => {
+        const order = drawing.order && [...drawing.order, ...[...seats.keys()].slice(drawing.seats.length)]
+        const next = order ? nextSeat(seats, order, at, direction) : seatInDirection(seats, at, direction)
+        const seat = seats[next]
+        if (!seat) return false
+        this.seat = next
+        this.options.onStep?.(seat.node)
+        const { width, height } = this.size
+        if (seat.x < 0 || seat.y < 0 || seat.x > width || seat.y > height)
+          this.pan(width / 2 - seat.x, height / 2 - seat.y)
+        return true
+      },
+      pan: (dx, dy) => this.pan(dx, dy),
+      zoomBy: (factor) => this.zoomBy(factor),
+      fit: () => this.fit(),
+      pickSelected: () => {
+        const seat = seats[at]
+        if (seat) this.options.onPick?.({ node: seat.node }, seat, 'keyboard')
+        return seat !== undefined
+      },
+    })
   }
-}
-
-/** The seat nearest to a point, at most `reach` away; -1: none. */
-function nearest({ seats }: Drawing, { x, y }: Point, reach: number): number {
-  let [best, least] = [-1, reach]
-  seats.forEach((seat, at) => {
-    const distance = seat ? Math.hypot(seat.x - x, seat.y - y) : Infinity
-    if (distance < least) [best, least] = [at, distance]
-  })
-  return best
 }
 
 /** The following (right, down) or previous seat that is another node's; -1: none. */

@@ -134,7 +134,10 @@ export class SvgContext implements Partial<Style> {
     this.outline += `M${n(x)} ${n(y)}`
   }
   lineTo(x: number, y: number): void {
-    this.outline += `L${n(x)} ${n(y)}`
+    this.outline += `${this.outline ? 'L' : 'M'}${n(x)} ${n(y)}`
+  }
+  quadraticCurveTo(cx: number, cy: number, x: number, y: number): void {
+    this.outline += `Q${n(cx)} ${n(cy)} ${n(x)} ${n(y)}`
   }
   closePath(): void {
     this.outline += 'Z'
@@ -142,8 +145,12 @@ export class SvgContext implements Partial<Style> {
   rect(x: number, y: number, w: number, h: number): void {
     this.outline += `M${n(x)} ${n(y)}h${n(w)}v${n(h)}h${n(-w)}Z`
   }
-  roundRect(x: number, y: number, w: number, h: number): void {
-    this.rect(x, y, w, h)
+  roundRect(x: number, y: number, w: number, h: number, radius = 0): void {
+    const r = Math.min(radius, w / 2, h / 2)
+    const corner = (dx: number, dy: number): string => `a${n(r)} ${n(r)} 0 0 1 ${n(dx * r)} ${n(dy * r)}`
+    this.outline +=
+      `M${n(x + r)} ${n(y)}H${n(x + w - r)}${corner(1, 1)}V${n(y + h - r)}${corner(-1, 1)}` +
+      `H${n(x + r)}${corner(-1, -1)}V${n(y + r)}${corner(1, -1)}Z`
   }
   arc(x: number, y: number, r: number, from: number, to: number): void {
     const at = (angle: number): string => `${n(x + r * Math.cos(angle))} ${n(y + r * Math.sin(angle))}`
@@ -178,6 +185,11 @@ export class SvgContext implements Partial<Style> {
     this.put(
       `<rect x="${n(x)}" y="${n(y)}" width="${n(w)}" height="${n(h)}" fill="${this.fillStyle}"${this.common()}/>`,
     )
+  }
+  strokeRect(x: number, y: number, w: number, h: number): void {
+    this.beginPath()
+    this.rect(x, y, w, h)
+    this.stroke()
   }
   private shape(path: Path2D | undefined, style: string): void {
     const d = path ? outlineOf(path) : this.outline

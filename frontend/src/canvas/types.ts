@@ -15,6 +15,9 @@ export interface Spot extends Point {
 /** What is under a point. */
 export type Hit = { node: number } | { link: number }
 
+/** What the pointer is on: a node or link, and perhaps a message there, by its slot in `Flights`. */
+export type Pointed = Hit & { message?: number }
+
 /** The input device. Menus differ for touch. */
 export type Via = 'mouse' | 'touch' | 'keyboard'
 
@@ -28,12 +31,14 @@ export interface Padding {
 
 export interface PictureOptions {
   /** The pointer moved to another node or link, or to none. */
-  onHover?: (hit: Hit | null) => void
+  onHover?: (hit: Pointed | null) => void
   /** Click, tap, or Enter on the selected node; null: on empty ground. The picture selects nothing by itself. */
   onPick?: (hit: Hit | null, at: Point, via: Via) => void
   /** An arrow key asks for another node. */
   onStep?: (node: number) => void
-  /** The visible section moved (menus anchored to a node follow). */
+  /** The user cannot zoom or pan, as in a small picture beside the main stage. */
+  fixed?: boolean
+  /** The visible section moved. */
   onCamera?: () => void
 }
 

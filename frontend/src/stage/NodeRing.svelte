@@ -4,8 +4,8 @@
   import type { Point } from '../canvas/types'
   import { run } from '../run/run.svelte'
 
-  /** `find`: where a node is in the picture, px. */
-  let { id, find }: { id: string; find: (node: number) => Point } = $props()
+  /** `find`: where a node is in the picture, px; null: nowhere. */
+  let { id, find }: { id: string; find: (node: number) => Point | null } = $props()
 
   let at = $state.raw<Point | null>(null)
   $effect(() =>

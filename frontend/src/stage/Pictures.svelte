@@ -1,26 +1,32 @@
-<!-- The map and the overlay of each track, side by side; on an upright screen one track above the other. -->
+<!-- The main stage: the picture of each run, side by side; on an upright screen one run above the other. -->
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
   import RunHead from '../compare/RunHead.svelte'
-  import type { Pane } from '../state/openPanels.svelte'
-  import { overlayOf } from '../structure/overlayOf'
-  import NetworkPane from './NetworkPane.svelte'
-  import OverlayPane from '../structure/OverlayPane.svelte'
+  import { introduction } from '../state/introduction.svelte'
+  import { ui, type Pane } from '../state/openPanels.svelte'
+  import RunPictures from './RunPictures.svelte'
 
-  /** `overlays`: whether they are shown here. A track without an overlay always shows its map. */
-  let { pane, overlays }: { pane: Pane; overlays: boolean } = $props()
+  /** A run whose protocol builds no structure always shows its map. */
+  let { pane }: { pane: Pane } = $props()
 
-  const panes = $state<(ReturnType<typeof NetworkPane> | null)[]>([])
+  const panes = $state<(ReturnType<typeof RunPictures> | null)[]>([])
   const { runs, compares } = $derived(comparison)
+
+  // A node is placed on the map, and these steps of the introduction point at the map.
+  $effect.pre(() => {
+    const { chapter } = introduction
+    if (ui.pane === 'overlay' && (ui.placing || chapter === 'fault' || chapter === 'detour'))
+      ui.pane = 'network'
+  })
 
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()
   }
   export function zoomBy(factor: number): void {
-    for (const one of panes) one?.zoomBy(factor)
+    for (const one of panes) one?.picture()?.zoomBy(factor)
   }
   export function fit(): void {
-    for (const one of panes) one?.fit()
+    for (const one of panes) one?.picture()?.fit()
   }
 </script>
 
@@ -29,17 +35,9 @@
   data-testid={compares ? 'comparison' : null}
 >
   {#each runs as shown, k (shown)}
-    {const overlay = $derived(overlays ? overlayOf(shown) : undefined)}
     <section aria-label={compares ? comparison.titleOf(shown) : null}>
       {#if compares}<RunHead of={shown} />{/if}
-      <div class={['pictures', compares && 'stacked']} data-pane={pane}>
-        <NetworkPane bind:this={panes[k]} {shown} hidden={pane === 'overlay' && overlay !== undefined} />
-        {#if overlay}{#key overlay}<OverlayPane
-              {shown}
-              name={overlay}
-              hidden={pane === 'network'}
-            />{/key}{/if}
-      </div>
+      <RunPictures bind:this={panes[k]} {shown} {pane} />
     </section>
   {/each}
 </div>
@@ -61,21 +59,6 @@
   }
   section + section {
     border-left: 1px solid var(--line);
-  }
-  .pictures {
-    flex: 1;
-    display: flex;
-    min-height: 0;
-  }
-  /* Compared maps have one size, also where a track has no overlay. */
-  .stacked[data-pane='both'] {
-    display: grid;
-    grid-template-rows: 3fr 2fr;
-  }
-  @media (orientation: portrait) {
-    [data-pane='both'] {
-      flex-direction: column;
-    }
   }
   /* The two figures stand side by side, in the middle. Of more, each stands below its title. */
   @media (min-width: 641px) and (orientation: landscape), (min-width: 1100px) {

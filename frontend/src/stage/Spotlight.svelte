@@ -1,12 +1,40 @@
 <!-- Where the presenter points: the rest of the picture is darker. Watchers see it, too. -->
 <script lang="ts">
-  import type { Point } from '../canvas/types'
+  import { TopologyView } from '../canvas/map'
+  import type { Picture } from '../canvas/picture'
+  import type { Point, Spot } from '../canvas/types'
   import { onTick } from '../state/animationLoop'
   import { ui } from '../state/openPanels.svelte'
+  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
 
-  /** The network's coordinates at a point of the picture, px. */
-  let { host, worldAt }: { host: HTMLElement; worldAt: (x: number, y: number) => Point } = $props()
+  let { view }: { view: Picture } = $props()
+
+  const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
+  const onMap = ({ node }: Spot): Point => {
+    const { x, y } = run.model.state.places ?? run.world
+    return { x: x[node] ?? 0, y: y[node] ?? 0 }
+  }
+  /** Where the presenter's pointer is in this picture. It chooses among the positions of a node. */
+  let own: Point = { x: 0, y: 0 }
+  const nearest = (distance: (spot: Spot) => number): Spot | undefined =>
+    view.spots().toSorted((a, b) => distance(a) - distance(b) || apart(a, own) - apart(b, own))[0]
+
+  /** The network's coordinates at a point of the picture. In a structure, those of the nearest node. */
+  function worldAt(point: Point): Point | null {
+    if (view instanceof TopologyView) return view.worldAt(point.x, point.y)
+    const spot = nearest((other) => apart(other, point))
+    return spot ? onMap(spot) : null
+  }
+
+  function screenAt(point: Point): Point | null {
+    if (!(view instanceof TopologyView)) return nearest((spot) => apart(onMap(spot), point)) ?? null
+    const [origin, other] = [view.worldAt(0, 0), view.worldAt(100, 100)]
+    return {
+      x: (100 * (point.x - origin.x)) / (other.x - origin.x),
+      y: (100 * (point.y - origin.y)) / (other.y - origin.y),
+    }
+  }
 
   /** Between two messages to the watchers. */
   const PAUSE_MS = 80
@@ -15,6 +43,7 @@
 
   $effect(() => {
     if (!ui.presenting || !session.owner) return
+    const host = view.element
     let timer = 0
     let pointer: Point | null = null
     const send = (): void => {
@@ -27,7 +56,8 @@
     }
     const move = (e: PointerEvent): void => {
       const box = host.getBoundingClientRect()
-      pointer = worldAt(e.clientX - box.left, e.clientY - box.top)
+      own = { x: e.clientX - box.left, y: e.clientY - box.top }
+      pointer = worldAt(own)
       if (!timer) send()
     }
     const leave = (): void => {
@@ -53,10 +83,8 @@
       return
     }
     return onTick(() => {
-      const [origin, other] = [worldAt(0, 0), worldAt(100, 100)]
-      const x = (100 * (spotlight.x - origin.x)) / (other.x - origin.x)
-      const y = (100 * (spotlight.y - origin.y)) / (other.y - origin.y)
-      if (!at || Math.hypot(x - at.x, y - at.y) > 0.5) at = { x, y }
+      const now = screenAt(spotlight)
+      if (!at || !now || apart(now, at) > 0.5) at = now
     })
   })
 </script>

@@ -136,7 +136,7 @@
   </div>
   <div class="tracks">
     <div class={['both', upright && 'upright']} bind:clientHeight={height}>
-      <Pictures bind:this={network} {pane} overlays={pane === 'overlay'} />
+      <Pictures bind:this={network} {pane} />
       {#if second}
         <div class="second">
           {#each runs as shown (shown)}<div><SidePicture {shown} /></div>{/each}

@@ -14,20 +14,26 @@ import { radioOf } from '../run/radios'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 
-type Place = { x: number; y: number }
+let onStage: (() => Picture | undefined) | null = null
 
-let place: ((node: number) => Place) | null = null
-
-/** Called by the picture of the network while it is there. */
-export function exposePlaces(find: (node: number) => Place): () => void {
-  place = find
+/** Called by the main stage while it is there, with the picture that it shows. */
+export function exposePlaces(find: () => Picture | undefined): () => void {
+  onStage = find
   return () => {
-    if (place === find) place = null
+    if (onStage === find) onStage = null
   }
 }
 
+function screenOf(node: number): { x: number; y: number } | null {
+  const picture = onStage?.()
+  const at = picture?.screenOf(node)
+  if (!picture || !at) return null
+  const { left, top } = picture.element.getBoundingClientRect()
+  return { x: left + at.x, y: top + at.y }
+}
+
 /** The mounted pictures, each with its run. */
-export const pictures = new Map<Picture, Run>()
+export const pictures = new Map<Pick<Picture, 'element' | 'spots'>, Run>()
 
 let timeX: ((t: number) => number) | null = null
 
@@ -130,7 +136,8 @@ const view = {
     [...pictures].flatMap(([picture, { world }]) => {
       const { element } = picture
       const { left, top, width, height } = element.getBoundingClientRect()
-      if (!width || !height || getComputedStyle(element).visibility === 'hidden') return []
+      if (!width || !height || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+        return []
       return picture.spots().map(({ node, x, y, r }) => ({
         picture: element.dataset.picture ?? '',
         id: world.ids[node] ?? '',
@@ -156,7 +163,7 @@ const view = {
       broker: run.world.ids[state.broker[v] ?? -1] ?? null,
       kept: state.kept[v] ?? 0,
       positions: [...state.pos.subarray(state.posStart[v], state.posStart[v + 1])],
-      screen: place?.(v) ?? null,
+      screen: screenOf(v),
     }
   },
 }

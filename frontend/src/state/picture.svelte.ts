@@ -1,6 +1,8 @@
 /** What the pictures of the network and of its ring have in common: they follow the run and the theme. */
 import type { TintPainter } from '../canvas/map/scene'
 import type { Picture } from '../canvas/picture'
+import type { PictureOptions } from '../canvas/types'
+import { comparison } from './comparison.svelte'
 import { onTick } from './animationLoop'
 import { pictures } from './hook'
 import { introduction } from './introduction.svelte'
@@ -15,7 +17,7 @@ export interface ShownMap {
   draw(ctx: CanvasRenderingContext2D): void
 }
 
-/** The pictures of networks that are shown, each with its run, to be saved. */
+/** The pictures on the main stage, each with its run, to be saved. */
 export const shownMaps = new Map<ShownMap, Run>()
 
 class Tinting {
@@ -24,7 +26,7 @@ class Tinting {
 }
 export const tinting = new Tinting()
 
-/** Called by the picture of a network while it is there. */
+/** Called by each picture on the main stage while it is there. */
 export function exposeMap(view: ShownMap, of: Run): () => void {
   shownMaps.set(view, of)
   return () => shownMaps.delete(view)
@@ -69,15 +71,31 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () =>
   }
 }
 
-/** Keeps theme, hovered node and publication of a picture up to date. Called while a component is set up. */
+/** What pointing, picking and the arrow keys do. They do the same in every picture of a run. */
+export const inputOf = (shown: Run): Required<Pick<PictureOptions, 'onPick' | 'onHover' | 'onStep'>> => ({
+  onPick(hit, _at, via) {
+    comparison.select(hit, shown)
+    if (hit) ui.showActions(via)
+  },
+  onHover(hit) {
+    // Compared runs have the same nodes, but their own links and messages.
+    const node = hit && 'node' in hit ? { node: hit.node } : null
+    for (const one of comparison.runs) one.hovered = one === shown ? hit : node
+  },
+  onStep: (node) => comparison.select({ node }, shown),
+})
+
+/** Keeps theme, highlights and publication of a picture up to date. Called while a component is set up. */
 export function followPage(view: () => Picture | undefined, shown: () => Run): void {
   $effect(() => {
     void [theme.name, ui.presenting]
     view()?.setTheme()
   })
+  $effect(() => view()?.hover(shown().hovered))
+  $effect(() => view()?.select(shown().selection))
   $effect(() => {
-    const { hovered } = run
-    view()?.hover(hovered && 'node' in hovered ? hovered.node : null)
+    void shown().world
+    view()?.name(ui.pointed.map((id) => shown().indexOf(id)))
   })
   $effect(() => view()?.setKinds(shownKinds(shown())))
   $effect(() => view()?.setPublication(run.shownPublication))

@@ -1,8 +1,8 @@
 /** Finds the looks, links and regions that have changed since the last painting. */
-import { FLAG, type State } from '../../run/model'
+import { FLAG, LINK, type State } from '../../run/model'
 import type { Paths } from '../paths'
 import { badgeOf } from './badges'
-import { healingRegion, linkKind, subtreeSizes } from '../tree'
+import { healingRegion, LinkKind, linkKind, subtreeSizes } from '../tree'
 import { LOOK, lookOf, type Scene } from './scene'
 
 export interface Changes {
@@ -21,12 +21,18 @@ export function absorbState(scene: Scene, state: State, paths: Paths, changes: C
   const { world } = scene
   scene.state = state
   subtreeSizes(state.parent, scene.subtree)
+  scene.failedLinks = []
   for (let k = 0; k < world.m; k++) {
     const kind = linkKind(world, state, k)
+    if (kind === LinkKind.dead || kind === LinkKind.oneway) scene.failedLinks.push(k)
     if (kind === scene.kind[k]) continue
     scene.kind[k] = kind
     changes.links = true
   }
+  // The sign of a failed link may change while its kind stays the same.
+  const cuts = scene.failedLinks.map((k) => state.link[k]! & (LINK.forth | LINK.back)).join('')
+  changes.links ||= cuts !== scene.cuts
+  scene.cuts = cuts
   if (state.home.some((router, v) => router !== scene.home[v])) {
     scene.home = state.home.slice()
     changes.links = true

@@ -1,4 +1,5 @@
 /** Paints the healing region: an outlined union of discs around its nodes. */
+import { hasFailed } from '../failures'
 import { LinkKind } from '../tree'
 import type { Scene } from './scene'
 
@@ -15,7 +16,8 @@ export function paintHealingRegion(ctx: CanvasRenderingContext2D, scene: Scene):
   const discs = clustered(scene)
   const bridges: number[] = []
   for (let k = 0; k < world.m; k++)
-    if (discs[world.from[k]!] && discs[world.to[k]!] && near(scene, k, radius * 3.4)) bridges.push(k)
+    if (discs[world.from[k]!] && discs[world.to[k]!] && !hasFailed(scene, k) && near(scene, k, radius * 3.4))
+      bridges.push(k)
   ctx.lineCap = 'round'
   // Paint all outlines first; the fill then covers those inside.
   for (const [fill, grow] of [

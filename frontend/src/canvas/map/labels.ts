@@ -226,27 +226,3 @@ export function paintRings(
     if (focused) ring(selected, around(selected) + 7, theme.color.focus, 2)
   }
 }
-
-/** A link that is hovered or selected: a band along it, under its own line's colour. */
-export function paintLink(
-  ctx: CanvasRenderingContext2D,
-  { sx, sy, theme, world }: Scene,
-  k: number,
-  selected: boolean,
-): void {
-  const a = world.from[k]!
-  const b = world.to[k]!
-  ctx.lineCap = 'round'
-  for (const [color, width] of [
-    [theme.color.paper, selected ? 9 : 7],
-    [theme.color.ink, selected ? 5 : 3.4],
-    [theme.color.paper, selected ? 1.8 : 1],
-  ] as const) {
-    ctx.strokeStyle = color
-    ctx.lineWidth = width
-    ctx.beginPath()
-    ctx.moveTo(sx[a]!, sy[a]!)
-    ctx.lineTo(sx[b]!, sy[b]!)
-    ctx.stroke()
-  }
-}

@@ -1,7 +1,10 @@
 /** Paints the links: tree links as wide as their subtrees are large, others in grey by quality. */
-import { LINK, type World } from '../../run/model'
+import type { World } from '../../run/model'
+import { paintBand, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
+import { along, straight } from '../overlay/curve'
 import { LinkKind } from '../tree'
-import type { Scene } from './scene'
+import type { Focus } from './names'
+import { reach, type Scene } from './scene'
 
 interface Bounds {
   left: number
@@ -71,19 +74,22 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
     for (let l = 1; l <= LEVELS; l++) strokeAll(which, color.link, qualityWidth(l / LEVELS, r), [], l)
   }
 
+  const thin = fancy ? Math.max(0.8, pixel, r / 7) : pixel
   ctx.lineCap = 'round'
   if (!scene.walks) {
     strokeAll(LinkKind.excluded, color.excl, fancy ? 1 : pixel, [1, 4])
     ctx.globalAlpha = fancy ? 0.7 : 0.5
-    strokeByQuality(LinkKind.shortcut, fancy ? Math.max(0.8, pixel, r / 7) : pixel)
+    strokeByQuality(LinkKind.shortcut, thin)
   }
   // The grey of good tree links is wider than their dark line.
   if (level) strokeByQuality(LinkKind.tree, 0.1)
-  ctx.globalAlpha = 0.8
-  strokeAll(LinkKind.dead, color.ghost, 1, [5, 4])
   ctx.globalAlpha = 1
-  strokeAll(LinkKind.oneway, color.ghost, 1, [5, 4])
-  chevrons(ctx, scene, pixel)
+  paintFailedLines(
+    ctx,
+    theme,
+    scene.failedLinks.map((k) => drawnLink(scene, k)),
+    thin,
+  )
 
   // One stroke per width, thin lines first.
   const buckets = new Map<number, number[]>()
@@ -105,26 +111,23 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
   }
 }
 
-/** Arrows on links that work one way only. */
-function chevrons(
-  ctx: CanvasRenderingContext2D,
-  { world, state, theme, sx, sy, kind }: Scene,
-  pixel: number,
-): void {
-  ctx.strokeStyle = theme.color.ghost
-  ctx.lineWidth = Math.max(1.5, pixel)
-  ctx.beginPath()
-  for (let k = 0; k < world.m; k++) {
-    if (kind[k] !== LinkKind.oneway) continue
-    const forth = state.link[k]! & LINK.forth
-    const a = forth ? world.from[k]! : world.to[k]!
-    const b = forth ? world.to[k]! : world.from[k]!
-    const angle = Math.atan2(sy[b]! - sy[a]!, sx[b]! - sx[a]!)
-    const [x, y] = [sx[a]! + (sx[b]! - sx[a]!) * 0.55, sy[a]! + (sy[b]! - sy[a]!) * 0.55]
-    for (const side of [-1, 1]) {
-      ctx.moveTo(x + 3 * Math.cos(angle), y + 3 * Math.sin(angle))
-      ctx.lineTo(x - 5 * Math.cos(angle + side * 0.65), y - 5 * Math.sin(angle + side * 0.65))
-    }
+export function drawnLink({ world, sx, sy }: Scene, link: number): DrawnLink {
+  const [from, to] = [world.from[link]!, world.to[link]!]
+  return { link, from, curve: straight({ x: sx[from]!, y: sy[from]! }, { x: sx[to]!, y: sy[to]! }) }
+}
+
+/** What lies above trails: the bands of the selected and the hovered link, and the signs of failed links. */
+export function paintLinkMarks(ctx: CanvasRenderingContext2D, scene: Scene, focus: Focus): void {
+  const { world, look, r } = scene
+  for (const k of new Set([focus.hoveredLink, focus.link])) {
+    if (k < 0) continue
+    // The band ends before the symbols of its nodes.
+    const { curve, ...link } = drawnLink(scene, k)
+    const length = Math.hypot(curve.b.x - curve.a.x, curve.b.y - curve.a.y)
+    const share = (v: number): number => Math.min(0.35, (reach(look[v]!, r) + 4) / length)
+    const inner = straight(along(curve, share(link.from)), along(curve, 1 - share(world.to[k]!)))
+    paintBand(ctx, scene, { ...link, curve: inner }, k === focus.link)
   }
-  ctx.stroke()
+  const failed = scene.failedLinks.map((k) => drawnLink(scene, k))
+  paintFailureSigns(ctx, scene, failed, Math.max(3, Math.min(11, 2 + r)), focus)
 }

@@ -15,6 +15,8 @@ export interface Focus {
   link: number
   hoveredNode: number
   hoveredLink: number
+  /** The slot of the message that the pointer is on. */
+  message?: number
   publisher: number
   /** The nodes that a lesson is about. */
   pointed?: readonly number[]

@@ -12,8 +12,8 @@ import { paintAccess, paintCarried, type Carried } from './clients'
 import { paintHealingRegion } from './healingRegion'
 import type { Changes } from './changes'
 import { CrossFade } from './crossfade'
-import { Labels, paintLink, paintRings } from './labels'
-import { paintLinks } from './links'
+import { Labels, paintRings } from './labels'
+import { paintLinkMarks, paintLinks } from './links'
 import { namesToShow, type Focus } from './names'
 import { paintNodes, repaintNodes } from './nodes'
 import type { Scene, TintPainter } from './scene'
@@ -57,7 +57,7 @@ export class Painter {
   private readonly top: Layer
   private readonly labels = new Labels()
   private readonly walking = new Walking()
-  private readonly messageSprites = new MessageSprites()
+  readonly messageSprites = new MessageSprites()
   private stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
   private changed: number[] = []
   private tint: TintPainter | null = null
@@ -109,7 +109,7 @@ export class Painter {
 
   note(changes: Changes): void {
     for (const v of changes.nodes) this.changed.push(v)
-    if (changes.links) this.stale.ground = this.stale.fade = true
+    if (changes.links) this.stale.ground = this.stale.fade = this.stale.trails = this.stale.top = true
     if (changes.nodes.length) this.tintStale = true
     if (changes.region) this.stale.ground = true
     if (changes.names) this.refocus()
@@ -209,8 +209,7 @@ export class Painter {
 
   private drawTop(ctx: CanvasRenderingContext2D, m: Moment, choosePlaces: boolean): void {
     const { scene, flights, paths, focus } = m
-    if (focus.hoveredLink >= 0) paintLink(ctx, scene, focus.hoveredLink, false)
-    if (focus.link >= 0) paintLink(ctx, scene, focus.link, true)
+    paintLinkMarks(ctx, scene, focus)
     if (flights)
       paintMessages(
         ctx,
@@ -223,6 +222,7 @@ export class Painter {
         paths.longest,
         m.reducedMotion,
       )
+    this.messageSprites.highlight(ctx, scene.theme, focus.message ?? -1)
     if (m.carried) paintCarried(ctx, scene, m.carried)
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
     this.labels.paint(ctx, scene, namesToShow(scene, focus), m.grid, paths.path, choosePlaces)

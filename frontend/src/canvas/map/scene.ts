@@ -29,6 +29,10 @@ export interface Scene {
   region: Uint8Array
   /** Failed nodes, the latest first. */
   failed: number[]
+  /** The links that have failed, or end at a failed node. */
+  failedLinks: number[]
+  /** The directions that still work, as one digit for each failed link. */
+  cuts: string
   /** Nodes move by themselves. */
   walks: boolean
   /** Trails, deliveries and the healing wave are hidden. */
@@ -59,6 +63,8 @@ export function createScene(world: World, state: State, camera: Camera, layout: 
     home: state.home.slice(),
     region: new Uint8Array(n),
     failed: [],
+    failedLinks: [],
+    cuts: '',
     walks: world.corners?.length === 4,
     quiet: false,
     serves: new Uint8Array(n),

@@ -1,5 +1,6 @@
 /** Trails of publications, and the messages in flight on top of the nodes. */
 import type { Flights, MessageKind } from '../../run/model'
+import { isBlocked } from '../failures'
 import type { MessageSprites } from '../messageSprites'
 import { LOSSES } from '../../run/symbols'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
@@ -38,17 +39,20 @@ export function paintTrails(
 
 function strokeHops(
   ctx: CanvasRenderingContext2D,
-  { world, sx, sy, home }: Scene,
+  scene: Scene,
   hops: readonly Hop[],
   now: number,
   reducedMotion: boolean,
   seen: Set<number>,
 ): void {
+  const { world, sx, sy, home, failed, failedLinks } = scene
+  const anyFailure = failed.length + failedLinks.length > 0
   /** Whether b is no longer the router of client a. */
   const hasLeft = (a: number, b: number): boolean => home[a] !== a && home[a] !== b
   ctx.beginPath()
   for (const hop of hops) {
     if (hop.start > now || hasLeft(hop.from, hop.to) || hasLeft(hop.to, hop.from)) continue
+    if (anyFailure && isBlocked(scene, hop.from, hop.to)) continue
     let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
     if (reducedMotion && u < 1) u = 0.5
     if (hop.lost) u = Math.min(u, LOST_AT)
@@ -92,7 +96,7 @@ export function paintMessages(
     const along = reducedMotion ? 0.5 : Math.min(1, u)
     const x = sx[a]! + dx * along - Math.sin(angle) * aside
     const y = sy[a]! + dy * along + Math.cos(angle) * aside
-    messageSprites.add(of, x, y, angle, strength)
+    messageSprites.add(of, x, y, angle, strength, k)
   })
   const arrow = Math.max(4.2, Math.min(14, 2.35 * r))
   const { losses } = flights

@@ -19,6 +19,8 @@ export class Viewpoint {
   readonly layout = new Layout()
   /** A drag or pinch is under way. */
   grabbing = false
+  /** The user cannot move the camera. */
+  fixed = false
   private touched = false
   /** What somebody else has chosen to see, while that is shown; null: everything is. */
   private followed: Box | null = null
@@ -98,18 +100,21 @@ export class Viewpoint {
   }
 
   pan(dx: number, dy: number): void {
+    if (this.fixed) return
     this.touch()
     this.camera.pan(dx, dy)
   }
 
   /** Zooms at once, for wheel and pinch. */
   zoomAt(x: number, y: number, factor: number): void {
+    if (this.fixed) return
     this.touch()
     this.camera.zoomAt(x, y, factor)
   }
 
   /** Zooms smoothly, for buttons and keys. */
   zoomAround(x: number, y: number, factor: number): void {
+    if (this.fixed) return
     this.touch()
     this.camera.zoomAt(x, y, factor, performance.now(), this.lasts(180))
   }

@@ -3,6 +3,7 @@
  * then a tint, darker the longer it took. Where nodes are only dots, a square stands for ring and flash.
  */
 import { FLAG } from '../../run/model'
+import { isBlocked } from '../failures'
 import { DOTS, reach, type Scene } from './scene'
 
 /** Virtual s; and at high speeds at least so many seconds on the wall. */
@@ -111,7 +112,8 @@ function paintSquares(
 }
 
 /** The way of the news: from the neighbour of the node that failed up the tree to the root. */
-function paintNews(ctx: CanvasRenderingContext2D, { state, failed, sx, sy, r, theme, world }: Scene): void {
+function paintNews(ctx: CanvasRenderingContext2D, scene: Scene): void {
+  const { state, failed, sx, sy, r, theme, world } = scene
   const { healing, parent, flags } = state
   const gone = failed[0]
   // On its way once the neighbours have noticed, and until everybody has learned.
@@ -123,10 +125,11 @@ function paintNews(ctx: CanvasRenderingContext2D, { state, failed, sx, sy, r, th
   ctx.lineWidth = Math.min(5, Math.max(2, r * 1.2))
   ctx.lineCap = ctx.lineJoin = 'round'
   ctx.beginPath()
-  ctx.moveTo(sx[gone]!, sy[gone]!)
-  for (let v = start, steps = 0; v >= 0 && steps < world.n; v = parent[v]!, steps++) {
-    ctx.lineTo(sx[v]!, sy[v]!)
-    if (parent[v] === v) break
+  ctx.moveTo(sx[start]!, sy[start]!)
+  for (let v = start, steps = 0; steps < world.n; v = parent[v]!, steps++) {
+    const up = parent[v]!
+    if (up < 0 || up === v || isBlocked(scene, v, up)) break
+    ctx.lineTo(sx[up]!, sy[up]!)
   }
   ctx.stroke()
 }

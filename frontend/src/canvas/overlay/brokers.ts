@@ -5,14 +5,7 @@ import { brokerColor, type Theme } from '../theme'
 import type { Drawing, Overlay, Scene, Seat } from './drawing'
 import { HEIGHT, widthOfNames } from './nodes'
 
-export const BROKERS: Overlay = {
-  title: 'Brokers over time',
-  caption:
-    'Each client’s row has the colour of its broker. Dots are delayed publications, and are filled once they arrive.',
-  whole: true,
-  suits: ({ clients }) => clients > 0,
-  draw,
-}
+export const BROKERS: Overlay = { whole: true, draw }
 
 /** The time that is shown, s. */
 const SPAN = 120

@@ -1,5 +1,6 @@
 /** A Chord circle: peers in the order of their hashes, a link from each to the next, and fingers farther ahead. */
 import { contactsOf } from '../../run/model'
+import { hasFailed, linkBetween } from '../failures'
 import { Circle } from './circle'
 import { trace } from './curve'
 import type { Drawing, Overlay, Scene } from './drawing'
@@ -10,13 +11,7 @@ const WHOLE = 1 << 20
 /** Room for a peer without its name, px. */
 const DOT = 13
 
-export const CHORD: Overlay = {
-  title: 'Chord circle',
-  caption:
-    'Peers are ordered clockwise by the hash of their number. Each knows its successor and some peers farther ahead (pale fingers).',
-  ends: 'peers',
-  draw,
-}
+export const CHORD: Overlay = { ends: 'peers', draw }
 
 function draw(scene: Scene): Drawing {
   const { state, nodes, theme, wrongMask, box } = scene
@@ -54,7 +49,8 @@ function draw(scene: Scene): Drawing {
   const link = (ctx: CanvasRenderingContext2D, v: number, which: 'next' | 'fingers'): void => {
     const [next = -1, ...fingers] = new Set(contactsOf(state, v))
     for (const w of which === 'next' ? [next] : fingers)
-      if (w !== v && seats[w] && seats[v]) trace(ctx, curve(v, w))
+      if (w !== v && seats[w] && seats[v] && !hasFailed(scene, linkBetween(scene.world, v, w)))
+        trace(ctx, curve(v, w))
   }
   return {
     seats,

@@ -29,10 +29,16 @@ export class Circle {
 
   /** A curve between two positions, drawn towards the centre. */
   chord(p: number, q: number): Curve {
-    const [a, b] = [this.at(p, this.radius - 1), this.at(q, this.radius - 1)]
+    const [a, b] = [this.at(p), this.at(q)]
     const pull = 0.32 * Math.min(1, Math.hypot(a.x - b.x, a.y - b.y) / this.radius)
     const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2]
     return { a, b, c: { x: x + (this.cx - x) * pull, y: y + (this.cy - y) * pull } }
+  }
+
+  /** The way from a position to the next. Its middle lies on the circle, however few positions there are. */
+  step(p: number): Curve {
+    const c = this.at(p + 0.5, this.radius * (2 - Math.cos(Math.PI / this.length)))
+    return { a: this.at(p), b: this.at(p + 1), c }
   }
 
   /** The way between two positions that follow each other: along the circle. */

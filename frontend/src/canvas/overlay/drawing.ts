@@ -1,7 +1,6 @@
 /** What a structure that a protocol builds looks like. `overlays.ts` lists all; each gives its geometry only. */
 import type { Attachments } from '../../run/attachments'
 import type { State, World } from '../../run/model'
-import type { Summary } from '../../run/measures/summary'
 import type { Box } from '../../util/box'
 import type { Theme } from '../theme'
 import type { Point } from '../types'
@@ -27,6 +26,13 @@ export interface Seat extends Point {
   node: number
 }
 
+/** A link of the network between two seats. */
+export interface SeatLink {
+  link: number
+  from: number
+  to: number
+}
+
 export interface Focus {
   /** The hovered node, else the selected one; -1: none. */
   node: number
@@ -48,6 +54,10 @@ export interface Drawing {
   showsWrong?: boolean
   /** The seats in the order of the arrow keys; default: whichever lies in that direction. */
   order?: readonly number[]
+  /** The links of the network that the structure uses. They can be picked. The ground must leave out failed links. */
+  links?: readonly SeatLink[]
+  /** Seats for nodes that the structure does not contain, such as failed nodes, away from `avoid`; default: a row below it. */
+  aside?(nodes: readonly number[], avoid: readonly Point[]): Seat[]
   /** Lines and areas below the nodes. */
   paintGround(ctx: CanvasRenderingContext2D): void
   /** Lines and areas that belong to some nodes. */
@@ -63,13 +73,6 @@ export interface Drawing {
 }
 
 export interface Overlay {
-  title: string
-  /** How to read it. */
-  caption: string
-  /** Its size in words. */
-  size?(summary: Summary): string
-  /** Whether this network has anything to show; default: it has. */
-  suits?(summary: Summary): boolean
   /** It shows all parts of a split network at once. */
   whole?: boolean
   /** What messages go between: positions, peers that may be several hops apart, or neighbours. Default: none are drawn. */

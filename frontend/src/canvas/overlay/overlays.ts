@@ -1,15 +1,57 @@
 /** The structures that can be drawn, by the name that layers declare in `overlays`. The first that is built is shown. */
-import { BROKERS } from './brokers'
-import { CHORD } from './chord'
+import type { Summary } from '../../run/measures/summary'
+import { count } from '../../util/format'
 import type { Overlay } from './drawing'
 import { RING } from './ring'
-import { TREE } from './tree'
-import { ZONES } from './zones'
 
-export const OVERLAYS: Readonly<Record<string, Overlay>> = {
-  ring: RING,
-  zones: ZONES,
-  chord: CHORD,
-  brokers: BROKERS,
-  tree: TREE,
+export interface Structure {
+  title: string
+  /** How to read it. */
+  caption: string
+  /** Its size in words. */
+  size?(summary: Summary): string
+  /** Whether this network has anything to show; default: it has. */
+  suits?(summary: Summary): boolean
+  /** The code that draws it. Only the ring is part of the first screen's script. */
+  load(): Promise<Overlay>
+}
+
+export const OVERLAYS: Readonly<Record<string, Structure>> = {
+  ring: {
+    title: 'Virtual ring',
+    caption:
+      'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. Amber: not correct yet.',
+    size({ ringLength, parts }) {
+      // A tree of n nodes makes a ring of 2(n − 1) positions.
+      const due = Math.max(0, 2 * ((parts[0]?.size ?? 0) - 1))
+      if (!ringLength) return 'not closed yet'
+      if (ringLength === due) return `${count(due)} positions`
+      return `${count(ringLength)} → ${count(due)}${due < 1000 ? ' positions' : ''}`
+    },
+    load: async () => RING,
+  },
+  zones: {
+    title: 'Zones',
+    caption:
+      'A subscription is stored along a blue row. A publication follows a pink column, and turns to the subscriber where they cross.',
+    load: async () => (await import('./zones')).ZONES,
+  },
+  chord: {
+    title: 'Chord circle',
+    caption:
+      'Peers are ordered clockwise by the hash of their number. Each knows its successor and some peers farther ahead (pale fingers).',
+    load: async () => (await import('./chord')).CHORD,
+  },
+  brokers: {
+    title: 'Brokers over time',
+    caption:
+      'Each client’s row has the colour of its broker. Dots are delayed publications, and are filled once they arrive.',
+    suits: ({ clients }) => clients > 0,
+    load: async () => (await import('./brokers')).BROKERS,
+  },
+  tree: {
+    title: 'Tree',
+    caption: 'The tree that messages follow. The square is its root. Amber: not correct yet.',
+    load: async () => (await import('./tree')).TREE,
+  },
 }

@@ -1,9 +1,14 @@
-/** The virtual ring: one spoke for each position, as long as its node is deep in the tree. */
+/**
+ * The virtual ring. Where its positions have no room for names, each has a spoke, as long as its node is deep in the tree.
+ */
 import { count } from '../../util/format'
+import { hasFailed, isAlive, linkBetween } from '../failures'
+import { LinkKind, linkKind } from '../tree'
+import type { Point } from '../types'
 import { Circle } from './circle'
-import { trace } from './curve'
-import type { Drawing, Label, Overlay, Scene } from './drawing'
-import { halfWidth } from './nodes'
+import { trace, type Curve } from './curve'
+import type { Drawing, Label, Overlay, Scene, Seat, SeatLink } from './drawing'
+import { halfWidth, scaleOf, thinLine } from './nodes'
 import { ringOf, shortcuts, stepBetween, tickStep, type Ring } from './positions'
 
 /** Longest spoke, and length per hop of depth. */
@@ -15,69 +20,165 @@ const JUST_S = 0.9
 const ALL_CHORDS = 500
 const SAMPLE = 90
 /** Up to so many positions, subscriptions that travel over the tree are drawn too. */
-const MOST_POSITIONS = 64
+export const MOST_POSITIONS = 64
+
+/** A picture that is smaller has no room for numbers, px. */
+const NUMBERED = 130
 
 interface Spokes extends Scene {
   ring: Ring
   g: Circle
-  /** Length per hop of depth, and where spokes begin outside the circle. */
+  /** Length per hop of depth (0: no spokes), and where spokes begin outside the circle. */
   hop: number
   foot: number
-  /** Pairs of positions. */
-  chords: Int32Array
+  /** Font size of the numbers; 0: none are written. */
+  font: number
+  /** The links between successive positions, and the shortcuts that are drawn. */
+  steps: SeatLink[]
+  chords: SeatLink[]
 }
 
-export const RING: Overlay = {
-  title: 'Virtual ring',
-  caption:
-    'One spoke for each ring position, longer for nodes deeper in the tree. Amber: not correct yet. Lines inside: shortcuts.',
-  size({ ringLength, parts }) {
-    // A tree of n nodes makes a ring of 2(n − 1) positions.
-    const due = Math.max(0, 2 * ((parts[0]?.size ?? 0) - 1))
-    if (!ringLength) return 'not closed yet'
-    if (ringLength === due) return `${count(due)} positions`
-    return `${count(ringLength)} → ${count(due)}${due < 1000 ? ' positions' : ''}`
-  },
-  ends: 'positions',
-  draw,
+export const RING: Overlay = { ends: 'positions', draw }
+
+/** The largest circle whose marks, spokes and numbers stay inside the box. */
+function fit(scene: Scene, { length, deepest }: Ring): Pick<Spokes, 'g' | 'hop' | 'foot' | 'font'> {
+  const { left, top, right, bottom } = scene.box
+  const half = Math.max(8, Math.min(right - left, bottom - top) / 2)
+  const circle = (radius: number): Circle =>
+    new Circle((left + right) / 2, (top + bottom) / 2, radius, length)
+  const markAt = (radius: number): number => halfWidth(scene, roomOn(circle(radius)))
+  const font = 2 * half < NUMBERED ? 0 : 11 * Math.min(scaleOf(scene), 1.2 * scene.theme.scale)
+  const numbers = font && 5 + font * Math.max(0.9, 0.6 * String(length - 1).length)
+  const mark = markAt(half - numbers)
+  const named = half - numbers - mark - 3
+  if (mark && markAt(named)) return { g: circle(named), hop: 0, foot: named + markAt(named) + 3, font }
+  const hop = Math.min(HOP, Math.min(SPOKE, half / 6) / Math.max(3, deepest))
+  const foot = half - numbers - 1 - hop * Math.max(3, deepest)
+  const radius = Math.max(4, Math.min(foot - 4, half - 10))
+  // Names may fit after all, in which case they take the place of the spokes.
+  const late = markAt(radius)
+  if (late) return { g: circle(Math.max(4, Math.min(radius, named))), hop: 0, foot: half - numbers, font }
+  return { g: circle(radius), hop, foot, font }
+}
+
+/** The straight distance between successive positions is the room that each has. */
+function roomOn({ radius, length }: Circle): Drawing['room'] {
+  const side = 2 * radius * Math.sin(Math.PI / Math.max(2, length))
+  return { width: side, height: side }
 }
 
 function draw(scene: Scene): Drawing {
-  const { world, state, part, wrongMask, box } = scene
+  const { world, state, part, wrongMask } = scene
   const ring = ringOf(state, part, wrongMask)
-  const { length, deepest } = ring
-  const half = Math.min(box.right - box.left, box.bottom - box.top) / 2
-  const hop = Math.min(HOP, Math.min(SPOKE, half / 4) / Math.max(3, deepest))
-  // Outside the circle: the spokes, and beside them the longest number.
-  const margin = 16 + hop * Math.max(deepest, 3) + 6.2 * String(length).length
-  const radius = Math.max(24, half - Math.min(margin, half * 0.45))
-  const g = new Circle((box.left + box.right) / 2, (box.top + box.bottom) / 2, radius, length)
-  const room = { width: g.pitch, height: g.pitch }
-  const foot = radius + (halfWidth(scene, room) || 1) + 3
-  const spokes: Spokes = { ...scene, ring, g, hop, foot, chords: shortcuts(world, state, ring) }
-  const follows = (p: number, q: number): boolean => (q - p + length) % length <= 1
+  const { length } = ring
+  const measures = fit(scene, ring)
+  const { g } = measures
+  const owner = withFailed(scene, ring.owner)
+  const seats = Array.from(owner, (node, p) => (node < 0 ? undefined : { node, ...g.at(p) }))
+  const between = (from: number, to: number): SeatLink => ({
+    from,
+    to,
+    link: seats[from] && seats[to] ? linkBetween(world, owner[from]!, owner[to]!) : -1,
+  })
+  const is = ({ link }: SeatLink, kind: number): boolean => link >= 0 && linkKind(world, state, link) === kind
+  const steps = seats
+    .map((_, p) => between(p, (p + 1) % length))
+    .filter((step) => step.link >= 0 && !is(step, LinkKind.away))
+  const pairs = shortcuts(world, state, ring)
+  const all = Array.from({ length: pairs.length / 2 }, (_, i) =>
+    between(pairs[2 * i]!, pairs[2 * i + 1]!),
+  ).filter((chord) => is(chord, LinkKind.shortcut))
+  const every = length > ALL_CHORDS ? Math.ceil(all.length / SAMPLE) : 1
+  const chords = all.filter((_, i) => i % every === 0)
+  const spokes: Spokes = { ...scene, ...measures, ring, steps, chords }
+  const curve = (p: number, q: number): Curve => {
+    if (q === (p + 1) % length) return g.step(p)
+    if (p !== (q + 1) % length) return g.chord(p, q)
+    const { a, b, c } = g.step(q)
+    return { a: b, b: a, c }
+  }
   return {
-    seats: Array.from(ring.owner, (node, p) => (node < 0 ? undefined : { node, ...g.at(p) })),
-    room,
-    showsWrong: true,
-    order: [...ring.owner.keys()],
-    paintGround: (ctx) => paintGround(ctx, spokes),
-    paintFocus: (ctx, { node }) => length > ALL_CHORDS && node >= 0 && paintOwnChords(ctx, spokes, node),
-    curve: (p, q) => (follows(p, q) || follows(q, p) ? g.arc(p, q) : g.chord(p, q)),
+    seats,
+    room: roomOn(g),
+    showsWrong: measures.hop > 0,
+    order: [...owner.keys()],
+    links: [...steps, ...chords],
+    aside: (nodes, avoid) => placeInside(spokes, owner, nodes, avoid),
+    paintGround: (ctx) => paintGround(ctx, spokes, curve),
+    paintFocus(ctx, { node }) {
+      // A large ring has only a sample of its shortcuts, so the node in focus gets all of its own.
+      if (every <= 1) return
+      ctx.strokeStyle = scene.theme.color['ink-3']
+      ctx.lineWidth = 1
+      ctx.beginPath()
+      for (const { from, to } of all)
+        if (owner[from] === node || owner[to] === node) trace(ctx, curve(from, to))
+      ctx.stroke()
+    },
+    curve,
     seatsOf: (from, to) => (length <= MOST_POSITIONS ? stepBetween(ring.owner, from, to) : undefined),
-    labels: (positions, widthOf) => labels(g, positions, widthOf),
+    labels: (positions, widthOf) => labels(g, world.names[owner[positions[0]!]!]!, positions, widthOf),
   }
 }
 
-function paintGround(ctx: CanvasRenderingContext2D, scene: Spokes): void {
-  const { ring } = scene
+/** A failed node has no positions. Until the ring is renumbered, it is shown in the gaps between its neighbours. */
+function withFailed({ world, state }: Scene, owner: Int32Array): Int32Array {
+  const failed = [...world.ids.keys()].filter((v) => !isAlive(state, v) && !world.removed?.has(v))
+  return owner.map((node, p) => {
+    if (node >= 0) return node
+    const sides = [owner.at(p - 1)!, owner[(p + 1) % owner.length]!]
+    if (sides.includes(-1)) return -1
+    return failed.find((v) => sides.every((side) => linkBetween(world, v, side) >= 0)) ?? -1
+  })
+}
+
+/** Seats on a smaller circle, each as near as possible to a position of one of the node's neighbours. */
+function placeInside(
+  scene: Spokes,
+  owner: Int32Array,
+  nodes: readonly number[],
+  avoid: readonly Point[],
+): Seat[] {
+  const { g, world } = scene
+  if (!nodes.length) return []
+  const near = new Map(nodes.map((v) => [v, 0]))
+  const first = new Map([...owner].map((v, p) => [v, p] as const).reverse())
+  world.from.forEach((a, k) => {
+    const b = world.to[k]!
+    if (near.has(a) && first.has(b)) near.set(a, first.get(b)!)
+    if (near.has(b) && first.has(a)) near.set(b, first.get(a)!)
+  })
+  const radius = g.radius * 0.58
+  const slots = Math.max(nodes.length, Math.floor((2 * Math.PI * radius) / (36 * scaleOf(scene))))
+  const inner = new Circle(g.cx, g.cy, radius, slots)
+  const covers = (slot: number): boolean =>
+    avoid.some(({ x, y }) => Math.hypot(inner.at(slot).x - x, inner.at(slot).y - y) < 24 * scaleOf(scene))
+  const taken = new Set([...Array(slots).keys()].filter(covers).slice(0, slots - nodes.length))
+  return nodes.map((node) => {
+    let slot = Math.round((near.get(node)! / Math.max(1, g.length)) * slots) % slots
+    while (taken.has(slot)) slot = (slot + 1) % slots
+    taken.add(slot)
+    return { node, ...inner.at(slot) }
+  })
+}
+
+function paintGround(
+  ctx: CanvasRenderingContext2D,
+  scene: Spokes,
+  curve: (p: number, q: number) => Curve,
+): void {
+  const { ring, theme } = scene
   ctx.lineCap = 'butt'
-  if (ring.length) {
-    paintSpokes(ctx, scene)
-    paintChords(ctx, scene)
-  }
+  if (scene.hop) paintSpokes(ctx, scene)
+  ctx.strokeStyle = theme.color.chord
+  ctx.lineWidth = thinLine(scene)
+  ctx.globalAlpha = scene.hop ? 0.6 : 1
+  ctx.beginPath()
+  for (const { from, to } of scene.chords) trace(ctx, curve(from, to))
+  ctx.stroke()
+  ctx.globalAlpha = 1
   paintCircle(ctx, scene)
-  if (ring.length) paintNumbers(ctx, scene)
+  if (scene.font) paintNumbers(ctx, scene)
   const waiting = scene.nodes.filter((v) => scene.state.flags[v]! & scene.wrongMask).length
   if (scene.state.healing.since > 0 && waiting)
     paintMiddle(ctx, scene, count(waiting), waiting === 1 ? 'waits for its number' : 'wait for a number')
@@ -120,72 +221,49 @@ function paintSpokes(ctx: CanvasRenderingContext2D, scene: Spokes): void {
   }
 }
 
-function paintChords(ctx: CanvasRenderingContext2D, { ring, g, theme, chords }: Spokes): void {
-  const pairs = chords.length / 2
-  const step = ring.length > ALL_CHORDS ? Math.max(1, Math.ceil(pairs / SAMPLE)) : 1
-  ctx.strokeStyle = theme.color.chord
-  ctx.lineWidth = 0.8
-  ctx.globalAlpha = 0.5
-  ctx.beginPath()
-  for (let i = 0; i < pairs; i += step) trace(ctx, g.chord(chords[2 * i]!, chords[2 * i + 1]!))
-  ctx.stroke()
-  ctx.globalAlpha = 1
-}
-
-/** On large rings, the shortcuts of one node. */
-function paintOwnChords(
-  ctx: CanvasRenderingContext2D,
-  { ring, g, theme, chords }: Spokes,
-  node: number,
-): void {
-  ctx.strokeStyle = theme.color['ink-3']
-  ctx.lineWidth = 1
-  ctx.beginPath()
-  for (let i = 0; i < chords.length; i += 2) {
-    const [p, q] = [chords[i]!, chords[i + 1]!]
-    if (ring.owner[p] === node || ring.owner[q] === node) trace(ctx, g.chord(p, q))
-  }
-  ctx.stroke()
-}
-
-/** The circle: solid at taken positions, dotted elsewhere. */
-function paintCircle(ctx: CanvasRenderingContext2D, { ring, g, theme }: Spokes): void {
+/** The circle: solid where a working link joins successive positions, and dotted where no link joins them. */
+function paintCircle(ctx: CanvasRenderingContext2D, scene: Spokes): void {
+  const { g, theme, steps } = scene
+  const linked = new Set(steps.map(({ from }) => from))
   ctx.lineWidth = 1.6
-  const taken = ring.length > 0 && !ring.owner.includes(-1)
-  if (!taken) {
-    ctx.strokeStyle = theme.color['line-2']
-    ctx.setLineDash([2, 4])
-    ctx.beginPath()
-    ctx.arc(g.cx, g.cy, g.radius, 0, 2 * Math.PI)
-    ctx.stroke()
-    ctx.setLineDash([])
+  ctx.strokeStyle = theme.color['line-2']
+  ctx.setLineDash([2, 4])
+  ctx.beginPath()
+  // One arc for each gap, since the dots of many short arcs would merge.
+  for (let p = 0; p < Math.max(1, g.length); p++) {
+    if (linked.has(p)) continue
+    const [start, from] = [g.at(p), g.angle(p)]
+    while (p + 1 < g.length && !linked.has(p + 1)) p++
+    ctx.moveTo(start.x, start.y)
+    ctx.arc(g.cx, g.cy, g.radius, from, g.angle(p + 1))
   }
+  ctx.stroke()
+  ctx.setLineDash([])
+  ctx.lineWidth = ringLine(scene)
+  ctx.lineCap = 'round'
   ctx.strokeStyle = theme.color.ink
   ctx.beginPath()
-  if (taken) ctx.arc(g.cx, g.cy, g.radius, 0, 2 * Math.PI)
-  else
-    for (let p = 0; p < ring.length; p++) {
-      if (ring.owner[p]! < 0) continue
-      const start = g.at(p - 0.5)
-      ctx.moveTo(start.x, start.y)
-      ctx.arc(g.cx, g.cy, g.radius, g.angle(p - 0.5), g.angle(p + 0.5))
-    }
+  for (const { from, link } of steps) if (!hasFailed(scene, link)) trace(ctx, g.step(from))
   ctx.stroke()
 }
 
-function paintNumbers(ctx: CanvasRenderingContext2D, { g, theme, foot, hop, ring }: Spokes): void {
-  const step = tickStep(g.length)
-  ctx.font = `11px ${theme.sans}`
+/** The width of the ring's line, px. */
+export const ringLine = (scene: Scene): number => 1 + 0.6 * scaleOf(scene)
+
+function paintNumbers(ctx: CanvasRenderingContext2D, { g, theme, foot, hop, ring, font }: Spokes): void {
+  const step = !hop && g.pitch > 3 * font ? 1 : tickStep(g.length)
+  ctx.font = `${font}px ${theme.sans}`
   ctx.fillStyle = theme.color['ink-3']
   ctx.textAlign = 'center'
-  ctx.textBaseline = 'alphabetic'
+  ctx.textBaseline = 'middle'
   for (let p = 0; p < g.length; p += step) {
     // The last number must not run into the 0.
     if (p > 0 && g.length - p < step * 0.4) continue
     // Beside the circle numbers need their width beyond the spokes, above and below it their height.
-    const half = ctx.measureText(String(p)).width / 2
-    const at = g.at(p, foot + 8 + hop * Math.max(ring.deepest, 3) + half * Math.abs(Math.cos(g.angle(p))))
-    ctx.fillText(String(p), at.x, at.y + 3.5)
+    const flat = Math.abs(Math.cos(g.angle(p)))
+    const half = (flat * ctx.measureText(String(p)).width + (1 - flat) * font * 0.8) / 2
+    const at = g.at(p, foot + 5 + hop * Math.max(ring.deepest, 3) + half)
+    ctx.fillText(String(p), at.x, at.y)
   }
 }
 
@@ -203,14 +281,15 @@ function paintMiddle(
     ctx.fillText(text, g.cx, y)
   }
   const big = g.radius > 70
+  const k = g.radius > 140 ? theme.scale : 1
   ctx.textAlign = 'center'
   ctx.textBaseline = 'alphabetic'
   ctx.strokeStyle = theme.color.paper
   ctx.lineJoin = 'round'
   ctx.lineWidth = 5
-  write(figure, `650 ${big ? 22 : 15}px ${theme.sans}`, g.cy, theme.color.ink)
+  if (g.radius > 30) write(figure, `650 ${big ? 22 * k : 15}px ${theme.sans}`, g.cy, theme.color.ink)
   if (g.radius > 60)
-    write(what, `${big ? 13 : 11}px ${theme.sans}`, g.cy + (big ? 20 : 16), theme.color['ink-2'])
+    write(what, `${big ? 13 * k : 11}px ${theme.sans}`, g.cy + (big ? 20 * k : 16), theme.color['ink-2'])
 }
 
 /** Positions that lie close together share one label: "160, 162". */
@@ -224,15 +303,20 @@ export function groupPositions(g: Circle, positions: readonly number[], apart = 
   return groups
 }
 
-/** The numbers of positions, inside the circle. */
-function labels(g: Circle, positions: readonly number[], widthOf: (text: string) => number): Label[] {
-  return groupPositions(g, positions).map((group) => {
+/** The numbers of a node's positions, inside the circle. The first label also has the node's name. */
+function labels(
+  g: Circle,
+  name: string,
+  positions: readonly number[],
+  widthOf: (text: string) => number,
+): Label[] {
+  return groupPositions(g, positions).map((group, i) => {
     const [first, last] = [group[0]!, group.at(-1)!]
-    const text = group.length > 4 ? `${first} … ${last}` : group.join(', ')
+    const text = (i ? '' : `${name}: `) + (group.length > 4 ? `${first} … ${last}` : group.join(', '))
     const middle = (first + last) / 2
     // Labels need more room beside the circle than below it.
     const flat = Math.abs(Math.cos(g.angle(middle)))
-    const at = g.at(middle, g.radius - 16 - flat * (widthOf(text) / 2 + 2))
-    return { text, x: at.x, y: at.y + 4 }
+    const at = g.at(middle, g.radius - 18 - flat * (widthOf(text) / 2 + 2))
+    return { text, ...at }
   })
 }

@@ -1,15 +1,17 @@
 /** Messages and the paths of publications: one line from seat to seat, however many hops there are in the network. */
 import type { Flights, MessageKind, World } from '../../run/model'
 import { LOSSES } from '../../run/symbols'
+import { isBlocked } from '../failures'
 import type { MessageSprites } from '../messageSprites'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { along, straight, trace, type Curve } from './curve'
 import type { Drawing, Overlay, Scene } from './drawing'
+import { scaleOf } from './nodes'
 
 export interface Picture {
   ends: Overlay['ends']
   scene: Scene
-  drawing: Drawing
+  drawing: Pick<Drawing, 'seats' | 'curve' | 'seatsOf'>
 }
 
 /** When it is, and how to show it. */
@@ -69,18 +71,19 @@ export function paintPaths(
   ctx.lineCap = 'round'
   for (const hops of paths.older) strokePath(ctx, waysOf(picture, hops, moment), color.path, 1.1)
   const ways = waysOf(picture, paths.path, moment)
-  strokePath(ctx, ways, color.pub, 2.4)
+  strokePath(ctx, ways, color.pub, 1.4 + scaleOf(picture.scene))
   if (ways.length > FEW) return
   ctx.fillStyle = color.pub
   for (const { curve, u } of ways)
-    if (u === 1 && Math.hypot(curve.b.x - curve.a.x, curve.b.y - curve.a.y) > SHORT) paintHead(ctx, curve)
+    if (u === 1 && Math.hypot(curve.b.x - curve.a.x, curve.b.y - curve.a.y) > SHORT)
+      paintHead(ctx, curve, 2.5 + 2.5 * scaleOf(picture.scene))
 }
 
 /** The ways that a publication has taken so far, each once. */
 function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: Moment): Way[] {
   const ways = new Map<string, Way>()
   for (const hop of hops) {
-    if (hop.start > now) continue
+    if (hop.start > now || isBlocked(picture.scene, hop.from, hop.to)) continue
     let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
     if (reducedMotion && u < 1) u = 0.5
     if (hop.lost) u = Math.min(u, LOST_AT)
@@ -105,9 +108,9 @@ function strokePath(ctx: CanvasRenderingContext2D, ways: readonly Way[], color: 
 }
 
 /** An arrowhead in the middle of a way. */
-function paintHead(ctx: CanvasRenderingContext2D, curve: Curve): void {
+function paintHead(ctx: CanvasRenderingContext2D, curve: Curve, size: number): void {
   const { x, y, angle } = along(curve, 0.5)
-  const [c, d] = [Math.cos(angle) * 5, Math.sin(angle) * 5]
+  const [c, d] = [Math.cos(angle) * size, Math.sin(angle) * size]
   ctx.beginPath()
   ctx.moveTo(x + c, y + d)
   ctx.lineTo(x - c - 0.8 * d, y - d + 0.8 * c)
@@ -138,9 +141,9 @@ export function paintMessages(
     const seats = overTree ? drawing.seatsOf?.(hop.from, hop.to) : undefined
     if (seats) [hop.fromPos, hop.toPos] = seats
     const way = wayOf(picture, hop, reducedMotion ? 0.5 : Math.min(1, u))
-    if (!way) return
+    if (!way || kinds[flights.kind[k]!]?.hidden) return
     const at = along(way.curve, way.u)
-    sprites.add(shapeOf(flights.kind[k]!), at.x, at.y, at.angle, strength)
+    sprites.add(shapeOf(flights.kind[k]!), at.x, at.y, at.angle, strength, k)
   })
   const { losses } = flights
   visitLosses(losses, now, speed, (k, u) => {
@@ -153,5 +156,6 @@ export function paintMessages(
       drawing.seats.find((seat) => seat?.node === node)
     if (at) sprites.burst(of, LOSSES[losses.reason[k]!] ?? 'loss', at.x, at.y - 14, 0, u)
   })
-  sprites.paint(ctx, scene.theme, 8, 3)
+  const scale = scaleOf(scene)
+  sprites.paint(ctx, scene.theme, 4 + 4 * scale, 3 * scale)
 }

@@ -1,16 +1,13 @@
 /** A tree, from its root on the left (or top) to the leaves. */
 import type { State, World } from '../../run/model'
+import { hasFailed, linkBetween } from '../failures'
 import { trace, type Curve } from './curve'
 import type { Drawing, Overlay, Scene } from './drawing'
 
-export const TREE: Overlay = {
-  title: 'Tree',
-  caption: 'The tree that messages follow. The square is its root. Amber: not correct yet.',
-  ends: 'neighbours',
-  draw,
-}
+export const TREE: Overlay = { ends: 'neighbours', draw }
 
-function draw({ world, state, nodes, theme, wrongMask, box }: Scene): Drawing {
+function draw(scene: Scene): Drawing {
+  const { world, state, nodes, theme, wrongMask, box } = scene
   const { depth, row, rows } = arrange(world, state, nodes)
   const deepest = Math.max(1, ...depth.values())
   const [width, height] = [box.right - box.left, box.bottom - box.top]
@@ -38,18 +35,23 @@ function draw({ world, state, nodes, theme, wrongMask, box }: Scene): Drawing {
       c: lying ? { x: (a.x + b.x) / 2, y: lower.y } : { x: lower.x, y: (upper.y + lower.y) / 2 },
     }
   }
+  const branches = nodes
+    .map((from) => ({ from, to: state.parent[from]! }))
+    .filter(({ from, to }) => from !== to && seats[to])
+    .map(({ from, to }) => ({ from, to, link: linkBetween(world, from, to) }))
   return {
     seats,
     room,
     curve,
+    links: branches.filter(({ link }) => link >= 0),
     paintGround(ctx) {
       for (const wrong of [false, true]) {
         ctx.strokeStyle = theme.color[wrong ? 'wrong' : 'twig']
         ctx.lineWidth = 1.6
         ctx.beginPath()
-        for (const v of nodes)
-          if (seats[state.parent[v]!] && ((state.flags[v]! & wrongMask) !== 0) === wrong)
-            trace(ctx, curve(v, state.parent[v]!))
+        for (const { from, to, link } of branches)
+          if (!hasFailed(scene, link) && ((state.flags[from]! & wrongMask) !== 0) === wrong)
+            trace(ctx, curve(from, to))
         ctx.stroke()
       }
     },

@@ -17,13 +17,7 @@ export interface Zone {
   peers: number[]
 }
 
-export const ZONES: Overlay = {
-  title: 'Zones',
-  caption:
-    'A subscription is stored along a blue row. A publication follows a pink column, and turns to the subscriber where they cross.',
-  ends: 'peers',
-  draw,
-}
+export const ZONES: Overlay = { ends: 'peers', draw }
 
 function draw({ state, nodes, theme, wrongMask, box }: Scene): Drawing {
   const zones = zonesOf(state, nodes, squareIn(box))

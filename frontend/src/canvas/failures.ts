@@ -1,0 +1,135 @@
+/**
+ * How failed and highlighted links look, in every picture.
+ *
+ * A failed link is a pale dashed line with a sign in its middle. Nothing else is drawn along it, neither a trail nor the
+ * band of a selection, so that it never looks stronger than a working link.
+ */
+import { FLAG, LINK, type State, type World } from '../run/model'
+import { along, trace, type Curve } from './overlay/curve'
+import type { Theme } from './theme'
+import { LinkKind, linkKind } from './tree'
+
+interface Network {
+  world: World
+  state: State
+}
+
+/** A link in a picture. Its curve starts at the node `from`. */
+export interface DrawnLink {
+  link: number
+  from: number
+  curve: Curve
+}
+
+const indices = new WeakMap<World, Map<number, number>>()
+
+/** The link between two nodes; -1: none. */
+export function linkBetween(world: World, a: number, b: number): number {
+  const key = (v: number, w: number): number => Math.min(v, w) * world.n + Math.max(v, w)
+  let index = indices.get(world)
+  if (!index)
+    indices.set(world, (index = new Map(Array.from(world.from, (v, k) => [key(v, world.to[k]!), k]))))
+  return index.get(key(a, b)) ?? -1
+}
+
+export const isAlive = ({ flags }: State, v: number): boolean => (flags[v]! & FLAG.alive) !== 0
+
+/** Whether a link has failed in at least one direction, or ends at a failed node. */
+export function hasFailed({ world, state }: Network, link: number): boolean {
+  const kind = link < 0 ? LinkKind.away : linkKind(world, state, link)
+  return kind === LinkKind.dead || kind === LinkKind.oneway
+}
+
+/** Whether a link between two working nodes has failed, in at least one direction. */
+export function isCut(network: Network, k: number): boolean {
+  const { world, state } = network
+  return hasFailed(network, k) && isAlive(state, world.from[k]!) && isAlive(state, world.to[k]!)
+}
+
+/** Whether a failure stops messages from one node to its neighbour. */
+export function isBlocked({ world, state }: Network, from: number, to: number): boolean {
+  if (!isAlive(state, from) || !isAlive(state, to)) return true
+  const k = linkBetween(world, from, to)
+  return k >= 0 && !(state.link[k]! & (LINK.away | (world.from[k] === from ? LINK.forth : LINK.back)))
+}
+
+/** `width` is that of the thinnest working link in the same picture. */
+export function paintFailedLines(
+  ctx: CanvasRenderingContext2D,
+  theme: Theme,
+  links: readonly DrawnLink[],
+  width: number,
+): void {
+  ctx.save()
+  ctx.strokeStyle = theme.color.ghost
+  ctx.globalAlpha = 0.65
+  ctx.lineWidth = width
+  ctx.lineCap = 'butt'
+  ctx.setLineDash([4 + width, 4 + width])
+  ctx.beginPath()
+  for (const { curve } of links) trace(ctx, curve)
+  ctx.stroke()
+  ctx.restore()
+}
+
+/**
+ * A cross on each cut link, or an arrowhead in the direction that still works. The links of a failed node get a cross
+ * only while they are highlighted, because the node has its own. `size` is the radius of a sign.
+ */
+export function paintFailureSigns(
+  ctx: CanvasRenderingContext2D,
+  scene: Network & { theme: Theme },
+  links: readonly DrawnLink[],
+  size: number,
+  focus: { link: number; hoveredLink: number },
+): void {
+  const { world, theme } = scene
+  ctx.lineCap = ctx.lineJoin = 'round'
+  for (const { link, from, curve } of links) {
+    const highlighted = link === focus.link || link === focus.hoveredLink
+    if (!highlighted && !isCut(scene, link)) continue
+    const { x, y, angle } = along(curve, 0.5)
+    const to = world.from[link]! + world.to[link]! - from
+    const heading = +isBlocked(scene, to, from) - +isBlocked(scene, from, to)
+    ctx.fillStyle = theme.color.paper
+    ctx.strokeStyle = theme.color.ink
+    ctx.lineWidth = link === focus.link ? 2.4 : 1.4
+    ctx.beginPath()
+    ctx.arc(x, y, highlighted ? size + 4 : size, 0, 2 * Math.PI)
+    ctx.fill()
+    if (highlighted) ctx.stroke()
+    const arm = size * 0.55
+    ctx.lineWidth = Math.max(1.5, size * 0.26)
+    ctx.beginPath()
+    for (const side of [-arm, arm]) {
+      if (heading) {
+        const [c, s] = [heading * Math.cos(angle), heading * Math.sin(angle)]
+        ctx.moveTo(x + 0.7 * arm * c, y + 0.7 * arm * s)
+        ctx.lineTo(x - 0.7 * arm * c - side * s, y - 0.7 * arm * s + side * c)
+      } else {
+        ctx.moveTo(x - arm, y - side)
+        ctx.lineTo(x + arm, y + side)
+      }
+    }
+    ctx.stroke()
+  }
+}
+
+/** A band along a working link that is selected or hovered. */
+export function paintBand(
+  ctx: CanvasRenderingContext2D,
+  scene: Network & { theme: Theme },
+  { link, curve }: DrawnLink,
+  selected: boolean,
+): void {
+  if (hasFailed(scene, link)) return
+  ctx.save()
+  ctx.lineCap = 'round'
+  ctx.strokeStyle = scene.theme.color.focus
+  ctx.globalAlpha = selected ? 0.45 : 0.28
+  ctx.lineWidth = selected ? 11 : 9
+  ctx.beginPath()
+  trace(ctx, curve)
+  ctx.stroke()
+  ctx.restore()
+}

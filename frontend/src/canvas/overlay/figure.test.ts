@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest'
+import { FLAG, LINK } from '../../run/model'
+import { along } from './curve'
+import { Figure } from './figure'
+import { RING } from './ring'
+import { DAMAGES, example, failNode, sceneOf } from './ringFixture'
+import { TREE } from './tree'
+
+const SIZES = [
+  [1100, 560],
+  [390, 420],
+  [320, 240],
+  [190, 110],
+] as const
+
+describe.each([
+  ['ring', RING],
+  ['tree', TREE],
+])('the %s', (_, overlay) => {
+  const cases = [2, 6, 17, 90].flatMap((n) => Object.keys(DAMAGES).map((damage) => [n, damage] as const))
+
+  it.each(cases)(
+    'of %i nodes (%s) keeps its marks inside the canvas, and shows every failure',
+    (n, damage) => {
+      const made = example(n)
+      DAMAGES[damage]!(made)
+      const { world, state } = made
+      for (const [width, height] of SIZES) {
+        const { seats, marks, failed } = new Figure(overlay, sceneOf(made, width, height))
+        const drawn = seats.filter((seat) => seat !== undefined)
+        const room = drawn.map(({ x, y }) => Math.min(x, y, width - x, height - y))
+        expect(Math.min(...room)).toBeGreaterThanOrEqual(marks.radius)
+        const dead = [...world.ids.keys()].filter((v) => !(state.flags[v]! & FLAG.alive))
+        expect(drawn.map(({ node }) => node)).toEqual(expect.arrayContaining(dead))
+        const cut = [...state.link.keys()].filter(
+          (k) =>
+            !(state.link[k]! & LINK.back) &&
+            [world.from[k]!, world.to[k]!].some((v) => state.part[v] === 0) &&
+            !dead.includes(world.from[k]!) &&
+            !dead.includes(world.to[k]!),
+        )
+        expect(failed.map(({ link }) => link)).toEqual(expect.arrayContaining(cut))
+      }
+    },
+  )
+
+  it.each(['correct', 'a failed node', 'cut links'])(
+    'lets the user pick each node and link (%s)',
+    (damage) => {
+      const made = example(6)
+      DAMAGES[damage]!(made)
+      const figure = new Figure(overlay, sceneOf(made, 1100, 560))
+      for (const via of ['mouse', 'touch'] as const) {
+        for (const seat of figure.seats.filter((one) => one !== undefined))
+          expect(figure.pick(seat, via)?.hit).toEqual({ node: seat.node })
+        for (const { link, from, to } of [...figure.links, ...figure.failed]) {
+          const hits = [0.3, 0.5, 0.7].map((u) => figure.pick(along(figure.curve(from, to), u), via)?.hit)
+          expect(hits).toContainEqual({ link })
+        }
+      }
+    },
+  )
+})
+
+it('leaves a failed node at its positions until the ring is renumbered', () => {
+  const made = example(6)
+  for (let v = 1; v < 6; v++) {
+    const failed = example(6)
+    failNode(failed, v)
+    const { seats } = new Figure(RING, sceneOf(failed, 1100, 560))
+    expect(seats.map((seat) => seat?.node)).toEqual(made.walk)
+  }
+})

@@ -1,0 +1,164 @@
+/**
+ * A structure as it is shown: the drawing of its overlay, and the failures that the structure no longer contains. Failed
+ * nodes and links stay in the picture, so that they can be restored there.
+ */
+import { hasFailed, isAlive, isCut, type DrawnLink } from '../failures'
+import { distanceToSegment } from '../grid'
+import type { Hit, Point, Via } from '../types'
+import { along, straight, type Curve } from './curve'
+import type { Drawing, Overlay, Scene, Seat, SeatLink } from './drawing'
+import { Marks, scaleOf } from './nodes'
+
+/** Height of the row of nodes below a structure that has no place for them, px. */
+const ROW = 44
+/** Up to so many working nodes that wait for a seat are shown aside. */
+const MOST_WAITING = 12
+/** How far from a seat and from a link the pointer may be, px. */
+const REACH = { mouse: [18, 5], touch: [28, 14], keyboard: [0, 0] } as const
+/** A curve is measured as so many straight pieces. */
+const PIECES = 8
+
+export class Figure {
+  readonly ends: Overlay['ends']
+  readonly drawing: Drawing
+  readonly marks: Marks
+  /** The seats of the drawing, followed by the seats of the nodes that stand aside. */
+  readonly seats: (Seat | undefined)[] = []
+  /** The working and the failed links in the picture. */
+  readonly links: SeatLink[] = []
+  readonly failed: SeatLink[] = []
+  /** The radius of the sign on a failed link, px. */
+  readonly sign: number
+  private readonly own = new Map<number, number[]>()
+
+  constructor(
+    overlay: Overlay,
+    readonly scene: Scene,
+  ) {
+    const { world, box } = scene
+    let drawing = overlay.draw(scene)
+    const absent = absentFrom(scene, drawing)
+    const inRow = absent.length > 0 && !drawing.aside
+    if (inRow) drawing = overlay.draw({ ...scene, box: { ...box, bottom: box.bottom - ROW } })
+    this.ends = overlay.ends
+    this.drawing = drawing
+    this.sign = 5 * scaleOf(scene)
+    for (const way of drawing.links ?? []) (hasFailed(scene, way.link) ? this.failed : this.links).push(way)
+    const listed = new Set(this.failed.map(({ link }) => link))
+    const others = [...world.from.keys()].filter((k) => hasFailed(scene, k) && !listed.has(k))
+    this.seat(drawing.seats)
+    const signs = others
+      .flatMap((k) => this.shortest(k))
+      .map(({ from, to }) => along(this.curve(from, to), 0.5))
+    this.seat(drawing.aside?.(absent, signs) ?? rowBelow(scene, absent))
+    for (const k of others) this.failed.push(...this.shortest(k))
+    this.marks = new Marks(scene, drawing, this.seats)
+  }
+
+  private seat(seats: Drawing['seats']): void {
+    for (const seat of seats) {
+      const at = this.seats.push(seat) - 1
+      if (seat && !this.own.get(seat.node)?.push(at)) this.own.set(seat.node, [at])
+    }
+  }
+
+  seatsOf(node: number): readonly number[] {
+    return this.own.get(node) ?? []
+  }
+
+  curve(from: number, to: number): Curve {
+    const { drawing, seats } = this
+    const inside = Math.max(from, to) < drawing.seats.length
+    return (inside && drawing.curve?.(from, to)) || straight(seats[from]!, seats[to]!)
+  }
+
+  drawn({ link, from, to }: SeatLink): DrawnLink {
+    return { link, from: this.seats[from]!.node, curve: this.curve(from, to) }
+  }
+
+  /** Where a working link is drawn, or would be if the structure used it. */
+  waysOf(link: number): SeatLink[] {
+    if (link < 0) return []
+    const ways = this.links.filter((way) => way.link === link)
+    return ways.length ? ways : this.shortest(link)
+  }
+
+  /** A link between the nearest seats of its ends, if both have seats. */
+  private shortest(link: number): SeatLink[] {
+    const { world } = this.scene
+    let [best, least]: [SeatLink[], number] = [[], Infinity]
+    for (const from of this.seatsOf(world.from[link]!))
+      for (const to of this.seatsOf(world.to[link]!)) {
+        const distance = apart(this.seats[from]!, this.seats[to]!)
+        if (distance < least) [best, least] = [[{ link, from, to }], distance]
+      }
+    return best
+  }
+
+  /** What is at a point, and the seat if that is a node. Signs and marks come first, then lines, then the nearest seat. */
+  pick(at: Point, via: Via): { hit: Hit; seat: number } | null {
+    const { seats, drawing, scene, marks } = this
+    const [seatReach, linkReach] = REACH[via]
+    const toSeat = (seat: Seat | undefined): number => (seat ? marks.distance(seat, at) : Infinity)
+    const toSign = (way: SeatLink): number =>
+      isCut(scene, way.link) ? apart(along(this.curve(way.from, way.to), 0.5), at) : Infinity
+    const link = (ways: SeatLink[], distance: (way: SeatLink) => number, reach: number): number =>
+      ways[nearest(ways, distance, reach)]?.link ?? -1
+    let seat = nearest(seats, (s) => (s && !isAlive(scene.state, s.node) ? toSeat(s) : Infinity), 8)
+    let k = seat < 0 ? link(this.failed, toSign, this.sign + 2) : -1
+    if (k < 0 && seat < 0) seat = nearest(seats, toSeat, marks.radius + linkReach / 2)
+    if (k < 0 && seat < 0)
+      k = link([...this.links, ...this.failed], (way) => toCurve(this.curve(way.from, way.to), at), linkReach)
+    if (k >= 0) return { hit: { link: k }, seat: -1 }
+    if (seat < 0) seat = drawing.seatAt?.(at) ?? nearest(seats, toSeat, marks.radius + seatReach)
+    const found = seats[seat]
+    return found ? { hit: { node: found.node }, seat } : null
+  }
+}
+
+/** The nodes to show that have no seat: failed nodes, the ends of cut links, and a few that wait for a seat. */
+function absentFrom(scene: Scene, { seats, aside }: Drawing): number[] {
+  const { world, state, part } = scene
+  const seated = new Set(seats.map((seat) => seat?.node))
+  const waiting = aside ? scene.nodes.filter((v) => !seated.has(v)) : []
+  const wanted = new Set(waiting.length > MOST_WAITING ? [] : waiting)
+  for (let v = 0; v < world.n; v++) if (!isAlive(state, v)) wanted.add(v)
+  for (let k = 0; k < world.m; k++) {
+    if (!isCut(scene, k)) continue
+    const ends = [world.from[k]!, world.to[k]!]
+    if (ends.some((v) => state.part[v] === part)) for (const v of ends) wanted.add(v)
+  }
+  return [...wanted].filter((v) => !seated.has(v) && !world.removed?.has(v)).sort((a, b) => a - b)
+}
+
+function rowBelow({ box }: Scene, nodes: readonly number[]): Seat[] {
+  const pitch = Math.min(110, (box.right - box.left - ROW / 2) / nodes.length)
+  const middle = (box.left + box.right) / 2
+  return nodes.map((node, i) => ({
+    node,
+    x: middle + (i + 0.5 - nodes.length / 2) * pitch,
+    y: box.bottom - 12,
+  }))
+}
+
+const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
+
+/** The index of the item with the least distance below `reach`; -1: none. */
+function nearest<T>(items: readonly T[], distance: (item: T) => number, reach: number): number {
+  let best = -1
+  items.forEach((item, i) => {
+    const found = distance(item)
+    if (found < reach) [best, reach] = [i, found]
+  })
+  return best
+}
+
+function toCurve(curve: Curve, { x, y }: Point): number {
+  let [least, a] = [Infinity, curve.a]
+  for (let i = 1; i <= PIECES; i++) {
+    const b = along(curve, i / PIECES)
+    least = Math.min(least, distanceToSegment(x, y, a.x, a.y, b.x, b.y))
+    a = b
+  }
+  return least
+}

@@ -1,0 +1,224 @@
+/** Paints one frame of the swap with the painters of both pictures, so that its first and last frames look like them. */
+import { isAlive, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
+import type { TopologyView } from '../map'
+import { drawnLink, paintLinks } from '../map/links'
+import { paintNodes } from '../map/nodes'
+import type { Scene } from '../map/scene'
+import { paintMessages as paintMapMessages } from '../map/traffic'
+import { MessageSprites } from '../messageSprites'
+import type { OverlayView } from '../overlay'
+import { trace } from '../overlay/curve'
+import type { SeatLink } from '../overlay/drawing'
+import type { Figure } from '../overlay/figure'
+import { thinLine } from '../overlay/nodes'
+import { MOST_POSITIONS, ringLine } from '../overlay/ring'
+import { paintMessages, paintPaths, type Moment } from '../overlay/traffic'
+import { mix as mixColours } from '../theme'
+import type { Point } from '../types'
+import { clamp, mix, morph, PHASES, type Morph } from './morph'
+
+/** The height of the caption's strip, px. Smaller pictures have no caption. */
+const STRIP = 34
+const CAPTIONED = { width: 340, height: 220 }
+/** The caption of each phase: a sentence, and a shorter sentence for narrow pictures. */
+const CAPTIONS = {
+  walk: [
+    'A walk around the tree gives a node one position for each visit.',
+    'Each visit of a walk around the tree is a position.',
+  ],
+  open: [
+    'The walk opens into a ring. Links outside the tree become shortcuts.',
+    'The walk is the ring. Other links are shortcuts.',
+  ],
+} as const
+
+const sprites = new MessageSprites(300)
+
+export interface Frame {
+  map: TopologyView
+  ring: OverlayView
+  scene: Scene
+  figure: Figure
+  shape: Morph
+  t: number
+}
+
+const hasCaption = ({ width, height }: { width: number; height: number }): boolean =>
+  width >= CAPTIONED.width && height >= CAPTIONED.height
+
+const centreOf = ({ scene: { box } }: Figure): Point => ({
+  x: (box.left + box.right) / 2,
+  y: (box.top + box.bottom) / 2,
+})
+
+/** The frame at progress `t`; null: one of the pictures has not been laid out yet. */
+export function frameOf(map: TopologyView, ring: OverlayView, t: number): Frame | null {
+  const [{ scene }, { figure }] = [map, ring]
+  const { width, height } = map.size
+  if (!scene || !figure || figure.scene.world !== scene.world || !width || scene.camera.width !== width)
+    return null
+  if (ring.size.width !== width || ring.size.height !== height) return null
+  const top = hasCaption(map.size) ? STRIP * scene.theme.scale : 0
+  const shape = morph(
+    {
+      map: { x: scene.sx, y: scene.sy, r: scene.r },
+      seats: figure.seats,
+      length: figure.drawing.seats.length,
+      curve: (from, to) => figure.curve(from, to),
+      centre: centreOf(figure),
+      box: { left: 0, top, right: width, bottom: height },
+    },
+    t,
+  )
+  return { map, ring, scene, figure, shape, t }
+}
+
+export function paintFrame(ctx: CanvasRenderingContext2D, frame: Frame, moment: Moment): void {
+  const { ring, figure, shape } = frame
+  const { paths, flights, kinds } = ring
+  paintMap(ctx, frame, moment)
+  paintWalk(ctx, frame)
+  const { seats, seatsOf } = figure.drawing
+  const drawing = {
+    seats: shape.seats.slice(0, seats.length),
+    curve: shape.curve,
+    ...(seatsOf && { seatsOf }),
+  }
+  const picture = { ends: figure.ends, scene: figure.scene, drawing }
+  paintPaths(ctx, picture, paths, moment)
+  paintPositions(ctx, frame)
+  if (flights) paintMessages(ctx, picture, sprites, flights, kinds, paths.longest, moment)
+  paintCaption(ctx, frame)
+}
+
+/** The map stays behind the walk, pale, until the walk opens. */
+function paintMap(ctx: CanvasRenderingContext2D, frame: Frame, { now, speed }: Moment): void {
+  const { map, figure, shape } = frame
+  const { width, height } = map.size
+  const scene = { ...frame.scene, sx: shape.map.x, sy: shape.map.y, r: shape.map.r }
+  const strength = mix(1, 0.3, clamp(3 * shape.walked)) * clamp(1 - 2.5 * shape.opened)
+  const veil = (alpha: number): void => {
+    ctx.globalAlpha = alpha
+    ctx.fillStyle = scene.theme.color.paper
+    ctx.fillRect(0, 0, width, height)
+    ctx.globalAlpha = 1
+  }
+  veil(1)
+  if (!strength) {
+    if (figure.links.length) return
+    // Without a walk there is nothing to open, so the empty ring fades in.
+    figure.drawing.paintGround(ctx)
+    return veil(clamp((1 - shape.opened) / 0.6))
+  }
+  const bounds = { left: 0, top: 0, right: width, bottom: height }
+  paintLinks(ctx, scene, bounds)
+  const failed = scene.failedLinks.map((k) => drawnLink(scene, k))
+  paintFailureSigns(ctx, scene, failed, 2 + Math.min(9, scene.r), { link: -1, hoveredLink: -1 })
+  paintNodes(ctx, scene, bounds, null, false)
+  // The messages that the ring shows travel on the walk. The other messages fade with the map.
+  const small = figure.drawing.seats.length <= MOST_POSITIONS
+  const kinds = map.kinds.map((kind) =>
+    kind.shape === 'publication' || (kind.shape === 'subscription' && small)
+      ? { ...kind, hidden: true }
+      : kind,
+  )
+  if (map.flights)
+    paintMapMessages(ctx, scene, sprites, map.flights, kinds, now, speed, map.paths.longest, false)
+  veil(1 - strength)
+}
+
+function failedLinks({ figure, shape }: Frame): DrawnLink[] {
+  return figure.failed.map((way) => ({ ...figure.drawn(way), curve: shape.curve(way.from, way.to) }))
+}
+
+/** The shortcuts, the failed links, and the steps that the walk has taken so far. */
+function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
+  const { figure, shape } = frame
+  const { scene, drawing } = figure
+  const { color } = scene.theme
+  const { length } = drawing.seats
+  const isStep = ({ from, to }: SeatLink): boolean => to === (from + 1) % length
+  const working = figure.links
+  ctx.lineCap = ctx.lineJoin = 'round'
+  ctx.strokeStyle = color.chord
+  ctx.lineWidth = thinLine(scene)
+  ctx.globalAlpha = clamp(3 * shape.walked) * (figure.marks.named ? 1 : 0.6)
+  ctx.beginPath()
+  for (const way of working) if (!isStep(way)) trace(ctx, shape.curve(way.from, way.to))
+  ctx.stroke()
+  ctx.globalAlpha = 1
+  if (shape.walked > 0) paintFailedLines(ctx, scene.theme, failedLinks(frame), thinLine(scene))
+  ctx.strokeStyle = mixColours(color.focus, color.ink, shape.opened ** 2)
+  ctx.lineWidth = mix(figure.marks.named ? 2.4 : 1.2, ringLine(scene), shape.opened)
+  ctx.beginPath()
+  for (const { from, to } of working.filter(isStep)) {
+    const taken = clamp(shape.walked * length - from)
+    if (taken > 0) trace(ctx, shape.curve(from, to), taken)
+  }
+  ctx.stroke()
+}
+
+/** The positions grow out of their nodes. A small ring has its numbers from the start. */
+function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
+  const { ring, figure, shape } = frame
+  const { marks, scene, drawing } = figure
+  const { color, sans } = scene.theme
+  const focus = { node: -1, publisher: ring.paths.publisher, delivered: ring.paths.delivered }
+  const size = mix(marks.named ? Math.min(1, (0.95 * shape.map.r) / marks.radius) : 1, 1, shape.opened)
+  if (!marks.named) {
+    // A crowded ring has no marks for plain positions, so they are dots only on their way there.
+    const r = Math.min(2.2, shape.map.r * 0.6) * (1 - shape.opened ** 4)
+    ctx.fillStyle = ctx.strokeStyle
+    shape.seats.forEach((seat, at) => {
+      if (!seat) return
+      ctx.beginPath()
+      ctx.arc(seat.x, seat.y, r * shape.split[at]!, 0, 2 * Math.PI)
+      ctx.fill()
+    })
+  }
+  for (const alive of [true, false])
+    shape.seats.forEach((seat, at) => {
+      const grown = size * shape.split[at]!
+      if (!seat || !grown || isAlive(scene.state, seat.node) !== alive) return
+      ctx.save()
+      ctx.translate(seat.x, seat.y)
+      ctx.scale(grown, grown)
+      marks.paintSeat(ctx, at, { node: seat.node, x: 0, y: 0 }, focus)
+      ctx.restore()
+    })
+  ctx.globalAlpha = clamp(3 * shape.walked)
+  paintFailureSigns(ctx, scene, failedLinks(frame), figure.sign, { link: -1, hoveredLink: -1 })
+  ctx.font = `550 ${13 * scene.theme.scale}px ${sans}`
+  ctx.textAlign = 'center'
+  ctx.textBaseline = 'middle'
+  ctx.fillStyle = mixColours(color.focus, color['ink-3'], shape.opened)
+  const centre = centreOf(figure)
+  const numbered = marks.named && drawing.seats.length <= 40 ? drawing.seats.length : 0
+  shape.seats.slice(0, numbered).forEach((seat, at) => {
+    if (!seat) return
+    // A number points away from its node at first, and then away from the centre of the ring.
+    const dx = mix(seat.x - shape.map.x[seat.node]!, seat.x - centre.x, clamp(4 * shape.opened))
+    const dy = mix(seat.y - shape.map.y[seat.node]!, seat.y - centre.y, clamp(4 * shape.opened))
+    const out = (marks.radius * size + 13 * scene.theme.scale) / (Math.hypot(dx, dy) || 1)
+    ctx.globalAlpha = shape.split[at]!
+    ctx.fillText(String(at), seat.x + dx * out, seat.y + dy * out)
+  })
+  ctx.globalAlpha = 1
+}
+
+function paintCaption(ctx: CanvasRenderingContext2D, { map, scene, figure, t }: Frame): void {
+  if (!hasCaption(map.size) || !figure.links.length) return
+  const { color, sans, scale } = scene.theme
+  const change = (PHASES.walk[1] + PHASES.open[0]) / 2
+  const [long, short] = CAPTIONS[t < change ? 'walk' : 'open']
+  const { width } = map.size
+  const text = width > 560 * scale ? long : short
+  ctx.font = `550 ${Math.min(15 * scale, width / 26)}px ${sans}`
+  ctx.textAlign = 'center'
+  ctx.textBaseline = 'middle'
+  ctx.fillStyle = color['ink-2']
+  // The caption leaves before the ring arrives at the top of the picture.
+  ctx.globalAlpha = clamp(Math.min(t - 0.08, Math.abs(t - change), 0.82 - t) / 0.04)
+  ctx.fillText(text, width / 2, (STRIP * scale) / 2)
+  ctx.globalAlpha = 1
+}

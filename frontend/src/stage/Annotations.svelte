@@ -1,0 +1,17 @@
+<!-- What a presenter, a lesson or a poll marks above the picture that has the main stage. -->
+<script lang="ts">
+  import type { Picture } from '../canvas/picture'
+  import { session } from '../run/session.svelte'
+  import { ui } from '../state/openPanels.svelte'
+
+  let { view }: { view: Picture } = $props()
+</script>
+
+{#if ui.presenting || session.spotlight}
+  {#await import('./Spotlight.svelte') then { default: Spotlight }}<Spotlight {view} />{/await}
+{/if}
+{#if ui.pointed.length}
+  {#await import('./NodeRing.svelte') then { default: NodeRing }}
+    {#each ui.pointed as id (id)}<NodeRing {id} find={(node) => view.screenOf(node)} />{/each}
+  {/await}
+{/if}

@@ -1,0 +1,44 @@
+/** Carries out a command that has waited for its place on the map. */
+import type { Hit, Point } from '../canvas/types'
+import { act, alive, isClient } from '../commands/actions'
+import { run } from '../run/run.svelte'
+import type { Placing } from '../state/openPanels.svelte'
+
+/** Places the node that is being moved, added or linked, at a point in the network's coordinates. */
+export async function place(placing: NonNullable<Placing>, { x, y }: Point, hit: Hit | null): Promise<void> {
+  if (placing.do === 'attach' && placing.node !== null) {
+    const router = nearest(x, y).find((v) => !isClient(v))
+    if (router !== undefined) await attach(placing.node, router)
+  } else if (placing.do === 'add-link' && placing.node !== null) {
+    const other = hit && 'node' in hit ? hit.node : nearest(x, y).find((v) => v !== placing.node)
+    const [a, b] = [run.world.ids[placing.node], run.world.ids[other ?? -1]]
+    if (a !== undefined && b !== undefined && a !== b) await act({ do: 'add-link', link: [a, b] })
+  } else if (placing.node !== null) {
+    const node = run.world.ids[placing.node]
+    if (node !== undefined) await act({ do: placing.do, node, x, y })
+  } else {
+    const near = nearest(x, y)
+    const links = near.slice(0, 3).flatMap((v) => run.world.ids[v] ?? [])
+    // Where links follow from a range, the node stands as high as the one beside it.
+    const { z } = run.world
+    await act({ do: 'add-node', id: freeId(), x, y, ...(z ? { z: z[near[0] ?? -1] ?? 0 } : { links }) })
+  }
+}
+
+export async function attach(client: number, router: number): Promise<void> {
+  const [node, to] = [run.world.ids[client], run.world.ids[router]]
+  if (node !== undefined && to !== undefined) await act({ do: 'attach', node, to })
+}
+
+function freeId(): string {
+  let k = run.world.n
+  while (run.indexOf(`new-${k}`) >= 0) k++
+  return `new-${k}`
+}
+
+/** Nodes that are up, the nearest first. */
+function nearest(x: number, y: number): number[] {
+  const { world } = run
+  const distance = (v: number): number => Math.hypot((world.x[v] ?? 0) - x, (world.y[v] ?? 0) - y)
+  return [...world.ids.keys()].filter(alive).toSorted((a, b) => distance(a) - distance(b))
+}
