@@ -8,7 +8,6 @@ import { clickNode, expect, live, menuItem, newRun, openMesh, openNetworks } fro
 import { openScenario, until, watcherOf } from './page.ts'
 
 const SWEEPS = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
-const SWEEP = '5220bb464c5ff1a1'
 
 const line = (name: string) => ({
   version: 1,

@@ -7,7 +7,8 @@
   import { startingParams } from '../run/suited'
   import UnavailableEntry from '../setup/UnavailableEntry.svelte'
   import { ALL_AVAILABLE, catalogue, unavailable, verdictOn, wayOutOf } from '../setup/preflight.svelte'
-  import { opening, withTopology } from '../state/open.svelte'
+  import { opening } from '../state/open.svelte'
+  import { withTopology } from '../state/nextScenario'
   import { api, asProblem } from '../wire/api'
   import type { Problem, Protocol } from '../wire/messages.gen'
 

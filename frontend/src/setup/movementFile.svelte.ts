@@ -4,7 +4,7 @@ import type { FileChoice } from '../wire/api'
 import type { Problem, UploadedNetwork } from '../wire/messages.gen'
 import { FileReading } from '../state/fileReading.svelte'
 import { movesUntil } from '../run/mobility'
-import { withTopology } from '../state/open.svelte'
+import { withTopology } from '../state/nextScenario'
 import type { Scenario, Topology } from '../run/scenario'
 
 export class MovementFile {

@@ -10,7 +10,7 @@
   import { pressTime } from '../state/timeActions'
   import { media } from '../util/media.svelte'
   import { notices } from '../state/notices.svelte'
-  import { opening, upload } from '../state/open.svelte'
+  import { opening } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
@@ -157,7 +157,7 @@
     if (sweepPage.sweep) return
     ui.drawing = null
     ui.setup = 'network'
-    void upload.read(file)
+    void import('../state/upload.svelte').then(({ upload }) => upload.read(file))
   }
 </script>
 

@@ -10,10 +10,8 @@ import { notices } from './notices.svelte'
 import { ui } from './openPanels.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import { fits } from '../run/commands'
 import { readKeptRun } from './keptRun'
-import { withoutDefaults } from '../run/scenario'
-import type { Scenario, ScenarioEvent, Topology } from '../run/scenario'
+import type { Scenario } from '../run/scenario'
 import {
   addressKey,
   readAddress,
@@ -27,8 +25,7 @@ import type { Address } from './url'
 import { sweepPage } from './sweepPage.svelte'
 import { newRunKey, visitedRuns, type VisitedRun } from './visitedRuns'
 import { CLOSE } from '../wire/messages.gen'
-import { FileReading } from './fileReading.svelte'
-import type { Created, NewSession, Problem, Protocol, UploadedNetwork } from '../wire/messages.gen'
+import type { Created, NewSession, Problem } from '../wire/messages.gen'
 
 const FIRST_VISIT = 'first-visit'
 export const FIRST_NETWORK = 'leipzig'
@@ -437,90 +434,3 @@ class Opening {
 }
 
 export const opening = new Opening()
-
-/** The same protocol on another network, without the events of the old one. */
-export function withTopology(topology: Topology, name: string): Scenario {
-  const before = run.scenario
-  const nodes = new Set(run.protocol?.params.filter((p) => p.kind === 'node').map((p) => p.name))
-  const params = Object.entries(before?.protocol.params ?? {}).filter(([key]) => !nodes.has(key))
-  return {
-    version: 1,
-    name: name.slice(0, 100),
-    seed: before?.seed ?? 1,
-    topology,
-    ...(before?.radio === undefined ? {} : { radio: before.radio }),
-    protocol: withoutDefaults(
-      { name: before?.protocol.name ?? 'psvr', params: Object.fromEntries(params) },
-      run.protocol?.params,
-    ),
-    duration_s: before?.duration_s ?? 120,
-  }
-}
-
-/** The same network under another protocol, other parameters or another seed. */
-export function withChange(
-  change: Partial<Scenario>,
-  keepEvents: boolean,
-  protocol: Protocol | null = run.protocol,
-): Scenario | null {
-  if (!run.scenario) return null
-  const events: ScenarioEvent[] = keepEvents ? (run.scenario.events ?? []) : []
-  return { ...run.scenario, ...change, events: events.filter((event) => fits(event, protocol)) }
-}
-
-/** Reads networks from files. */
-class Upload {
-  file = $state('')
-  /** Of a network file. */
-  reading = $state.raw<FileReading | null>(null)
-  busy = $state(false)
-  private scenarioProblem = $state.raw<Problem | null>(null)
-
-  get problem(): Problem | null {
-    return this.scenarioProblem ?? this.reading?.problem ?? null
-  }
-
-  get network(): UploadedNetwork | null {
-    return this.reading?.network ?? null
-  }
-
-  clear(): void {
-    this.scenarioProblem = this.reading = null
-    this.file = ''
-  }
-
-  /** Reads a network file, or opens a scenario document at once. */
-  async read(file: File): Promise<void> {
-    this.clear()
-    this.file = file.name
-    this.busy = true
-    try {
-      const scenario = await scenarioIn(file)
-      if (scenario) {
-        await opening.begin(scenario)
-        this.clear()
-      } else {
-        this.reading = new FileReading((choice) => api.upload(file, choice))
-        await this.reading.read()
-      }
-    } catch (error) {
-      this.scenarioProblem = asProblem(error)
-    } finally {
-      this.busy = false
-    }
-  }
-}
-
-/** A scenario document is JSON with a protocol; the server reads all other files. */
-async function scenarioIn(file: File): Promise<Scenario | null> {
-  if (!/json$/i.test(file.name) || file.size > 5_000_000) return null
-  try {
-    const value: unknown = JSON.parse(await file.text())
-    const is = typeof value === 'object' && value !== null && 'protocol' in value && 'topology' in value
-    return is ? (value as Scenario) : null
-  } catch {
-    return null
-  }
-}
-
-export const upload = new Upload()

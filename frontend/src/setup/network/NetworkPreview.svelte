@@ -7,7 +7,7 @@
   import type { Catalogue } from '../../run/suited'
   import StartNetwork from './StartNetwork.svelte'
   import { movesUntil } from '../../run/mobility'
-  import { withTopology } from '../../state/open.svelte'
+  import { withTopology } from '../../state/nextScenario'
   import { keepNodes, linksWithin, partsOf } from './reach'
   import type { Written } from './reach'
   import { TRAFFIC_S } from '../../run/scenario'

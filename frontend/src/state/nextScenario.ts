@@ -1,0 +1,36 @@
+/** The scenario of the next run, derived from the run that is shown. */
+import { fits } from '../run/commands'
+import { run } from '../run/run.svelte'
+import { withoutDefaults } from '../run/scenario'
+import type { Scenario, ScenarioEvent, Topology } from '../run/scenario'
+import type { Protocol } from '../wire/messages.gen'
+
+/** The same protocol on another network, without the events of the old one. */
+export function withTopology(topology: Topology, name: string): Scenario {
+  const before = run.scenario
+  const nodes = new Set(run.protocol?.params.filter((p) => p.kind === 'node').map((p) => p.name))
+  const params = Object.entries(before?.protocol.params ?? {}).filter(([key]) => !nodes.has(key))
+  return {
+    version: 1,
+    name: name.slice(0, 100),
+    seed: before?.seed ?? 1,
+    topology,
+    ...(before?.radio === undefined ? {} : { radio: before.radio }),
+    protocol: withoutDefaults(
+      { name: before?.protocol.name ?? 'psvr', params: Object.fromEntries(params) },
+      run.protocol?.params,
+    ),
+    duration_s: before?.duration_s ?? 120,
+  }
+}
+
+/** The same network under another protocol, other parameters or another seed. */
+export function withChange(
+  change: Partial<Scenario>,
+  keepEvents: boolean,
+  protocol: Protocol | null = run.protocol,
+): Scenario | null {
+  if (!run.scenario) return null
+  const events: ScenarioEvent[] = keepEvents ? (run.scenario.events ?? []) : []
+  return { ...run.scenario, ...change, events: events.filter((event) => fits(event, protocol)) }
+}

@@ -1,0 +1,63 @@
+/** The network or scenario file that the user has chosen or dropped. */
+import type { Scenario } from '../run/scenario'
+import { api, asProblem } from '../wire/api'
+import type { Problem, UploadedNetwork } from '../wire/messages.gen'
+import { FileReading } from './fileReading.svelte'
+import { opening } from './open.svelte'
+
+/** Reads networks from files. */
+class Upload {
+  file = $state('')
+  /** Of a network file. */
+  reading = $state.raw<FileReading | null>(null)
+  busy = $state(false)
+  private scenarioProblem = $state.raw<Problem | null>(null)
+
+  get problem(): Problem | null {
+    return this.scenarioProblem ?? this.reading?.problem ?? null
+  }
+
+  get network(): UploadedNetwork | null {
+    return this.reading?.network ?? null
+  }
+
+  clear(): void {
+    this.scenarioProblem = this.reading = null
+    this.file = ''
+  }
+
+  /** Reads a network file, or opens a scenario document at once. */
+  async read(file: File): Promise<void> {
+    this.clear()
+    this.file = file.name
+    this.busy = true
+    try {
+      const scenario = await scenarioIn(file)
+      if (scenario) {
+        await opening.begin(scenario)
+        this.clear()
+      } else {
+        this.reading = new FileReading((choice) => api.upload(file, choice))
+        await this.reading.read()
+      }
+    } catch (error) {
+      this.scenarioProblem = asProblem(error)
+    } finally {
+      this.busy = false
+    }
+  }
+}
+
+/** A scenario document is JSON with a protocol; the server reads all other files. */
+async function scenarioIn(file: File): Promise<Scenario | null> {
+  if (!/json$/i.test(file.name) || file.size > 5_000_000) return null
+  try {
+    const value: unknown = JSON.parse(await file.text())
+    const is = typeof value === 'object' && value !== null && 'protocol' in value && 'topology' in value
+    return is ? (value as Scenario) : null
+  } catch {
+    return null
+  }
+}
+
+export const upload = new Upload()
