@@ -65,7 +65,7 @@ test('IEEE 802.15.4 has a way out on Leipzig, and keeps a generated network conn
   await openCondition(page, 'Radio')
   await panel.getByLabel(/^Transmit power/).fill('0')
   await expect(panel.getByTestId('caution')).toContainText(/about \d+ partitions; the largest has \d+ of 100/)
-  await expect(panel.getByRole('button', { name: /^Start with \d+ dBm/ })).toBeVisible()
+  await expect(panel.getByRole('button', { name: /^Start with more power \(\d+ dBm\)/ })).toBeVisible()
   await page.keyboard.press('Escape')
 
   await openNetworks(page)

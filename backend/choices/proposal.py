@@ -50,7 +50,9 @@ def propose(
         proposal.change = _with_power(document, power)
         proposal.notes.insert(0, _power_note(scenario, power))
     elif power is not None and proposal.warnings:
-        proposal.way_out = WayOut(label=f"Start with {_dbm(power)}", change=_with_power(document, power))
+        proposal.way_out = WayOut(
+            label=f"Start with more power ({_dbm(power)})", change=_with_power(document, power)
+        )
     if weak := links.weak_routes(made):
         proposal.warnings += weak
         proposal.way_out = _way_out(document, WITHOUT_WEAK_LINKS, chosen, settings)

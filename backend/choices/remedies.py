@@ -55,8 +55,10 @@ def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
             return _for_sparse_network(scenario)
         case "mobility", _:
             return _for_mobility(error, scenario, chosen)
-        case "workload", _ if chosen != "other":
-            reason = f"{_sentence(error)} So it cannot run with this automatic traffic."
+        case "workload", [] | ["content"] if chosen == "protocol":
+            spec = protocol(scenario.protocol.name)
+            lacks = "has only channels, no content filters" if spec.services else "has no publications"
+            reason = f"{spec.title} {lacks}, so it cannot run with this automatic traffic."
             return Remedy(reason, "without automatic traffic", {"workload": None})
         case "events", _:
             reason = f"An action of the current run cannot be repeated in the new run: {error.problem}."
@@ -79,7 +81,7 @@ def _for_radio(scenario: Scenario, chosen: Chosen) -> Remedy:
     else:
         reason = "The radio needs distances, and this network has no positions in metres."
     if chosen != "network":
-        return _other_network(reason, scenario)
+        return _other_network(reason, scenario, keeps_mobility=not scenario.radio.needs_quality)
     return Remedy(
         reason, "with the ideal radio", {"radio": {"kind": "ideal", **IdealRadio.presets[0].settings}}
     )
@@ -113,7 +115,7 @@ def _for_mobility(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> R
     return None
 
 
-def _other_network(reason: str, scenario: Scenario) -> Remedy:
+def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = True) -> Remedy:
     """A small network that suits the radio and the mobility. Whatever names a node of the old network is dropped."""
     own = {p.name for p in protocol(scenario.protocol.name).all_params() if p.kind == "node" or p.size}
     params = {name: value for name, value in scenario.protocol.params.items() if name not in own}
@@ -126,7 +128,7 @@ def _other_network(reason: str, scenario: Scenario) -> Remedy:
         "mobility": {"kind": "static"},
     }
     mobility = scenario.mobility.model_dump(mode="json")
-    if "width_m" in mobility:
+    if keeps_mobility and "width_m" in mobility:
         side_m = min(mobility["width_m"], mobility["height_m"])
         fresh["mobility"] = (
             mobility if not isinstance(mobility["nodes"], list) else {**mobility, "nodes": "*"}

@@ -108,5 +108,8 @@
     <SchemaForm {fields} bind:values id="mobility" />
   {/if}
   {#if problem}<ErrorMessage {problem} />{/if}
-  <StartRun bind:this={startRun} {change} disabled={invalid} {elsewhere} />
+  <!-- The verdict on a file does not hold for another file or range. -->
+  {#key [file.movements, file.keepsNetwork, file.range]}
+    <StartRun bind:this={startRun} {change} disabled={invalid} {elsewhere} />
+  {/key}
 </form>

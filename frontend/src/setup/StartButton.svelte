@@ -40,7 +40,7 @@
       disabled={disabled || opening.busy || Boolean(verdict?.problem)}
       aria-disabled={preflight.pending || undefined}
     >
-      {opening.busy ? 'Starting…' : label}{verdict?.way_out ? ' anyway' : ''}
+      {opening.busy ? 'Starting…' : verdict?.way_out ? `${label} anyway` : label}
     </button>
   {/if}
   {#if !verdict?.problem}{@render children?.()}{/if}

@@ -92,6 +92,8 @@ class Pickers:
             params = {k: v for k, v in before["protocol"].get("params", {}).items() if k not in nodes}
             kept = {key: before[key] for key in ("version", "seed", "radio", "duration_s") if key in before}
             return {**kept, "topology": value, "protocol": {**before["protocol"], "params": params}}
+        if part == "protocol" and value == before["protocol"]["name"]:
+            return before  # the form shows the current parameters
         return self.suited(before, {part: {"name": value} if part == "protocol" else value})
 
     def choose(self, before, part, value):
