@@ -52,10 +52,10 @@ const { starts, protocols, schema } = engine<{ starts: Start[]; protocols: Proto
   'starts',
 )
 
-function ask({ scenario, ids, links, judged, written }: Start, now = 600): Question[] {
+function ask({ scenario, ids, links, judged, written }: Start, now = 600, plugIn?: Protocol): Question[] {
   return questionsAbout({
     scenario,
-    protocol: protocols.find(({ name }) => name === scenario.protocol.name)!,
+    protocol: plugIn ?? protocols.find(({ name }) => name === scenario.protocol.name)!,
     protocols,
     schema,
     judged,
@@ -113,6 +113,15 @@ describe('the ready questions', () => {
     expect(names('token-ring').join()).not.toContain('delivery')
     expect(names('aodv').join()).not.toContain('heal')
     expect(names('psvr-walk')).toContain('How does speed affect delivery?')
+  })
+
+  it('are small and interpreted for a plug-in without services, judges and compiled code', () => {
+    const one = { ...start('token-ring'), judged: false }
+    const plugIn = { ...protocols.find(({ name }) => name === 'token-ring')!, compiled: false }
+    expect(ask(one, 1, plugIn).map(({ document }) => document)).toMatchObject([
+      { name: 'How does cost grow with size?', method: 'interpreted' },
+      { name: 'How does cost change with density?', method: 'interpreted' },
+    ])
   })
 
   it('repeat the latest fault on the network as it was then', () => {
@@ -233,7 +242,8 @@ function checkTrend(headline: string, scale: number, points: readonly (number | 
 
 describe('a ready question gets a chart that varies, and a true headline', () => {
   const cases = distinct(simulated, [600]).map(({ title, document }, i) => {
-    return [title, LEVEL === 'complete' ? document : reduced(document), i] as const
+    // Both engines give the same rows, and compiling pays off over so many sweeps.
+    return [title, LEVEL === 'complete' ? { ...document, method: 'auto' } : reduced(document), i] as const
   })
   let results: { rows: Row[]; summary: SweepSummary }[] = []
   beforeAll(() => {

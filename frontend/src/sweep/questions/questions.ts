@@ -40,10 +40,13 @@ const SIZES = [10, 20, 40, 80]
 const DEGREES = [6, 9, 14, 20]
 
 /** Two or three questions. The list is in the order of preference, and a question is null if it does not fit the run. */
-export const questionsAbout = (situation: Situation): Question[] =>
-  [deliveryByLoss, healingByProtocol, deliveryBySpeed, costBySize, healingBySize, costByDensity]
-    .flatMap((question) => question(situation) ?? [])
-    .slice(0, MOST_QUESTIONS)
+export function questionsAbout(situation: Situation): Question[] {
+  const fitting = [deliveryByLoss, healingByProtocol, deliveryBySpeed, costBySize, healingBySize].flatMap(
+    (question) => question(situation) ?? [],
+  )
+  // Density changes little for most protocols, so this question is the last resort.
+  return fitting.length > 1 ? fitting.slice(0, MOST_QUESTIONS) : [...fitting, costByDensity(situation)]
+}
 
 function deliveryByLoss(situation: Situation): Question | null {
   if (!publishes(situation.protocol)) return null

@@ -2,6 +2,7 @@
 import { radioOf } from '../../run/radios'
 import type { Protocol } from '../../wire/messages.gen'
 import type { SweepDocument } from '../document'
+import { publishes } from './setting'
 import type { Setting } from './setting'
 
 /** Simulated times in seconds. */
@@ -36,12 +37,14 @@ export function timingOf({ scenario, extent }: Setting, protocols: readonly Prot
   const crossing = extent.diameter * hop
   // On a ring, a publication may visit one subscriber after another.
   const route = has('ring') ? Math.min(2 * extent.nodes * hop, 8 * crossing) : 3 * crossing
+  // A protocol without publications, such as the token ring, needs whole laps of its ring to stabilise.
+  const laps = has('ring') && !protocols.some(publishes) ? 4 * extent.nodes * hop : 0
   const seconds = (s: number): number => Math.min(LONGEST_S, Math.ceil(s))
   return {
     built: seconds(built),
-    ready: seconds(built) + seconds(10 * slowdown + 2 * crossing),
+    ready: seconds(built) + seconds(10 * slowdown + 2 * crossing + laps),
     arrival: seconds(3 + route),
-    healing: 10 * Math.ceil(seconds(60 * slowdown + growth) / 10),
+    healing: 10 * Math.ceil(seconds(60 * slowdown + growth + laps) / 10),
   }
 }
 
