@@ -134,7 +134,7 @@
   .large {
     --figure: 9vw;
     --t6: 132px;
-    --t3: 40px;
+    --t3: clamp(19px, 3vw, 40px);
   }
   .large .mute {
     display: none;

@@ -86,6 +86,16 @@
       height: 44px;
     }
   }
+  /* Between a lesson and the inspector. The keys still jump. */
+  @media (max-width: 1439px) {
+    :global(.learning.docked) .jump,
+    :global(.learning.docked) .strip > .ghost :global(svg) {
+      display: none;
+    }
+    :global(.learning.docked) .strip > :global(.ghost) {
+      padding: 0 8px;
+    }
+  }
   @media (max-width: 640px) {
     .strip {
       display: grid;

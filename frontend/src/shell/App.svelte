@@ -178,7 +178,7 @@
     'page',
     learning && (media.compact && !media.flat ? 'learning-below' : 'learning'),
     media.flat && !sweepPage.sweep && !learning && 'flat',
-    inspects && !learning && 'docked',
+    inspects && (!learning || media.roomy) && 'docked',
     embedding && 'embedded',
     ui.presenting && 'presenting',
   ]}
@@ -297,7 +297,9 @@
   .learning-below > .work {
     grid-row: 2;
   }
-  .learning-below:has(:global(.captions :is(.message, .sheet))) {
+  /* A tablet has the row anyway, for its tabs. */
+  .learning-below:not(:has(:global(.stage.narrow))) {
+    --work: calc(46dvh - 44px);
     --lent: 56px;
   }
   .learning-below:has(:global(.narrow .captions :is(.message, .sheet))) {
@@ -328,6 +330,9 @@
       grid-area: 3 / 1;
       position: relative;
       margin-right: var(--dock);
+    }
+    .docked.learning > :global(:is(main, footer)) {
+      grid-column: 2;
     }
   }
   .presenting {

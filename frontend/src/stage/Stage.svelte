@@ -65,7 +65,7 @@
   /** Where the inspector is not docked, the stage has the second picture, if both pictures stay legible. */
   const second = $derived.by(() => {
     if (docked || !structures.length || !introduction.shows('overlay')) return false
-    if (compares) return ui.presenting && !media.compact && !ui.source
+    if (compares) return ui.presenting && !media.compact && !media.low && !ui.source
     const room = Math.min(width, height, Math.max(width, height) / 2)
     return embedding !== null || (!flat && room >= (media.phone ? 250 : 150))
   })
@@ -218,6 +218,9 @@
     gap: 8px;
     flex: none;
   }
+  .narrow .headline {
+    font-size: var(--t3);
+  }
   .narrow .tools {
     gap: 4px;
   }
@@ -254,7 +257,7 @@
     border-top: 1px solid var(--line);
   }
   .compares .second {
-    flex-basis: 45%;
+    flex-basis: 38%;
   }
   .second > div {
     flex: 1;

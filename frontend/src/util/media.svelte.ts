@@ -9,6 +9,8 @@ class Media {
   flat = $state(false)
   narrow = $state(false)
   low = $state(false)
+  /** The timeline fits between a lesson and the inspector. */
+  roomy = $state(false)
 
   constructor() {
     this.follow('(max-width: 640px)', (is) => (this.phone = is))
@@ -16,6 +18,7 @@ class Media {
     this.follow('(max-height: 499px)', (is) => (this.flat = is && !embedding))
     this.follow('(max-width: 1320px)', (is) => (this.narrow = is))
     this.follow('(max-height: 760px)', (is) => (this.low = is))
+    this.follow('(min-width: 1280px)', (is) => (this.roomy = is))
   }
 
   private follow(query: string, set: (matches: boolean) => void): void {
