@@ -1,0 +1,305 @@
+/** In every view and at every size, no control, caption or drawn node is covered or cut off. */
+import { cp } from 'node:fs/promises'
+import { join, resolve } from 'node:path'
+import type { Locator, Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import {
+  clickNode,
+  clickable,
+  expect,
+  live,
+  menuItem,
+  newRun,
+  node,
+  openSession,
+  rested,
+  showView,
+  speed,
+  until,
+  watcherOf,
+} from './page.ts'
+import { SIZES, coveredOrCut, expectUncovered } from './uncovered.ts'
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
+const nodesOn = (page: Page): Promise<string> =>
+  page.evaluate(() =>
+    window.ringcast
+      .drawnNodes()
+      .map(({ id, x, y }) => [id, x, y].join())
+      .join(' '),
+  )
+
+/** Opens Fig. 5 of the PSVR paper with its caption, and pauses after the first publication. */
+async function openFigure(page: Page): Promise<void> {
+  await page.goto('/')
+  await live(page)
+  await newRun(page, () => button(page, 'See PSVR').click())
+  await expect(page.getByTestId('notice')).toBeVisible()
+  await speed(page, 10)
+  await until(page, () => window.ringcast.t > 32)
+  await button(page, 'Pause').click()
+  await until(page, () => !window.ringcast.playing)
+}
+
+async function selectLink(page: Page, a: string, b: string): Promise<void> {
+  await rested(page)
+  const [from, to] = [(await node(page, a)).screen!, (await node(page, b)).screen!]
+  await page.mouse.click((from.x + to.x) / 2, (from.y + to.y) / 2)
+  await expect(page.getByRole('menu', { name: `Actions on ${a} – ${b}` })).toBeVisible()
+}
+
+/** Checks a view with the map on the main stage, and then with the structure. */
+async function expectBothUncovered(page: Page, view: string): Promise<void> {
+  await expectUncovered(page, view)
+  await page.getByTestId('swap').click()
+  await expect(button(page, 'Show map')).toBeVisible()
+  await expectUncovered(page, `${view}, swapped`)
+  await button(page, 'Show map').click()
+}
+
+/** At each size, selects a node and brings up a hint. No node may move, and the actions must appear once. */
+async function expectSteady(page: Page, id: string): Promise<void> {
+  for (const [width, height] of SIZES.toReversed()) {
+    await page.setViewportSize({ width, height })
+    await page.mouse.move(0, 0)
+    await rested(page)
+    const before = await nodesOn(page)
+    await clickNode(page, id)
+    await expect(page.getByText('Switch off', { exact: true })).toHaveCount(1)
+    await page.mouse.move(0, 0)
+    await rested(page)
+    expect.soft(await nodesOn(page), `selected at ${width}`).toEqual(before)
+    await page.keyboard.press('m')
+    await expect(page.getByText('Click where')).toBeVisible()
+    await rested(page)
+    expect.soft(await nodesOn(page), `with a hint at ${width}`).toEqual(before)
+    await page.keyboard.press('Escape')
+    await page.keyboard.press('Escape')
+  }
+}
+
+test.beforeEach(async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  // A window in full screen cannot be resized, so the browser refuses, and Present fills the window instead.
+  await page.addInitScript(() => {
+    Element.prototype.requestFullscreen = () => Promise.reject(new Error('refused'))
+  })
+})
+
+test('the check finds planted faults, and allows scrolling and opened menus', async ({ page }) => {
+  await openFigure(page)
+  await rested(page)
+  await expect.poll(() => coveredOrCut(page)).toEqual([])
+  const { x, y } = (await node(page, 'b')).screen!
+  const share = (await button(page, 'Share').boundingBox())!
+  const patch = (left: number, top: number, more: string): string =>
+    `<div style="position: fixed; z-index: 50; left: ${left}px; top: ${top}px; width: 8px; height: 8px; ${more}"></div>`
+  const GHOST = 'background: red; pointer-events: none'
+  const CAPTION = '[data-testid=notice] .text'
+  const css = (rule: string): string => `<style>${rule.replaceAll(';', ' !important;')}</style>`
+  const planted: [html: string, found: RegExp | null][] = [
+    [patch(x + 2, y + 2, GHOST), /^node b of network is covered/],
+    [patch(x - 4, y - 4, ''), /^node b of network is covered/],
+    [patch(share.x + 2, share.y + 2, GHOST), /"Share" is covered/],
+    [
+      css(`${CAPTION} { width: 90px; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }`),
+      /^text "Fig. 5.* is cut off/,
+    ],
+    [
+      css(
+        `${CAPTION} { width: 200px; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }`,
+      ),
+      /^text "Fig. 5.* is cut off/,
+    ],
+    [css(`${CAPTION} { width: 200px; height: 40px; overflow: auto; }`), null],
+    [
+      css('[data-testid=notice] { position: fixed; z-index: 50; top: 0; left: 0; right: 0; }'),
+      /^text "Ringcast" is covered/,
+    ],
+    [css('[data-picture=network] { translate: -600px; }'), /^node r of network is cut off/],
+    [css('header.top { translate: 40px; }'), /"Share" is cut off/],
+    [css('header.top { min-width: 2000px; }'), /^the page scrolls sideways/],
+    [css('select { width: 30px; }'), /^<select.* is cut off/],
+  ]
+  for (const [html, found] of planted) {
+    await page.evaluate((text) => document.body.insertAdjacentHTML('beforeend', text), html)
+    const problems = await coveredOrCut(page)
+    if (found) expect.soft(problems, html).toContainEqual(expect.stringMatching(found))
+    else expect.soft(problems, html).toEqual([])
+    await page.evaluate(() => document.body.lastElementChild?.remove())
+    await rested(page)
+  }
+  await button(page, 'Act').click()
+  await expect(button(page, 'Corrupt every variable')).toBeVisible()
+  expect(await coveredOrCut(page)).toEqual([])
+})
+
+test.describe('a newcomer', () => {
+  test.use({ newcomer: true })
+
+  test('sees every step of the introduction uncovered @slow', async ({ page }) => {
+    await page.goto('/')
+    const call = page.getByRole('button', { name: /^Switch .* off/ })
+    await expect(call).toBeVisible()
+    await expectUncovered(page, 'the first screen')
+    await call.click()
+    const caption = page.getByRole('complementary', { name: 'What you see' })
+    const next = caption.getByRole('button').last()
+    for (let step = 2; await button(page, 'Skip introduction').isVisible(); step++) {
+      await expect(next).toBeEnabled({ timeout: 60_000 })
+      await expectUncovered(page, `step ${step} of the introduction`)
+      const label = await caption.locator('b').first().innerText()
+      await next.click()
+      await expect(caption.filter({ hasText: label })).toBeHidden()
+    }
+  })
+})
+
+test('a run on Leipzig is uncovered @slow', async ({ page }) => {
+  await page.goto('/')
+  await live(page)
+  await until(page, () => window.ringcast.publications.length > 0)
+  await button(page, 'Pause').click()
+  await expectUncovered(page, 'the run on a phone that lies on its side', [[844, 390]])
+  await expectBothUncovered(page, 'the run')
+  await clickNode(page, await clickable(page))
+  await expect(page.getByRole('table')).toBeVisible()
+  await expectUncovered(page, 'a selected node')
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('t')
+  await expectBothUncovered(page, 'Present')
+})
+
+test('captions, selections, Present and the code are uncovered @slow', async ({ page }) => {
+  await openFigure(page)
+  await expectBothUncovered(page, 'a caption')
+  await selectLink(page, 'e', 'c')
+  await expectUncovered(page, 'a selected link')
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('v')
+  await expect(page.locator('.cm-editor')).toBeVisible()
+  await expectBothUncovered(page, 'the code')
+  await clickNode(page, 'd')
+  await expect(page.getByRole('menu')).toHaveCount(1)
+  await expectUncovered(page, 'the code with a selected node')
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('v')
+  await page.keyboard.press('t')
+  await expectUncovered(page, 'Present with a caption')
+})
+
+test('the past, the lists and a hint are uncovered @slow', async ({ page }) => {
+  await openFigure(page)
+  await showView(page, 'Events')
+  await page.keyboard.press('j')
+  await expect(page.getByTestId('moment')).toBeVisible()
+  await expectUncovered(page, 'the past, with the events')
+  await showView(page, 'Messages')
+  await page.keyboard.press('b')
+  await expect(page.getByRole('list', { name: 'Branches' })).toBeVisible()
+  await expectUncovered(page, 'a branch, with the messages')
+
+  await openSession(page, {
+    version: 1,
+    topology: { kind: 'grid', rows: 3, cols: 3 },
+    protocol: { name: 'shen' },
+    duration_s: 600,
+  })
+  await expect(page.getByRole('heading', { name: 'No subscribers yet' })).toBeVisible()
+  await expectBothUncovered(page, 'a hint beside a tree')
+})
+
+test('comparisons of two and four runs are uncovered @slow', async ({ page }) => {
+  await openFigure(page)
+  for (const [k, name] of [/^Flooding/, /^RingPS/, /^Shen/].entries()) {
+    await button(page, 'Compare').click()
+    await page.getByRole('dialog').getByRole('button', { name }).first().click()
+    await expect(page.getByTestId('figures').getByRole('columnheader')).toHaveCount(k + 2)
+    if (k !== 1) await expectBothUncovered(page, `a comparison of ${k + 2}`)
+  }
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await expect(page.getByTestId('figures').getByRole('row').last()).toBeInViewport({ ratio: 0.99 })
+  await page.keyboard.press('t')
+  await expectUncovered(page, 'Present with a comparison')
+})
+
+test('a lesson is uncovered, also with its code @slow', async ({ page }) => {
+  await page.goto('/#lesson.leases')
+  await expect(button(page, 'Run it')).toBeEnabled({ timeout: 60_000 })
+  await expectBothUncovered(page, 'a lesson')
+  await expectSteady(page, 'B')
+  await clickNode(page, 'B')
+  await expect(page.getByRole('table')).toBeVisible()
+  await expectUncovered(page, 'a lesson with a selected node')
+  await page.keyboard.press('Escape')
+  await button(page, 'Run it').click()
+  await speed(page, 100)
+  await expect(page.getByTestId('step')).toContainText('Lines of clean that ran', { timeout: 60_000 })
+  await expectUncovered(page, 'a lesson with code')
+  await button(page, '10 s back').click()
+  await expect(page.getByTestId('moment')).toBeVisible()
+  await expectUncovered(page, 'the past of a lesson')
+})
+
+test('an exercise is uncovered @slow', async ({ page }) => {
+  await page.goto('/#lesson.mend-the-rule')
+  await expect(page.getByTestId('editor').locator('.cm-content')).toBeVisible({ timeout: 60_000 })
+  await expectBothUncovered(page, 'an exercise')
+})
+
+test('the form and the result of a sweep are uncovered @slow', async ({ page, ownServer }) => {
+  const sweeps = resolve(import.meta.dirname, '../tests/released/2.0.1/data/sweeps')
+  await cp(sweeps, join(ownServer.data, 'sweeps'), { recursive: true })
+  await ownServer.up()
+  await page.goto(ownServer.url)
+  await live(page)
+  await button(page, 'Sweep').click()
+  await expect(page.getByRole('list', { name: 'Ready questions' })).toBeVisible()
+  await expectUncovered(page, 'the questions of a sweep')
+  await page.getByRole('button', { name: 'Set up your own' }).click()
+  await expect(button(page, 'Start the sweep')).toBeVisible()
+  await expectUncovered(page, 'the form of a sweep')
+  await page.goto(`${ownServer.url}/sweep/5220bb464c5ff1a1#run=0`)
+  await expect(page.getByTestId('sweep-chart')).toHaveAttribute('data-dots', '6')
+  await expectUncovered(page, 'the result of a sweep')
+  await page.close() // before its server goes
+})
+
+test('no node moves when a caption or a selection comes or goes, and the actions appear once @slow', async ({
+  page,
+}) => {
+  await openFigure(page)
+  await expectSteady(page, 'e')
+  await page.keyboard.press('v')
+  await expect(page.locator('.cm-editor')).toBeVisible()
+  await expectSteady(page, 'e')
+  await rested(page)
+  const before = await nodesOn(page)
+  await button(page, 'Dismiss').click()
+  await rested(page)
+  expect(await nodesOn(page)).toEqual(before)
+  await clickNode(page, 'e')
+  await menuItem(page, 'Switch off')
+  await until(page, () => window.ringcast.node('e')?.alive === false)
+})
+
+test('a viewer swaps the pictures, and finds the digest with the messages @slow', async ({ page }) => {
+  await openFigure(page)
+  const viewer = await watcherOf(page)
+  const [stage, inspector] = [
+    viewer.getByRole('region', { name: 'Run', exact: true }),
+    viewer.getByLabel('Inspector'),
+  ]
+  await expect(inspector.getByRole('button', { name: 'Virtual ring', pressed: true })).toBeVisible()
+  await button(viewer, 'Show ring').click()
+  await expect(stage.getByRole('application', { name: 'Virtual ring' })).toBeVisible()
+  await expect(inspector.getByRole('button', { name: 'Map', pressed: true })).toBeVisible()
+  await viewer.keyboard.press('o')
+  await expect(stage.getByRole('application', { name: 'Network' })).toBeVisible()
+
+  const digest = (await page.evaluate(() => window.ringcast.digest)) ?? ''
+  await expect(viewer.getByText(digest)).toHaveCount(0)
+  await showView(viewer, 'Messages')
+  await expect(viewer.getByTestId('digest')).toHaveText(digest)
+  await expect(viewer.getByTestId('events')).toHaveText(/^[\d,]+ events/)
+})
