@@ -188,7 +188,9 @@
       </button>
     {/if}
     {#if sweepPage.sweep}
-      <button class="ghost" onclick={() => sweepPage.leave()}><Icon name="undo" />Back to the run</button>
+      <button class="ghost" aria-label="Back to the run" onclick={() => sweepPage.leave()}>
+        <Icon name="undo" /><span>Back<span class="desk">{' '}to the run</span></span>
+      </button>
     {/if}
     {#if session.owner && !opening.watched && !sweepPage.sweep && ui.lesson === null && !session.compared.length}
       {@render psvr('See PSVR', 'ghost wide')}
