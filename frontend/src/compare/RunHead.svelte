@@ -33,7 +33,7 @@
   const news = $derived.by(() => {
     const { topic = 'correct', figure: counted, word = '', detail = '' } = of.headline ?? {}
     const isCalm = ['correct', 'partlyJudged', 'unjudged', 'moving', 'replaying'].includes(topic)
-    return isCalm ? '' : counted?.value ? `${counted.value} ${word.toLowerCase()}` : `${word}: ${detail}`
+    return isCalm ? '' : counted?.value ? `${counted.value} ${word.toLowerCase()}` : `${word}, ${detail}`
   })
 
   function askWhy(): void {
