@@ -6,10 +6,15 @@ import { expect, legitimate, menuItem, openSession, speed, until } from './page.
 /** Fig. 5 of the paper: the walk around its tree visits these nodes. */
 const WALK = [...'recacedbde']
 
-async function openFigure(page: Page): Promise<void> {
-  const file = new URL('../backend/examples/psvr-fig5.json', import.meta.url)
+async function openExample(page: Page, name: string): Promise<void> {
+  const file = new URL(`../backend/examples/${name}.json`, import.meta.url)
   const { scenario } = JSON.parse(readFileSync(file, 'utf8')) as { scenario: object }
+  await page.goto('about:blank')
   await openSession(page, { ...scenario, duration_s: 3000 })
+}
+
+async function openFigure(page: Page): Promise<void> {
+  await openExample(page, 'psvr-fig5')
   await speed(page, 20)
   await page.getByRole('button', { name: 'Play' }).click()
   await legitimate(page)
@@ -147,4 +152,27 @@ test('nodes and links are failed and restored on the ring @slow', async ({ page 
     await menuItem(page, /^Move/)
     await arrived(page, 'network')
   })
+})
+
+test('every structure takes the stage and can be saved, and flooding keeps its map @slow', async ({
+  page,
+}) => {
+  for (const name of ['psvr-fig5', 'rows-meet-columns', 'hash-ring', 'leases', 'out-of-reach']) {
+    await openExample(page, name)
+    await speed(page, 5)
+    await page.getByRole('button', { name: 'Play' }).click()
+    await page.getByTestId('swap').click()
+    await arrived(page, 'overlay')
+    await page.getByRole('button', { name: 'Share' }).click()
+    await page.getByRole('button', { name: 'Picture' }).click()
+    const download = page.waitForEvent('download')
+    await page.getByRole('button', { name: 'SVG' }).click()
+    const svg = readFileSync(await (await download).path(), 'utf8')
+    expect(Number(/width="(\d+)"/.exec(svg)?.[1])).toBeGreaterThan(800)
+    expect(svg.match(/<path /g)?.length).toBeGreaterThan(3)
+    expect(svg).not.toMatch(/NaN|undefined/)
+  }
+  await openExample(page, 'flood')
+  await page.locator('[data-picture=network]').press('o')
+  await arrived(page, 'network')
 })

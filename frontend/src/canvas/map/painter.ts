@@ -18,7 +18,7 @@ import { namesToShow, type Focus } from './names'
 import { paintNodes, repaintNodes } from './nodes'
 import type { Scene, TintPainter } from './scene'
 import { paintMessages, paintTrails } from './traffic'
-import { Walking } from './walking'
+import type { Walking } from './walking'
 import { paintWave, waveState } from './wave'
 
 const OVERSCAN = 64
@@ -56,7 +56,8 @@ export class Painter {
   private readonly nodes: Layer
   private readonly top: Layer
   private readonly labels = new Labels()
-  private readonly walking = new Walking()
+  /** Its code is loaded when the first mobile network is shown; null: it is being loaded. */
+  private walking: Walking | null | undefined
   readonly messageSprites = new MessageSprites()
   private stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
   private changed: number[] = []
@@ -128,7 +129,11 @@ export class Painter {
 
   private paintGround({ scene, settled, reducedMotion, wall, now }: Moment): void {
     const { ground, stale, walking } = this
-    if (scene.walks && walking.step(scene, wall, now, reducedMotion)) stale.ground = true
+    if (scene.walks && walking === undefined) {
+      this.walking = null
+      void import('./walking').then(({ Walking }) => (this.walking = new Walking()))
+    }
+    if (scene.walks && walking?.step(scene, wall, now, reducedMotion)) stale.ground = true
     // States arrive often: limit expensive repaints to a fifth of the time.
     const cost = Math.max(ground.cost, scene.world.m * LINK_MS)
     // Links of nodes that move stay with them.
@@ -144,7 +149,7 @@ export class Painter {
     const { left, top, right, bottom } = bounds
     ctx.fillStyle = scene.theme.color.paper
     ctx.fillRect(left, top, right - left, bottom - top)
-    if (scene.walks) this.walking.paint(ctx, scene)
+    if (scene.walks) this.walking?.paint(ctx, scene)
     else paintHealingRegion(ctx, scene)
     paintLinks(ctx, scene, bounds)
     paintAccess(ctx, scene)

@@ -23,7 +23,7 @@ const SAMPLE = 90
 export const MOST_POSITIONS = 64
 
 /** A picture that is smaller has no room for numbers, px. */
-const NUMBERED = 130
+const NUMBERED = 160
 
 interface Spokes extends Scene {
   ring: Ring
@@ -48,7 +48,9 @@ function fit(scene: Scene, { length, deepest }: Ring): Pick<Spokes, 'g' | 'hop' 
     new Circle((left + right) / 2, (top + bottom) / 2, radius, length)
   const markAt = (radius: number): number => halfWidth(scene, roomOn(circle(radius)))
   const font = 2 * half < NUMBERED ? 0 : 11 * Math.min(scaleOf(scene), 1.2 * scene.theme.scale)
-  const numbers = font && 5 + font * Math.max(0.9, 0.6 * String(length - 1).length)
+  // Above and below the circle a number needs its height, and beside the circle its width.
+  const wide = 0.6 * font * String(length - 1).length - ((right - left) / 2 - half)
+  const numbers = font && 5 + Math.max(font, wide)
   const mark = markAt(half - numbers)
   const named = half - numbers - mark - 3
   if (mark && markAt(named)) return { g: circle(named), hop: 0, foot: named + markAt(named) + 3, font }
@@ -287,7 +289,7 @@ function paintMiddle(
   ctx.strokeStyle = theme.color.paper
   ctx.lineJoin = 'round'
   ctx.lineWidth = 5
-  if (g.radius > 30) write(figure, `650 ${big ? 22 * k : 15}px ${theme.sans}`, g.cy, theme.color.ink)
+  if (g.radius > 55) write(figure, `650 ${big ? 22 * k : 15}px ${theme.sans}`, g.cy, theme.color.ink)
   if (g.radius > 60)
     write(what, `${big ? 13 * k : 11}px ${theme.sans}`, g.cy + (big ? 20 * k : 16), theme.color['ink-2'])
 }

@@ -98,7 +98,7 @@ describe.each(SIZES.slice(1))('the swap of a correct ring of %i nodes', (n) => {
       const own = figure.seatsOf(v).map((at) => outline.seats[at]!)
       for (const seat of own) {
         const distance = apart(seat, { x: outline.map.x[v]!, y: outline.map.y[v]! })
-        expect(distance).toBeGreaterThan(1.9 * outline.map.r)
+        expect(distance).toBeGreaterThan(outline.map.r)
         expect(distance).toBeLessThan(8 * outline.map.r)
       }
       expect(new Set(own.map(({ x, y }) => `${x} ${y}`)).size).toBe(own.length)

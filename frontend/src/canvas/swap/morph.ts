@@ -77,7 +77,8 @@ export function morph(ends: Ends, t: number): Morph {
   const goals = onRing.map((point) => point && turned(point))
   const away = goals.map((goal, at) => goal && { x: beside[at]!.x - goal.x, y: beside[at]!.y - goal.y })
   // A long walk straightens while it opens, like a rope that is pulled, instead of becoming a tangle.
-  straighten(away.slice(0, length), (opened ** 1.5 * length) / 14)
+  const reach = (opened ** 2 * length) / 14
+  straighten(away.slice(0, length), reach)
   const moved = seats.map(
     (seat, at) =>
       seat && {
@@ -92,7 +93,7 @@ export function morph(ends: Ends, t: number): Morph {
     const [a, b] = [home(p), home(q)]
     const [from, to] = [offsets[p]!, offsets[q]!]
     const left = gap / (Math.hypot(b.x - a.x, b.y - a.y) || Infinity)
-    const share = split[p]! * split[q]!
+    const share = (split[p]! * split[q]!) / (1 + 2 * reach)
     return {
       x: (1.7 * (b.y - a.y) * left - from.x - to.x) * share,
       y: (1.7 * (a.x - b.x) * left - from.y - to.y) * share,
@@ -137,7 +138,7 @@ function framed({ map, box }: Ends, u: number): { map: Morph['map']; gap: number
   const scaleWithin = (margin: number): number =>
     Math.min(1, ...axes.map(({ from, to, span }) => Math.max((to - from) / 2, to - from - 2 * margin) / span))
   const radiusAt = (scale: number): number => Math.max(Math.min(map.r, 2.5), map.r * scale ** 0.8)
-  const gap = Math.max(4, 2.7 * radiusAt(scaleWithin(0)) - 2)
+  const gap = Math.max(4, 3 * radiusAt(scaleWithin(0)) - 7)
   const margin = 1.7 * gap
   const scale = scaleWithin(margin)
   const [x, y] = axes.map(({ of, from, to, low, span }) => {

@@ -127,6 +127,9 @@ function paintMap(ctx: CanvasRenderingContext2D, frame: Frame, { now, speed }: M
   veil(1 - strength)
 }
 
+const walkColour = ({ scene: { theme }, shape }: Frame): string =>
+  mixColours(theme.color.focus, theme.color.ink, shape.opened ** 2)
+
 function failedLinks({ figure, shape }: Frame): DrawnLink[] {
   return figure.failed.map((way) => ({ ...figure.drawn(way), curve: shape.curve(way.from, way.to) }))
 }
@@ -148,7 +151,7 @@ function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
   ctx.stroke()
   ctx.globalAlpha = 1
   if (shape.walked > 0) paintFailedLines(ctx, scene.theme, failedLinks(frame), thinLine(scene))
-  ctx.strokeStyle = mixColours(color.focus, color.ink, shape.opened ** 2)
+  ctx.strokeStyle = walkColour(frame)
   ctx.lineWidth = mix(figure.marks.named ? 2.4 : 1.2, ringLine(scene), shape.opened)
   ctx.beginPath()
   for (const { from, to } of working.filter(isStep)) {
@@ -168,7 +171,7 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
   if (!marks.named) {
     // A crowded ring has no marks for plain positions, so they are dots only on their way there.
     const r = Math.min(2.2, shape.map.r * 0.6) * (1 - shape.opened ** 4)
-    ctx.fillStyle = ctx.strokeStyle
+    ctx.fillStyle = walkColour(frame)
     shape.seats.forEach((seat, at) => {
       if (!seat) return
       ctx.beginPath()
@@ -218,7 +221,7 @@ function paintCaption(ctx: CanvasRenderingContext2D, { map, scene, figure, t }: 
   ctx.textBaseline = 'middle'
   ctx.fillStyle = color['ink-2']
   // The caption leaves before the ring arrives at the top of the picture.
-  ctx.globalAlpha = clamp(Math.min(t - 0.08, Math.abs(t - change), 0.82 - t) / 0.04)
+  ctx.globalAlpha = clamp(Math.min(t - 0.08, Math.abs(t - change), 0.79 - t) / 0.04)
   ctx.fillText(text, width / 2, (STRIP * scale) / 2)
   ctx.globalAlpha = 1
 }
