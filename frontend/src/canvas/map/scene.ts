@@ -169,6 +169,9 @@ export function nodeRadius(spacing: number): number {
 /** Below this radius nodes are dots of a few pixels. */
 export const DOTS = 1.6
 
+/** How far the largest glyph reaches from its centre, px. */
+export const widestReach = (r: number): number => Math.max(...LOOKS.map((_, look) => reach(look, r)))
+
 /** How far a node's glyph reaches from its centre, px, strokes included. */
 export function reach(look: number, r: number): number {
   const l = LOOKS[look]!

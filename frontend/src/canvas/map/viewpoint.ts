@@ -1,9 +1,10 @@
 /** Camera and layout of the network, and whether the user has moved the camera. */
-import { Camera } from '../camera'
+import { Camera, fitFrame } from '../camera'
 import type { Box } from '../../util/box'
 import { Layout } from '../layout'
 import type { Size } from '../surface'
 import type { Padding, Point } from '../types'
+import { nodeRadius, widestReach } from './scene'
 import type { Places, World } from '../../run/model'
 
 /** Time without movement after which a gesture is over, ms. */
@@ -137,11 +138,20 @@ export class Viewpoint {
     return this.reducedMotion() ? 0 : ms
   }
 
+  /** The padding, widened where a node at the edge would be cut off. Nodes grow with the picture. */
+  private roomForGlyphs(): Padding {
+    const { camera, layout, padding } = this
+    const { scale, ax, ay } = fitFrame(layout.box, camera.width, camera.height, padding)
+    const least = widestReach(nodeRadius(layout.spacing * scale * Math.sqrt(ax * ay)))
+    const side = (name: keyof Padding): number => Math.max(padding[name], least)
+    return { top: side('top'), right: side('right'), bottom: side('bottom'), left: side('left') }
+  }
+
   private refit(lasts: number): void {
     const { camera, followed } = this
     if (!camera.width) return
     const now = performance.now()
-    camera.fit(this.layout.box, this.padding, now, lasts)
+    camera.fit(this.layout.box, this.roomForGlyphs(), now, lasts)
     if (followed) camera.show(followed, NO_PADDING, now, lasts, Infinity)
   }
 }
