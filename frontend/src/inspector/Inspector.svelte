@@ -19,8 +19,10 @@
   const shown = $derived(comparison.inspected)
   const overlay = $derived(overlayOf(shown))
   const hasMetrics = $derived(comparison.compares && !shown.selection)
-  /** Each comparison opens with its metrics. */
-  let wantsMetrics = $derived(comparison.compares)
+  // Each comparison opens with its metrics.
+  $effect(() => {
+    if (!comparison.compares) ui.metrics = true
+  })
   const tabs = $derived.by(() => {
     const all: Tab[] = [
       ['events', 'Events'],
@@ -31,11 +33,11 @@
     return all
   })
   const view = $derived(
-    hasMetrics && wantsMetrics ? 'metrics' : ui.view === 'overlay' && !overlay ? 'events' : ui.view,
+    hasMetrics && ui.metrics ? 'metrics' : ui.view === 'overlay' && !overlay ? 'events' : ui.view,
   )
 
   function choose(name: Tab[0]): void {
-    wantsMetrics = name === 'metrics'
+    if (hasMetrics) ui.metrics = name === 'metrics'
     if (name !== 'metrics') ui.view = name
   }
 </script>

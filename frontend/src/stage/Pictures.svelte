@@ -67,10 +67,6 @@
       grid-template-columns: minmax(0, 1fr);
       gap: 0;
     }
-    .maps:not(.two) :global(.who p) {
-      -webkit-line-clamp: 1;
-      line-clamp: 1;
-    }
     .maps:not(.two) :global(.figure) {
       text-align: left;
     }

@@ -386,6 +386,9 @@
     top: auto;
     height: 48px;
   }
+  .stage:has(.opening.still) :global(.message:not(.away)) {
+    visibility: hidden;
+  }
   /* Most runs open before this appears. */
   .opening span {
     animation: appear 200ms 600ms both;

@@ -40,6 +40,8 @@ class Ui {
   pane = $state<Pane>('network')
   tab = $state<Tab>('run')
   view = $state<View>('overlay')
+  /** In a comparison without a selection, the panel shows the metrics instead of `view`. */
+  metrics = $state(true)
   /** What the nodes of the maps are tinted by. */
   tint = $state<Tint | null>(null)
   /** Where the inspector is not docked: the sheet shows everything about the selection. */
