@@ -29,7 +29,6 @@
   const label = $derived(shown === run ? 'Network' : `Network with ${comparison.titleOf(shown)}`)
 
   let host = $state.raw<HTMLElement>()
-  let width = $state(0)
 
   /** The few nodes of a small network are large. */
   function padding(nodes = shown.world.n): Padding {
@@ -108,7 +107,7 @@
   }
 </script>
 
-<section class="pane" aria-label={label} {hidden} bind:clientWidth={width}>
+<section class="pane" aria-label={label} {hidden}>
   <div class={['host', ui.placing && 'placing']} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}

@@ -69,7 +69,7 @@ function restore(loads: boolean): void {
   // As 'new', the editor shows the unfinished drawing instead of replacing it with the run's network.
   ui.drawing = place.drawing ? (ui.drawing ?? 'new') : null
   ui.why = place.why
-  ui.setup = ui.menu = ui.placing = ui.code = null
+  ui.setup = ui.placing = ui.code = null
   ui.share = false
   ui.tab = 'run'
   sweepPage.sweep = place.sweep

@@ -236,6 +236,6 @@ function failureOf(scenario: Scenario | null, t: number): string {
   const kind = /^Counterexample: (.+)/.exec(scenario?.name ?? '')?.[1]
   const end = scenario?.duration_s ?? 0
   if (!kind) return ''
-  if (t < end) return `the checker found a failure here; play on to ${durationText(end)}`
+  if (t < end) return `the checker found a failure here (${kind}); play on to ${durationText(end)}`
   return /missed|twice/.test(kind) ? '' : `the checker's finding: ${kind}`
 }
