@@ -99,6 +99,19 @@ test('a run whose session the server has deleted is replayed @slow', async ({ pa
   await expect(page.getByText('It was simulated again')).toBeVisible()
 })
 
+test('Forward returns to the draft of a sweep @slow', async ({ page }) => {
+  await openMesh(page)
+  await button(page, 'Sweep').click()
+  await page.getByRole('button', { name: 'Set up your own sweep' }).click()
+  const seeds = page.locator('#sweep-seeds')
+  await seeds.fill('7')
+  await page.goBack()
+  await expect(seeds).toBeHidden()
+  await until(page, () => window.ringcast.playing)
+  await page.goForward()
+  await expect(seeds).toHaveValue('7')
+})
+
 test('a frame adds no entry to the history of its host page @slow', async ({ page, server }) => {
   const host = test.info().outputPath('course.html')
   await writeFile(

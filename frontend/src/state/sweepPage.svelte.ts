@@ -2,7 +2,7 @@
 class SweepPage {
   /** `id` null: a new sweep; null: a run. */
   sweep = $state.raw<{ id: string | null } | null>(null)
-  /** The settings of the chart, which are the hash of the address. */
+  /** The settings of the chart, which are the hash of the address. For a new sweep, 'form' means that the form is unfolded. */
   chart = $state('')
   /** Title of the browser tab. */
   title = $state('Sweep')

@@ -32,6 +32,11 @@
     if (draft.editing && draft.document && draft.ready) return draft.requestEstimate(draft.document)
     return undefined
   })
+  // A history entry that was left with the form unfolded shows the form again.
+  if (sweepPage.chart === 'form') draft.editing = true
+  $effect(() => {
+    if (sweepPage.sweep?.id === null) sweepPage.chart = draft.editing ? 'form' : ''
+  })
   // The Sweep button always opens the questions. The draft stays in the folded form.
   $effect(() => () => (draft.editing = false))
   // The button that opened or folded the form is gone, so the button for the way back takes the focus.
