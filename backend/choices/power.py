@@ -10,6 +10,8 @@ from engine.radios.propagation import Propagation
 LOWEST_DBM, HIGHEST_DBM = -150, 50
 GOOD = 0.99
 """The share of frames that a link must deliver in silence, since collisions and longer frames lose more."""
+MARGIN_DB = 2
+"""Without a margin, single marginal links hold the network together, and structures take minutes to settle."""
 CANDIDATES = 1.6
 """Shadowing spoils some links of the network. Pairs up to this many ranges apart may replace them."""
 CROWDED = 40
@@ -36,7 +38,7 @@ def suitable_power(radio: Propagation, network: Network, seed: int) -> float:
     if radio.tx_dbm >= needed and not is_crowded:
         return radio.tx_dbm
     more_db = radio.loss_db(max(1.0, network.range_m) ** 2, scalar) - radio.loss_db(reach_m**2, scalar)
-    return min(HIGHEST_DBM, max(needed, round(radio.tx_dbm + float(more_db))))
+    return min(HIGHEST_DBM, max(needed, round(radio.tx_dbm + float(more_db))) + MARGIN_DB)
 
 
 def _connecting_power(radio: Propagation, network: Network, range_m: float, seed: int) -> int | None:

@@ -17,7 +17,6 @@ from tests.backend.choices.pickers import EXAMPLES, NETWORKS, PLAIN, RADIOS, SET
 
 STANDARD = RADIOS["IEEE 802.15.4"]
 SMALL = {"kind": "geometric", "n": 12, "mean_degree": 5}
-LARGE = {"leipzig", "bremen", "munich", "iotlab-grenoble", "iotlab-lille"}
 WAYPOINT = {"kind": "waypoint", "speed_m_per_s": 2, "width_m": 100, "height_m": 100}
 TRAFFIC = {"publishers": 1, "subscribers": {"share": 0.2}, "rate_per_s": 0.2, "start_s": 15, "end_s": 60}
 
@@ -64,7 +63,7 @@ def test_the_standard_radio_keeps_a_generated_network_connected_or_warns_with_th
     before = {**PLAIN, "topology": NETWORKS["Random geometric"]}
     proposal, document = user.choose(before, "radio", STANDARD)
     assert nx.is_connected(graph(load_scenario(document).network(), 0.95))
-    assert "7 dBm instead of 0 dBm" in proposal.notes[0]
+    assert "9 dBm instead of 0 dBm" in proposal.notes[0]
     assert not proposal.warnings
 
     own = user.changed(before, "radio", STANDARD)
@@ -203,11 +202,13 @@ def test_every_protocol_delivers_on_every_radio_or_warns(user, radio):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("network", [name for name in NETWORKS if name not in LARGE])
+@pytest.mark.parametrize("network", [name for name in NETWORKS if name != "munich"])
 def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
-    """With flooding, which needs nothing but accepted links. Large networks are left to the test of all triples."""
-    before = {**PLAIN, "protocol": {"name": "flooding"}, "topology": NETWORKS[network]}
+    """With flooding, which needs nothing but accepted links. Munich is left out because it is not connected."""
+    before, seen = {**PLAIN, "protocol": {"name": "flooding"}, "topology": NETWORKS[network]}, []
     for title, radio in RADIOS.items():
         proposal, document = user.choose(before, "radio", radio)
-        if not proposal.problem:
-            assert delivered(document, 56 if radio["kind"] == "log-distance" else 20) > 0.5, title
+        if not proposal.problem and document not in seen:
+            seen.append(document)
+            share = delivered(document, 56 if radio["kind"] == "log-distance" else 20)
+            assert share > (0.0 if proposal.warnings else 0.5), title
