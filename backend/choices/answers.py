@@ -20,12 +20,20 @@ class WayOut(BaseModel):
 class Proposal(BaseModel):
     """What would happen if a scenario were started."""
 
-    change: dict[str, Any] = Field({}, description="top-level fields to replace so that the run is sensible")
-    notes: list[str] = Field([], description="what `change` adapts, and what to expect of the run")
-    warnings: list[str] = Field([], description="why the run would probably not be what the user wants")
-    problem: Problem | None = Field(None, description="why the scenario cannot start; null: it can start")
-    reason: str = Field("", description="`problem` in a student's words; empty if there are no simpler words")
-    way_out: WayOut | None = Field(None, description="a remedy for `problem` or for the warnings")
+    change: dict[str, Any] = Field(
+        default={}, description="top-level fields to replace so that the run is sensible"
+    )
+    notes: list[str] = Field(default=[], description="what `change` adapts, and what to expect of the run")
+    warnings: list[str] = Field(
+        default=[], description="why the run would probably not be what the user wants"
+    )
+    problem: Problem | None = Field(
+        default=None, description="why the scenario cannot start; null: it can start"
+    )
+    reason: str = Field(
+        default="", description="`problem` in a student's words; empty if there are no simpler words"
+    )
+    way_out: WayOut | None = Field(default=None, description="a remedy for `problem` or for the warnings")
 
 
 class Obstacle(BaseModel):

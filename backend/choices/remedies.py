@@ -119,7 +119,7 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
     """A small network that suits the radio and the mobility. Whatever names a node of the old network is dropped."""
     own = {p.name for p in protocol(scenario.protocol.name).all_params() if p.kind == "node" or p.size}
     params = {name: value for name, value in scenario.protocol.params.items() if name not in own}
-    fresh = {
+    fresh: dict[str, Any] = {
         "protocol": {"name": scenario.protocol.name, "params": params},
         "clients": None,
         "workload": None,
