@@ -140,7 +140,7 @@ test.describe('a sweep', () => {
       /How does cost grow with size\?/,
     ])
     await expect(page.getByRole('searchbox', { name: 'Search parameters' })).toBeHidden()
-    await page.getByRole('button', { name: 'How does loss affect delivery?' }).click()
+    await page.getByRole('button', { name: 'How does loss affect delivery?', exact: true }).click()
 
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
     const finding = page.getByTestId('finding')
@@ -165,7 +165,7 @@ test.describe('a sweep', () => {
     await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeFocused()
     await page.getByRole('button', { name: 'Back to the run' }).click()
     await page.getByRole('button', { name: 'Sweep' }).click()
-    await expect(page.getByRole('button', { name: 'How does loss' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Edit question 1' })).toBeVisible()
     await expectUncovered(page, 'the questions')
     await page.getByRole('button', { name: 'Set up your own' }).click()
     await expectUncovered(page, 'the form')

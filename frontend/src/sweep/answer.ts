@@ -27,7 +27,9 @@ export const SIZE = 'topology.n'
 
 /** "loss", but "the network". */
 export const named = ({ key, title }: Dimension): string =>
-  key === SIZE ? 'the number of nodes' : `${isComposite(key) ? 'the ' : ''}${title.toLowerCase()}`
+  key === SIZE || key === 'workload.subscribers'
+    ? `the number of ${title.toLowerCase()}`
+    : `${isComposite(key) ? 'the ' : ''}${title.toLowerCase()}`
 
 /** "protocols", "values of lease" */
 export const kinds = ({ key, title }: Dimension): string =>

@@ -111,6 +111,7 @@ describe('the ready questions', () => {
 
   it('do not ask what a protocol or moving nodes cannot answer', () => {
     expect(names('token-ring').join()).not.toContain('delivery')
+    expect(names('phoenix').join()).not.toContain('loss')
     expect(names('aodv').join()).not.toContain('heal')
     expect(names('psvr-walk')).toContain('How does speed affect delivery?')
   })

@@ -37,6 +37,7 @@ const LOSSES = [0, 0.05, 0.1, 0.25, 0.5]
 const SPEED_FACTORS = [0.25, 1, 2, 4]
 const FASTEST_M_PER_S = 100
 const SIZES = [10, 20, 40, 80]
+const SUBSCRIBERS = [2, 5, 10, 20]
 const DEGREES = [6, 9, 14, 20]
 
 /** Two or three questions. The list is in the order of preference, and a question is null if it does not fit the run. */
@@ -44,12 +45,19 @@ export function questionsAbout(situation: Situation): Question[] {
   const fitting = [deliveryByLoss, healingByProtocol, deliveryBySpeed, costBySize, healingBySize].flatMap(
     (question) => question(situation) ?? [],
   )
-  // Density changes little for most protocols, so this question is the last resort.
-  return fitting.length > 1 ? fitting.slice(0, MOST_QUESTIONS) : [...fitting, costByDensity(situation)]
+  if (fitting.length > 1) return fitting.slice(0, MOST_QUESTIONS)
+  return [...fitting, (publishes(situation.protocol) ? costBySubscribers : costByDensity)(situation)]
 }
 
+/**
+ * Loss and movement make links come and go. In a broker tree that does not survive this, subscriptions can then circle
+ * and multiply, and the simulation of that message storm would never finish.
+ */
+const copesWithChange = (protocol: Protocol): boolean =>
+  publishes(protocol) && !('brokers' in protocol.overlays && 'link-fails' in protocol.weaknesses)
+
 function deliveryByLoss(situation: Situation): Question | null {
-  if (!publishes(situation.protocol)) return null
+  if (!copesWithChange(situation.protocol)) return null
   const varies = `The radio loses from 0 to ${100 * Math.max(...LOSSES)} % of the messages`
   const axis = { path: 'radio.loss', values: LOSSES }
   return delivery(situation, 'How does loss affect delivery?', varies, axis)
@@ -57,7 +65,7 @@ function deliveryByLoss(situation: Situation): Question | null {
 
 function deliveryBySpeed(situation: Situation): Question | null {
   const given = mobilityOf(situation.scenario)['speed_m_per_s']
-  if (given === undefined || !publishes(situation.protocol) || !settingOf(situation).own) return null
+  if (given === undefined || !copesWithChange(situation.protocol) || !settingOf(situation).own) return null
   const own = Math.max(0.04, ...[given].flat().map(Number))
   const middle = Math.min(own, FASTEST_M_PER_S / Math.max(...SPEED_FACTORS))
   const values = SPEED_FACTORS.map((factor) => Number((factor * middle).toPrecision(3)))
@@ -118,6 +126,15 @@ function healingByProtocol(situation: Situation): Question | null {
 function costBySize(situation: Situation): Question {
   const { settings, axis, networks } = growing(situation)
   return cost(situation, 'How does cost grow with size?', networks, axis, settings)
+}
+
+function costBySubscribers(situation: Situation): Question {
+  const settings = SUBSCRIBERS.map(() =>
+    generated(situation, randomNetwork(USUAL_NODES), randomExtent(USUAL_NODES)),
+  )
+  const networks = `random networks of ${USUAL_NODES} nodes, of which ${SUBSCRIBERS[0]} to ${SUBSCRIBERS.at(-1)} subscribe`
+  const axis = { path: 'workload.subscribers', values: SUBSCRIBERS }
+  return cost(situation, 'How does cost grow with the number of subscribers?', networks, axis, settings)
 }
 
 function costByDensity(situation: Situation): Question {
