@@ -16,8 +16,8 @@ const PUBLISH = { do: 'publish', node: '6', channel: 'weather' }
 /** Four subscribers lie behind this router, and there is a way around it. */
 const FAIL = { do: 'fail-node', node: '118' }
 const START_S = 13
-/** Without the top bar and the overview of the run. */
-const CLIP = { x: 0, y: 52, width: 1100, height: 666 }
+/** Without the top bar. */
+const CLIP = { x: 0, y: 52, width: 1100, height: 748 }
 
 /** The first visit's network and subscribers, without its publications. */
 function scenario(): object {
@@ -71,7 +71,7 @@ rmSync(FRAMES, { recursive: true, force: true })
 const browser = await chromium.launch({ ...(await findBrowser()), args: ARGUMENTS })
 const server = await Server.start()
 try {
-  const page = await browser.newPage({ viewport: { width: 1100, height: 760 } })
+  const page = await browser.newPage({ viewport: { width: 1100, height: 800 } })
   page.setDefaultTimeout(120_000)
   await record(page, server.url)
 } finally {

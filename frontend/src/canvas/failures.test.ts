@@ -191,3 +191,14 @@ describe.each(Object.entries(PICTURES))('in the %s', (_, picture) => {
     })
   })
 })
+
+it('a trail from before the ring was renumbered is not drawn on the links that now have its positions', () => {
+  const made = example(6)
+  const paths = trailOver({ ...made, walk: [made.walk.at(-1)!, ...made.walk] }, 0)
+  const strokes = (trail: Paths): number[] =>
+    paint(PICTURES.ring, light, made, trail, NO_FOCUS).ctx.strokes.flatMap(
+      ({ points }) => points.length || [],
+    )
+  expect(paths.path).toMatchObject([{ from: 0, fromPos: 1 }])
+  expect(strokes(paths)).toEqual(strokes(new Paths()))
+})

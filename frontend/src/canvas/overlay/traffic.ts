@@ -79,11 +79,17 @@ export function paintPaths(
       paintHead(ctx, curve, 2.5 + 2.5 * scaleOf(picture.scene))
 }
 
+/** Whether the ring was renumbered after a hop, so that its positions would put the trail on another link. */
+function isOutdated({ ends, scene, drawing }: Picture, hop: Ends): boolean {
+  const [a, b] = [drawing.seats[hop.fromPos], drawing.seats[hop.toPos]]
+  return ends === 'positions' && !!a && !!b && (a.node !== hop.from || isBlocked(scene, a.node, b.node))
+}
+
 /** The ways that a publication has taken so far, each once. */
 function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: Moment): Way[] {
   const ways = new Map<string, Way>()
   for (const hop of hops) {
-    if (hop.start > now || isBlocked(picture.scene, hop.from, hop.to)) continue
+    if (hop.start > now || isBlocked(picture.scene, hop.from, hop.to) || isOutdated(picture, hop)) continue
     let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
     if (reducedMotion && u < 1) u = 0.5
     if (hop.lost) u = Math.min(u, LOST_AT)
