@@ -62,6 +62,16 @@
   {/if}
 {:else}
   <RunNetwork {result} run={run.run} />
+  <div class="ways">
+    <button class="solid wide" disabled={opening.busy} onclick={() => void openRun(result, run)}>
+      {opening.busy ? 'Opening…' : 'Open this run'}
+    </button>
+    {#if spread && spread.median_run !== null && spread.median_run !== run.run}
+      <button class="ghost wide" disabled={opening.busy} onclick={() => void openMedian(result, run.point)}>
+        Open the median run
+      </button>
+    {/if}
+  </div>
   {#if run.error}
     <p class="error"><b>This run failed.</b> {run.error}</p>
   {:else if own.length > 1}
@@ -85,16 +95,6 @@
     <p class="worst">{capitalise(run.worst_why ?? 'its worst moment')} at {clock(run.worst_s, 2)}.</p>
   {/if}
   {#if run.digest}<p class="digest mute">Digest <span class="mono">{run.digest}</span>, {run.method}</p>{/if}
-  <div class="ways">
-    <button class="solid wide" disabled={opening.busy} onclick={() => void openRun(result, run)}>
-      {opening.busy ? 'Opening…' : 'Open this run'}
-    </button>
-    {#if spread && spread.median_run !== null && spread.median_run !== run.run}
-      <button class="ghost wide" disabled={opening.busy} onclick={() => void openMedian(result, run.point)}>
-        Open the median run
-      </button>
-    {/if}
-  </div>
 {/if}
 
 <style>
@@ -119,29 +119,14 @@
     background: var(--wrong-soft);
     overflow-wrap: anywhere;
   }
-  /* Always at hand, however much there is to read. */
   .ways {
     display: grid;
     gap: 4px;
-    position: sticky;
-    bottom: -24px;
-    margin: auto 0 -24px;
-    padding: 12px 0 20px;
-    background: var(--panel);
-    border-top: 1px solid var(--line);
   }
   .solid {
     height: 40px;
   }
   .digest {
     font-size: var(--t0);
-  }
-  @media (max-width: 900px) {
-    .ways {
-      position: static;
-      margin: 0;
-      padding: 0;
-      border: 0;
-    }
   }
 </style>
