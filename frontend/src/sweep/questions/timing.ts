@@ -69,16 +69,14 @@ export const workOf = ({ scenario, extent }: Setting, duration_s: number): numbe
   (extent.nodes + 2 * extent.links) * duration_s * ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
 
 /**
- * The seeds and the engine for this `work` per seed. A protocol that is not in the cache takes about half a minute to
- * compile, so a sweep is interpreted unless that would take longer than compiling all its protocols.
+ * The seeds and the engine for this `work` per seed. Each protocol that is not in the cache takes up to half a minute to
+ * compile, so a sweep is interpreted whenever that is quick enough.
  */
 export function effortOf(
   work: number,
   protocols: readonly Protocol[],
 ): Pick<SweepDocument, 'repetitions' | 'method'> {
-  const compilations = new Set(protocols.map(({ name }) => name)).size
-  const interpreted =
-    work * FEWEST_SEEDS <= WORK.interpreted * compilations || protocols.some(({ compiled }) => !compiled)
+  const interpreted = work * FEWEST_SEEDS <= WORK.interpreted || protocols.some(({ compiled }) => !compiled)
   const affordable = Math.floor((interpreted ? WORK.interpreted : WORK.compiled) / work)
   const repetitions = Math.max(FEWEST_SEEDS, Math.min(MOST_SEEDS, affordable))
   return { repetitions, method: interpreted ? 'interpreted' : 'auto' }
