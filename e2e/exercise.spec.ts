@@ -26,6 +26,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await expect(check).toContainText('Broken promise: delivery when', { timeout: START_MS })
   await expect(check).toContainText(/In the network .–., .–.: .* does not get what . publishes on . at 8 s\./)
   await check.getByRole('button', { name: 'Open the smallest failing run' }).click()
+  await expect(page).toHaveTitle(/Counterexample: missed/)
   await expect(page.getByTestId('stopwatch')).toContainText(/Counterexample.*missed/)
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   await page.getByRole('button', { name: 'Play', exact: true }).click()
