@@ -44,7 +44,11 @@
       curves: one.model.curves,
       publications: one.measures.deliveryRatio.settled(moment * EVERY_S),
       causes,
-      ...untrack(() => ({ spreading: one.headline?.topic === 'spreading', stuck: isStuck(one) })),
+      ...untrack(() => ({
+        spreading: one.headline?.topic === 'spreading',
+        measuring: one.headline?.topic === 'measuring',
+        stuck: isStuck(one),
+      })),
     }))
   })
   const until = $derived(Math.min(...comparison.runs.map(({ present }) => present)))

@@ -18,6 +18,12 @@ describe('the first difference', () => {
     expect(firstDifference([observed('A', [9, 9, 9, 9]), observed('B', [1, 0, 0, 0])])).toBeNull()
   })
 
+  test('is none while links are being measured', () => {
+    const runs = [{ ...observed('A', [0, 0, 0]), measuring: true }, observed('B', [0, 5, 0])]
+    expect(firstDifference(runs)).toBeNull()
+    expect(sameSoFar(runs)).toBe('The links are still being measured with A.')
+  })
+
   test('is where one has healed from a fault', () => {
     const runs = [observed('A', [9, 0, 0, 5, 5, 5, 0]), observed('B', [9, 0, 0, 2, 0, 0, 0])]
     expect(firstDifference(runs)).toEqual({

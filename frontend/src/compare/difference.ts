@@ -12,6 +12,8 @@ export interface Observed {
   causes?: readonly Pick<Cause, 't' | 'spreads'>[]
   /** Whether its headline says that a subscription or an unsubscription is spreading now. */
   spreading?: boolean
+  /** Whether its headline says that the links are being measured. A node without links is correct by itself. */
+  measuring?: boolean
   /** Whether its headline calls it wrong now, so that what began to spread is not expected to arrive. */
   stuck?: boolean
 }
@@ -26,12 +28,15 @@ export interface Difference {
  * it is not compared.
  */
 export function firstDifference(runs: readonly Observed[], until = Infinity): Difference | null {
-  const found = [inDeliveries(runs), inCorrectness(judged(runs))].filter((difference) => difference !== null)
+  const comparable = runs.some((run) => run.measuring) ? [] : judged(runs)
+  const found = [inDeliveries(runs), inCorrectness(comparable)].filter((difference) => difference !== null)
   return found.filter(({ t }) => t <= until).toSorted((a, b) => a.t - b.t)[0] ?? null
 }
 
 /** What to say while there is no difference: it names only what has been compared. */
 export function sameSoFar(runs: readonly Observed[]): string {
+  const measuring = runs.flatMap((run) => (run.measuring ? [run.title] : []))
+  if (measuring.length) return `The links are still being measured with ${andList(measuring)}.`
   const spreading = runs.flatMap((run) => (run.spreading ? [run.title] : []))
   if (spreading.length) return `A change of subscriptions is still spreading with ${andList(spreading)}.`
   const ended = Math.min(...runs.map(({ publications }) => publications.reached.length))

@@ -59,7 +59,7 @@
     session.lanes?.labels() ??
       (run.summary?.layers ?? []).map((layer) =>
         layer.sign === 'ok' && run.headline?.topic === 'measuring'
-          ? { ...layer, sign: 'unchecked' as const }
+          ? { ...layer, sign: 'unchecked' as const, since: null }
           : layer,
       ),
   )

@@ -27,7 +27,7 @@ import type {
 import { Socket, type Link } from '../wire/socket'
 import { Attachments } from './attachments'
 import { divideLayers } from './measures/healing'
-import { factsOf, headlineOf } from './measures/headline'
+import { factsOf, headlineOf, type Headline } from './measures/headline'
 import { previewEvent } from './measures/history'
 import { Measures } from './measures/measures.svelte'
 import { clearFlights, createCurves, createFlights, createState } from './model'
@@ -100,6 +100,8 @@ export class Run {
   shownPublication = $state<number | null>(null)
   shownMessages = $state.raw<string[]>([])
   lossesShown = $state(false)
+  /** Set while the connection is missing, also during a new try. `reason` is what the server said, if anything. */
+  outage = $state.raw<{ reason: string } | null>(null)
 
   /** It plays edited code, in the sandbox. */
   readonly edited = $derived(isEdited(this.session))
@@ -111,9 +113,12 @@ export class Run {
   readonly delivery = $derived(this.measures.delivery)
   readonly log = $derived(this.measures.log)
   readonly facts = $derived(this.summary && factsOf(this.summary, this))
-  readonly headline = $derived.by(() => {
-    const isCut = this.link.state === 'waiting' || this.link.state === 'closed'
-    return this.facts && headlineOf(isCut ? { ...this.facts, stopped: 'the connection is lost' } : this.facts)
+  readonly headline = $derived.by((): Headline | null => {
+    const isCut = this.outage !== null || this.link.state === 'closed'
+    const stopped = isCut ? { stopped: 'the connection is lost' } : {}
+    // A compared run shares the scenario's name, but the checker's verdict is about the main run.
+    const compared = this === run ? {} : { failure: '' }
+    return this.facts && headlineOf({ ...this.facts, ...stopped, ...compared })
   })
   /** A hidden fault has yet to be found, so nothing says which nodes are wrong. */
   readonly hunting = $derived(this.state?.hunt?.state === 'open')
@@ -149,6 +154,10 @@ export class Run {
       },
       link: (link) => {
         this.link = link
+        // The first try comes within half a second, so it is no outage yet.
+        if (link.state === 'waiting' && (link.reason !== '' || (this.welcomed && link.tries > 1)))
+          this.outage = { reason: link.reason.replace(/\.$/, '') }
+        else if (link.state === 'live' || link.state === 'closed') this.outage = null
         if (link.state !== 'live') listener?.disconnected()
       },
     })
@@ -158,7 +167,7 @@ export class Run {
     this.socket?.close()
     this.socket = null
     this.welcomed = false
-    this.selection = this.hovered = this.inspect = this.radioUse = null
+    this.selection = this.hovered = this.inspect = this.radioUse = this.outage = null
     this.channel = this.shownPublication = null
     this.shownMessages = []
   }

@@ -12,17 +12,9 @@
     return () => clearInterval(timer)
   })
   const left = $derived(waiting ? Math.max(0, Math.ceil((waiting.at - now) / 1000)) : 0)
-  // Say nothing before the second try: the first comes within half a second.
-  const away = $derived(waiting !== null && (waiting.reason !== '' || (run.welcomed && waiting.tries > 1)))
-  /** The session whose connection is missing, and the server's reason. Both stay while a try is under way. */
-  let shown = $state.raw<{ session: string; reason: string } | null>(null)
-  $effect(() => {
-    if (waiting && away) shown = { session: run.session, reason: waiting.reason.replace(/\.$/, '') }
-    else if (run.live || run.link.state === 'closed') shown = null
-  })
 </script>
 
-{#if shown?.session === run.session && !run.live}
+{#if run.outage}
   <div class="message away" role="status" data-testid="reconnecting">
     <svg width="92" height="28" viewBox="0 0 92 28" aria-hidden="true">
       <path d="M2 14h56" stroke="var(--legit)" stroke-width="3" />
@@ -32,7 +24,7 @@
     </svg>
     <div class="text">
       <b>{run.welcomed ? 'Reconnecting. Your run is saved.' : 'Waiting to connect.'}</b>
-      {#if shown.reason}{capitalise(shown.reason)}.{/if}
+      {#if run.outage.reason}{capitalise(run.outage.reason)}.{/if}
       {#if run.welcomed}You can still look around, and act again when the server is back.
       {:else}The run opens as soon as the server accepts the connection.{/if}
     </div>

@@ -38,6 +38,9 @@
   const aloud = $derived.by(() => {
     if (!watch || !headline) return ''
     const { word, detail } = headline
+    if (headline.topic === 'stopped' || headline.topic === 'failure') return `${word}: ${detail}.`
+    if (headline.figure && ['missed', 'duplicates', 'partitions'].includes(headline.topic))
+      return `${word}: ${headline.figure.value}.`
     if (headline.figure || watch.phase === 'growing') return `${word}.`
     return `${word} ${watch.stop === null ? '' : `${durationText(watch.stop - watch.start)} `}${detail}.`
   })

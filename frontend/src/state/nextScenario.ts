@@ -1,5 +1,6 @@
 /** The scenario of the next run, derived from the run that is shown. */
 import { fits } from '../run/commands'
+import { COUNTEREXAMPLE } from '../run/measures/headline'
 import { run } from '../run/run.svelte'
 import { withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent, Topology } from '../run/scenario'
@@ -32,5 +33,7 @@ export function withChange(
 ): Scenario | null {
   if (!run.scenario) return null
   const events: ScenarioEvent[] = keepEvents ? (run.scenario.events ?? []) : []
-  return { ...run.scenario, ...change, events: events.filter((event) => fits(event, protocol)) }
+  // The checker's verdict does not hold for a changed scenario.
+  const name = COUNTEREXAMPLE.test(run.scenario.name ?? '') ? { name: 'Changed counterexample' } : {}
+  return { ...run.scenario, ...name, ...change, events: events.filter((event) => fits(event, protocol)) }
 }

@@ -70,12 +70,14 @@ const RULES = {
   empty: ({ summary }) => !summary.alive && plain('No node works', 'switch a node on to continue', 'failed'),
   moving: (f) => f.moving && isUnjudged(f) && shareOfDeliveries('Nodes move', f),
   // A fault in a network that stays connected matters more than the links that may yet be added to it.
-  measuring: ({ measuring, summary: s }) =>
+  measuring: ({ measuring, hunting, summary: s }) =>
     measuring &&
     (s.parts.length > 1 || s.stopwatch.phase !== 'healing' || !s.stopwatch.cause) &&
     plain(
       'Measuring links',
-      `${count(s.parts[0]?.size ?? 0)} of ${plural(s.alive, 'node')} connected so far`,
+      hunting
+        ? 'a fault was hidden'
+        : `${count(s.parts[0]?.size ?? 0)} of ${plural(s.alive, 'node')} connected so far`,
       'unchecked',
     ),
   spreading: (f) => {
@@ -196,6 +198,9 @@ function progress({ layers, joined, alive, parts }: Summary): string {
   return `${count(joined)} of ${plural(alive, 'node')} connected${within}`
 }
 
+/** The name that the checker gives a scenario, with the kind of failure. */
+export const COUNTEREXAMPLE = /^Counterexample: (.+)/
+
 /** Flooding sends a publication at most twice over each link. A storm has sent it many times as often, and goes on. */
 const STORM_SENDS_PER_LINK = 20
 
@@ -233,9 +238,10 @@ export function factsOf(summary: Summary, { state, scenario, publications, measu
  * deliveries show a miss or a duplicate themselves, so that corrected code is no longer blamed for it.
  */
 function failureOf(scenario: Scenario | null, t: number): string {
-  const kind = /^Counterexample: (.+)/.exec(scenario?.name ?? '')?.[1]
+  const kind = COUNTEREXAMPLE.exec(scenario?.name ?? '')?.[1]
   const end = scenario?.duration_s ?? 0
   if (!kind) return ''
-  if (t < end) return `the checker found a failure here (${kind}); play on to ${durationText(end)}`
-  return /missed|twice/.test(kind) ? '' : `the checker's finding: ${kind}`
+  const found = `the checker reported “${kind}” for this scenario`
+  if (t < end) return `${found}; play on to ${durationText(end)}`
+  return /missed|twice/.test(kind) ? '' : found
 }
