@@ -79,6 +79,8 @@
     </div>
     {@render children?.()}
   </div>
+{:else if target && !session.poll}
+  <p class="help">You are watching. Make your own copy to act.</p>
 {/if}
 
 <style>

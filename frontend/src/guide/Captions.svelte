@@ -74,13 +74,13 @@
     }),
     layers: () => ({
       title: 'It healed layer by layer.',
-      text: 'Each row of the timeline is a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. A round is one turn for every router.',
+      text: 'The timeline has a row for each layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. A round is one turn for every router.',
       action: 'Next',
       next,
     }),
     overlay: () => ({
       title: 'Messages follow this ring.',
-      text: `A walk around the tree gives each router one numbered position for each visit. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, press ${media.phone ? '“Map”' : '“Show map” or the key O'}.`,
+      text: `A walk around the tree gives each router one numbered position for each visit. The tree's links become the ring, and the other links become shortcuts. This method is the protocol PSVR: publish/subscribe on a virtual ring. To swap back, use the map button above${media.phone ? '' : ' or the key O'}.`,
       action: 'Explore',
       next,
       other: { label: 'Learn how it works', run: learn },

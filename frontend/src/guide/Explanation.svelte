@@ -1,7 +1,7 @@
 <!-- What a word means: two sentences, a drawing by the pictures' own symbols, and the place in the paper. -->
 <script lang="ts">
   import { TERMS } from './terms'
-  import type { Term } from './terms'
+  import type { Term } from './termTitles'
 
   let { term }: { term: Term } = $props()
   const { text, drawing, source } = $derived(TERMS[term])

@@ -1,4 +1,4 @@
-<!-- The network in three sentences. -->
+<!-- The network in a few sentences. -->
 <script lang="ts">
   import { FIRST_NETWORK } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'

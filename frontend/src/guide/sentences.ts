@@ -1,8 +1,8 @@
-/** The network in three sentences: how it is, what goes on, and what came of the latest publication. */
+/** The network in a few sentences: how it is, what goes on, and what came of the latest publication. */
 import type { Glyph } from '../run/symbols'
 import { andList, count, plural } from '../util/format'
 import type { Outlook, Protocol, RunState } from '../wire/messages.gen'
-import type { Term } from './terms'
+import type { Term } from './termTitles'
 import type { Topic } from '../run/measures/headline'
 import type { Summary } from '../run/measures/summary'
 

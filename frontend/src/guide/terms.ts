@@ -1,5 +1,5 @@
 /** Words that explain themselves: two sentences, a drawing by the symbols of the pictures, and the place in the paper. */
-import { TITLES } from './termTitles'
+import { TITLES, type Term } from './termTitles'
 
 export interface Explanation {
   title: string
@@ -51,6 +51,4 @@ export const TERMS = {
     drawing: `${[10, 24, 38].map((y, k) => line(`M10 ${y}H230`, 'line-2') + [20 + k * 14, 90 + k * 9, 168 - k * 12].map((x) => `<circle cx="${x}" cy="${y}" r="3.4" fill="var(--ink)"/>`).join('')).join('')}${line('M72 4v40M150 4v40', 'ink-3', 1)}`,
     source: 'the unit of time in proofs of self-stabilisation',
   },
-} as const satisfies Record<string, Explanation>
-
-export type Term = keyof typeof TERMS
+} as const satisfies Record<Term, Explanation>

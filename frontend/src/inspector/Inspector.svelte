@@ -10,7 +10,7 @@
   import { ui } from '../state/openPanels.svelte'
   import type { View } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
-  import { overlayOf } from '../structure/overlayOf'
+  import { overlayOf, structureIsStaged } from '../structure/overlayOf'
   import SidePicture from '../structure/SidePicture.svelte'
   import Words from '../guide/Words.svelte'
 
@@ -28,7 +28,7 @@
       ['events', 'Events'],
       ['messages', 'Messages'],
     ]
-    if (overlay) all.unshift(['overlay', ui.pane === 'overlay' ? 'Map' : OVERLAYS[overlay]!.title])
+    if (overlay) all.unshift(['overlay', structureIsStaged() ? 'Map' : OVERLAYS[overlay]!.title])
     if (hasMetrics) all.unshift(['metrics', 'Metrics'])
     return all
   })

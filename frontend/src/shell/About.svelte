@@ -3,7 +3,7 @@
   import { api } from '../wire/api'
   import { session } from '../run/session.svelte'
   import { TERMS } from '../guide/terms'
-  import type { Term } from '../guide/terms'
+  import type { Term } from '../guide/termTitles'
   import Explanation from '../guide/Explanation.svelte'
 
   const CITATION =

@@ -18,6 +18,7 @@
   import { inPage } from '../wire/connection'
   import { ui, WATCH_CODE } from '../state/openPanels.svelte'
   import { startNavigation, tabTitle } from '../state/navigation.svelte'
+  import { overlayOf } from '../structure/overlayOf'
   import Inspector from '../inspector/Inspector.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Stage from '../stage/Stage.svelte'
@@ -93,7 +94,8 @@
         return true
       case 'o':
       case 'O':
-        if (sweepPage.sweep || ui.why !== null) return false
+        if (sweepPage.sweep || ui.why !== null || session.poll || !comparison.runs.some(overlayOf))
+          return false
         ui.swap()
         return true
       case 't':

@@ -1,4 +1,5 @@
 /** Panels that are loaded when somebody opens them. */
+
 /** Loads the actions before the first click needs them, so that they also open while the server is unreachable. */
 export function preloadActions(): void {
   const loading = [

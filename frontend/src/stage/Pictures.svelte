@@ -19,6 +19,12 @@
       ui.pane = 'network'
   })
 
+  // A lesson's text begins with the map.
+  const lesson = $derived(ui.lesson === 'all' ? undefined : ui.lesson?.name)
+  $effect.pre(() => {
+    if (lesson) ui.pane = 'network'
+  })
+
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()
   }

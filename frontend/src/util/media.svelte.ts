@@ -3,7 +3,7 @@ import { embedding } from './embedding'
 /** The sizes that the page adapts to. */
 class Media {
   phone = $state(false)
-  /** One column: network and overlay take turns, and panels come up on demand. */
+  /** One column: panels come up on demand. */
   compact = $state(false)
   /** A phone on its side. */
   flat = $state(false)

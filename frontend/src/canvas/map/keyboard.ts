@@ -1,4 +1,4 @@
-/** Keys of the network: arrows select nodes, with shift they pan; + - 0 zoom; Enter opens the menu. */
+/** Keys of the network: arrows select nodes, with shift they pan; + - 0 zoom; Enter moves to the actions. */
 import { arrowDirection } from '../direction'
 import type { Direction } from '../types'
 
