@@ -65,6 +65,14 @@ def played():
         "a loss burst": plain(RING, events=[{"t": 9, "do": "loss-burst", "loss": 1, "duration_s": 10}]),
         "lasting loss": plain(RING, events=[{"t": 9, "do": "set-loss", "loss": 0.3}]),
         "a lossy radio": plain(MESH, radio={"kind": "ideal", "loss": 0.2}),
+        "Phoenix on a lossy radio": plain(MESH, "phoenix", radio={"kind": "ideal", "loss": 0.5}),
+        "Phoenix in a storm": plain(MESH, "phoenix", events=[storm]),
+        "a loss burst beside Phoenix": plain(
+            MESH,
+            compare=[{"protocol": {"name": "phoenix"}}],
+            events=[{"t": 9, "do": "loss-burst", "loss": 0.5, "duration_s": 60}],
+        ),
+        "a small workload": plain(RING, workload={"publishers": 1, "subscribers": 2}),
         "a comparison": plain(RING, compare=rivals, events=[cut]),
         "a comparison of parameters": plain(
             RING, "psvr", compare=[{"protocol": {"name": "psvr", "params": {"lease_s": 4, "forget_s": 10}}}]

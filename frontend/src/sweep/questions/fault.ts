@@ -3,6 +3,7 @@ import { effectOf, eventTitle, fits } from '../../run/commands'
 import type { CommandName, ScenarioEvent } from '../../run/scenario'
 import { plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
+import { risksMessageStorm } from './setting'
 import type { Situation } from './situation'
 
 export interface Fault {
@@ -28,6 +29,8 @@ const DAMAGE: readonly CommandName[] = ['fail-node', 'fail-link', 'remove-node',
 const CHANGES: readonly CommandName[] = ['add-node', 'add-link', 'move-node', 'attach']
 /** Faults that come to an end and mean the same to every protocol. */
 const REPEATABLE: readonly CommandName[] = [...DAMAGE, 'corrupt', 'loss-burst', 'storm']
+/** Faults that make links come and go. */
+const FLAPPING: readonly CommandName[] = ['loss-burst', 'storm']
 const LONGEST_S = 60
 
 const time = ({ t = 0 }: ScenarioEvent): number => t
@@ -63,6 +66,11 @@ export function faultOf({ scenario, now, network }: Situation, protocols: readon
     if (specific(event)) return { do: 'corrupt', layer: '*', ...(nodes ? { nodes } : { node: node ?? '*' }) }
     return duration_s > LONGEST_S ? { ...event, duration_s: LONGEST_S } : event
   })
+  const atRisk = protocols.find(risksMessageStorm)
+  if (atRisk && general.some((event) => FLAPPING.includes(event.do))) {
+    const note = `The fault of this run can cause a message storm in ${atRisk.title}, so the sweep switches off a random node.`
+    return { ...RANDOM_FAILURE, notes: [note] }
+  }
   const more = general.length > 1 ? `, with ${plural(general.length - 1, 'other fault')}` : ''
   return {
     before: before.map((event) => ({ ...event, t: 0 })),

@@ -116,6 +116,25 @@ describe('the ready questions', () => {
     expect(names('psvr-walk')).toContain('How does speed affect delivery?')
   })
 
+  it('never expose Phoenix or Simple Routing to loss, movement or a fault storm', () => {
+    const titles = new Set(['Phoenix', 'Simple Routing'])
+    const fragile = protocols.filter(({ title }) => titles.has(title)).map(({ name }) => name)
+    expect(fragile).toHaveLength(2)
+    const all = starts.flatMap((one) => [
+      one,
+      ...fragile.map((name) => ({ ...one, scenario: { ...one.scenario, protocol: { name } } })),
+    ])
+    for (const { title, document } of distinct(all, [600])) {
+      const { base, axes } = document
+      const text = JSON.stringify([base.protocol, base.radio, base.mobility, base.events, axes])
+      if (fragile.some((name) => text.includes(`"name":"${name}"`)))
+        expect(text, title).not.toMatch(/"loss":(1|0\.)|radio\.loss|loss-burst|"storm"|speed_m_per_s/)
+    }
+  })
+
+  it('keep the subscribers of a workload', () =>
+    expect(ask(start('a small workload'))[0]!.document.base['workload']).toMatchObject({ subscribers: 2 }))
+
   it('are small and interpreted for a plug-in without services, judges and compiled code', () => {
     const one = { ...start('token-ring'), judged: false }
     const plugIn = { ...protocols.find(({ name }) => name === 'token-ring')!, compiled: false }
@@ -147,6 +166,9 @@ describe('the ready questions', () => {
     ['munich', /too large/],
     ['a single node', /has no links/],
     ['a lossy radio', /radio is ideal/],
+    ['Phoenix on a lossy radio', /loss can cause a message storm in Phoenix/],
+    ['Phoenix in a storm', /message storm in Phoenix, so the sweep switches off/],
+    ['a loss burst beside Phoenix', /message storm in Phoenix, so the sweep switches off/],
     ['shen-loss', /All variables are corrupted/],
     ['lasting loss', /cannot be repeated/],
   ])('say what they supply for %s', (title, note) =>

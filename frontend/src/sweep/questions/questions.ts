@@ -17,7 +17,7 @@ import type { Fault } from './fault'
 import { contendersOf } from './rivals'
 import { GENERATED_ROLES, TRAFFIC_S, USUAL_SUBSCRIBERS, rolesOf, workloadOf } from './roles'
 import type { Roles } from './roles'
-import { USUAL_NODES, generated, isMobile, publishes, radioNeeds } from './setting'
+import { USUAL_NODES, generated, isMobile, publishes, radioNeeds, risksMessageStorm } from './setting'
 import { randomExtent, randomNetwork, settingOf, withoutLoss } from './setting'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
@@ -49,12 +49,7 @@ export function questionsAbout(situation: Situation): Question[] {
   return [...fitting, (publishes(situation.protocol) ? costBySubscribers : costByDensity)(situation)]
 }
 
-/**
- * Loss and movement make links come and go. In a broker tree that does not survive this, subscriptions can then circle
- * and multiply, and the simulation of that message storm would never finish.
- */
-const copesWithChange = (protocol: Protocol): boolean =>
-  publishes(protocol) && !('brokers' in protocol.overlays && 'link-fails' in protocol.weaknesses)
+const copesWithChange = (protocol: Protocol): boolean => publishes(protocol) && !risksMessageStorm(protocol)
 
 function deliveryByLoss(situation: Situation): Question | null {
   if (!copesWithChange(situation.protocol)) return null

@@ -19,7 +19,7 @@ export const GENERATED_ROLES: Roles = { publishers: 2, subscribers: { share: 0.3
 
 /**
  * The publishers and subscribers of the run. If it lacks either, or has fewer subscribers than `fewest`, more are chosen
- * from its largest component.
+ * from its largest component. A workload is not extended, because the user has chosen its size.
  */
 export function rolesOf({ scenario, network }: Situation, { own }: Setting, fewest = 1): Roles {
   if (!own) return GENERATED_ROLES

@@ -31,6 +31,13 @@ export const isMobile = (scenario: Scenario): boolean => mobilityOf(scenario).ki
 export const publishes = ({ services }: Protocol): boolean =>
   services.includes('publish') && services.includes('subscribe') && services.includes('unsubscribe')
 
+/**
+ * Loss, movement and fault storms make links come and go. In a broker tree that does not survive this, subscriptions can
+ * then circle and multiply, and the simulation of that message storm would never finish.
+ */
+export const risksMessageStorm = ({ overlays, weaknesses }: Protocol): boolean =>
+  'brokers' in overlays && 'link-fails' in weaknesses
+
 /** Whether other seeds would generate other networks. Mobile nodes leave their first network anyway. */
 export const needsWriting = (scenario: Scenario, schema: Schema, nodes: number): boolean =>
   nodes <= MOST_NODES.usual &&
@@ -101,19 +108,21 @@ export function generated(situation: Situation, topology: Topology, extent: Exte
     notes: isMobile(scenario) ? ['The nodes do not move.'] : [],
   }
   const { metres, quality } = radioNeeds(situation)
-  if (!metres && !quality) return setting
-  return withIdealRadio(setting, protocol, 'The radio is ideal, because this radio depends on the network.')
+  if (metres || quality)
+    return withIdealRadio(setting, protocol, 'The radio is ideal, because this radio depends on the network.')
+  if (!risksMessageStorm(protocol)) return setting
+  return withoutLoss(setting, protocol, `loss can cause a message storm in ${protocol.title}`)
 }
 
 /** Lost messages are faults, too, so a protocol never counts as healed while the radio loses messages. */
-export function withoutLoss(setting: Setting, protocol: Protocol): Setting {
+export function withoutLoss(
+  setting: Setting,
+  protocol: Protocol,
+  reason = 'lost messages would be further faults',
+): Setting {
   const radio = radioOf(setting.scenario)
   if (radio.kind === 'ideal' && !radio['loss']) return setting
-  return withIdealRadio(
-    setting,
-    protocol,
-    'The radio is ideal, because lost messages would be further faults.',
-  )
+  return withIdealRadio(setting, protocol, `The radio is ideal, because ${reason}.`)
 }
 
 /** Timers and thresholds that were chosen for another kind of radio return to their defaults. */
