@@ -1,5 +1,15 @@
 import { test } from './fixtures.ts'
-import { clickNode, conditions, expect, openCondition, openMesh, openScenario, until } from './page.ts'
+import {
+  clickNode,
+  conditions,
+  expect,
+  newRun,
+  openCondition,
+  openMesh,
+  openNetworks,
+  openScenario,
+  until,
+} from './page.ts'
 
 test.use({ expectedErrors: [/422/] })
 
@@ -89,4 +99,42 @@ test('a node that is added where links follow from a range is linked to those in
   await clickNode(page, await page.evaluate(() => window.ringcast.nodes()[100] ?? ''))
   await until(page, () => window.ringcast.nodes().length === 235)
   await until(page, () => window.ringcast.links.some((link) => link.includes('new-234')))
+})
+
+test('a start that waits for its check can be cancelled, and starts only once @slow', async ({ page }) => {
+  const checks: { n: number; answer: () => Promise<void> }[] = []
+  await page.route('/api/scenarios/propose', (route) => {
+    const { scenario } = route.request().postDataJSON() as { scenario: { topology: { n: number } } }
+    checks.push({ n: scenario.topology.n, answer: () => route.continue() })
+  })
+  const created: string[] = []
+  page.on('request', (request) => {
+    if (request.url().endsWith('/api/sessions')) created.push(request.postData() ?? '')
+  })
+  const panel = page.getByRole('dialog', { name: 'Choose a network' })
+  const nodes = panel.getByLabel(/^Nodes/)
+  const generateLine = async (): Promise<void> => {
+    await openNetworks(page)
+    await panel.getByRole('button', { name: 'Generate' }).click()
+    await panel.getByLabel('Kind').selectOption('line')
+  }
+
+  await generateLine()
+  await expect.poll(() => checks.length).toBe(1)
+  // A large network is not checked while the form is edited, so its button does not wait.
+  await nodes.fill('600')
+  await panel.getByRole('button', { name: 'Start', exact: true }).click()
+  await expect(panel.getByRole('button', { name: 'Starting…' })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(panel).toBeHidden()
+
+  await generateLine()
+  await nodes.fill('5')
+  await nodes.press('Enter')
+  await nodes.press('Enter')
+  await checks[0]!.answer()
+  await expect.poll(() => checks.slice(1).map(({ n }) => n)).toEqual([5])
+  await newRun(page, () => checks[1]!.answer())
+  expect(created).toHaveLength(1)
+  expect(await page.evaluate(() => window.ringcast.nodes().length)).toBe(5)
 })

@@ -7,6 +7,7 @@
   import { startingParams } from '../run/suited'
   import UnavailableEntry from '../setup/UnavailableEntry.svelte'
   import { ALL_AVAILABLE, catalogue, unavailable, verdictOn, wayOutOf } from '../setup/preflight.svelte'
+  import { PendingStart } from '../setup/pendingStart.svelte'
   import { opening } from '../state/open.svelte'
   import { withTopology } from '../state/nextScenario'
   import { api, asProblem } from '../wire/api'
@@ -15,6 +16,7 @@
   let { ondone }: { ondone: () => void } = $props()
   let problem = $state.raw<Problem | null>(null)
   let marks = $state.raw(ALL_AVAILABLE)
+  const pendingStart = new PendingStart()
   void unavailable().then((answer) => (marks = answer))
 
   /** Protocols with a tree of brokers are compared with those for channels, too, unless the workload is by content. */
@@ -51,6 +53,7 @@
   }
 
   async function choose(protocol: Protocol): Promise<void> {
+    pendingStart.drop()
     const variant = { protocol: { name: protocol.name, params: await paramsFor(protocol) } }
     const outcome = await session.compare([...session.compared.map((other) => other.variant), variant])
     if (outcome.ok) ondone()
@@ -62,10 +65,11 @@
     const current = run.scenario
     if (!current) return
     try {
-      const protocol = { name: other.name, params: await paramsFor(other) }
-      const fixed = await wayOutOf(
-        await verdictOn({ scenario: { ...current, protocol }, chosen: 'protocol' }),
-      )
+      const fixed = await pendingStart.after(async (isWanted) => {
+        const protocol = { name: other.name, params: await paramsFor(other) }
+        return wayOutOf(await verdictOn({ scenario: { ...current, protocol }, chosen: 'protocol' }, isWanted))
+      })
+      if (!fixed) return
       const own = fixed.topology === current.topology ? current : withTopology(fixed.topology, '')
       const notice = { title: `New run, compared with ${other.title}`, text: '' }
       await opening.begin(
@@ -87,6 +91,7 @@
 <h2 class="heading">Compare with</h2>
 <p class="help">The same network, faults and publications, at the same time.</p>
 {#if problem}<ErrorMessage {problem} />{/if}
+{#if pendingStart.waiting}<p class="help" role="status">Starting…</p>{/if}
 {#await api.protocols() then protocols}
   <ul>
     {#each suitable(protocols) as protocol (protocol.name)}

@@ -17,6 +17,7 @@
   let { preflight, label, disabled, onwayout, children }: Props = $props()
 
   const verdict = $derived(preflight.verdict)
+  const waiting = $derived(preflight.start.waiting)
 </script>
 
 {#if verdict?.reason}
@@ -38,9 +39,9 @@
     <button
       class={verdict?.way_out ? 'outline' : 'solid'}
       disabled={disabled || opening.busy || Boolean(verdict?.problem)}
-      aria-disabled={preflight.pending || undefined}
+      aria-disabled={preflight.pending || waiting || undefined}
     >
-      {opening.busy ? 'Starting…' : verdict?.way_out ? `${label} anyway` : label}
+      {opening.busy || waiting ? 'Starting…' : verdict?.way_out ? `${label} anyway` : label}
     </button>
   {/if}
   {#if !verdict?.problem}{@render children?.()}{/if}

@@ -71,7 +71,9 @@
   async function begin(scenario: Scenario | Promise<Scenario>, notice: Notice): Promise<void> {
     problem = null
     try {
-      await opening.begin(await scenario, notice)
+      const ready = await preflight.start.after(async () => scenario)
+      if (!ready) return
+      await opening.begin(ready, notice)
       ui.setup = null
     } catch (error) {
       problem = asProblem(error)

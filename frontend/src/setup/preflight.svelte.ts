@@ -1,5 +1,5 @@
 /** Asks the server what a choice would lead to, before the user commits to it. */
-import { untrack } from 'svelte'
+import { onDestroy, untrack } from 'svelte'
 import { radioModels } from '../run/radios'
 import { run } from '../run/run.svelte'
 import type { Scenario } from '../run/scenario'
@@ -8,6 +8,8 @@ import { api, json, post } from '../wire/api'
 import type { ChoiceAsked, Proposal, Unavailable } from '../wire/messages.gen'
 import { suited } from '../run/suited'
 import type { Catalogue } from '../run/suited'
+import { MOST_NODES_WHILE_EDITING, inTurn, nodesOf } from './checkLoad'
+import { PendingStart } from './pendingStart.svelte'
 
 export interface Choice extends Omit<ChoiceAsked, 'scenario'> {
   scenario: Scenario
@@ -28,12 +30,24 @@ const NO_OBJECTION: Proposal = {
 }
 export const ALL_AVAILABLE: Unavailable = { networks: {}, radios: {}, protocols: {} }
 
-/** Without an answer the user may start, and the start reports what is wrong. */
-export async function verdictOn(choice: Choice): Promise<Verdict> {
-  return {
-    ...(await json<Proposal>('/api/scenarios/propose', post(choice)).catch(() => NO_OBJECTION)),
-    choice,
-  }
+/**
+ * Without an answer the user may start, and the start reports what is wrong. The server is not asked if the verdict is no
+ * longer wanted when the previous check returns.
+ */
+export async function verdictOn(choice: Choice, isWanted = (): boolean => true): Promise<Verdict> {
+  const send = (): Promise<Proposal> => json<Proposal>('/api/scenarios/propose', post(choice))
+  return { ...((await inTurn(send, isWanted).catch(() => null)) ?? NO_OBJECTION), choice }
+}
+
+function isLarge({ scenario: { topology } }: Choice): boolean {
+  return (topology === run.scenario?.topology ? run.world.n : nodesOf(topology)) > MOST_NODES_WHILE_EDITING
+}
+
+/** `isConfirmed`: a start waits for the answer, which is therefore needed even if the form has changed. */
+interface Asking {
+  key: string
+  answer: Promise<Verdict>
+  isConfirmed: () => boolean
 }
 
 let latest: { scenario: Scenario; marks: Promise<Unavailable> } | null = null
@@ -67,7 +81,8 @@ export class Preflight {
   verdict = $state.raw<Verdict | null>(null)
   /** The verdict on the form's choice has not arrived yet. */
   pending = $state(false)
-  private asking: { key: string; answer: Promise<Verdict> } | null = null
+  readonly start = new PendingStart()
+  private asking: Asking | null = null
 
   /** `choice`: null while the form is incomplete. */
   constructor(choice: () => Choice | null) {
@@ -76,23 +91,31 @@ export class Preflight {
       void key
       const asked = untrack(choice)
       this.verdict = this.asking = null
-      this.pending = asked !== null
-      return asked ? debounce(async () => void (await this.ask(asked))) : undefined
+      const asksNow = asked !== null && !untrack(() => isLarge(asked))
+      this.pending = asksNow
+      return asksNow ? debounce(async () => void (await this.ask(asked))) : undefined
     })
+    onDestroy(() => (this.asking = null))
   }
 
-  /** The scenario to start; null if the user has to read a refusal or a warning first. */
+  /** The scenario to start; null if the user has to read a refusal or a warning first, or if the start was dropped. */
   async confirm(choice: Choice): Promise<Scenario | null> {
     const seen = this.verdict
-    const verdict = await this.ask(choice)
+    const verdict = await this.start.after((isWanted) => this.ask(choice, isWanted))
+    if (!verdict) return null
     const stops = verdict.problem !== null || (verdict.warnings.length > 0 && verdict !== seen)
     return stops ? null : { ...choice.scenario, ...verdict.change }
   }
 
-  private async ask(choice: Choice): Promise<Verdict> {
+  private async ask(choice: Choice, isConfirmed?: () => boolean): Promise<Verdict> {
     const key = JSON.stringify(choice)
-    if (this.asking?.key !== key) this.asking = { key, answer: verdictOn(choice) }
-    const { asking } = this
+    const isWanted = (): boolean => this.asking === asking || asking.isConfirmed()
+    const asking: Asking =
+      this.asking?.key === key
+        ? this.asking
+        : { key, answer: verdictOn(choice, isWanted), isConfirmed: () => false }
+    this.asking = asking
+    if (isConfirmed) asking.isConfirmed = isConfirmed
     const verdict = await asking.answer
     if (this.asking === asking) [this.verdict, this.pending] = [verdict, false]
     return verdict

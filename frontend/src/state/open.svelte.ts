@@ -67,7 +67,7 @@ class Opening {
   /** Somebody has watched a run of this tab. */
   private hasClass = false
   /** Counts the requests for a run, so that a later request overtakes an earlier one. */
-  private turn = 0
+  turn = 0
   /** Called when the latest attempt to connect has ended. */
   private onSettled: (() => void)[] = []
 

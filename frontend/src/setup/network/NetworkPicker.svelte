@@ -14,6 +14,7 @@
   import type { CatalogueEntry, Problem } from '../../wire/messages.gen'
   import UnavailableEntry from '../UnavailableEntry.svelte'
   import { ALL_AVAILABLE, unavailable, verdictOn, wayOutOf } from '../preflight.svelte'
+  import { PendingStart } from '../pendingStart.svelte'
   import StartNetwork from './StartNetwork.svelte'
   import DrawChoices from './DrawChoices.svelte'
   import FileDrop from '../../ui/FileDrop.svelte'
@@ -43,6 +44,9 @@
 
   let startNetwork = $state.raw<ReturnType<typeof StartNetwork>>()
   let marks = $state.raw(ALL_AVAILABLE)
+  const pendingStart = new PendingStart()
+  /** The network that was clicked last. */
+  let clicked = $state.raw<CatalogueEntry | null>(null)
 
   $effect(() => {
     if (section === 'networks') void unavailable().then((answer) => (marks = answer))
@@ -76,20 +80,32 @@
   /** Starts on a network that needs no settings. The form takes over if the server has something to say. */
   async function take(entry: CatalogueEntry): Promise<void> {
     problem = null
+    pendingStart.drop()
+    clicked = entry
     if (entry.range_m === null && chosen !== entry) {
       const scenario = builtin(entry, null)
-      const verdict = await verdictOn({ scenario, chosen: 'network' })
+      const verdict = await pendingStart.after((isWanted) =>
+        verdictOn({ scenario, chosen: 'network' }, isWanted),
+      )
+      if (!verdict) return
       if (!verdict.problem && !verdict.warnings.length) return begin(scenario)
     }
     chosen = chosen === entry ? null : entry
     range = entry.range_m
   }
 
-  const takeWayOut = (entry: CatalogueEntry): Promise<void> =>
-    go(async () => {
-      const scenario = builtin(entry, entry.range_m)
-      await opening.begin(await wayOutOf(await verdictOn({ scenario, chosen: 'network', fit_power: true })))
-    })
+  async function takeWayOut(entry: CatalogueEntry): Promise<void> {
+    const scenario = builtin(entry, entry.range_m)
+    clicked = entry
+    try {
+      const fixed = await pendingStart.after(async (isWanted) =>
+        wayOutOf(await verdictOn({ scenario, chosen: 'network', fit_power: true }, isWanted)),
+      )
+      if (fixed) begin(fixed)
+    } catch (error) {
+      problem = asProblem(error)
+    }
+  }
 
   function choose(found: Generator | undefined): void {
     generator = found ?? null
@@ -191,6 +207,7 @@
               </form>
             {/if}
           {/if}
+          {#if clicked === entry && pendingStart.waiting}<p class="help" role="status">Starting…</p>{/if}
         </li>
       {/each}
     </ul>

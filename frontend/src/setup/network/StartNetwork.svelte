@@ -3,7 +3,7 @@
   import type { Scenario } from '../../run/scenario'
   import StartButton from '../StartButton.svelte'
   import { Preflight, wayOutOf } from '../preflight.svelte'
-  import type { Choice } from '../preflight.svelte'
+  import type { Choice, Verdict } from '../preflight.svelte'
 
   interface Props {
     /** null while the form is incomplete. */
@@ -19,11 +19,11 @@
     const confirmed = choice && (await preflight.confirm(choice))
     if (confirmed) onstart(confirmed)
   }
+
+  async function takeWayOut(verdict: Verdict): Promise<void> {
+    const fixed = await preflight.start.after(() => wayOutOf(verdict))
+    if (fixed) onstart(fixed)
+  }
 </script>
 
-<StartButton
-  {preflight}
-  label="Start"
-  disabled={!choice}
-  onwayout={async (verdict) => onstart(await wayOutOf(verdict))}
-/>
+<StartButton {preflight} label="Start" disabled={!choice} onwayout={takeWayOut} />
