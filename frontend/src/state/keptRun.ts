@@ -31,7 +31,7 @@ export function keepRun(shown: () => VisitedRun | null): () => void {
     try {
       const { fragment } = await api.link(run.session, true) // somebody may be stepping by event
       const kept: KeptRun = { fragment, address: visited.from, playing }
-      visitedRuns.update(visited.key, { link: fragment, playing })
+      visitedRuns.update(visited.key, { link: fragment, returned: false, playing })
       saveText(inTab, KEY, JSON.stringify(kept))
     } catch {
       // busy or too long: the one before stays

@@ -23,7 +23,7 @@ import {
 } from './url'
 import type { Address } from './url'
 import { sweepPage } from './sweepPage.svelte'
-import { newRunKey, visitedRuns, type VisitedRun } from './visitedRuns'
+import { afterExpiry, newRunKey, visitedRuns, type VisitedRun } from './visitedRuns'
 import { CLOSE } from '../wire/messages.gen'
 import type { Created, NewSession, Problem } from '../wire/messages.gen'
 
@@ -153,7 +153,8 @@ class Opening {
       // A reload resumes the session instead of opening its link again.
       else if (saved?.from === from) {
         const known = visitedRuns.get(key)
-        this.connect({ key, ...saved, link: known?.id === saved.id ? known.link : undefined })
+        const { link, returned }: Partial<VisitedRun> = known?.id === saved.id ? known : {}
+        this.connect({ key, ...saved, link, returned })
       } else if (address.kind === 'link') await this.openLink(address.fragment, address, isWanted)
       else if (address.kind === 'short')
         await this.openLink((await api.stored(address.id)).fragment, address, isWanted)
@@ -388,12 +389,13 @@ class Opening {
     // The server may delete the session before the user returns.
     if (!embedding && !run.edited && state.replaying === null)
       api.link(id, true).then(
-        ({ fragment }) => visitedRuns.update(key, { link: fragment }),
+        ({ fragment }) => visitedRuns.update(key, { link: fragment, returned: this.shown?.key === key }),
         () => undefined,
       )
   }
 
   private onConnected(): void {
+    if (this.shown) visitedRuns.update(this.shown.key, { returned: true })
     if (this.resumePlaying && session.owner) session.play()
     this.resumePlaying = false
   }
@@ -420,16 +422,13 @@ class Opening {
     saveSession(null)
     // A run that was ended is not started again, neither by a replay nor by its link.
     const hasEnded = code === CLOSE.ENDED
-    const link = hasEnded ? undefined : visitedRuns.get(shown.key)?.link
+    const known = visitedRuns.get(shown.key)
+    const link = hasEnded ? undefined : known?.link
     visitedRuns.update(shown.key, { id: '', link, from: hasEnded ? '' : shown.from })
     await this.show(shown.key, '')
     if (this.obstacle || !this.isShown(shown.key)) return
     if (hasEnded) notices.show('Your earlier run was ended', message)
-    else
-      notices.show(
-        'Your earlier run has expired',
-        link ? 'It was simulated again up to the moment when you left it.' : 'A new run has started.',
-      )
+    else notices.show('Your earlier run has expired', afterExpiry(known))
   }
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { VisitedRuns } from './visitedRuns'
+import { VisitedRuns, afterExpiry } from './visitedRuns'
 
 function tab() {
   const kept = new Map<string, string>()
@@ -23,6 +23,17 @@ describe('the runs of a tab', () => {
       undefined,
     ])
     expect(after.isLatest('b')).toBe(true)
+  })
+
+  it('say after a reload that the link of an expired run lacks what followed a return', () => {
+    const { store } = tab()
+    const runs = new VisitedRuns(store)
+    const told = () => afterExpiry(new VisitedRuns(store).get('a'))
+    expect(told()).toBe('A new run has started.')
+    runs.add(visited('a'))
+    expect(told()).toBe('It was simulated again up to the moment when you left it.')
+    runs.update('a', { returned: true })
+    expect(told()).toContain('Anything that you did after returning to it is missing.')
   })
 
   it('fill less than half of the storage', () => {

@@ -20,6 +20,15 @@ export interface VisitedRun {
   playing?: boolean
   /** Replays it to the moment when it was left. */
   link?: string | undefined
+  /** It has been shown again since `link` was made, so the link lacks whatever happened afterwards. */
+  returned?: boolean | undefined
+}
+
+/** Says what takes the place of a run whose session has expired. */
+export function afterExpiry({ link, returned }: Partial<VisitedRun> = {}): string {
+  if (!link) return 'A new run has started.'
+  const lost = returned ? ' for another run. Anything that you did after returning to it is missing' : ''
+  return `It was simulated again up to the moment when you left it${lost}.`
 }
 
 const KEY = 'ringcast.visited'
