@@ -36,7 +36,7 @@ def warnings(made: Setup, own: Network) -> list[str]:
     network = usable(made)
     found, sizes = [], _sizes(network.components(), own.n)
     if len(sizes) > len(own.components()):
-        found.append(f"Too few links are good enough with these settings. {_falls_apart(sizes, 'about ')}")
+        found.append(f"{_why_unusable(made, network)} {_falls_apart(sizes, 'about ')}")
     name = made.protocol.name_of(Role.MOST_NEIGHBOURS)
     peers, most = network.adjacency, made.params.get(name, network.n)
     if max(map(len, peers)) > most:
@@ -79,6 +79,17 @@ def waiting_note(made: Setup) -> list[str]:
     if seconds < NOTICEABLE_S:
         return []
     return [f"Nodes measure their links for about {seconds:,} s before they use them."]
+
+
+def _why_unusable(made: Setup, network: Network) -> str:
+    """`network` has only the usable links."""
+    if not made.scenario.radio.needs_quality:
+        return "Too few links are good enough with these settings."
+    total = len(made.first_network.links)
+    return (
+        f"As measured, about {total - len(network.links):,} of {total:,} links lose so many messages "
+        f"that {made.protocol.title} does not use them."
+    )
 
 
 def _sizes(components: list[list[int]], nodes: int) -> list[int]:

@@ -212,3 +212,16 @@ def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
             seen.append(document)
             share = delivered(document, 56 if radio["kind"] == "log-distance" else 20)
             assert share > (0.0 if proposal.warnings else 0.5), title
+
+
+def test_the_warning_about_measured_links_gives_the_cause():
+    document = {
+        "version": 1,
+        "topology": {"kind": "builtin", "name": "leipzig"},
+        "radio": {"kind": "measured"},
+        "protocol": {"name": "psvr", "params": {"quality_in": 0.7}},
+        "duration_s": 60,
+    }
+    (warning,) = propose(document, "radio", SETTINGS).warnings
+    assert "of 413 links lose so many messages that PSVR does not use them" in warning
+    assert "partitions" in warning

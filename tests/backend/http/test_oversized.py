@@ -61,6 +61,7 @@ def test_no_request_builds_a_large_network(
             ("sessions", {"scenario": document}),
             ("sessions", {"link": link}),
             ("scenarios/check", document),
+            ("scenarios/unavailable", {"scenario": document}),
             ("networks", document),
             ("unlink", {"fragment": link}),
             ("links", {"fragment": link}),
@@ -72,6 +73,11 @@ def test_no_request_builds_a_large_network(
         ):
             allowed = refused(server.http.post(f"/api/{address}", json=body), 422)["allowed"]
             assert any(limit in allowed for limit in ("20,000", "400,000", "141")), address
+        for chosen in ("network", "radio", "protocol", "other"):
+            answer = server.http.post("/api/scenarios/propose", json={"scenario": document, "chosen": chosen})
+            assert answer.status_code == 200
+            allowed = answer.json()["problem"]["allowed"]
+            assert any(limit in allowed for limit in ("20,000", "400,000", "141")), chosen
         name = server.server.state.store.keep_link(link, 1e9)
         refused(server.http.get(f"/s/{name}/preview.png"), 404)
     assert topology not in built
