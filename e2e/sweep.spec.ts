@@ -140,7 +140,7 @@ test.describe('a sweep', () => {
       /How does cost grow with size\?/,
     ])
     await expect(page.getByRole('searchbox', { name: 'Search parameters' })).toBeHidden()
-    await page.getByRole('button', { name: 'How does loss affect delivery?', exact: true }).click()
+    await page.getByRole('button', { name: /^How does loss affect delivery\?/ }).click()
 
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
     const finding = page.getByTestId('finding')

@@ -87,17 +87,10 @@
   {#each questions as question, i (question.document.name)}
     {const { name } = $derived(question.document)}
     <li>
-      <button
-        class="ask"
-        disabled={refused}
-        aria-busy={starting === name}
-        aria-label={name}
-        aria-describedby="question-{i}"
-        onclick={() => void ask(question)}
-      >
+      <button class="ask" disabled={refused} aria-busy={starting === name} onclick={() => void ask(question)}>
         <b>{name}</b>
         <span class="go" aria-hidden="true"><Icon name="play" small /></span>
-        <span class="about" id="question-{i}">
+        <span class="about">
           {question.varies}
           <span class="runs">
             {starting === name ? 'Starting…' : `${plural(runsOf(question.document), 'run')}.`}

@@ -48,7 +48,7 @@
     job.state === 'done' ? plural(job.runs, 'run') : `${count(job.done)} of ${plural(job.runs, 'run')}`
 </script>
 
-<h3>Earlier sweeps</h3>
+<h2 class="minor">Earlier sweeps</h2>
 {#if problem}
   <ErrorMessage {problem} />
   <button class="outline" onclick={() => void load()}>Try again</button>
