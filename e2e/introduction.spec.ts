@@ -86,7 +86,6 @@ for (const [width, height, tag] of [
   test(`Enter alone leads through the introduction, and each term is explained first, at ${width} px${tag}`, async ({
     page,
   }) => {
-    test.setTimeout(90_000)
     await page.setViewportSize({ width, height })
     await page.goto('/')
     await live(page)

@@ -74,7 +74,7 @@
     }),
     layers: () => ({
       title: 'It healed layer by layer.',
-      text: 'The timeline has a row for each layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. A round is one turn for every router.',
+      text: 'Four rows of the timeline each show a layer, or task, of the routers: find the neighbourhood, join into a tree, form a ring around that tree, and route to the subscribers (pub/sub). Amber shows how many stored values were wrong. A round is one turn for every router.',
       action: 'Next',
       next,
     }),
