@@ -9,7 +9,7 @@ import { MessageSprites } from './messageSprites'
 import type { Drawing, Overlay, Seat } from './overlay/drawing'
 import { Figure } from './overlay/figure'
 import { paintGround, paintLive } from './overlay/painter'
-import { paintParts, placeParts, ROW, type SmallPart } from './overlay/parts'
+import { paintParts, ROW, type OtherPart, type PlacedPiece } from './overlay/parts'
 import { partsOf, type Part } from './overlay/positions'
 import { paintMessages, type Moment } from './overlay/traffic'
 import { Picture } from './picture'
@@ -30,7 +30,8 @@ export class OverlayView extends Picture {
   /** What is painted. The animation of a swap reads it. */
   figure: Figure | null = null
   /** The other components of a partitioned network. */
-  private small: SmallPart[] = []
+  private others: OtherPart[] = []
+  private pieces: PlacedPiece[] = []
   protected readonly stage: Surface
   private readonly sprites = new MessageSprites(300)
   private readonly ground: Layer
@@ -143,7 +144,8 @@ export class OverlayView extends Picture {
   }
 
   pick(x: number, y: number, via: Via = 'mouse'): Hit | null {
-    const part = this.small.find((p) => p.root >= 0 && Math.hypot(x - p.x, y - p.y) < p.r + 14)
+    const inRow = y > this.size.height - ROW
+    const part = inRow && this.pieces.find((p) => p.root >= 0 && x > p.left - 4 && x < p.right + 4)
     return part ? { node: part.root } : (this.figure?.pick({ x, y }, via)?.hit ?? null)
   }
 
@@ -202,8 +204,14 @@ export class OverlayView extends Picture {
     if (!changed && part === this.figure?.scene.part) return
     this.seen.state = state.version
     // A low picture has no room for the row of the other components.
-    const split = this.parts.length > 1 && height > 3 * ROW
-    this.small = split ? placeParts(this.parts, part, width, height) : []
+    const split = this.parts.length > 1 && height > 5 * ROW
+    const others = new Map<number, OtherPart>()
+    for (const one of split ? this.parts : [])
+      if (one.part !== part) others.set(one.part, { root: one.root, names: [] })
+    world.names.forEach((name, v) => {
+      if (state.flags[v]! & FLAG.alive) others.get(state.part[v]!)?.names.push(name)
+    })
+    this.others = [...others.values()]
     const { scale, x, y } = this.zoom
     this.figure = new Figure(this.overlay, {
       world,
@@ -224,11 +232,11 @@ export class OverlayView extends Picture {
   }
 
   private drawGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
-    const { theme, small } = this
+    const { theme } = this
     ctx.fillStyle = theme.color.paper
     ctx.fillRect(0, 0, this.size.width, this.size.height)
     paintGround(ctx, figure)
-    paintParts(ctx, theme, small, this.parts.length - 1 - small.length)
+    this.pieces = paintParts(ctx, theme, this.others, this.size)
   }
 
   private drawLive(ctx: CanvasRenderingContext2D, figure: Figure): void {

@@ -1,59 +1,75 @@
-/** The other parts of a split network: a row of small circles with how many nodes they hold. */
+/** The other partitions of a split network: a line of text that names their nodes, or gives their sizes. */
+import { count } from '../../util/format'
 import type { Theme } from '../theme'
-import type { Part } from './positions'
 
-export interface SmallPart extends Part {
-  x: number
-  y: number
-  r: number
+export interface OtherPart {
+  /** The node that a click selects, which brings its partition into the picture; -1: none. */
+  root: number
+  names: string[]
 }
 
-/** Height of the row, and width of a circle with its number. */
-export const ROW = 60
-const WIDTH = 78
-
-/** In a row along the bottom, sized by their share of the largest. */
-export function placeParts(
-  parts: readonly Part[],
-  shown: number,
-  width: number,
-  height: number,
-): SmallPart[] {
-  const placed = parts
-    .filter((p) => p.part !== shown)
-    .slice(0, Math.max(1, Math.floor((width - WIDTH) / WIDTH)))
-  const most = Math.max(1, ...parts.map((p) => p.size))
-  const left = width / 2 - (placed.length * WIDTH) / 2 + 26
-  return placed.map((part, i) => ({
-    ...part,
-    x: left + i * WIDTH,
-    y: height - 34,
-    r: 6 + 12 * Math.sqrt(part.size / most),
-  }))
+/** A piece of the line, and the node that a click on it selects. */
+export interface Piece {
+  text: string
+  root: number
 }
 
-/** `more`: parts that have no room in the row. */
+export interface PlacedPiece extends Piece {
+  left: number
+  right: number
+}
+
+/** Height of the line, px. */
+export const ROW = 30
+/** The nodes are named if there are at most this many. */
+const MOST_NAMES = 6
+/** At most this many sizes are listed. */
+const MOST_SIZES = 8
+
+const plain = (text: string): Piece => ({ text, root: -1 })
+
+/** The most detailed wording that `fits`; empty if none does. */
+export function describeParts(parts: readonly OtherPart[], fits: (text: string) => boolean): Piece[] {
+  if (!parts.length) return []
+  const noun = parts.length > 1 ? 'partitions' : 'partition'
+  const line = (texts: string[], end: string): Piece[] => [
+    plain(`Other ${noun}: `),
+    ...texts.flatMap((text, i) => [plain(i ? ', ' : ''), { text, root: parts[i]!.root }]),
+    plain(end),
+  ]
+  const nodes = parts.reduce((sum, { names }) => sum + names.length, 0)
+  const wordings: Piece[][] = []
+  if (nodes <= MOST_NAMES) {
+    const named = parts.map(({ names }) => names.join(' + '))
+    wordings.push(line(named, ''))
+  }
+  const sizes = parts.slice(0, MOST_SIZES).map(({ names }) => count(names.length))
+  for (let n = sizes.length; n > 0; n--)
+    wordings.push(line(sizes.slice(0, n), `${n < parts.length ? ' …' : ''} ${nodes > 1 ? 'nodes' : 'node'}`))
+  wordings.push([{ text: `${count(parts.length)} other ${noun}`, root: parts[0]!.root }])
+  return wordings.find((pieces) => fits(pieces.map(({ text }) => text).join(''))) ?? []
+}
+
+/** Writes the line along the bottom of the picture, and returns where its pieces are. */
 export function paintParts(
   ctx: CanvasRenderingContext2D,
-  { color, sans }: Theme,
-  parts: readonly SmallPart[],
-  more: number,
-): void {
+  { color, sans, scale }: Theme,
+  parts: readonly OtherPart[],
+  { width, height }: { width: number; height: number },
+): PlacedPiece[] {
+  ctx.font = `550 ${Math.min(17, 13 * scale)}px ${sans}`
   ctx.textBaseline = 'middle'
   ctx.textAlign = 'left'
-  ctx.strokeStyle = color.ink
-  ctx.lineWidth = 1.6
-  for (const { x, y, r, size } of parts) {
-    ctx.beginPath()
-    ctx.arc(x, y, size > 1 ? r : 4, 0, 2 * Math.PI)
-    ctx.stroke()
-    ctx.font = `600 12px ${sans}`
-    ctx.fillStyle = color.ink
-    ctx.fillText(String(size), x + (size > 1 ? r : 4) + 7, y)
-  }
-  const last = parts.at(-1)
-  if (more <= 0 || !last) return
-  ctx.font = `12px ${sans}`
-  ctx.fillStyle = color['ink-3']
-  ctx.fillText(`+ ${more}`, last.x + 52, last.y)
+  const widthOf = (text: string): number => ctx.measureText(text).width
+  const pieces = describeParts(parts, (text) => widthOf(text) <= width - 16)
+  let right = (width - pieces.reduce((sum, { text }) => sum + widthOf(text), 0)) / 2
+  return pieces.map((piece) => {
+    const left = right
+    right += widthOf(piece.text)
+    // A saved SVG drops the spaces at the start of a text.
+    const text = piece.text.trimStart()
+    ctx.fillStyle = color[piece.root < 0 ? 'ink-2' : 'ink']
+    if (text) ctx.fillText(text, right - widthOf(text), height - ROW / 2)
+    return { ...piece, left, right }
+  })
 }

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest'
+import { describeParts, type OtherPart } from './parts'
+
+const sized = (...sizes: number[]): OtherPart[] =>
+  sizes.map((size, root) => ({ root, names: Array.from({ length: size }, (_, v) => `R${v}`) }))
+const line = (parts: OtherPart[], letters = 80): string =>
+  describeParts(parts, (text) => text.length <= letters)
+    .map(({ text }) => text)
+    .join('')
+
+test('few nodes in other partitions are named', () => {
+  const b = { root: 1, names: ['b'] }
+  expect(line([])).toBe('')
+  expect(line([b])).toBe('Other partition: b')
+  expect(line([{ root: 0, names: ['a', 'c'] }, b])).toBe('Other partitions: a + c, b')
+})
+
+test('larger partitions are listed by size, as far as there is room', () => {
+  const parts = sized(76, 9, 5, 2, 1)
+  expect(line(parts)).toBe('Other partitions: 76, 9, 5, 2, 1 nodes')
+  expect(line(parts, 35)).toBe('Other partitions: 76, 9, 5 … nodes')
+  expect(line(parts, 20)).toBe('5 other partitions')
+  expect(line(parts, 5)).toBe('')
+})
