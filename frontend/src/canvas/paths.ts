@@ -27,6 +27,7 @@ export class Paths {
   private chosen: number | null = null
   private latest: number | null = null
   private newest = -1
+  private showsOlder = true
   private head = 0
   private size = 0
   /** Rises with every new hop or delivery. */
@@ -107,6 +108,12 @@ export class Paths {
     this.version++
   }
 
+  /** Sets whether the paths of earlier publications are shown. */
+  showOlder(shown: boolean): void {
+    if (shown !== this.showsOlder) this.version++
+    this.showsOlder = shown
+  }
+
   get current(): number | null {
     return this.chosen ?? this.latest
   }
@@ -118,6 +125,7 @@ export class Paths {
 
   /** The paths shown thin, oldest first. */
   get older(): (readonly Hop[])[] {
+    if (!this.showsOlder) return []
     const now = this.current
     return [...this.hops].filter(([p]) => p !== now).map(([, list]) => list)
   }

@@ -98,5 +98,6 @@ export function followPage(view: () => Picture | undefined, shown: () => Run): v
     view()?.name(ui.pointed.map((id) => shown().indexOf(id)))
   })
   $effect(() => view()?.setKinds(shownKinds(shown())))
+  $effect(() => view()?.paths.showOlder(introduction.chapter === null))
   $effect(() => view()?.setPublication(run.shownPublication))
 }
