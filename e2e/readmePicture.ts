@@ -27,6 +27,19 @@ function scenario(): object {
   return { ...example.scenario, events: example.scenario.events.filter((event) => event.do === 'subscribe') }
 }
 
+/** CSS transitions ignore the fake clock, so they are paused when they start, and advanced frame by frame. */
+function stepTransitions(ms: number): void {
+  document.ontransitionrun = ({ target }) => {
+    for (const one of (target as Element).getAnimations()) if (one instanceof CSSTransition) one.pause()
+  }
+  for (const transition of document.getAnimations()) {
+    if (!(transition instanceof CSSTransition)) continue
+    const time = Number(transition.currentTime) + ms
+    if (time < Number(transition.effect?.getComputedTiming().endTime)) transition.currentTime = time
+    else transition.finish()
+  }
+}
+
 async function record(page: Page, url: string): Promise<void> {
   let socket: WebSocketRoute | undefined
   let [t, frame] = [0, 0]
@@ -41,6 +54,7 @@ async function record(page: Page, url: string): Promise<void> {
 
   async function film(frames: number, speed: number): Promise<void> {
     for (let i = 0; i < frames; i++) {
+      await page.evaluate(stepTransitions, FRAME_MS)
       await advance((speed * FRAME_MS) / 1000)
       await page.clock.runFor(FRAME_MS)
       await page.screenshot({ path: `${FRAMES}/${String(frame++).padStart(4, '0')}.png`, clip: CLIP })

@@ -277,6 +277,22 @@
   .flat :global(.lanes) {
     display: none;
   }
+  /* On a low screen a structure on the stage takes the height of the lanes, which slide away during the swap. */
+  @media (max-height: 820px), (max-width: 640px) {
+    .page:has(:global(.pictures[data-pane='overlay'])) :global(.timeline .lanes) {
+      height: 0 !important;
+      margin-bottom: 0;
+      visibility: hidden;
+      overflow: clip;
+    }
+    .page:has(:global(.pictures[data-swap])) :global(.timeline .lanes) {
+      overflow: clip;
+      transition:
+        height 400ms,
+        margin-bottom 400ms,
+        visibility 400ms;
+    }
+  }
   /* The lesson is as high as the run and its time line. */
   .learning {
     grid-template-columns: clamp(320px, 25vw, 400px) minmax(0, 1fr);

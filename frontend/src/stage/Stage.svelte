@@ -66,6 +66,8 @@
   const second = $derived.by(() => {
     if (docked || !structures.length || !introduction.shows('overlay')) return false
     if (compares) return ui.presenting && !media.compact && !media.low && !ui.source
+    // On a phone, a second picture would take the height that the timeline frees for the structure.
+    if (media.phone && !ui.presenting && !embedding) return false
     const room = Math.min(width, height, Math.max(width, height) / 2)
     return embedding !== null || (!flat && room >= (media.phone ? 250 : 150))
   })

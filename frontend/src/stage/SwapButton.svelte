@@ -7,7 +7,7 @@
   /** `structures`: the names of what the shown runs build. `brief`: there is room for one word only. */
   let { structures, brief }: { structures: string[]; brief: boolean } = $props()
 
-  const structure = $derived(new Set(structures).size > 1 ? 'overlays' : (structures[0] ?? ''))
+  const structure = $derived(new Set(structures).size > 1 ? 'structures' : (structures[0] ?? ''))
   const other = $derived(ui.pane === 'overlay' ? 'map' : structure)
 </script>
 

@@ -36,6 +36,8 @@ interface Spokes extends Scene {
   /** The links between successive positions, and the shortcuts that are drawn. */
   steps: SeatLink[]
   chords: SeatLink[]
+  /** The nodes that stand inside the circle. */
+  inside: Seat[]
 }
 
 export const RING: Overlay = { ends: 'positions', draw }
@@ -54,7 +56,7 @@ function fit(scene: Scene, { length, deepest }: Ring): Pick<Spokes, 'g' | 'hop' 
   const mark = markAt(half - numbers)
   const named = half - numbers - mark - 3
   if (mark && markAt(named)) return { g: circle(named), hop: 0, foot: named + markAt(named) + 3, font }
-  const hop = Math.min(HOP, Math.min(SPOKE, half / 6) / Math.max(3, deepest))
+  const hop = Math.min(HOP, Math.min(SPOKE, half / 8) / Math.max(3, deepest))
   const foot = half - numbers - 1 - hop * Math.max(3, deepest)
   const radius = Math.max(4, Math.min(foot - 4, half - 10))
   // Names may fit after all, in which case they take the place of the spokes.
@@ -92,7 +94,7 @@ function draw(scene: Scene): Drawing {
   ).filter((chord) => is(chord, LinkKind.shortcut))
   const every = length > ALL_CHORDS ? Math.ceil(all.length / SAMPLE) : 1
   const chords = all.filter((_, i) => i % every === 0)
-  const spokes: Spokes = { ...scene, ...measures, ring, steps, chords }
+  const spokes: Spokes = { ...scene, ...measures, ring, steps, chords, inside: [] }
   const curve = (p: number, q: number): Curve => {
     if (q === (p + 1) % length) return g.step(p)
     if (p !== (q + 1) % length) return g.chord(p, q)
@@ -105,7 +107,7 @@ function draw(scene: Scene): Drawing {
     showsWrong: measures.hop > 0,
     order: [...owner.keys()],
     links: [...steps, ...chords],
-    aside: (nodes, avoid) => placeInside(spokes, owner, nodes, avoid),
+    aside: (nodes, avoid) => (spokes.inside = placeInside(spokes, owner, nodes, avoid)),
     paintGround: (ctx) => paintGround(ctx, spokes, curve),
     paintFocus(ctx, { node }) {
       // A large ring has only a sample of its shortcuts, so the node in focus gets all of its own.
@@ -154,6 +156,7 @@ function placeInside(
   const slots = Math.max(nodes.length, Math.floor((2 * Math.PI * radius) / (36 * scaleOf(scene))))
   const inner = new Circle(g.cx, g.cy, radius, slots)
   const covers = (slot: number): boolean =>
+    coversMiddle(scene, inner.at(slot)) ||
     avoid.some(({ x, y }) => Math.hypot(inner.at(slot).x - x, inner.at(slot).y - y) < 24 * scaleOf(scene))
   const taken = new Set([...Array(slots).keys()].filter(covers).slice(0, slots - nodes.length))
   return nodes.map((node) => {
@@ -269,13 +272,18 @@ function paintNumbers(ctx: CanvasRenderingContext2D, { g, theme, foot, hop, ring
   }
 }
 
-/** A number and what it counts, in the middle of the ring. */
-function paintMiddle(
-  ctx: CanvasRenderingContext2D,
-  { g, theme }: Spokes,
-  figure: string,
-  what: string,
-): void {
+/** Whether a node at this point would cover the text in the middle of the ring. */
+function coversMiddle(scene: Spokes, { x, y }: Point): boolean {
+  const { g, theme } = scene
+  const k = g.radius > 140 ? theme.scale : 1
+  const mark = 9 * scaleOf(scene)
+  return g.radius > 55 && Math.abs(x - g.cx) < 66 * k + mark && Math.abs(y - g.cy - 3 * k) < 20 * k + mark
+}
+
+/** A number and what it counts, in the middle of the ring, unless nodes need that room. */
+function paintMiddle(ctx: CanvasRenderingContext2D, scene: Spokes, figure: string, what: string): void {
+  const { g, theme, inside } = scene
+  if (inside.some((seat) => coversMiddle(scene, seat))) return
   const write = (text: string, font: string, y: number, color: string): void => {
     ctx.font = font
     ctx.strokeText(text, g.cx, y)
