@@ -408,6 +408,7 @@ class RunState(Outgoing):
     measuring: bool = Field(
         False, description="nodes are still finding out which links are good enough to use"
     )
+    measured_at: float = Field(0, description="when the first measurement of links ends; 0: there is none")
     stopped: str = Field("", description="why the run cannot continue from here; empty: it can")
     hunt: Hunt | None = None
     warnings: list[Short] = Field(

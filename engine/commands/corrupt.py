@@ -22,8 +22,8 @@ class Corrupt(NodeCommand):
     title = "Corrupt"
     wording = Wording(
         "[{node}][{nodes}]",
-        "is corrupted[ in its {layer}][, variable {field}]",
-        "was corrupted[ in its {layer}][, variable {field}]",
+        "is corrupted[ in its {layer} layer][ (variable “{field}”)]",
+        "was corrupted[ in its {layer} layer][ (variable “{field}”)]",
         "nodes are corrupted",
     )
     symbol, effect = "corrupted", "fault"

@@ -15,7 +15,7 @@ class Partition(Command):
     """Every link between these nodes and all others fails."""
 
     title = "Partition the network"
-    wording = Wording("the network", "is cut in two", "was cut in two", "cuts")
+    wording = Wording("the network", "is partitioned", "was partitioned", "cuts")
     symbol, effect = "cross", "fault"
     covered_by = (Promise.PARTITION,)
 

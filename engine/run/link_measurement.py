@@ -25,6 +25,11 @@ def measuring_s(run: RunState) -> float:
     return float(SLACK * periods + HANDSHAKE_PERIODS) * float(run.params.get("hello_s", run.round_s))
 
 
+def measured_at(run: RunState) -> float:
+    """When the measurement that begins with the start is over; 0: links are used without being measured."""
+    return measuring_s(run) if run.simulation.by_use else 0.0
+
+
 def is_measuring(run: RunState) -> bool:
     """Whether good links may still be unused because they have not been measured for long enough."""
     if not run.simulation.by_use:

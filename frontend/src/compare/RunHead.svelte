@@ -9,6 +9,7 @@
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { newsOf } from './news'
 
   let { of }: { of: Run } = $props()
 
@@ -29,12 +30,8 @@
       of.scenario?.events?.findLast((event) => event.do === 'note' && (event.t ?? 0) <= run.present)?.text,
   )
 
-  /** The run's headline, unless the run is calm. */
-  const news = $derived.by(() => {
-    const { topic = 'correct', figure: counted, word = '', detail = '' } = of.headline ?? {}
-    const isCalm = ['correct', 'partlyJudged', 'unjudged', 'moving', 'replaying'].includes(topic)
-    return isCalm ? '' : counted?.value ? `${counted.value} ${word.toLowerCase()}` : `${word}, ${detail}`
-  })
+  const roomy = $derived(comparison.runs.length === 2 && !media.compact && !ui.presenting)
+  const news = $derived(newsOf(of.headline, publication, roomy))
 
   function askWhy(): void {
     comparison.inspect(of)
@@ -58,11 +55,12 @@
         </button>
       {/if}
     </div>
-    {#if problem}<p class="problem">{problem}</p>{:else if comparison.runs.length === 2 && !media.compact}<p
-        class="mute"
-      >
-        {news || (of.protocol?.summary ?? '')}
-      </p>{/if}
+    {#if problem}<p class="problem">{problem}</p>{/if}
+    {#if news || (!roomy && !problem)}
+      <p class={['news', !roomy && 'brief']} data-testid="news">{news}</p>
+    {:else if !problem}
+      <p class="mute">{of.protocol?.summary ?? ''}</p>
+    {/if}
   </div>
   <p class="figure">
     {#if behind}
@@ -112,8 +110,15 @@
     border-bottom: 2px solid var(--ink);
     margin-bottom: -2px;
   }
-  .problem {
+  .problem,
+  .news {
     color: var(--wrong-ink);
+  }
+  /* The line is kept while it is empty, so that the maps stay level. */
+  .brief {
+    min-height: 1.2em;
+    line-height: 1.2;
+    font-weight: 650;
   }
   .who p {
     text-wrap: pretty;
@@ -136,9 +141,6 @@
     --t6: 132px;
     --t3: clamp(19px, 3vw, 40px);
   }
-  .large .mute {
-    display: none;
-  }
   @media (max-width: 640px) {
     header {
       min-height: 44px;
@@ -148,6 +150,9 @@
       display: flex;
       align-items: baseline;
       gap: 6px;
+    }
+    .brief {
+      font-size: var(--t0);
     }
     .figure b {
       font-size: 32px;

@@ -61,7 +61,7 @@
       title: `The router is off, and ${isHealed ? 'the network has healed' : 'nobody is told'}.`,
       text: isHealed
         ? 'Green marks the routers that have corrected their information, and the pink trail is the latest report. Send another report to see which route it takes now.'
-        : 'Its neighbours notice only its silence. Amber marks the routers whose information is out of date, and the stopwatch counts the seconds until the network has healed. Until then, a report can miss subscribers.',
+        : 'Its neighbours notice only its silence. Amber marks routers with outdated information, and the stopwatch times the healing. Meanwhile a report can miss subscribers, or be sent over every link, which turns the map pink.',
       action: 'Send a report',
       next: isHealed && !sending ? () => void reportAgain() : null,
     }),

@@ -21,7 +21,7 @@
   const caption = $derived<Caption>(
     (chapter !== 'fault' && later) || {
       title: 'These routers in Leipzig pass messages on by radio.',
-      text: 'One router publishes a weather report. The filled dots are subscribers: they have asked for such reports. The square is the root, around which the others organise themselves. The report passes through the router marked in blue.',
+      text: `Routers take turns to publish weather reports. The filled dots are subscribers: they have asked for such reports. The square is the root, around which the others organise themselves. ${marked || chapter !== 'fault' ? 'A report passed through the router marked in blue.' : 'Watch the pink trail to see the route of a report.'}`,
       other: { label: 'Watch it grow from nothing', run: () => void opening.growFromNothing() },
       action: `Switch ${media.phone ? 'the marked' : 'this'} router off.`,
       next: chapter === 'fault' && marked ? () => void act({ do: 'fail-node', node: marked }) : null,

@@ -63,8 +63,8 @@ describe('the latest publication', () => {
 
   it('counts those that were out of reach apart', () => {
     expect(publicationSentence(published(2, 1, { out_of_reach: ['n1'] }))).toMatchObject({
-      text: 'Last message reached 1 of 1 subscriber with 38 sends.',
-      more: 'It also reached 1 other node.',
+      text: 'Last message reached 1 of 1 subscriber in reach with 38 sends.',
+      more: '1 subscriber was out of reach. It also reached 1 other node.',
     })
     expect(publicationSentence(published(0, 0, { out_of_reach: ['a'], kept: ['a'] }))).toMatchObject({
       text: 'No subscriber was in reach of the last message.',

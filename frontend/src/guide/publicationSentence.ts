@@ -17,7 +17,7 @@ export function publicationSentence(p: Publication): Sentence {
   if (p.final)
     return {
       glyph,
-      text: `Last message reached ${arrived} of ${subscribers(expected)} with ${sendsText(p)}.`,
+      text: `Last message reached ${arrived} of ${subscribers(expected)}${p.out_of_reach.length ? ' in reach' : ''} with ${sendsText(p)}.`,
       ...others(p),
     }
   const more = [
@@ -48,7 +48,9 @@ function deliveredAgain(p: Publication): Sentence {
 function others(p: Publication): Pick<Sentence, 'more'> {
   const { arrived, kept } = outcomeOf(p)
   const [got, waiting] = [Object.keys(p.delivered).length - arrived, p.kept.length - kept]
+  const away = p.out_of_reach.length
   const more = [
+    away > waiting ? `${subscribers(away)} ${away === 1 ? 'was' : 'were'} out of reach.` : '',
     got ? `It also reached ${plural(got, 'other node')}.` : '',
     waiting ? `It is kept for ${subscribers(waiting)} out of reach.` : '',
   ].filter(Boolean)

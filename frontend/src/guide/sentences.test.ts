@@ -66,6 +66,21 @@ describe('the state of the network', () => {
     )
   })
 
+  it('claims self-healing only if no command followed the fault', () => {
+    const cause = { t: 62, subject: 'a', past: 'was corrupted', effect: 'fault' as const }
+    const claims = (more: number): boolean | undefined => {
+      const stopwatch = { phase: 'legitimate' as const, cause, more, start: 62, stop: 69 }
+      const [first] = stateSentences(
+        { ...healed, stopwatch },
+        ring,
+        { ...promised, state: 'unpromised' },
+        'correct',
+      )
+      return first?.more?.includes('has healed')
+    }
+    expect([0, 1].map(claims)).toEqual([true, false])
+  })
+
   it('tells who has lost its place from who needs a number', () => {
     expect(said({ wrong: 209, lost: 1, learning: 208 })).toEqual([
       '1 router has not noticed yet.',

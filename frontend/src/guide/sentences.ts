@@ -84,9 +84,11 @@ function nothingWrong(s: Summary, kind: Kind, outlook: Outlook | null, topic: To
     topic === 'correct'
       ? { glyph: 'ok', text: `${nodes}, all correct.` }
       : { glyph: 'forwards', text: `${nodes}, with no wrong variable now.` }
-  return outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
-    ? [{ ...sentence, more: 'It has healed, although this protocol does not promise that.' }]
-    : [sentence]
+  if (outlook?.state !== 'unpromised' || s.stopwatch.cause?.effect !== 'fault') return [sentence]
+  const more = s.stopwatch.more
+    ? 'Further commands followed the fault. This protocol does not promise to heal by itself.'
+    : 'It has healed, although this protocol does not promise that.'
+  return [{ ...sentence, more }]
 }
 
 function apart({ parts }: Summary, rooted: boolean): Sentence[] {

@@ -52,7 +52,14 @@ function pageAt({ scenario, protocol, layers, samples }: Case, moment: Moment) {
   for (const [name, values] of Object.entries(columns)) state[columnOf(name)!].set(values)
   for (const [time, wrong] of samples) if (time <= t) addSample(curves, time, Int32Array.from(wrong))
   Object.assign(state.healing, divideLayers(layers, protocol))
-  const watch = replayStopwatch(curves, scenario.events ?? [], t, { name: (id) => id, indexOf: () => -1 })
+  const watch = replayStopwatch(
+    curves,
+    scenario.events ?? [],
+    t,
+    { name: (id) => id, indexOf: () => -1 },
+    0,
+    moment.state.measured_at,
+  )
   const model = { world: worldOf(ids, []), state, curves, flights: createFlights(1), columns: [], frame: 0 }
   const summary = summarise(model, protocol.layers, [], watch.read())
   const deliveryRatio = new DeliveryRatio()
@@ -106,6 +113,7 @@ it.each(['psvr', 'psvr2', 'shen'])(
 it('says that links are measured, and never calls a connected network split meanwhile', () => {
   const words = wordsOf('quality', 0, 60)
   expect([words[0], words.at(-1)]).toEqual(['Measuring links', 'All correct'])
+  expect(seen.get('quality')!.findLast(({ t }) => t < 60)?.detail).toBe('after the start')
   expect(wordsOf('quality', 0, 22)).toEqual(['Measuring links'])
   expect(words.filter((word) => /Isolated|Partitions/.test(word))).toEqual([])
 })

@@ -61,6 +61,7 @@ const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
   [/Why did (\d+) of (\d+) miss it/, (f, a, b) => a === f.lost && b === f.due],
   [/(\d+) of (\d+) missed it so far/, (f, a, b) => a <= f.lost && b === f.due],
   [/(\d+) subscribers? missed it/, (f, a) => a <= f.lost],
+  [/(\d+) subscribers? (?:was|were) out of reach/, (f, a) => a === f.out_of_reach.length],
   [/kept for (\d+) subscribers? out of reach/, (f, a) => a <= f.out_of_reach.length],
   [/(?:on its way to|kept for) (\d+) of (\d+)/, (f, a, b) => a <= f.due - f.had && b === f.due],
   [/(?:on its way to|kept for) (\d+)/, (f, a) => a <= f.due - f.had],

@@ -9,9 +9,11 @@
   import { exposeTimes } from '../state/hook'
   import { media } from '../util/media.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { WINDOW_S } from '../run/measures/deliveryRatio'
+  import { countsFrom } from '../run/measures/stopwatch'
   import type { Mark } from '../run/model'
   import { run } from '../run/run.svelte'
-  import { session } from '../run/session.svelte'
+  import { session, type Lane } from '../run/session.svelte'
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
   import Branches from './Branches.svelte'
@@ -55,7 +57,7 @@
       run.state.replaying === null,
   )
   // A node that uses no link yet is correct by itself, which deserves no tick.
-  const layers = $derived(
+  const layers = $derived<Lane[]>(
     session.lanes?.labels() ??
       (run.summary?.layers ?? []).map((layer) =>
         layer.sign === 'ok' && run.headline?.topic === 'measuring'
@@ -64,6 +66,9 @@
       ),
   )
   const delivers = $derived(run.offers('publish') && !session.lanes)
+  const someOutOfReach = $derived(
+    run.publications.some((p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S),
+  )
   // While a network starts, commands are no faults to recover from.
   const recovery = $derived(run.summary?.stopwatch.start && !session.lanes ? run.state?.recovery : null)
 
@@ -129,10 +134,11 @@
     }),
   )
 
-  /** How long a layer took to recover from the latest fault; if the fault did not reach it: since when it is correct. */
+  /** How long a layer took to recover, if that counts from the stopwatch's start; otherwise since when it is correct. */
   function took(layer: number, since: number): string {
     const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
-    if (!seconds || typeof rounds !== 'number') return `${media.narrow ? '' : 'since '}${clock(since, 0)}`
+    if (!seconds || typeof rounds !== 'number' || !countsFrom(run.summary?.stopwatch, recovery?.t))
+      return `${media.narrow ? '' : 'since '}${clock(since, 0)}`
     if (media.narrow) return durationText(seconds)
     return `${durationText(seconds)}, ${plural(rounds, 'round')}`
   }
@@ -140,7 +146,7 @@
   function wellSince(layer: number, since: number): string {
     const seconds = recovery?.seconds[layer]
     if (!recovery || !seconds) return `All correct since ${clock(since, 1)}`
-    const cause = recovery.t > 0 ? `the latest fault, at ${clock(recovery.t, 1)}` : 'the start'
+    const cause = recovery.t > 0 ? `the latest change, at ${clock(recovery.t, 1)}` : 'the start'
     return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}`
   }
 
@@ -235,7 +241,11 @@
               style:top="{lane.top}px"
               style:height="{lane.height}px"
             >
-              <GlyphIcon name={layer.sign} size={15} />
+              {#if layer.meaning}
+                <span class="sign" role="img" aria-label={layer.meaning} title={layer.meaning}>
+                  <GlyphIcon name={layer.sign} size={15} />
+                </span>
+              {:else}<GlyphIcon name={layer.sign} size={15} />{/if}
               <b>{layer.title}</b>
               {#if layer.wrong > 0}
                 <span class="cnt">{count(layer.wrong)}</span>{#if !media.narrow}<span class="since">
@@ -255,7 +265,7 @@
           class="lab"
           style:top="{geometry.delivery.top}px"
           style:height="{geometry.delivery.height}px"
-          title="Share of subscribers that got the publications of the last minute. Publications in transit or kept for later do not count yet"
+          title="Share of the subscribers in reach that got the publications of the last minute. Publications in transit or kept for later do not count yet"
           data-testid="delivery"
         >
           <GlyphIcon name="delivered" size={15} />
@@ -266,7 +276,9 @@
             </span>{#if !media.narrow}<span class="since">
                 of {count(run.delivery.expected)}{run.delivery.kept
                   ? `, ${count(run.delivery.kept)} kept`
-                  : ''}
+                  : someOutOfReach
+                    ? ' in reach'
+                    : ''}
               </span>{/if}
           {:else}<span class="since">{run.delivery}</span>{/if}
         </div>
@@ -370,6 +382,9 @@
     font-weight: 550;
     white-space: normal;
     line-height: 0.92;
+  }
+  .sign {
+    display: flex;
   }
   .cnt {
     font-weight: 650;

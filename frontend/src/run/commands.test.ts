@@ -15,13 +15,13 @@ describe('a command', () => {
     [{ do: 'corrupt', node: '*', layer: '*' }, 'every node was corrupted', 'every node is corrupted'],
     [
       { do: 'corrupt', node: 'a', layer: 'tree' },
-      'A was corrupted in its tree',
-      'A is corrupted in its tree',
+      'A was corrupted in its tree layer',
+      'A is corrupted in its tree layer',
     ],
     [
       { do: 'corrupt', node: '*', layer: 'filters', field: 'held' },
-      'every node was corrupted in its filters, variable held',
-      'every node is corrupted in its filters, variable held',
+      'every node was corrupted in its filters layer (variable “held”)',
+      'every node is corrupted in its filters layer (variable “held”)',
     ],
     [{ do: 'set-loss', loss: 0.125 }, 'the loss was set to 12.5 %', 'the loss is set to 12.5 %'],
     [
@@ -103,7 +103,7 @@ describe('marks', () => {
       ['storm', 'a storm begins, for 20 s', 25],
       ['loss', 'a burst of 50 % loss at A, B begins, for 4 s', 34],
       ['corrupted', 'a group of 20 % is corrupted', undefined],
-      ['corrupted', 'the group s* is corrupted in its tree', undefined],
+      ['corrupted', 'the group s* is corrupted in its tree layer', undefined],
       ['corrupted', 'every node is corrupted', undefined],
       ['cross', 'a random router fails', undefined],
       ['cross', 'the central node fails', undefined],

@@ -63,7 +63,7 @@ function valueOf(event: ScenarioEvent, field: string, name: Name): string | null
     case 'link':
       return (event.link ?? []).map(name).join(event.oneway ? ' → ' : ' – ')
     case 'layer':
-      return value === '*' ? null : String(value)
+      return value === '*' ? null : value === 'pubsub' ? 'pub/sub' : String(value)
     case 'loss':
     case 'share':
       return percent(Number(value))

@@ -26,7 +26,7 @@ import { run, type TrackAddress } from './run.svelte'
 import type { ScenarioEvent, Variant } from './scenario'
 
 /** What stands beside a lane of the time line. */
-export type Lane = Omit<Summary['layers'][number], 'sign'> & { sign: Glyph }
+export type Lane = Omit<Summary['layers'][number], 'sign'> & { sign: Glyph; meaning?: string }
 
 const now = (): number => performance.now() / 1000
 

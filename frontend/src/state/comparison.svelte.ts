@@ -1,7 +1,7 @@
 /** The tracks of the session: `run`, and those compared with it, each with a connection of its own. */
 import { untrack } from 'svelte'
 import { onTick } from './animationLoop'
-import { headlineOf, type Headline } from '../run/measures/headline'
+import { headlineOf, headlineText, type Headline } from '../run/measures/headline'
 import { sameLink } from '../run/network'
 import { Run, run, type Selection } from '../run/run.svelte'
 import { session, type Lane } from '../run/session.svelte'
@@ -127,12 +127,14 @@ class Comparison {
       const { session: id, summary } = one
       const layers = summary?.layers ?? []
       const wrong = layers.reduce((sum, layer) => sum + layer.wrong, 0)
+      const headline = this.headlineOf(one)
       return {
         name: id, // titles may be equal
         title: this.titles[k] ?? '',
         wrong,
         since: wrong || !summary?.checked ? null : Math.max(...layers.map(({ since }) => since ?? 0)),
-        sign: this.headlineOf(one)?.glyph ?? 'unchecked',
+        sign: headline?.glyph ?? 'unchecked',
+        meaning: headline ? headlineText(headline) : 'Starting',
       }
     })
   }

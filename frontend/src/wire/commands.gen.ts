@@ -45,8 +45,8 @@ export const COMMANDS = {
   "corrupt": {
     "title": "Corrupt",
     "subject": "[{node}][{nodes}]",
-    "present": "is corrupted[ in its {layer}][, variable {field}]",
-    "past": "was corrupted[ in its {layer}][, variable {field}]",
+    "present": "is corrupted[ in its {layer} layer][ (variable “{field}”)]",
+    "past": "was corrupted[ in its {layer} layer][ (variable “{field}”)]",
     "many": "nodes are corrupted",
     "symbol": "corrupted",
     "effect": "fault",
@@ -290,8 +290,8 @@ export const COMMANDS = {
   "partition": {
     "title": "Partition the network",
     "subject": "the network",
-    "present": "is cut in two",
-    "past": "was cut in two",
+    "present": "is partitioned",
+    "past": "was partitioned",
     "many": "cuts",
     "symbol": "cross",
     "effect": "fault",

@@ -1368,6 +1368,8 @@ export interface RunState {
   flooded: Flooded | null;
   /** nodes are still finding out which links are good enough to use */
   measuring: boolean;
+  /** when the first measurement of links ends; 0: there is none */
+  measured_at: number;
   /** why the run cannot continue from here; empty: it can */
   stopped: string;
   hunt: Hunt | null;

@@ -12,7 +12,7 @@ from backend.live.explanations import outlook_of
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN, describe
 from engine.run import views
-from engine.run.link_measurement import is_measuring
+from engine.run.link_measurement import is_measuring, measured_at
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -63,7 +63,11 @@ def case(title, document):
             {
                 "t": run.now,
                 "columns": views.node_columns(run.simulation),
-                "state": {"outlook": outlook and outlook.model_dump(), "measuring": is_measuring(run)},
+                "state": {
+                    "outlook": outlook and outlook.model_dump(),
+                    "measuring": is_measuring(run),
+                    "measured_at": measured_at(run),
+                },
                 "publications": [run_messages.publication(run, p).model_dump() for p in run.publications],
                 "reached": history.reached(run).model_dump(),
             }

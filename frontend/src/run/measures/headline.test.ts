@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Outlook, Publication } from '../../wire/messages.gen'
 import { DeliveryRatio } from './deliveryRatio'
-import { factsOf, headlineOf, type Facts } from './headline'
+import { factsOf, headlineOf, headlineText, type Facts } from './headline'
 import { quietFacts } from './headlineFixture'
 import { Stopwatch, type Cause, type Reading } from './stopwatch'
 import type { Summary } from './summary'
@@ -110,6 +110,20 @@ it.each([
   )
   expect(`${figure?.value} ${word}`).toBe(text)
   expect(detail).toContain('5.0 s after a failed')
+})
+
+it('says when errors appeared without a command, and blames only a radio that loses messages', () => {
+  const summary = summaryOf({ ...reading('legitimate'), start: 50 }, [6])
+  const said = (state: Outlook['state']): string =>
+    headlineText(headlineOf(quietFacts(summary, { ...promised, state })))
+  expect(said('lossy')).toBe('All correct: after a lost message or a change of links at 00:50')
+  expect(said('promised')).toBe('All correct: after errors appeared at 00:50')
+})
+
+it('says that the count of a start is about the tree', () => {
+  const layers = [{ name: 'tree', title: 'Tree', sign: 'bad' as const, wrong: 6, since: null }]
+  const summary = summaryOf(reading('growing'), [6], { joined: 0, layers })
+  expect(headlineOf(quietFacts(summary, promised)).detail).toBe('0 of 6 nodes in the tree')
 })
 
 const publication = (number: number, t: number, more: Partial<Publication> = {}): Publication =>

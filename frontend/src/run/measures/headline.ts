@@ -88,7 +88,7 @@ const RULES = {
       stopwatch.cause?.spreads !== undefined &&
       (state === 'promised' || (state === 'lossy' && !lost)) && {
         word: `${stopwatch.cause.spreads} spreading`,
-        detail: since(f.summary),
+        detail: since(f),
         glyph: 'learning',
       }
     )
@@ -96,44 +96,45 @@ const RULES = {
   wrong: (f) =>
     isWrong(f) && {
       word: wordWhileWrong(f),
-      detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : since(f.summary),
+      detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : since(f),
       glyph: 'bad',
     },
-  missed: ({ missed, missedLatest, summary }) =>
-    missed + missedLatest > 0 &&
+  missed: (f) =>
+    f.missed + f.missedLatest > 0 &&
     counted(
-      Math.max(missed, missedLatest),
+      Math.max(f.missed, f.missedLatest),
       'Delivery missed',
       'Deliveries missed',
-      `${missed ? 'in the last minute' : 'by the last message'}${settled(summary)}`,
+      `${f.missed ? 'in the last minute' : 'by the last message'}${settled(f)}`,
       'missed',
     ),
-  duplicates: ({ duplicates, summary }) =>
-    duplicates > 0 &&
+  duplicates: (f) =>
+    f.duplicates > 0 &&
     counted(
-      duplicates,
+      f.duplicates,
       'Duplicate delivery',
       'Duplicate deliveries',
-      `of the last message${settled(summary)}`,
+      `of the last message${settled(f)}`,
       'duplicates',
     ),
   failure: ({ failure }) => failure !== '' && plain('Counterexample', failure, 'bad'),
   // The partitions would give the hidden fault away.
   hunting: ({ hunting }) => hunting && plain('Find the fault', 'a fault was hidden', 'unchecked'),
-  partitions: ({ summary: s }) => {
+  partitions: (f) => {
+    const s = f.summary
     if (s.parts.length < 2) return false
     const isolated = s.parts.filter(({ size }) => size === 1).length
-    const others = settled(s)
+    const others = settled(f)
     return isolated >= s.parts.length - 1
       ? counted(isolated, 'Isolated node', 'Isolated nodes', `without a usable link${others}`, 'dead')
       : counted(s.parts.length, '', 'Partitions', `that cannot reach each other${others}`, 'dead')
   },
   ended: ({ ended }) => ended && plain('Run ended', 'it has reached its time limit', 'halt'),
   unjudged: (f) => isUnjudged(f) && shareOfDeliveries('Running', f),
-  partlyJudged: ({ summary: s }) =>
-    s.judgedUpTo !== undefined && {
-      word: `${s.judgedUpTo} correct`,
-      detail: `after ${causeOf(s)}; higher layers are not checked`,
+  partlyJudged: (f) =>
+    f.summary.judgedUpTo !== undefined && {
+      word: `${f.summary.judgedUpTo} correct`,
+      detail: `after ${causeOf(f)}; higher layers are not checked`,
       glyph: 'unchecked',
     },
 } satisfies Record<string, Rule>
@@ -145,7 +146,13 @@ export function headlineOf(facts: Facts): Headline {
     const statement = rule(facts)
     if (statement) return { topic, ...statement }
   }
-  return { topic: 'correct', word: 'All correct', detail: `after ${causeOf(facts.summary)}`, glyph: 'ok' }
+  return { topic: 'correct', word: 'All correct', detail: `after ${causeOf(facts)}`, glyph: 'ok' }
+}
+
+/** The headline in one line, without the stopwatch's time. */
+export function headlineText({ word, detail, figure }: Headline): string {
+  const number = figure?.value ? `${figure.value}${figure.unit && ` ${figure.unit}`} ` : ''
+  return `${word}: ${number}${detail}`
 }
 
 const isUnjudged = ({ summary }: Facts): boolean => summary.stopwatch.phase === 'unjudged'
@@ -171,31 +178,37 @@ const shareOfDeliveries = (word: string, { delivery }: Facts): Statement => ({
   figure: deliveredShare(delivery),
 })
 
-function causeOf({ stopwatch: { cause, start } }: Summary): string {
-  return cause ? `${cause.subject} ${cause.past}` : start ? 'something went wrong' : 'the start'
+function causeOf({ summary, outlook, hunting }: Facts): string {
+  const { cause, start } = summary.stopwatch
+  if (cause) return `${cause.subject} ${cause.past}`
+  if (!start) return 'the start'
+  const isRadio = outlook?.state === 'lossy' && !hunting
+  return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(start, 0)}`
 }
 
-function since(s: Summary): string {
-  const { more } = s.stopwatch
-  return `since ${causeOf(s)}${more ? ` and ${plural(more, 'more change')}` : ''}`
+function since(f: Facts): string {
+  const { more } = f.summary.stopwatch
+  return `since ${causeOf(f)}${more ? `, followed by ${plural(more, 'more change')}` : ''}`
 }
 
 /** Keeps the time to heal on the screen while another number is the large one. */
-function settled(s: Summary): string {
-  const { cause, start, stop } = s.stopwatch
-  return cause && stop !== null && !s.judgedUpTo
-    ? `; nodes correct ${durationText(stop - start)} after ${causeOf(s)}`
+function settled(f: Facts): string {
+  const { cause, start, stop } = f.summary.stopwatch
+  return cause && stop !== null && !f.summary.judgedUpTo
+    ? `; nodes correct ${durationText(stop - start)} after ${causeOf(f)}`
     : ''
 }
 
 /** How far a network that starts has got. */
 function progress({ layers, joined, alive, parts }: Summary): string {
   const layer = layers.findLast(({ wrong }) => wrong > 0)
-  const growsTree = joined < alive && layers.some(({ name }) => name === 'tree')
+  const hasTree = layers.some(({ name }) => name === 'tree')
+  const growsTree = joined < alive && hasTree
   if (layer && !growsTree)
     return `${plural(layer.wrong, `${layer.title.toLowerCase()} value`)} still to correct`
-  const within = parts.length > 1 ? ` within ${count(parts.length)} partitions` : ''
-  return `${count(joined)} of ${plural(alive, 'node')} connected${within}`
+  if (!hasTree) return `${plural(alive, 'node')} switched on`
+  const trees = parts.length > 1 ? `the trees of ${count(parts.length)} partitions` : 'the tree'
+  return `${count(joined)} of ${plural(alive, 'node')} in ${trees}`
 }
 
 /** The name that the checker gives a scenario, with the kind of failure. */

@@ -42,8 +42,9 @@ export function replayStopwatch(
   until: number,
   names: Names,
   movesUntil = 0,
+  measuredAt = 0,
 ): Stopwatch {
-  const watch = new Stopwatch(movesUntil, curves.layers.length > 0)
+  const watch = new Stopwatch(movesUntil, curves.layers.length > 0, measuredAt)
   const causes = events
     .toSorted(byTime)
     .map((event) => causeOf(event, names))

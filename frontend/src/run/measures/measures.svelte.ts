@@ -125,6 +125,8 @@ export class Measures {
   summarise(): void {
     const { model, protocol, looksBack } = this.run
     const { t } = model.state
+    // The history may have arrived before the state.
+    if (this.stopwatch.measuredAt !== (this.run.state?.measured_at ?? 0)) this.replay()
     this.summaryStale = false
     if (this.marksStale) this.updateMarks()
     this.delivery = this.deliveryRatio.at(t) ?? this.deliveryRatio.why(t)
@@ -149,7 +151,14 @@ export class Measures {
 
   private stopwatchAt(t: number): Stopwatch {
     const { run } = this
-    return replayStopwatch(run.model.curves, run.events, t, run, movesUntil(run.scenario))
+    return replayStopwatch(
+      run.model.curves,
+      run.events,
+      t,
+      run,
+      movesUntil(run.scenario),
+      run.state?.measured_at,
+    )
   }
 
   /** The stopwatch as it stood at the moment shown. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Effect } from '../model'
-import { Stopwatch } from './stopwatch'
+import { countsFrom, Stopwatch } from './stopwatch'
 
 const fault = (t: number, subject = 'a', effect: Effect = 'fault') => ({ t, subject, past: 'failed', effect })
 
@@ -13,6 +13,21 @@ describe('the stopwatch', () => {
     watch.sample(9.4, false)
     watch.sample(9.5, false)
     expect(watch.read()).toMatchObject({ phase: 'legitimate', start: 0, stop: 9.4, cause: null })
+  })
+
+  it('counts the measurement of links as part of the start', () => {
+    const watch = new Stopwatch(0, true, 50)
+    watch.sample(0.5, false)
+    watch.cause(fault(20, 'a', 'change'))
+    watch.sample(20.1, true)
+    watch.sample(21, false)
+    watch.sample(45, true)
+    expect(watch.read()).toMatchObject({ phase: 'growing', start: 0, cause: null })
+    watch.sample(77, false)
+    expect(watch.read()).toMatchObject({ phase: 'legitimate', start: 0, stop: 77 })
+    watch.sample(200, true)
+    expect(watch.read()).toMatchObject({ phase: 'healing', start: 200 })
+    expect([200, 120, undefined].map((t) => countsFrom(watch.read(), t))).toEqual([true, false, false])
   })
 
   it('starts with the fault, not with its first visible effect', () => {

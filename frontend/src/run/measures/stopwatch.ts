@@ -39,6 +39,10 @@ const EFFECT_S = 10
 /** A command without a duration causes errors within this time or never, virtual s. */
 const PROMPT_S = 1
 
+/** Whether a duration that counts from time `t` can be compared with the reading. */
+export const countsFrom = (reading: Reading | undefined, t = NaN): boolean =>
+  reading !== undefined && Math.abs(reading.start - t) < 0.05
+
 export class Stopwatch {
   private reading: Reading = { phase: 'growing', cause: null, more: 0, start: 0, stop: null }
   /** Commands since it stopped, which may yet cause errors. */
@@ -50,10 +54,12 @@ export class Stopwatch {
   /**
    * `movesUntil`: when nodes have arrived that move from the start; Infinity: never.
    * `judged`: whether samples say if anything is wrong.
+   * `measuredAt`: when the links have been measured. Until then nodes are correct without links, and the start goes on.
    */
   constructor(
     private movesUntil = 0,
     private readonly judged = true,
+    readonly measuredAt = 0,
   ) {
     if (movesUntil > 0 || !judged) this.reading = { ...this.reading, phase: 'unjudged' }
   }
@@ -73,6 +79,7 @@ export class Stopwatch {
     // Publishing changes no variable, so it causes no errors.
     if (cause.t <= 0 || cause.effect === 'none') return
     const { reading } = this
+    if (!reading.start && cause.t < this.measuredAt && cause.effect !== 'fault') return
     if (reading.stop !== null) {
       this.recentCauses.push(cause)
       if (this.recentCauses.length > 64) this.recentCauses.shift()
@@ -111,7 +118,7 @@ export class Stopwatch {
         // A command that lasts may cause errors late: then count from the first error.
         const start = t - cause.t < EFFECT_S ? cause.t : t
         this.reading = { phase: 'healing', cause, more: causes.length - 1, start, stop: null }
-      } else if (t - reading.stop < EFFECT_S)
+      } else if (t - Math.max(reading.stop, reading.start ? 0 : this.measuredAt) < EFFECT_S)
         this.reading = { ...reading, phase: reading.start ? 'healing' : 'growing', stop: null }
       else this.reading = { phase: 'healing', cause: null, more: 0, start: t, stop: null }
       this.recentCauses = []

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest'
+import type { Headline } from '../run/measures/headline'
+import type { Deliveries } from '../run/measures/outcome'
+import { newsOf } from './news'
+
+const correct: Headline = { topic: 'correct', word: 'All correct', detail: 'after the start', glyph: 'ok' }
+const healing: Headline = { topic: 'wrong', word: 'Healing', detail: 'since a failed', glyph: 'bad' }
+const toA: Deliveries = {
+  expected: ['a', 'b'],
+  delivered: { a: { t: 1, hops: 1 } },
+  on_its_way: [],
+  kept: [],
+}
+
+it('names a miss whatever the headline and the room', () => {
+  for (const headline of [null, correct, healing])
+    for (const roomy of [false, true]) {
+      expect(newsOf(headline, toA, roomy)).toBe('reached 1 of 2')
+      expect(newsOf(headline, { ...toA, kept: ['b'] }, roomy)).toBe('reached 1 of 2 so far')
+    }
+})
+
+it('otherwise gives the headline, unless the run is calm', () => {
+  const travelling = { ...toA, on_its_way: ['b'] }
+  expect(newsOf(correct, travelling, false)).toBe('')
+  expect(newsOf(healing, travelling, false)).toBe('Healing')
+  expect(newsOf(healing, undefined, true)).toBe('Healing, since a failed')
+})

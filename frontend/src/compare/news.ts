@@ -1,0 +1,17 @@
+/** What the head of a compared run says beside its cost, so that a run that fails does not just look cheap. */
+import type { Headline, Topic } from '../run/measures/headline'
+import { outcomeOf, reachedText, type Deliveries } from '../run/measures/outcome'
+
+const CALM: readonly Topic[] = ['correct', 'partlyJudged', 'unjudged', 'moving', 'replaying']
+
+/** A miss of the publication shown, or else the headline (with its detail if `roomy`); empty: all is well. */
+export function newsOf(headline: Headline | null, shown: Deliveries | undefined, roomy: boolean): string {
+  const { missed = 0, kept = 0 } = shown ? outcomeOf(shown) : {}
+  if (shown && missed + kept > 0) return `reached ${reachedText(shown)}`
+  if (!headline || CALM.includes(headline.topic)) return ''
+  const { topic, figure, word, detail } = headline
+  // These misses belong to other publications than the one whose cost is shown.
+  if (topic === 'missed' && shown && !roomy) return `${figure?.value} missed recently`
+  if (figure?.value) return `${figure.value} ${word.toLowerCase()}`
+  return roomy ? `${word}, ${detail}` : word
+}
