@@ -44,6 +44,7 @@ test('compared maps are tinted on one scale, with the numbers of the report', as
   const legend = page.getByRole('group', { name: 'Tint', exact: true })
   await expect(legend).toContainText(kB(Math.max(...psvr)))
   await expect.poll(() => reachesTop(page)).toEqual([false, true])
+  await page.getByRole('button', { name: 'Metrics', exact: true }).click()
   const row = page.getByRole('row', { name: /^Bytes of the busiest node/ })
   await expect(row.getByRole('cell')).toHaveText([flooding, psvr].map((bytes) => kB(Math.max(...bytes))))
 
