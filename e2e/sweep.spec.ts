@@ -145,7 +145,7 @@ test.describe('a sweep', () => {
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
     const finding = page.getByTestId('finding')
     await expect(finding).toHaveText(
-      /^Delivery ratio falls from\s100\s% to\s[\d.]+\s% as loss grows from\s0 to\s0.5$/,
+      /^Delivery ratio falls from\s100\s% to\s[\d.]+\s% as loss grows from\s0\s% to\s50\s%$/,
     )
     await expect(page.getByTestId('finding-details')).toContainText('±')
     const answer = await finding.innerText()

@@ -21,6 +21,11 @@ export interface Dimension {
 
 type Title = (path: string) => { title: string; unit: string }
 
+/** Loss is a share from 0 to 1 in a document, and is shown in per cent. */
+export const isShare = (path: string): boolean => path.endsWith('.loss')
+
+export const asPercent = (share: number): string => `${formatNumber(Number((100 * share).toPrecision(12)))} %`
+
 export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
   return axes.flatMap((axis) => {
     const [first, ...others] = plainAxes(axis)
@@ -33,7 +38,9 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
     )
     const values = inRows(first, raw)
     const { title: name, unit } = title(first.path)
-    const rounded = 'values' in first ? own : brief(raw, own)
+    const numeric = raw.every((v) => typeof v === 'number') && !('labels' in first && first.labels)
+    const plain = 'values' in first ? own : brief(raw, own)
+    const rounded = numeric && isShare(first.path) ? plain.map((text) => asPercent(Number(text))) : plain
     const told = others.filter((other) => !inProportion(raw, valuesOf(other)))
     const names = rounded.map((text, i) =>
       [text, ...told.map((o) => `with ${title(o.path).title.toLowerCase()} ${labelOf(o, i)}`)].join(' '),
@@ -45,7 +52,7 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
         (other) => title(other.path).title.toLowerCase() + (told.includes(other) ? '' : ' in proportion'),
       ),
       unit,
-      numeric: raw.every((v) => typeof v === 'number') && !('labels' in first && first.labels),
+      numeric,
       values,
       names,
     }

@@ -340,9 +340,9 @@ describe('from the summary to a chart', () => {
     }
     const early = summaryOfDots(dots, dims, 'hops_per_delivery')
     expect(early.points.map((p) => pointName(p.values, dims))).toEqual([
-      'mean_degree 8, loss 0, PSVR',
-      'mean_degree 8, loss 0, Shen',
-      'mean_degree 30, loss 0.2, Shen',
+      'mean_degree 8, loss 0 %, PSVR',
+      'mean_degree 8, loss 0 %, Shen',
+      'mean_degree 30, loss 20 %, Shen',
     ])
     const cells = cellsOf(early, dims, view)
     expect(cells.map((c) => [c.si, c.xi, c.spread.mean])).toEqual([
@@ -408,7 +408,7 @@ describe('from the summary to a chart', () => {
   })
 
   it('names a point', () =>
-    expect(pointName(summary.points[3]?.values ?? {}, dims)).toBe('mean_degree 8, loss 0.1, Shen'))
+    expect(pointName(summary.points[3]?.values ?? {}, dims)).toBe('mean_degree 8, loss 10 %, Shen'))
 
   it('ranks a run among its seeds from the best', () => {
     expect(rankOf(6, [1, 4, 6, 5], 'less')).toBe(4)

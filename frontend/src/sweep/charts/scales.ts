@@ -1,5 +1,6 @@
 /** Scales and ticks of a chart. */
 import type * as Plot from '@observablehq/plot'
+import { asPercent } from '../dimensions'
 import { formatNumber } from '../document'
 import type { ChartSpec, Scale } from './spec'
 
@@ -38,18 +39,22 @@ export const domainOf = ({ extent }: Scale): { domain?: [number, number] } =>
   extent ? { domain: extent } : {}
 
 /** Ticks at the values if they fit; else automatic. */
-export function ticksOf({ names, at, log }: Scale, inner: number): Plot.AxisXOptions {
+export function ticksOf({ names, at, log, share }: Scale, inner: number): Plot.AxisXOptions {
   if (names) {
     const every = Math.max(1, Math.ceil((names.length * 34) / inner))
     const shown = range(names.length).filter((i) => i % every === 0)
     const most = Math.max(4, Math.floor((inner / shown.length - 6) / 6.4))
     return { ticks: shown, tickFormat: (i: number) => cut(names[i] ?? '', most) }
   }
-  if (!at) return log ? { ticks: 6, tickFormat: ',' } : { ticks: Math.max(2, Math.floor(inner / 70)) }
-  const widest = Math.max(...at.map((v) => formatNumber(Number(v.toPrecision(4))).length)) * 7 + 12
+  const tickFormat = (v: number): string => (share ? asPercent : formatNumber)(Number(v.toPrecision(4)))
+  if (!at) {
+    const ticks = log ? 6 : Math.max(2, Math.floor(inner / 70))
+    return share ? { ticks, tickFormat } : log ? { ticks, tickFormat: ',' } : { ticks }
+  }
+  const widest = Math.max(...at.map((v) => tickFormat(v).length)) * 7 + 12
   const every = log ? 1 : Math.max(1, Math.ceil((at.length * widest) / inner))
   const shown = at.filter((_, i) => i % every === 0)
-  return { ticks: shown, tickFormat: (v: number) => formatNumber(Number(v.toPrecision(4))) }
+  return { ticks: shown, tickFormat }
 }
 
 /** The least distance between neighbouring values, px. */

@@ -3,7 +3,7 @@ import type { SweepDots } from '../../wire/messages.gen'
 import { titleWithUnit, formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
 import { capitalise } from '../../util/format'
-import { fullNames } from '../dimensions'
+import { fullNames, isShare } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
 import { climbed, complete, histogram, onTheCurve, stepsOf, type Bin, type Dot } from './distributions'
@@ -43,6 +43,8 @@ export interface Scale {
   names: string[] | null
   /** Values with ticks; null: automatic. */
   at: number[] | null
+  /** The values are shares, and their ticks are in per cent. */
+  share?: boolean
   /** Lowest and highest value. */
   extent: [number, number] | null
 }
@@ -184,6 +186,7 @@ function alongX(x: Dimension | null, log: boolean): Scale {
     label: title,
     log: log && values.every((v) => v > 0),
     names: null,
+    ...(isShare(x.key) ? { share: true } : {}),
     at: values.length <= MOST_TICKS ? values : null,
     extent: [Math.min(...values), Math.max(...values)],
   }

@@ -26,7 +26,7 @@
     <span class="mute">{name}</span>
     <span class="quiet">
       <select {value} onchange={(e) => set(e.currentTarget.value)}>
-        {#if none}<option value="">nothing</option>{/if}
+        {#if none}<option value="">none</option>{/if}
         {#each result.dims.filter((d) => !none || d.key !== roles.x) as dim (dim.key)}<option value={dim.key}>
             {dim.title}
           </option>{/each}
@@ -44,8 +44,11 @@
   {#if many && !spread}{@render choose('x', view.x, false, (key) =>
       result.setView(assignAxis(view, 'x', key)),
     )}{/if}
-  {#if result.dims.length}{@render choose(view.chart === 'heat' ? 'y' : 'series', roles.series, true, (key) =>
-      result.setView(assignAxis(view, 'series', key)),
+  {#if result.dims.some(({ key }) => key !== roles.x)}{@render choose(
+      view.chart === 'heat' ? 'y' : 'series',
+      roles.series,
+      true,
+      (key) => result.setView(assignAxis(view, 'series', key)),
     )}{/if}
   {#if many}{@render choose('facets', roles.facet, true, (key) =>
       result.setView(assignAxis(view, 'facet', key)),

@@ -1,5 +1,6 @@
 <!-- The means of the chart with their confidence intervals, one row per series. -->
 <script lang="ts">
+  import { named } from '../answer'
   import { outline, styleOf } from '../charts/style'
   import { blocksOf } from '../columns'
   import { formatMean, unitOf } from '../measures'
@@ -64,6 +65,7 @@
   >
     {#each blocks as block, k (k)}
       <table>
+        {#if x && !k}<caption>Table by {named(x)}</caption>{/if}
         <thead>
           <tr>
             <th scope="col" style:width="{labels_px}px">
@@ -134,6 +136,13 @@
     border-collapse: collapse;
     table-layout: fixed;
     overflow-wrap: anywhere;
+  }
+  /* The columns are evenly spaced, unlike the ticks above them, so the table is set apart from the chart. */
+  caption {
+    padding-top: 6px;
+    border-top: 1px solid var(--ink-3);
+    font-weight: 600;
+    text-align: left;
   }
   table + table {
     margin-top: 10px;

@@ -7,7 +7,7 @@
  */
 import { mobilityOf } from '../../run/mobility'
 import type { Scenario } from '../../run/scenario'
-import { andList, capitalise } from '../../util/format'
+import { andList } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
 import type { ListAxis, SweepDocument } from '../document'
 import { DELIVERY_RATIO } from '../measures'
@@ -109,7 +109,7 @@ function healingByProtocol(situation: Situation): Question | null {
   const work = contenders.length * workOf(setting, base.duration_s)
   const axis = axisOfOptions('protocol', contenders)
   return {
-    varies: `${capitalise(fault.title)}. ${andList(contenders.map(({ label }) => label))} each get ${healing} s to heal.`,
+    varies: `In each run, ${fault.title}. ${andList(contenders.map(({ label }) => label))} each get ${healing} s to heal.`,
     notes: [...setting.notes, ...fault.notes, roles.note].filter(Boolean),
     document: {
       ...sweep(name, base, axis, ['healed_s', DELIVERY_RATIO, 'messages'], work, protocols),
