@@ -39,7 +39,7 @@ class LogDistance(Propagation):
     presets = (
         Preset(
             "IEEE 802.15.4",
-            "The standard’s channel access, ACKs and bit errors, checked against ns-3. The range is "
+            "The standard’s channel access, ACKs and bit errors, checked against ns-3. At 0 dBm, the range is "
             "85 m. Needs positions in metres.",
             {"mac": standard.NAME},
         ),
@@ -50,7 +50,8 @@ class LogDistance(Propagation):
         ),
         Preset(
             "Simple CSMA",
-            "Not a standard: Castalia’s signal model, as in the papers’ figures, with long backoffs. The range is 37 m.",
+            "Not a standard: Castalia’s signal model, as in the papers’ figures, with long backoffs. "
+            "At 0 dBm, the range is 37 m.",
             {},
         ),
         Preset(

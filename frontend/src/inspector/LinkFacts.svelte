@@ -49,7 +49,7 @@
 </section>
 <section>
   <dl>
-    <dt>Role</dt>
+    <dt>{glyph === 'dead' || glyph === 'oneway' ? 'State' : 'Role'}</dt>
     <dd>{role}</dd>
     <dt>To {name(b)}</dt>
     <dd>{way(LINK.forth, LINK.acceptedForth)}</dd>
