@@ -86,7 +86,11 @@
     if (current.asked === asked) current.exercise = found
   }
 
-  const choose = (name: string): void => void (ui.lesson = { name, step: 1, result: null })
+  function choose(name: string): void {
+    // A lesson runs a built-in protocol, so the editor would show other code than the code that runs.
+    if (ui.source?.editing && titles.some((title) => title.name === name)) ui.source = null
+    ui.lesson = { name, step: 1, result: null }
+  }
 
   // The lesson stays open behind a sweep or an answer.
   onDestroy(() => {

@@ -19,6 +19,8 @@
   let said = new Set<string>()
   let saidIn = ''
   $effect(() => {
+    // Until a run is welcomed, the warnings are those of the previous run.
+    if (!run.welcomed) return
     if (saidIn !== run.session) [said, saidIn] = [new Set(), run.session]
     const fresh = warnings.filter((text) => !said.has(text))
     if (!fresh.length) return

@@ -1,5 +1,6 @@
 /** The scenario of the next run, derived from the run that is shown. */
 import { fits } from '../run/commands'
+import { lastingUntil } from '../run/lastingUntil'
 import { COUNTEREXAMPLE } from '../run/measures/headline'
 import { run } from '../run/run.svelte'
 import { withoutDefaults } from '../run/scenario'
@@ -35,5 +36,6 @@ export function withChange(
   const events: ScenarioEvent[] = keepEvents ? (run.scenario.events ?? []) : []
   // The checker's verdict does not hold for a changed scenario.
   const name = COUNTEREXAMPLE.test(run.scenario.name ?? '') ? { name: 'Changed counterexample' } : {}
-  return { ...run.scenario, ...name, ...change, events: events.filter((event) => fits(event, protocol)) }
+  const kept = events.filter((event) => fits(event, protocol))
+  return lastingUntil({ ...run.scenario, ...name, ...change, events: kept }, run.present)
 }

@@ -365,6 +365,7 @@ class Opening {
     if (token && addressOf(from).kind !== 'watch') saveSession({ id, token, from })
     if (isSame) return
     notices.clearOffers()
+    notices.clearErrors()
     this.resumePlaying = next.playing ?? false
     session.open({ id, token })
   }

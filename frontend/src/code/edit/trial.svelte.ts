@@ -1,6 +1,7 @@
 /** Plays edited code in the sandbox, and keeps what it has raised and printed. */
 import { plural } from '../../util/format'
 import { notices } from '../../state/notices.svelte'
+import { lastingUntil } from '../../run/lastingUntil'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
 import { session } from '../../run/session.svelte'
@@ -37,12 +38,12 @@ class Trial {
 
   /** Plays the present scenario with the draft; with `beside`, next to that protocol. */
   run(beside: Protocol | null = null): Promise<boolean> {
-    const { scenario, protocol: before } = run
+    const { scenario, protocol: before, present } = run
     if (!scenario) return Promise.resolve(false)
     const published = run.publications.map(({ t }) => t)
     const wasEdited = sandbox.protocol?.name
     return this.play(draft.code(), (protocol) => {
-      const next: Scenario = under(scenario, before, protocol)
+      const next: Scenario = under(lastingUntil(scenario, present), before, protocol)
       // A compared run of the earlier code goes on with the new one.
       next.compare = beside
         ? [{ protocol: carryOver(scenario.protocol, before, beside) }]
