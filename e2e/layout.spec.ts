@@ -11,6 +11,7 @@ import {
   menuItem,
   newRun,
   node,
+  openCondition,
   openSession,
   rested,
   showView,
@@ -183,9 +184,47 @@ test('captions, selections, Present and the code are uncovered @slow', async ({ 
   await expect(page.getByRole('menu')).toHaveCount(1)
   await expectUncovered(page, 'the code with a selected node')
   await page.keyboard.press('Escape')
-  await page.keyboard.press('v')
   await page.keyboard.press('t')
+  await expect(page.getByTestId('stopwatch')).toBeVisible()
+  await expectUncovered(page, 'Present with the code')
+  await page.keyboard.press('v')
   await expectUncovered(page, 'Present with a caption')
+})
+
+test('long names and a warning are uncovered, and do not follow into a lesson @slow', async ({ page }) => {
+  await openSession(page, {
+    version: 1,
+    topology: { kind: 'geometric', n: 20, range_m: 300, side_m: 600 },
+    radio: { kind: 'log-distance', mac: 'ieee802.15.4', tx_dbm: 19 },
+    protocol: { name: 'psvr' },
+    duration_s: 600,
+    events: [{ t: 900, do: 'fail-node', node: '3' }],
+  })
+  const names = page.locator('header.top .nm')
+  await expect(names).toHaveText(['Random geometric', 'PSVR', 'IEEE 802.15.4 at 19 dBm'])
+  await expectUncovered(page, 'long names')
+  await page.setViewportSize({ width: 1440, height: 900 })
+  const tallest = (): Promise<number> =>
+    names.evaluateAll((all) => Math.max(...all.map((one) => one.clientHeight)))
+  await expect.poll(tallest).toBeLessThan(24)
+
+  await button(page, 'Code').click()
+  await expect(page.locator('.cm-editor')).toBeVisible()
+  const conditions = await openCondition(page, 'Radio')
+  await page.keyboard.press('Escape')
+  await expect(conditions).toBeHidden()
+  await button(page, 'Edit').click()
+  await expect(page.getByTestId('editor')).toBeVisible()
+  await button(page, 'Lessons').click()
+  const lesson = page.getByRole('button', { name: 'From a tree to a ring' })
+  await expect(lesson).toBeVisible()
+  const headline = page.getByTestId('stopwatch')
+  await expect(headline).toContainText('warning')
+  await expect.poll(async () => (await headline.boundingBox())?.width).toBeGreaterThan(300)
+
+  await newRun(page, () => lesson.click())
+  await expect(page.getByTestId('editor')).toBeHidden()
+  expect(await page.getByText('Check these settings').count()).toBe(0)
 })
 
 test('the past, the lists and a hint are uncovered @slow', async ({ page }) => {

@@ -15,6 +15,7 @@
   import { ui } from '../state/openPanels.svelte'
   import type { Setup } from '../state/openPanels.svelte'
   import Conditions from '../setup/Conditions.svelte'
+  import { fitNames } from '../ui/fitNames'
   import Help from './Help.svelte'
   import Icon from '../ui/Icon.svelte'
   import PageInfo from '../stage/PageInfo.svelte'
@@ -75,7 +76,7 @@
   </button>
 {/snippet}
 
-<header class={['top', (!session.owner || opening.watched) && 'in-class']}>
+<header class={['top', (!session.owner || opening.watched) && 'in-class']} {@attach fitNames}>
   <h1 class="aloud">Ringcast</h1>
   <div class={['brand', introduction.chapter === 'fault' && 'alone']}>
     <svg width="26" height="26" viewBox="0 0 26 26" fill="none" aria-hidden="true">
@@ -114,7 +115,7 @@
         label="Choose a protocol and its parameters"
         bind:open={pick.protocol.get, pick.protocol.set}
         width={780}
-        buttonClass="pick"
+        buttonClass="pick protocol"
       >
         {#snippet button()}
           <span class="nm">{run.protocol?.title ?? 'Protocol'}</span>
@@ -281,6 +282,15 @@
     flex: 0 1 auto;
     min-width: 0;
     max-width: 340px;
+  }
+  .top > :global(.popover:has(> .pick:is(.protocol, .more) .nm)) {
+    min-width: min-content;
+  }
+  /* Secondary text gives way before a name wraps. */
+  .top:global(:not([data-crowded='0'])) .brand:not(.alone) .name,
+  .top:global(:not([data-crowded='0']) .pick.more small),
+  .top:global([data-crowded='2'] .pick.protocol small) {
+    display: none;
   }
   .top :global(.pick small) {
     font-size: var(--t0);

@@ -75,8 +75,9 @@
   const outside = (e: Event): boolean => !(e.target instanceof Node && root?.contains(e.target))
 </script>
 
-<svelte:window
-  onpointerdown={(e) => outside(e) && close(false)}
+<svelte:window onpointerdown={(e) => outside(e) && close(false)} />
+<!-- The document gets a key before the window, where Escape would also close something behind the panel. -->
+<svelte:document
   onkeydown={(e) => {
     if (open && e.key === 'Escape') {
       e.stopPropagation()
