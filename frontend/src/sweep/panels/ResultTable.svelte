@@ -1,6 +1,5 @@
 <!-- The means of the chart with their confidence intervals, one row per series. -->
 <script lang="ts">
-  import { named } from '../answer'
   import { outline, styleOf } from '../charts/style'
   import { blocksOf } from '../columns'
   import { formatMean, unitOf } from '../measures'
@@ -65,7 +64,7 @@
   >
     {#each blocks as block, k (k)}
       <table>
-        {#if x && !k}<caption>Table by {named(x)}</caption>{/if}
+        {#if x && !k}<caption>Table by {x.title.toLowerCase()}</caption>{/if}
         <thead>
           <tr>
             <th scope="col" style:width="{labels_px}px">
