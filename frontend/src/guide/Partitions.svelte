@@ -36,10 +36,4 @@
     gap: 6px;
     align-items: center;
   }
-  @media (max-width: 640px) {
-    .parts {
-      flex: 1 0 100%;
-      margin-top: -8px;
-    }
-  }
 </style>
