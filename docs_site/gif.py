@@ -6,7 +6,7 @@ from pathlib import Path
 from PIL import Image
 
 FRAME_MS, LAST_FRAME_MS = 50, 1200
-COLOURS = 127
+COLOURS = 47
 SAMPLES = 8
 
 
