@@ -7,6 +7,7 @@ choose. A scenario gives the network that it starts on, a movement file that of 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import takewhile
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError

@@ -206,6 +206,12 @@ def test_an_error_value_counts_only_in_the_sheet_that_is_read(other, step):
         links(with_sheets(*[other, [ENDS, ["a", "b"], ["b", "#REF!"]]][::step]))
 
 
+def test_an_error_value_does_not_let_a_later_sheet_of_positions_win():
+    sheets = ([["id", "x", "y"], ["a", 1, y], ["b", 2, 3]] for y in ("#REF!", 4))
+    with pytest.raises(ScenarioError, match="row 2: the cell shows the error #REF!"):
+        links(with_sheets(*sheets))
+
+
 def test_a_damaged_first_sheet_is_not_replaced_by_the_second():
     data = with_sheets([ENDS, ["a", "b"]], [ENDS, ["x", "y"]])
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
