@@ -32,6 +32,15 @@ describe('the first difference', () => {
     })
   })
 
+  test('is not a fault that one run merely samples later', () => {
+    const later = observed('B', [9, 0, 0, 2, 2, 2, 0])
+    later.curves.t = later.curves.t.map((t) => t + 0.25)
+    expect(firstDifference([observed('A', [9, 0, 0, 5, 0, 0, 0]), later])).toEqual({
+      t: 4,
+      text: 'At 0:04 everything is correct with A, but not with B.',
+    })
+  })
+
   test('is not beyond the time that all have reached', () => {
     const runs = [observed('A', [9, 0, 0, 5]), observed('B', [9, 0])]
     expect([firstDifference(runs)?.t, firstDifference(runs, 1)]).toEqual([3, null])

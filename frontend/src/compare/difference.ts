@@ -104,6 +104,13 @@ function phases({ curves, causes = [], stuck }: Observed): Phase[] {
 const changes = (run: Observed): { t: number; correct: boolean }[] =>
   phases(run).map(({ t, is }) => ({ t, correct: is !== 'wrong' }))
 
+/** Runs are sampled at different times, so the same fault can show a little later in one run than in another. */
+function turnsWrongNext({ curves }: Observed, changed: ReturnType<typeof changes>, t: number): boolean {
+  const next = changed.find((change) => change.t > t && !change.correct)
+  if (!next || next.t - t >= PROMPT_S) return false
+  return !curves.t.subarray(0, curves.size).some((sample) => sample > t && sample < next.t)
+}
+
 function inCorrectness(runs: readonly Observed[]): Difference | null {
   const all = runs.map(changes)
   const grown = Math.max(...all.map(([first]) => first?.t ?? Infinity))
@@ -111,6 +118,7 @@ function inCorrectness(runs: readonly Observed[]): Difference | null {
   for (const t of [...new Set(times)].toSorted((a, b) => a - b)) {
     const correct = all.map((changed) => changed.findLast((change) => change.t <= t)?.correct ?? false)
     if (new Set(correct).size === 1) continue
+    if (runs.every((run, k) => !correct[k] || turnsWrongNext(run, all[k] ?? [], t))) continue
     const titles = (which: boolean): string =>
       andList(runs.flatMap(({ title }, k) => (correct[k] === which ? [title] : [])))
     return {
