@@ -204,8 +204,7 @@ function progress({ layers, joined, alive, parts }: Summary): string {
   const layer = layers.findLast(({ wrong }) => wrong > 0)
   const hasTree = layers.some(({ name }) => name === 'tree')
   const growsTree = joined < alive && hasTree
-  if (layer && !growsTree)
-    return `${plural(layer.wrong, `${layer.title.toLowerCase()} value`)} still to correct`
+  if (layer && !growsTree) return `${layer.title}: ${plural(layer.wrong, 'value')} still to correct`
   if (!hasTree) return `${plural(alive, 'node')} switched on`
   const trees = parts.length > 1 ? `the trees of ${count(parts.length)} partitions` : 'the tree'
   return `${count(joined)} of ${plural(alive, 'node')} in ${trees}`
@@ -218,7 +217,10 @@ export const COUNTEREXAMPLE = /^Counterexample: (.+)/
 const STORM_SENDS_PER_LINK = 20
 
 interface Observed {
-  state: Pick<RunState, 'outlook' | 'replaying' | 'stopped' | 'measuring' | 'ended' | 'hunt'> | null
+  state: Pick<
+    RunState,
+    'outlook' | 'replaying' | 'stopped' | 'measuring' | 'measured_at' | 'ended' | 'hunt'
+  > | null
   scenario: Scenario | null
   publications: readonly Publication[]
   measures: { deliveryRatio: DeliveryRatio; delivery: DeliveryCounts | string }
@@ -235,7 +237,8 @@ export function factsOf(summary: Summary, { state, scenario, publications, measu
     stopped: state?.stopped ?? '',
     storm: publications.find((p) => !p.final && !p.kept.length && p.messages > most)?.messages ?? 0,
     measuring: state?.measuring ?? false,
-    moving: stopsOrStarts(scenario, summary.t) === 'halt',
+    // Until the links are measured for the first time, the movement is not why deliveries fail.
+    moving: stopsOrStarts(scenario, summary.t) === 'halt' && summary.t >= (state?.measured_at ?? 0),
     delivery: measures.delivery,
     missed: measures.deliveryRatio.missedAt(summary.t),
     missedLatest: latest ? outcomeOf(latest).missed : 0,
