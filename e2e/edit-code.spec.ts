@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, menuItem, newRun, openSession, until } from './page.ts'
+import { clickNode, expect, live, menuItem, newRun, openScenario, openSession, until } from './page.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
 const PYTHON_MS = 90_000
@@ -252,4 +252,20 @@ test.describe('without Python', () => {
     await startFrom(page).selectOption('psvr')
     await expect(code(page)).toContainText('long long')
   })
+})
+
+test('Back into an edited run shows its code, also from another protocol @slow', async ({ page }) => {
+  test.setTimeout(200_000)
+  await openSession(page, { ...GRID, protocol: { name: 'flooding' } })
+  await openEditor(page)
+  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
+  await code(page).click()
+  await page.keyboard.press('ControlOrMeta+Home')
+  await page.keyboard.insertText('# my edit\n')
+  await newRun(page, () => page.keyboard.press('Control+Enter'))
+  await openScenario(page, GRID)
+  await expect(startFrom(page)).toHaveValue('psvr')
+  await newRun(page, async () => void (await page.goBack()))
+  await expect(startFrom(page)).toHaveValue('flooding')
+  await expect(code(page)).toContainText('# my edit')
 })

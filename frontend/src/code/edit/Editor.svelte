@@ -48,6 +48,7 @@
   $effect(() => {
     const inLesson = ui.lesson !== null
     if (unedited) untrack(() => draft.follow(unedited, inLesson).catch(report))
+    else if (run.edited && !inLesson) untrack(() => trial.reopenDraft().catch(report))
   })
 
   function choose(name: string): void {

@@ -22,6 +22,8 @@ class Trial {
   /** What went wrong outside the code. */
   problem = $state.raw<Problem | null>(null)
   busy = $state(false)
+  /** The draft that the edited run was started from, and the protocol beside which it was open. */
+  private played: { name: string; protocol: string } | null = null
   /** Counts the attempts, so that a later one overtakes an earlier one. */
   private attempts = 0
   /** The sandbox has `code`, so its output is about that. */
@@ -61,6 +63,7 @@ class Trial {
   /** Loads code and opens a run of it. false: `mistake` or `problem` tells why not. */
   async play(code: ChangedCode, ask: (protocol: Protocol) => NewSession): Promise<boolean> {
     const attempt = ++this.attempts
+    this.played = { name: draft.name, protocol: draft.protocol }
     this.busy = true
     notices.clearErrors()
     try {
@@ -74,6 +77,14 @@ class Trial {
     } finally {
       if (attempt === this.attempts) this.busy = false
     }
+  }
+
+  /** Opens the draft of the edited run again, if a run of another protocol has replaced it. Raises ApiError. */
+  async reopenDraft(): Promise<void> {
+    const { played } = this
+    if (!played?.name || played.protocol === draft.protocol) return
+    draft.protocol = played.protocol
+    await draft.open(played.name)
   }
 
   /** Follows the output until the returned function is called. */
