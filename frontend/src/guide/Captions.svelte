@@ -4,6 +4,7 @@
   import { introduction } from '../state/introduction.svelte'
   import type { Caption, Chapter } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { opening } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { media } from '../util/media.svelte'
@@ -45,8 +46,9 @@
   const waits = $derived(chapter === 'healing' ? isHealed : (introduction.after?.publication.final ?? false))
   $effect(() => {
     if (!waits) return
+    const id = run.session
     session.pause()
-    return () => session.play()
+    return () => opening.resume(id)
   })
 
   function learn(): void {

@@ -395,6 +395,11 @@ class Opening {
       )
   }
 
+  /** Lets the run of this session play on, if it is still shown; without a connection, as soon as that is back. */
+  resume(id: string): void {
+    if (run.session === id) this.resumePlaying = !run.send({ type: 'play' })
+  }
+
   private onConnected(): void {
     if (this.shown) visitedRuns.update(this.shown.key, { returned: true })
     if (this.resumePlaying && session.owner) session.play()
