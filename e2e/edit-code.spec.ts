@@ -267,5 +267,8 @@ test('Back into an edited run shows its code, also from another protocol @slow',
   await expect(startFrom(page)).toHaveValue('psvr')
   await newRun(page, async () => void (await page.goBack()))
   await expect(startFrom(page)).toHaveValue('flooding')
+  // The editor draws only the lines in view.
+  await code(page).click()
+  await page.keyboard.press('ControlOrMeta+Home')
   await expect(code(page)).toContainText('# my edit')
 })
