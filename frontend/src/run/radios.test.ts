@@ -82,6 +82,7 @@ describe('a radio', () => {
     )
     expect(radioName({ kind: 'log-distance', tx_dbm: -5 }, models)).toBe('Log-distance')
     expect(radioName({ kind: 'ideal' }, [])).toBe('Ideal')
+    expect(radioLabel({ kind: 'ideal', loss: 0.07 }, models)).toBe('Ideal, 7\u00a0% loss')
   })
 
   it('keeps the name of its preset at another power', () => {

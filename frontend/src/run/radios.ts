@@ -40,11 +40,13 @@ export const radioName = (radio: Radio, models: readonly Variant[]): string =>
   models.find(({ name }) => name === radio.kind)?.title ??
   capitalise(radio.kind)
 
-/** Like `radioName`, but a preset keeps its name when only its transmit power was adapted. */
+/** Like `radioName`, but a preset keeps its name when only its transmit power was adapted, and a loss is named. */
 export function radioLabel(radio: Radio, models: readonly Variant[]): string {
   const { tx_dbm, ...rest } = radio
   const preset = presetOf(radio, models) ? undefined : presetOf(rest, models)
-  return preset ? `${preset.title} at ${String(tx_dbm).replace('-', '−')} dBm` : radioName(radio, models)
+  if (preset) return `${preset.title} at ${String(tx_dbm).replace('-', '−')} dBm`
+  const loss = presetOf(radio, models) ? 0 : Number(radio['loss'] ?? 0)
+  return radioName(radio, models) + (loss > 0 ? `, ${Number((100 * loss).toPrecision(3))}\u00a0% loss` : '')
 }
 
 /** The values of a form after an edit. Where the edit changes defaults, fields that had the old one get the new one. */
