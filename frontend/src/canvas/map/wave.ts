@@ -25,8 +25,10 @@ export function waveState({ state, walks, quiet, r }: Scene, now: number, speed:
   for (const at of state.healing.learnedAt) latest = Math.max(latest, at)
   if (latest === Infinity) return { tint: 1, moving: r >= DOTS }
   const left = latest < 0 ? -1 : latest + FLASH_S * Math.max(1, speed) + TINT_S - now
-  if (r < DOTS) return { tint: left > TINT_S ? 1 : -1, moving: false }
-  return { tint: left < 0 ? -1 : Math.min(1, left / 2), moving: left > TINT_S || (left > 0 && left < 2) }
+  // A node that is wrong only above the ring keeps its amber mark after the wave has faded.
+  const faded = state.flags.some((f) => f & FLAG.anyWrong && !(f & state.healing.place)) ? 0 : -1
+  if (r < DOTS) return { tint: left > TINT_S ? 1 : faded, moving: false }
+  return { tint: left < 0 ? faded : Math.min(1, left / 2), moving: left > TINT_S || (left > 0 && left < 2) }
 }
 
 export function paintWave(
