@@ -1,4 +1,5 @@
 /** Paints the nodes of a structure: with their names where there is room, else with the symbols of the network. */
+import { apart } from './apart'
 import { FLAG } from '../../run/model'
 import { isAlive } from '../failures'
 import { glyph } from '../glyphs'
@@ -112,12 +113,11 @@ export class Marks {
       })
     if (labelled.size > MOST_LABELS) return
     ctx.font = `600 ${Math.min(12 * theme.scale, 11 * scaleOf(this.scene))}px ${theme.sans}`
-    for (const [node, seat] of labelled)
-      writeLabel(
-        ctx,
-        this.scene,
-        this.beside(seat, world.names[node] + (isAlive(state, node) ? '' : ' failed')),
-      )
+    const wanted = [...labelled].map(([node, seat]) => {
+      const label = this.beside(seat, world.names[node] + (isAlive(state, node) ? '' : ' failed'))
+      return { ...label, otherY: 2 * seat.y - label.y, width: ctx.measureText(label.text).width }
+    })
+    for (const label of apart(wanted, 13 * theme.scale)) writeLabel(ctx, this.scene, label)
   }
 
   /** Paints the mark of the seat `at` where `seat` is. */
