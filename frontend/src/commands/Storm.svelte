@@ -38,7 +38,11 @@
     }
   }
 
-  const dice = (): number => 1 + Math.floor(Math.random() * 999)
+  /** A seed from 1 to 999 that differs from the present seed. */
+  function dice(): number {
+    const next = 1 + Math.floor(Math.random() * 999)
+    return next === values['seed'] ? dice() : next
+  }
   const rest = $derived(fields.filter(({ name }) => !ALWAYS.includes(name)))
   const [duration, seed] = $derived(['duration_s', 'seed'].map((name) => fields.find((f) => f.name === name)))
   const what = $derived(expected(values, Number(values['duration_s'] ?? 0)))
