@@ -52,6 +52,12 @@ const pixels = (page: Page, picture: string): Promise<string> =>
 test('the map turns into the ring, also while paused, and can turn back midway', async ({ page }) => {
   await openFigure(page)
   await page.getByRole('button', { name: 'Pause' }).click()
+  // The symbols, and so their radii, change until the picture has caught up with the paused run.
+  await until(
+    page,
+    () => !window.ringcast.playing && Math.abs(window.ringcast.drawn - window.ringcast.t) < 1e-6,
+  )
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
   const map = page.locator('[data-picture=network]')
   const before = await drawn(page, 'network')
   await map.press('o')
