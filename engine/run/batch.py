@@ -63,12 +63,13 @@ def run_batch(
       (`engine.run.recoveries`);
     - `worst_s`, `worst_why`: where to look first, see `worst_moment`.
     """
-    done = count(1)
+    done, reporting = count(1), Lock()
 
     def play(parameters: Mapping[str, Any]) -> Row:
         row = play_one(base, parameters, engine, judged=judged)
         if on_progress is not None:
-            on_progress(next(done))
+            with reporting:  # otherwise another thread could report a higher count first
+                on_progress(next(done))
         return row
 
     if threads <= 1:
