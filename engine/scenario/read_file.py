@@ -229,10 +229,9 @@ def _best_sheet(book: Content, chosen: str) -> OpenedFile:
         book.sheets.check()
         raise errors[0]
     best = max(readings, key=lambda title: bool(readings[title].network.topology.links))
-    if not readings[
-        best
-    ].network.topology.links:  # an earlier sheet of positions would have been read instead
-        for title in takewhile(best.__ne__, book.sheets):
+    if not readings[best].network.topology.links:
+        # Without its error value, an earlier sheet of positions would have been chosen.
+        for title in takewhile(lambda title: title != best, book.sheets):
             book.sheets.check(title)
     book.sheets.check(best)
     others = ", ".join(title for title in book.sheets if title != best)
