@@ -56,6 +56,13 @@ MEANINGS = {
 }
 
 
+class Assumption(StrEnum):
+    """A property of the network without which a protocol promises nothing."""
+
+    FIFO = "fifo"
+    """Each link delivers messages in the order in which they were sent."""
+
+
 @dataclass(frozen=True)
 class Promises:
     """A protocol makes every promise but those in `weaknesses`, where a sentence gives the reason and its source.
@@ -64,11 +71,19 @@ class Promises:
 
     settle_s: from the start, a fault or a subscription until the promises hold.
     deliver_s: from a publication to its last delivery.
+    assumptions: what the promises require of the network, each with a sentence that gives the reason and its source.
+    subscribe_s: from a new subscription in a settled network until it is served. By default this is `settle_s`.
+    stores: how many publications are kept for a disconnected subscriber, and delivered after it has reconnected.
+    reconstructed: the weaknesses that come from Ringcast's reconstruction, and not from the published protocol.
     """
 
     weaknesses: Mapping[Promise, str] = field(default_factory=dict)
     settle_s: float = 90.0
     deliver_s: float = 2.0
+    assumptions: Mapping[Assumption, str] = field(default_factory=dict)
+    subscribe_s: float | None = None
+    stores: int = 0
+    reconstructed: tuple[Promise, ...] = ()
 
     @property
     def made(self) -> tuple[Promise, ...]:
