@@ -29,7 +29,7 @@ from engine.core.declare import (
     Voids,
 )
 from engine.core.profile import Family, Profile
-from engine.core.promises import Promise, Promises
+from engine.core.promises import Assumption, Promise, Promises
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import NEIGHBOURHOOD
 from engine.layers.on_ring import on_the_ring
@@ -37,8 +37,8 @@ from engine.layers.subscriptions import SUBSCRIPTIONS, is_subscribed
 
 __all__ = [
     "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "SUBSCRIPTIONS",
-    "Annotated", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message",
-    "NamedTuple", "Net", "NodeId", "Param", "Period", "Position", "Profile", "Promise", "Promises", "ProtocolSpec",
-    "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Subscribe", "Table", "TooSmall", "Unsubscribe",
+    "Annotated", "Assumption", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer",
+    "Message", "NamedTuple", "Net", "NodeId", "Param", "Period", "Position", "Profile", "Promise", "Promises",
+    "ProtocolSpec", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Subscribe", "Table", "TooSmall", "Unsubscribe",
     "Voids", "is_subscribed", "on_the_ring",
 ]  # fmt: skip

@@ -18,6 +18,7 @@ class Case:
     """`homes[k]` is the router of client c<k>. Events are in order of time.
 
     guarded: whether every access of a rule to the state is watched, which takes several times as long.
+    delay_s: the time that a message takes over a link; None: the default of the ideal radio.
     """
 
     seed: int
@@ -26,6 +27,7 @@ class Case:
     homes: tuple[str, ...] = ()
     events: tuple[Event, ...] = ()
     guarded: bool = False
+    delay_s: float | None = None
 
     @property
     def clients(self) -> list[str]:
@@ -43,6 +45,7 @@ class Case:
             "version": 1,
             "seed": self.seed,
             **self.network(),
+            **({} if self.delay_s is None else {"radio": {"kind": "ideal", "delay_s": self.delay_s}}),
             "protocol": dict(protocol),
             "events": [dict(event) for event in self.events if event["t"] <= duration_s],
             "duration_s": duration_s,
