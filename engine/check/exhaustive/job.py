@@ -1,0 +1,66 @@
+"""The jobs of an exhaustive search and their results, as plain data that can be pickled."""
+
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from engine.check.counterexample import Counterexample
+from engine.check.task import Task
+from engine.core.promises import Promise
+
+
+@dataclass(frozen=True)
+class Job:
+    """A part of a search that is independent of all other parts.
+
+    family: the name of the search that the job belongs to.
+    nodes: the size of its largest network.
+    promise: the promise that a counterexample of this job breaks.
+    plan: what the family needs to know to run the job.
+    """
+
+    protocol: str
+    task: Task
+    family: str
+    nodes: int
+    promise: Promise
+    plan: Any
+
+
+@dataclass
+class Result:
+    """What a job covered, and what it found.
+
+    cases: the situations in which the outcome was compared with the promise.
+    states: the distinct states that were visited.
+    cut_short: whether the job reached its limit of states before it had visited all of them.
+    found: a failure that the ordinary engine and the ordinary model have confirmed.
+    unconfirmed: a sentence about a failure that the search saw but that its replay did not show.
+    """
+
+    cases: int = 0
+    states: int = 0
+    cut_short: bool = False
+    found: Counterexample | None = None
+    unconfirmed: str = ""
+
+
+@dataclass(frozen=True)
+class Coverage:
+    """The sum of the results of one family. Only the state `complete` means that all within the bounds was tried.
+
+    bounds: a few words for a table, such as "2 to 6 nodes".
+    covered: sentences about what was varied.
+    fixed: sentences about what was held fixed.
+    note: a sentence that explains any state other than `complete`.
+    """
+
+    family: str
+    title: str
+    state: Literal["complete", "cut short", "failed", "unconfirmed", "not finished"]
+    nodes: int
+    bounds: str
+    cases: int
+    states: int
+    covered: str
+    fixed: str
+    note: str = ""
