@@ -17,7 +17,7 @@ A layer over the tables of `broker_routes` also declares these fields, and takes
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Flag, Int, Message, Net, NodeId, Seconds
-from engine.core.promises import Promise
+from engine.core.promises import Assumption, Promise, Promises
 from engine.layers.broker_filters import has_filter, places_of, set_filter
 from engine.layers.broker_routes import FILTER, RoutesState, tell_brokers
 from engine.layers.broker_tree import NewParent, in_tree, is_broker, is_recent
@@ -29,16 +29,26 @@ REPORTED = Int("Its broker has been told everything", 0, MOST)
 SHARED = Int("Records sent to this broker", 0, MOST)
 SINCE = Seconds("When it got its parent", start=0.0)
 WEAKNESSES = {
-    Promise.LINK_FAILS: "It expects a static tree: routes still use the failed link, though the tree heals (MFT §3.1, §5).",
-    Promise.ONE_WAY: "It expects a static tree, whose links work both ways (MFT §3.1, §5).",
-    Promise.NODE_FAILS: "It expects a static tree: routes still use the failed broker, though the tree heals "
-    "(MFT §3.1, §5).",
-    Promise.REBOOT: "A subscription is sent once, so a broker that starts again lacks it (MFT §3.1).",
-    Promise.JOIN: "It expects a static tree: routes do not follow a new link that changes it (MFT §3.1, §5).",
-    Promise.PARTITION: "It expects a static tree: routes do not follow the new tree of a partition (MFT §3.1, §5).",
-    Promise.MERGE: "A subscription is sent once, so the other partition never hears of it (MFT §3.1, §5).",
-    Promise.CORRUPTION: "A subscription is sent once, so a wrong entry stays (MFT §3.1).",
+    Promise.LINK_FAILS: "It assumes a static tree, so routes still use the failed link (MFT §3.1, §5).",
+    Promise.ONE_WAY: "It assumes a static tree, whose links work both ways (MFT §3, §3.1).",
+    Promise.NODE_FAILS: "It assumes a static tree, so routes still use the failed broker (MFT §3.1, §5).",
+    Promise.REBOOT: "Subscriptions are not renewed, so a broker that starts again lacks them (MFT §3.1).",
+    Promise.JOIN: "The paper's tree is given (MFT §3.1). Here the brokers elect the tree, so a new link can change it, "
+    "and routes do not follow.",
+    Promise.PARTITION: "It assumes a static tree, so routes do not adapt to a partition (MFT §3.1, §5).",
+    Promise.MERGE: "Subscriptions are not renewed, so the other partition never hears of them (MFT §3.1, §5).",
+    Promise.CORRUPTION: "Subscriptions are not renewed, so a wrong entry stays (MFT §3.1).",
 }
+PROMISES = Promises(
+    WEAKNESSES,
+    settle_s=10.0,
+    assumptions={
+        Assumption.FIFO: "If a subscription overtakes an earlier unsubscription, it is lost permanently. "
+        "The paper assumes FIFO channels (MFT §3)."
+    },
+    subscribe_s=0.5,
+    reconstructed=(Promise.JOIN,),
+)
 
 
 class Sub(NamedTuple):

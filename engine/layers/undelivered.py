@@ -37,6 +37,9 @@ WAITS = Flag("Gets what is kept for it next")
 FAILED = Seconds("A kept event came back from there", start=NEVER)
 ONCE = 1  # of the choice `replay`
 MOST_KEPT = 1 << 21  # in all nodes together, unless the scenario sets `store`
+STORES = (
+    40  # promised to each subscriber: the default `store` has room for 23 subscribers with that many events
+)
 
 
 def events_to_keep(demand: Demand) -> int:

@@ -116,7 +116,7 @@ AODV = ProtocolSpec(
     params=(application.CHANNELS,),
     requests=application.REQUESTS,
     stabilises=False,
-    promises=Promises(settle_s=40.0, deliver_s=25.0),
+    promises=Promises(settle_s=40.0, deliver_s=25.0, subscribe_s=0.0),
     profile=Profile(
         full_name="Ad hoc On-Demand Distance Vector (AODV)",
         family=Family.MOVING,

@@ -261,7 +261,7 @@ BROKERS = ProtocolSpec(
     params=(on_tree.ROOT,),
     requests=by_content.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=70.0),
+    promises=Promises(settle_s=70.0, subscribe_s=0.5),
     profile=Profile(
         full_name="Brokers with leases",
         family=Family.MESH,

@@ -135,7 +135,7 @@ FLOODING = ProtocolSpec(
     params=(application.CHANNELS,),
     requests=application.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=8.0, deliver_s=1.0),
+    promises=Promises(settle_s=8.0, deliver_s=1.0, subscribe_s=0.0),
     profile=Profile(
         full_name="Flooding",
         family=Family.TREES,

@@ -477,7 +477,7 @@ HASH = ProtocolSpec(
     layers=(NEIGHBOURHOOD, BROKER),
     requests=by_content.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=35.0),
+    promises=Promises(settle_s=35.0, subscribe_s=0.5),
     profile=Profile(
         full_name="Hash: one broker for each topic",
         family=Family.MESH,

@@ -52,7 +52,7 @@ from engine.core.declare import (
 )
 from engine.core.demand import Size
 from engine.core.profile import Family, Profile
-from engine.core.promises import Promise, Promises
+from engine.core.promises import Assumption, Promise, Promises
 from engine.layers import by_content, undelivered
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO, set_filter
 from engine.layers.broker_routes import (
@@ -630,6 +630,12 @@ MFT = ProtocolSpec(
             Promise.CORRUPTION: "A broker with too high a sequence number refuses the subscriber's news (MFT §5).",
         },
         settle_s=25.0,
+        assumptions={
+            Assumption.FIFO: "A broker refuses a SUB that a later SUB of the same subscriber has overtaken. "
+            "The paper assumes FIFO channels (MFT §3)."
+        },
+        subscribe_s=0.5,
+        stores=undelivered.STORES,
     ),
     profile=Profile(
         full_name="MFT-PubSub: brokers move too",

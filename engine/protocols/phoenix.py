@@ -17,11 +17,11 @@ Weakness, kept on purpose: the brokers and their tree must be static. Where the 
 """
 
 from collections import Counter
+from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Column, Int, Layer, Message, Net, NodeId, ProtocolSpec, Table
 from engine.core.profile import Family, Profile
-from engine.core.promises import Promises
 from engine.layers import by_content, static_brokers, undelivered
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO
 from engine.layers.broker_routes import (
@@ -173,7 +173,7 @@ PHOENIX = ProtocolSpec(
     params=(CHANNELS, RECORDS),
     requests=by_content.REQUESTS,
     stabilises=False,
-    promises=Promises(static_brokers.WEAKNESSES, settle_s=10.0),
+    promises=replace(static_brokers.PROMISES, stores=undelivered.STORES),
     profile=Profile(
         full_name="Phoenix: clients move",
         family=Family.MOVING,

@@ -366,7 +366,7 @@ RB = ProtocolSpec(
     layers=(CHORD, RENDEZVOUS),
     requests=by_content.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=80.0),
+    promises=Promises(settle_s=80.0, subscribe_s=2.0),
     profile=Profile(
         full_name="Rendezvous on a Chord ring (RB)",
         family=Family.MESH,

@@ -12,11 +12,12 @@ Weakness, kept on purpose: brokers must be static, and clients stay with their f
 broker is not reported, and its events are lost. `phoenix` supports mobile clients, and `mft` also supports mobile brokers.
 """
 
+from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Column, Layer, Net, ProtocolSpec, Table
 from engine.core.profile import Family, Profile
-from engine.core.promises import Promise, Promises
+from engine.core.promises import Promise
 from engine.layers import by_content, static_brokers
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO
 from engine.layers.broker_routes import (
@@ -109,12 +110,12 @@ SIMPLE_ROUTING = ProtocolSpec(
     params=(CHANNELS, RECORDS),
     requests=by_content.REQUESTS,
     stabilises=False,
-    promises=Promises(
-        {
+    promises=replace(
+        static_brokers.PROMISES,
+        weaknesses={
             **static_brokers.WEAKNESSES,
             Promise.CLIENT_MOVES: "A client is bound to one broker permanently (MFT §3.1).",
         },
-        settle_s=10.0,
     ),
     profile=Profile(
         full_name="Simple Routing: static nodes",

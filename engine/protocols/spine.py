@@ -475,7 +475,7 @@ SPINE = ProtocolSpec(
     layers=(ZONES, PATHS),
     requests=by_content.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=80.0),
+    promises=Promises(settle_s=80.0, subscribe_s=2.0),
     profile=Profile(
         full_name="SPINE: rows meet columns",
         family=Family.MESH,
