@@ -62,6 +62,19 @@ describe('paths', () => {
     expect([paths.current, paths.publisher]).toEqual([11, 6])
   })
 
+  it('give way to a publication that causes no message', () => {
+    const { paths, send, read } = setUp()
+    paths.publish(3, 1, 1)
+    send(1, 3, 4, 1)
+    paths.deliver(4, 1)
+    paths.publish(6, 2, 5)
+    read(4.9)
+    expect([ends(paths.path), paths.publisher, [...paths.delivered]]).toEqual(['34', 3, [4]])
+    read(5)
+    expect([ends(paths.path), paths.publisher, [...paths.delivered]]).toEqual(['', 6, []])
+    expect(paths.older.map(ends)).toEqual(['34'])
+  })
+
   it('read across the end of the ring buffer', () => {
     const { paths, send, read } = setUp(4)
     send(1, 0, 1, 1)

@@ -12,6 +12,12 @@ export interface Hop {
   slot: number
 }
 
+interface Published {
+  number: number
+  t: number
+  node: number
+}
+
 /** The path of a lost message is drawn to this share of its way. */
 export const LOST_AT = 0.8
 
@@ -24,6 +30,8 @@ export class Paths {
   /** Publication number → its hops, in the order of sending; insertion order is age. */
   private readonly hops = new Map<number, Hop[]>()
   private readonly got = new Map<number, Set<number>>()
+  /** The last few publications, oldest first. Some of them cause no message, and so have no hops. */
+  private published: Published[] = []
   private chosen: number | null = null
   private latest: number | null = null
   private newest = -1
@@ -62,6 +70,7 @@ export class Paths {
     this.noticeLosses(f)
     let latest: number | null = null
     for (const [p, list] of this.hops) if (list[0] && list[0].start <= now) latest = p
+    for (const { number, t } of this.published) if (t <= now && number > (latest ?? -1)) latest = number
     if (latest !== this.latest) this.version++
     this.latest = latest
   }
@@ -132,7 +141,12 @@ export class Paths {
 
   /** Who published the current publication, -1 when unknown. */
   get publisher(): number {
-    return this.path[0]?.from ?? -1
+    return this.path[0]?.from ?? this.published.find(({ number }) => number === this.current)?.node ?? -1
+  }
+
+  /** A node has published at time t. From then on the previous path is no longer the current path. */
+  publish(node: number, number: number, t: number): void {
+    this.published = [...this.published, { number, t, node }].slice(-KEPT)
   }
 
   deliver(node: number, publication: number): void {
@@ -157,6 +171,7 @@ export class Paths {
   forget(): void {
     this.hops.clear()
     this.got.clear()
+    this.published = []
     this.head = this.size = 0
     this.latest = null
     this.newest = -1

@@ -43,6 +43,7 @@ export interface Viewer {
   marks?(): void
   /** Time went back: forget paths and deliveries. */
   forget?(): void
+  publish?(node: number, publication: number, t: number): void
   deliver?(node: number, publication: number): void
 }
 
@@ -304,9 +305,15 @@ export class Run {
   /** Shows who has received the latest publication, after joining late. */
   private restoreDeliveries(): void {
     this.cleared = false
-    for (const publication of this.publications.slice(-1))
+    for (const publication of this.publications.slice(-1)) {
+      this.notifyPublication(publication)
       for (const id of Object.keys(publication.delivered))
         this.notifyDelivery(this.indexOf(id), publication.number)
+    }
+  }
+
+  private notifyPublication({ node, number, t }: Publication): void {
+    for (const viewer of this.viewers) viewer.publish?.(this.indexOf(node), number, t)
   }
 
   private notifyDelivery(node: number, publication: number): void {
@@ -404,8 +411,10 @@ export class Run {
     const list = this.publications
     const at = list.findIndex((p) => p.number === message.number)
     if (at >= 0) this.publications = list.with(at, message)
-    else if (message.number > (list.at(-1)?.number ?? 0))
+    else if (message.number > (list.at(-1)?.number ?? 0)) {
       this.publications = [...list, message].slice(-MOST_PUBLICATIONS)
+      this.notifyPublication(message)
+    }
   }
 
   private frame(frame: Frame): void {

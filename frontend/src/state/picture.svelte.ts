@@ -59,6 +59,7 @@ export function paintRun(view: Picture, shown: Run, onWorld?: () => void): () =>
       onWorld?.()
     },
     forget: () => view.forget(),
+    publish: (node, publication, t) => view.paths.publish(node, publication, t),
     deliver: (node, publication) => view.deliver(node, publication),
   })
   const stopTicking = onTick((now, speed) => view.frame(now, speed))
