@@ -126,6 +126,17 @@ it('says that the count of a start is about the tree', () => {
   expect(headlineOf(quietFacts(summary, promised)).detail).toBe('0 of 6 nodes in the tree')
 })
 
+it.each([
+  ['lossy', 20, 0, 'Starting'],
+  ['lossy', 20, 3, 'Deliveries missed'],
+  ['lossy', 90, 0, 'Disturbed'],
+  ['lossy', 90, 3, 'Deliveries missed'],
+  ['promised', 90, 3, 'Starting'],
+] as const)('heads a %s start of %d s with %d misses "%s"', (state, startingFor, missed, word) => {
+  const quiet = quietFacts(summaryOf(reading('growing'), [6]), { ...promised, state })
+  expect(headlineOf({ ...quiet, startingFor, missed }).word).toBe(word)
+})
+
 const publication = (number: number, t: number, more: Partial<Publication> = {}): Publication =>
   ({
     number,

@@ -21,6 +21,8 @@ export interface Facts {
   /** The sends of a publication that is being forwarded without end; 0: there is no such publication. */
   storm: number
   measuring: boolean
+  /** The time since the start, or since the links were first measured. */
+  startingFor: number
   moving: boolean
   /** What the Delivery lane shows. */
   delivery: DeliveryCounts | string
@@ -94,7 +96,8 @@ const RULES = {
     )
   },
   wrong: (f) =>
-    isWrong(f) && {
+    isWrong(f) &&
+    !(startsWithLoss(f) && f.missed + f.missedLatest > 0) && {
       word: wordWhileWrong(f),
       detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : since(f),
       glyph: 'bad',
@@ -160,10 +163,17 @@ const isUnjudged = ({ summary }: Facts): boolean => summary.stopwatch.phase === 
 const isWrong = (f: Facts): boolean =>
   !isUnjudged(f) && (f.summary.stopwatch.phase !== 'legitimate' || f.summary.wrong > 0)
 
+/** On a radio that loses messages, the state may never become correct, so the start explains little. */
+const startsWithLoss = ({ summary, outlook }: Facts): boolean =>
+  summary.stopwatch.phase === 'growing' && outlook?.state === 'lossy'
+const LONGEST_LOSSY_START_S = 60
+
 /** Only a promise makes it "Healing" or "Updating". */
-function wordWhileWrong({ summary: { stopwatch, lost, checked }, outlook }: Facts): string {
-  const [state, fault] = [outlook?.state, stopwatch.cause?.effect === 'fault']
+function wordWhileWrong(f: Facts): string {
+  const { stopwatch, lost, checked } = f.summary
+  const [state, fault] = [f.outlook?.state, stopwatch.cause?.effect === 'fault']
   if (state === 'overdue') return 'Still wrong'
+  if (startsWithLoss(f) && f.startingFor > LONGEST_LOSSY_START_S) return 'Disturbed'
   if (stopwatch.phase === 'growing')
     return state === 'unpromised' && checked && !lost ? 'Still wrong' : 'Starting'
   if (state === 'promised') return fault ? 'Healing' : 'Updating'
@@ -237,6 +247,7 @@ export function factsOf(summary: Summary, { state, scenario, publications, measu
     stopped: state?.stopped ?? '',
     storm: publications.find((p) => !p.final && !p.kept.length && p.messages > most)?.messages ?? 0,
     measuring: state?.measuring ?? false,
+    startingFor: summary.t - (state?.measured_at ?? 0),
     // Until the links are measured for the first time, the movement is not why deliveries fail.
     moving: stopsOrStarts(scenario, summary.t) === 'halt' && summary.t >= (state?.measured_at ?? 0),
     delivery: measures.delivery,
