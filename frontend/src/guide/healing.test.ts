@@ -1,7 +1,4 @@
-/// <reference types="node" />
 /** The page's words about real runs of every protocol, against what becomes of these runs. */
-import { execFileSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { divideLayers } from '../run/measures/healing'
 import { replayStopwatch } from '../run/measures/history'
@@ -10,6 +7,7 @@ import { columnOf, createCurves, createFlights, createState } from '../run/model
 import type { ScenarioEvent } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
 import { addSample } from '../run/frames'
+import { printedBy } from '../util/pythonFixture'
 import type { Outlook, Protocol } from '../wire/messages.gen'
 import { headlineOf } from '../run/measures/headline'
 import { quietFacts } from '../run/measures/headlineFixture'
@@ -35,14 +33,7 @@ interface Variant {
   cases: Case[]
 }
 
-const root = fileURLToPath(new URL('../../../', import.meta.url))
-const variants = JSON.parse(
-  execFileSync(`${root}.venv/bin/python`, ['-m', 'tests.backend.live.faults_played_on'], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 1 << 26,
-  }),
-) as Variant[]
+const variants = printedBy('tests.backend.live.faults_played_on') as Variant[]
 
 function pageAt({ protocol, layers }: Variant, { events, samples }: Case, { t, columns, outlook }: Moment) {
   const ids = columns.flags.map((_, v) => String(v))

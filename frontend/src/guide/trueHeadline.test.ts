@@ -1,7 +1,4 @@
-/// <reference types="node" />
 /** The headline and the sentences at each second of real runs, against their documents and their final reports. */
-import { execFileSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
@@ -12,6 +9,7 @@ import { summarise } from '../run/measures/summary'
 import { columnOf, createCurves, createFlights, createState } from '../run/model'
 import type { Scenario } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
+import { printedBy } from '../util/pythonFixture'
 import type { Protocol, Publication, Reached, RunState } from '../wire/messages.gen'
 import { publicationSentence } from './publicationSentence'
 import { kindOf, stateSentences } from './sentences'
@@ -35,14 +33,7 @@ interface Case {
   lost: number[]
 }
 
-const root = fileURLToPath(new URL('../../../', import.meta.url))
-const cases = JSON.parse(
-  execFileSync(`${root}.venv/bin/python`, ['-m', 'tests.backend.live.headlines_at_moments'], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 1 << 26,
-  }),
-) as Case[]
+const cases = printedBy('tests.backend.live.headlines_at_moments') as Case[]
 
 function pageAt({ scenario, protocol, layers, samples }: Case, moment: Moment) {
   const { t, columns, publications } = moment

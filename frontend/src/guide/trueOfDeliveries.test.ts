@@ -1,10 +1,9 @@
 /** No sentence about a publication contradicts the report of the finished run: all protocols, at random moments. */
-import { execFileSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { folded, textOf } from '../run/measures/eventLog'
 import { DeliveryRatio, WINDOW_S } from '../run/measures/deliveryRatio'
 import { question, rowText } from '../why/waterfall'
+import { printedBy } from '../util/pythonFixture'
 import type { CompletionLine, Publication, Reached, Why } from '../wire/messages.gen'
 import { publicationSentence } from './publicationSentence'
 
@@ -25,14 +24,7 @@ interface Case {
   report: Reported[]
 }
 
-const root = fileURLToPath(new URL('../../..', import.meta.url))
-const cases = JSON.parse(
-  execFileSync(`${root}.venv/bin/python`, ['-m', 'tests.backend.live.deliveries_at_moments'], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 1 << 28,
-  }),
-) as Case[]
+const cases = printedBy('tests.backend.live.deliveries_at_moments') as Case[]
 const NAMES = { name: (id: string) => id, world: { names: [] }, protocol: null }
 
 /** The figures of the report; `had`: the expected subscribers that had it by time t. */

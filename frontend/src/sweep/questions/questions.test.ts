@@ -1,15 +1,13 @@
-/// <reference types="node" />
 /**
  * The ready questions about every built-in starting point, with the real engine in a plain loop instead of Spark.
  *
  * Every question is always validated. RINGCAST_QUESTIONS says which questions are also simulated: by default those about
  * three small runs; `reduced`: those about all examples and protocols, with two seeds and two points; `complete`: all.
  */
-import { execFileSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Scenario, Topology } from '../../run/scenario'
 import { worldOf } from '../../run/worldFixture'
+import { printedBy } from '../../util/pythonFixture'
 import type { Protocol, SweepSummary } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
 import { canonicalJson } from '../compositeAxes'
@@ -36,16 +34,8 @@ interface Start {
 }
 type Row = Record<string, number | string | null>
 
-const root = fileURLToPath(new URL('../../../../', import.meta.url))
 function engine<T>(task: string, documents: readonly SweepDocument[] = []): T {
-  const options = {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 1 << 28,
-    input: JSON.stringify(documents),
-  } as const
-  const module = 'tests.backend.jobs.ready_questions'
-  return JSON.parse(execFileSync(`${root}.venv/bin/python`, ['-m', module, task], options)) as T
+  return printedBy('tests.backend.jobs.ready_questions', [task], documents) as T
 }
 
 const { starts, protocols, schema } = engine<{ starts: Start[]; protocols: Protocol[]; schema: Schema }>(
