@@ -1,5 +1,6 @@
 """Batches: the same rows on either engine and with any number of threads, and bad runs as rows."""
 
+from threading import Event
 from typing import Any
 
 import pytest
@@ -123,3 +124,17 @@ def test_nodes_that_know_their_places_have_them_in_runs_that_nobody_looks_at() -
         run.advance(5.0)
         digests.append(run.digest)
     assert digests[0] == digests[1]
+
+
+def test_threads_report_their_progress_in_order() -> None:
+    reported, overtaken = [], Event()
+
+    def report(done: int) -> None:
+        if done == 1:
+            overtaken.wait(0.5)  # gives the other thread the chance to report first
+        reported.append(done)
+        overtaken.set()
+
+    base = {**BASE, "events": [], "duration_s": 1.0}
+    run_batch(base, RUNS[:4], threads=2, engine="interpreted", on_progress=report)
+    assert reported == [1, 2, 3, 4]
