@@ -127,6 +127,7 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
         "compare": [],
         "mobility": {"kind": "static"},
     }
+    without = " without automatic traffic" if scenario.workload else ""
     mobility = scenario.mobility.model_dump(mode="json")
     if keeps_mobility and "width_m" in mobility:
         side_m = min(mobility["width_m"], mobility["height_m"])
@@ -134,10 +135,10 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
             mobility if not isinstance(mobility["nodes"], list) else {**mobility, "nodes": "*"}
         )
     elif scenario.radio.needs_quality:
-        return Remedy(reason, f"a new run on the {MEASURED_NETWORK['name']}", fresh | MEASURED_NETWORK)
+        phrase = f"a new run on the {MEASURED_NETWORK['name']}{without}"
+        return Remedy(reason, phrase, fresh | MEASURED_NETWORK)
     else:
         side_m = ceil(MARGIN * (scenario.radio.range_m() or 100.0) / range_for_degree(NODES, MEAN_DEGREE))
     topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE, "side_m": side_m}
-    return Remedy(
-        reason, "a new run on a random network", fresh | {"name": Geometric.title, "topology": topology}
-    )
+    phrase = f"a new run on a random network{without}"
+    return Remedy(reason, phrase, fresh | {"name": Geometric.title, "topology": topology})

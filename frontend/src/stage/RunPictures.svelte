@@ -93,7 +93,7 @@
   {/if}
   {#if shown === comparison.inspected}
     <p class="aloud" role="status" data-testid="reached">
-      {run.node >= 0 ? describeNode(run.node, shown) : ''}
+      {run.node >= 0 && shown.summary ? describeNode(run.node, shown) : ''}
     </p>
   {/if}
 </div>

@@ -22,3 +22,7 @@ test('larger partitions are listed by size, as far as there is room', () => {
   expect(line(parts, 20)).toBe('5 other partitions')
   expect(line(parts, 5)).toBe('')
 })
+
+test('many isolated nodes are counted', () => {
+  expect(line(sized(...Array<number>(12).fill(1)))).toBe('12 other nodes are isolated')
+})

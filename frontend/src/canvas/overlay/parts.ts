@@ -43,6 +43,8 @@ export function describeParts(parts: readonly OtherPart[], fits: (text: string) 
     const named = parts.map(({ names }) => names.join(' + '))
     wordings.push(line(named, ''))
   }
+  if (nodes === parts.length && nodes > 1)
+    wordings.push([{ text: `${count(nodes)} other nodes are isolated`, root: parts[0]!.root }])
   const sizes = parts.slice(0, MOST_SIZES).map(({ names }) => count(names.length))
   for (let n = sizes.length; n > 0; n--)
     wordings.push(line(sizes.slice(0, n), `${n < parts.length ? ' …' : ''} ${nodes > 1 ? 'nodes' : 'node'}`))
