@@ -42,8 +42,12 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
     const plain = 'values' in first ? own : brief(raw, own)
     const rounded = numeric && isShare(first.path) ? plain.map((text) => asPercent(Number(text))) : plain
     const told = others.filter((other) => !inProportion(raw, valuesOf(other)))
+    const shown = (other: PlainAxis, i: number): string => {
+      const text = labelOf(other, i)
+      return isShare(other.path) && text === String(valuesOf(other)[i]) ? asPercent(Number(text)) : text
+    }
     const names = rounded.map((text, i) =>
-      [text, ...told.map((o) => `with ${title(o.path).title.toLowerCase()} ${labelOf(o, i)}`)].join(' '),
+      [text, ...told.map((o) => `with ${title(o.path).title.toLowerCase()} ${shown(o, i)}`)].join(' '),
     )
     return {
       key: first.path,

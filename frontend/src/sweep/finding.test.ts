@@ -358,7 +358,7 @@ describe('from the summary to a chart', () => {
         {
           zip: [
             { path: 'n', values: [50, 100] },
-            { path: 'loss', values: [0, 0.1] },
+            { path: 'radio.loss', values: [0, 0.1] },
           ],
         },
         { path: 'lease', from: 1, to: 10, count: 3, scale: 'log' },
@@ -366,9 +366,9 @@ describe('from the summary to a chart', () => {
       (path) => ({ title: path, unit: '' }),
     )
     expect(nodes).toMatchObject({
-      names: ['50 with loss 0', '100 with loss 0.1'],
+      names: ['50 with radio.loss 0 %', '100 with radio.loss 10 %'],
       numeric: true,
-      along: ['loss'],
+      along: ['radio.loss'],
     })
     const [longer] = dimensionsOf(
       [
