@@ -1,8 +1,11 @@
 """The stack below a protocol on the virtual ring, ready made: its layers, and the choice of shortcuts."""
 
+from dataclasses import replace
+
 from engine.core.declare import NONE, Layer, Param, ProtocolSpec, Role
 from engine.core.deprecation import keep_old_constants, takes_old_arguments
 from engine.core.profile import Profile
+from engine.core.promises import Assumption, undeclared
 from engine.layers import on_tree
 from engine.layers.neighbourhood import slots, up
 from engine.layers.spanning_tree import is_tree
@@ -24,10 +27,18 @@ SHORTCUTS = Param(
 
 
 @takes_old_arguments
-def on_the_ring(name: str, layer: Layer, source: str, profile: Profile | None = None) -> ProtocolSpec:
-    """A protocol of one self-stabilising layer on the virtual ring, with the layer's title and summary."""
+def on_the_ring(
+    name: str, layer: Layer, source: str, profile: Profile | None = None, *, needs_fifo: str = ""
+) -> ProtocolSpec:
+    """A protocol of one self-stabilising layer on the virtual ring, with the layer's title and summary.
+
+    needs_fifo: why the protocol needs links that keep messages in order, if it does.
+    """
     layers, params = (*LAYERS, layer), (on_tree.ROOT,)
-    return ProtocolSpec(name, layer.title, layer.summary, source, layers, True, params, profile=profile)
+    promises = replace(undeclared(True), assumptions={Assumption.FIFO: needs_fifo}) if needs_fifo else None
+    return ProtocolSpec(
+        name, layer.title, layer.summary, source, layers, True, params, profile=profile, promises=promises
+    )
 
 
 def towards(st: RingState, v: int, goal: int) -> int:

@@ -17,7 +17,9 @@ The lease is constant, or follows from the length of the ring (§4.3). The paper
 T_wb grows by the same factor. Each node uses the length that the ring layer has told it.
 
 Weaknesses: with very few subscribers a publication takes more messages than on a tree. After a fault, entries for old ring
-positions stay until they expire; `psvr2` fixes that.
+positions stay until they expire. Two claims of §4.3 do not hold: subscribers that leave one after the other can cause
+another subscriber to be skipped, and RS can take longer than T_wb to become consistent. `psvr2` has only the first of these
+four weaknesses.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol
@@ -300,7 +302,15 @@ PSVR = ProtocolSpec(
     ),
     requests=application.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=120.0),
+    promises=Promises(
+        {
+            Promise.CHURN: "Subscribers do not forward SUBs (Alg. 1). If two of them leave one after the other, an "
+            "entry can expire before a candidate is known, and a third subscriber is skipped. The tables can also "
+            "take longer than T_wb to become consistent. Both are contrary to PSVR §4.3."
+        },
+        settle_s=120.0,
+        subscribe_s=1.0,  # §4.4: O(n) rounds after the first SUB
+    ),
     profile=Profile(
         full_name="PSVR: publish/subscribe on a virtual ring",
         family=Family.RINGS,

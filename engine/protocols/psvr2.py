@@ -351,7 +351,7 @@ PSVR2 = ProtocolSpec(
     params=(on_tree.ROOT, on_ring.SHORTCUTS, application.CHANNELS),
     requests=application.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=90.0),
+    promises=Promises(settle_s=90.0, subscribe_s=7.0),
     profile=Profile(
         full_name="PSVR 2: PSVR with quick repair",
         family=Family.RINGS,

@@ -235,9 +235,13 @@ RINGPS = ProtocolSpec(
     stabilises=True,
     promises=Promises(
         {
-            Promise.CHURN: "An entry that expires has no candidate, so the next SUB can skip a subscriber (PSVR §4.3)."
+            Promise.CHURN: "An expired entry is deleted (PSVR §2). Ringcast refills it from the next SUB that passes, "
+            "which can be that of a more distant subscriber, so a closer subscriber is skipped until it renews. The "
+            "papers do not say how the entry is refilled, and report only longer routes."
         },
         settle_s=120.0,
+        subscribe_s=1.0,
+        reconstructed=(Promise.CHURN,),
     ),
     profile=Profile(
         full_name="RingPS: one walk around the ring",

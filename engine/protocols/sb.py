@@ -307,7 +307,7 @@ SB = ProtocolSpec(
     layers=(NEIGHBOURHOOD, PATHS),
     requests=by_content.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=35.0, deliver_s=1.0),
+    promises=Promises(settle_s=35.0, deliver_s=1.0, subscribe_s=1.0),
     profile=Profile(
         full_name="Flooded subscriptions (SB)",
         family=Family.MESH,

@@ -19,7 +19,7 @@ from typing import Any
 
 from engine.core.declare import NONE, Judge, Layer, Net, Param, ProtocolSpec
 from engine.core.profile import Family, Profile
-from engine.core.promises import Promise, Promises
+from engine.core.promises import Assumption, Promise, Promises
 from engine.layers import by_content, filters, on_tree
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe, covers
 from engine.layers.filters import Filters, FiltersState, Pub, Sub, Unsub, count_wrong, keep
@@ -176,9 +176,24 @@ FORWARDED_FILTERS = Layer(
 
 
 FIXED_TREE = (
-    "The tree is computed in advance, and subscriptions do not follow its changes (SPINE §3.3, §4.1.1)."
+    "Subscriptions do not follow changes of the tree. SPINE §4.1.1 computes the tree in advance, and Ringcast "
+    "leaves out the reconfiguration that SPINE §3.3 mentions."
 )
-SENT_ONCE = "A subscription is sent once, so a node that lacks it never gets it (SPINE §3.3, §4.1.1)."
+SENT_ONCE = (
+    "Ringcast sends a subscription only once, so a node that lacks it never gets it. The SPINE paper does not say "
+    "whether SF sends subscriptions again."
+)
+WEAKNESSES = {
+    Promise.LINK_FAILS: FIXED_TREE,
+    Promise.ONE_WAY: FIXED_TREE,
+    Promise.NODE_FAILS: FIXED_TREE,
+    Promise.REBOOT: SENT_ONCE,
+    Promise.JOIN: SENT_ONCE,
+    Promise.PARTITION: FIXED_TREE,
+    Promise.MERGE: SENT_ONCE,
+    Promise.CLIENT_MOVES: FIXED_TREE,
+    Promise.CORRUPTION: SENT_ONCE,
+}
 
 SF = ProtocolSpec(
     name="sf",
@@ -190,19 +205,16 @@ SF = ProtocolSpec(
     requests=by_content.REQUESTS,
     stabilises=False,
     promises=Promises(
-        {
-            Promise.LINK_FAILS: FIXED_TREE,
-            Promise.ONE_WAY: FIXED_TREE,
-            Promise.NODE_FAILS: FIXED_TREE,
-            Promise.REBOOT: SENT_ONCE,
-            Promise.JOIN: SENT_ONCE,
-            Promise.PARTITION: FIXED_TREE,
-            Promise.MERGE: SENT_ONCE,
-            Promise.CLIENT_MOVES: FIXED_TREE,
-            Promise.CORRUPTION: SENT_ONCE,
-        },
+        WEAKNESSES,
         settle_s=25.0,
         deliver_s=1.0,
+        assumptions={
+            Assumption.FIFO: "SUB and UNSUB have no sequence numbers and are sent once, so an UNSUB that arrives "
+            "after a later SUB ends the new subscription. This follows from Ringcast's reconstruction; the SPINE "
+            "paper does not discuss the order of messages."
+        },
+        subscribe_s=1.0,
+        reconstructed=tuple(WEAKNESSES),
     ),
     profile=Profile(
         full_name="Subscription forwarding (SF)",

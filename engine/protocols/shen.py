@@ -255,6 +255,7 @@ SHEN = ProtocolSpec(
             Promise.CORRUPTION: "Subscriptions are not renewed, so entries lost at the same time stay lost (PSVR §2)."
         },
         settle_s=90.0,
+        subscribe_s=1.0,
     ),
     profile=Profile(
         full_name="Shen's routing tables on a tree",

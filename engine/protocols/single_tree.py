@@ -166,7 +166,7 @@ SINGLE_TREE = ProtocolSpec(
     params=(on_tree.ROOT, application.CHANNELS),
     requests=application.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=70.0),
+    promises=Promises(settle_s=70.0, subscribe_s=25.0),
     profile=Profile(
         full_name="One spanning tree for all (T_S)",
         family=Family.TREES,

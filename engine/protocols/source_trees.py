@@ -346,7 +346,7 @@ SOURCE_TREES = ProtocolSpec(
     params=(application.CHANNELS,),
     requests=application.REQUESTS,
     stabilises=True,
-    promises=Promises(settle_s=50.0),
+    promises=Promises(settle_s=50.0, subscribe_s=25.0),
     profile=Profile(
         full_name="A tree for each publisher (T_D)",
         family=Family.TREES,
