@@ -1,20 +1,23 @@
 """Compare what a run did with what the model expects.
 
 A delivery is owed if the last fault and the subscription are both `settle_s` old, and no fault comes while the publication
-travels. Without the promise `churn`, the subscriptions of others count as faults.
+travels. Without the promise `churn`, the subscriptions of others count as faults. A subscription that is made in a settled
+network is owed after `subscribe_s`. With `stores`, publications for a disconnected subscriber are owed after its return.
 
 The judges never excuse anything. They can only make a delivery owed sooner, by calling every layer correct.
 """
 
+from bisect import bisect_right
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Set
 from math import inf
 from typing import Any
 
 from engine.check.failure import Failure, Kind
 from engine.check.model import Expectation, Model, matches
-from engine.check.play import Observed
+from engine.check.play import Delivery, Observed
 from engine.core.declare import ProtocolSpec
-from engine.core.promises import Promise
+from engine.core.promises import Promise, Promises
 
 CALM_S = 2.0  # judges do not see messages under way, so their verdict counts when it has stood so long
 
@@ -26,7 +29,10 @@ class Findings:
         self._spec, self._promises, self._model, self._seen = spec, promises, model, seen
         self._settle_s, self._deliver_s = spec.promised.settle_s, spec.promised.deliver_s
         self.owed = 0
-        self.failures = [*self._unwanted(), *self._unsettled()]
+        self._arrivals: defaultdict[tuple[int, str], list[float]] = defaultdict(list)
+        for t, node, number in seen.deliveries:
+            self._arrivals[number, node].append(t)
+        self.failures = [*self._unwanted(), *self._unsettled(), *self._stored()]
         for number, publication in enumerate(model.publications, 1):
             if publication.needs <= promises:
                 self.failures += self._exactly_once(number, publication)
@@ -35,24 +41,62 @@ class Findings:
         deadline = p.t + self._deliver_s
         disturbances = self._model.faults if Promise.CHURN in self._promises else self._model.changes
         last = max(t for t in disturbances if t <= deadline)
-        next_fault = min((t for t in self._model.faults if t > deadline), default=inf)
         is_correct = self._is_judged_correct(p.t - CALM_S, deadline)
-        arrivals = [d for d in self._seen.deliveries if d.publication == number and d.t < next_fault]
         since = {s.node: s.begin for s in reversed(p.subscriptions) if s.end > deadline}
         for node, begin in sorted(since.items()):
             is_settled = max(last, begin) + self._settle_s <= p.t
-            if not (is_settled or is_correct):
-                continue
-            self.owed += 1
-            times = [d.t for d in arrivals if d.node == node]
-            if not times or times[0] > deadline:
-                late = f" within {self._deliver_s:g} s" if times else ""
+            if is_settled or is_correct:
                 though = ", though the judges call every layer correct" if is_correct else ""
-                text = f"{node} does not get {_named(p)}{late}{though}"
-                yield Failure(Kind.MISSED if is_settled else Kind.MISJUDGED, text, p.t, deadline)
-            elif len(times) > 1:
-                often = "twice" if len(times) == 2 else f"{len(times)} times"
-                yield Failure(Kind.TWICE, f"{node} gets {_named(p)} {often}", p.t, int(times[-1]) + 1)
+                yield from self._owe(
+                    number, node, deadline, though, Kind.MISSED if is_settled else Kind.MISJUDGED
+                )
+            elif self._is_served(max(last, begin), p.t, deadline):
+                though = (
+                    f", though a subscription must take effect within {self._spec.promised.subscribe_s:g} s"
+                )
+                yield from self._owe(number, node, deadline, though)
+
+    def _owe(
+        self, number: int, node: str, deadline: float, though: str, kind: Kind = Kind.MISSED
+    ) -> Iterator[Failure]:
+        """The node must get this publication by the deadline, and no second copy before the next fault."""
+        self.owed += 1
+        p = self._model.publications[number - 1]
+        next_fault = min((t for t in self._model.faults if t > deadline), default=inf)
+        times = [t for t in self._arrivals[number, node] if t < next_fault]
+        if not times or times[0] > deadline:
+            late = f" within {deadline - p.t:g} s" if times else ""
+            yield Failure(kind, f"{node} does not get {_named(p)}{late}{though}", p.t, deadline)
+        elif len(times) > 1:
+            often = "twice" if len(times) == 2 else f"{len(times)} times"
+            yield Failure(Kind.TWICE, f"{node} gets {_named(p)} {often}", p.t, int(times[-1]) + 1)
+
+    def _is_served(self, last: float, t: float, deadline: float) -> bool:
+        """Whether the network is settled at time t but for new subscriptions, and the `last` of them has had its time."""
+        promised = self._spec.promised
+        if promised.subscribe_s is None or last + promised.subscribe_s > t:
+            return False
+        return settling_since(self._model, promised, deadline) + self._settle_s <= t
+
+    def _stored(self) -> Iterator[Failure]:
+        """An outage counts if it is the only change from `settle_s` before it until the stored publications are due."""
+        model, times = self._model, [*self._model.changes, inf]
+        for before, cut, back, after in zip(times, times[1:], times[2:], times[3:], strict=False):
+            deadline = back + self._settle_s + self._deliver_s
+            if (
+                before + self._settle_s <= cut
+                and deadline < after
+                and model.whole[before]
+                and model.whole[back]
+                and model.actions[cut] == {"fail-link"}
+                and model.actions[back] <= {"restore-link", "attach"}
+                and model.changes[cut] | model.changes[back] <= self._promises
+            ):
+                during = [(k, p) for k, p in enumerate(model.publications, 1) if cut <= p.t < back]
+                kept = sorted({(k, s.node) for k, p in during if p.needs <= self._promises for s in p.away})
+                if sum(len(p.away) for _, p in during) <= self._spec.promised.stores:
+                    for number, node in kept:
+                        yield from self._owe(number, node, deadline, ", though it must be stored meanwhile")
 
     def _is_judged_correct(self, begin: float, end: float) -> bool:
         if self._spec.layers[-1].judge is None or any(begin < t <= end for t in self._model.changes):
@@ -61,9 +105,10 @@ class Findings:
 
     def _unwanted(self) -> Iterator[Failure]:
         model = self._model
-        for t, node, number in self._seen.deliveries:
-            if any(fault <= t < fault + self._settle_s for fault in model.corruptions):
+        for delivery in self._seen.deliveries:
+            if self._may_be_corrupt(delivery):
                 continue
+            t, node, number = delivery
             if not 1 <= number <= len(model.publications):
                 text = f"at {t:.1f} s {node} gets something that nobody has published"
                 yield Failure(Kind.UNWANTED, text, t, int(t) + 1)
@@ -74,6 +119,15 @@ class Findings:
                 text = f"{node} gets {_named(p)} without a subscription"
                 yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1)
 
+    def _may_be_corrupt(self, delivery: Delivery) -> bool:
+        """Whether a recent corruption can have invented or changed a delivery. It cannot change a later publication."""
+        model, (t, _, number) = self._model, delivery
+        k = bisect_right(model.corruptions, t)
+        if k == 0 or t >= model.corruptions[k - 1] + self._settle_s:
+            return False
+        is_real = 1 <= number <= len(model.publications) and number not in model.planted
+        return not (is_real and model.corruptions[k - 1] < model.publications[number - 1].t <= t)
+
     def _unsettled(self) -> Iterator[Failure]:
         changes = self._model.changes
         for t, wrong in self._seen.verdicts:
@@ -82,6 +136,16 @@ class Findings:
                 text = f"layer {wrong[0]} is wrong at {t:g} s, {t - last:g} s after the last change"
                 yield Failure(Kind.UNSETTLED, text, t, t)
                 return
+
+
+def settling_since(model: Model, promised: Promises, until: float = inf) -> float:
+    """The latest change up to `until` that may take `settle_s`, unlike a subscription under `subscribe_s`."""
+    since = 0.0
+    for t, actions in model.actions.items():
+        is_quick = promised.subscribe_s is not None and actions == {"subscribe"}
+        if t <= until and not (is_quick and since + promised.settle_s <= t):
+            since = t
+    return since
 
 
 def in_words(content: Mapping[str, Any]) -> str:

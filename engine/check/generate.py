@@ -10,7 +10,7 @@ from dataclasses import replace
 from itertools import combinations
 from typing import Any
 
-from engine.check.case import Case, Event
+from engine.check.case import Case, Event, Link
 from engine.check.model import BURST, Model, is_connected, matches
 from engine.check.networks import NAMES, ROUND, Dice, network, size_of
 from engine.core.declare import ProtocolSpec
@@ -44,13 +44,13 @@ def generate(
     dice, promise = Dice(seed, "check", number), promises[number % len(promises)]
     clients = promise is Promise.CLIENT_MOVES or dice.chance(0.25)
     start = on or network(dice, size_of(number), cycles=promise in NEED_CYCLES, clients=clients)
-    story = _Story(dice, spec, start, may_divide=Promise.PARTITION in promises)
+    story = Story(dice, spec, start, may_divide=Promise.PARTITION in promises)
     story.tell([promise, *(dice.one(promises) for _ in range(dice.one((0, 0, 1, 2))))])
     guarded = number % ROUND < len(Promise) or dice.chance(0.05)
     return replace(start, events=tuple(story.events), guarded=guarded)
 
 
-class _Story:
+class Story:
     """Writes the events of a case. A model follows them, so that each one is possible."""
 
     def __init__(self, dice: Dice, spec: ProtocolSpec, start: Case, *, may_divide: bool) -> None:
@@ -66,76 +66,93 @@ class _Story:
     def tell(self, steps: Sequence[Promise]) -> None:
         dice, promised = self.dice, self.spec.promised
         self.t += dice.one((0, 0, 1, 15))
-        eager = dice.one(self._users())
-        for wanted in dice.shuffled(self.filters)[:2]:
-            self._request("subscribe", [eager], wanted)
-        for _ in range(dice.between(0, min(len(self._users()) + 2, 12))):
-            self._request("subscribe", self._users(), dice.one(self.filters))
+        self.subscribe_some()
         for k, promise in enumerate(steps):
             settles = promise is Promise.CHURN or dice.chance(0.25)
-            self._wait(promised.settle_s if settles else dice.between(0 if k else 8, 25))
+            self.wait(promised.settle_s if settles else dice.between(0 if k else 8, 25))
             if dice.chance(0.5):
-                self._publish(4)
+                self.publish(4)
                 self.t += promised.deliver_s
-            self._step(promise)
+            self.step(promise)
             if dice.chance(0.3):
                 self.t += dice.between(0, 8)
-                self._change_subscriptions()
-        self._wait(promised.settle_s)
+                self.change_subscriptions()
+        self.wait(promised.settle_s)
         if Promise.BURST in steps:
-            self._publish(dice.between(BURST + 1, 48), gap_s=0)
+            self.publish(dice.between(BURST + 1, 48), gap_s=0)
             self.t += 2
-        self._publish(8)
-        self._publish(4, gap_s=dice.between(1, 5))  # routes and leases age meanwhile
+        self.publish(8)
+        self.publish(4, gap_s=dice.between(1, 5))  # routes and leases age meanwhile
+        if promised.subscribe_s is not None:
+            self._subscribe_late(promised.subscribe_s)
 
-    def _add(self, do: str, **fields: Any) -> None:
+    def subscribe_some(self) -> None:
+        """One node subscribes twice, and any number of nodes once."""
+        dice = self.dice
+        eager = dice.one(self.users())
+        for wanted in dice.shuffled(self.filters)[:2]:
+            self.request("subscribe", [eager], wanted)
+        for _ in range(dice.between(0, min(len(self.users()) + 2, 12))):
+            self.request("subscribe", self.users(), dice.one(self.filters))
+
+    def _subscribe_late(self, subscribe_s: float) -> None:
+        """In the settled network, others publish as soon as a new subscription has to be served."""
+        for _ in range(2):
+            wanted = self.dice.one(self.filters)
+            self.request("subscribe", self.users(), wanted)
+            self.t += subscribe_s
+            for node in self.dice.shuffled(self.users())[:3]:
+                self.request("publish", [node], next(c for c in self.contents if matches(wanted, c)))
+            self.t += max(1, self.spec.promised.deliver_s)
+
+    def add(self, do: str, **fields: Any) -> None:
         self.events.append({"t": self.t, "do": do, **fields})
         self.model.play(self.t, self.events[-1:])
 
-    def _wait(self, seconds: float) -> None:
+    def wait(self, seconds: float) -> None:
         end = self.t + seconds
         while self.is_busy and (t := self.t + self.dice.between(1, 6)) < end - 1:
             self.t = t
-            self._publish(1, gap_s=0)
+            self.publish(1, gap_s=0)
         self.t = end
 
     # --- applications
 
-    def _users(self) -> list[str]:
+    def users(self) -> list[str]:
         """The live nodes that can have an application."""
         model = self.model
         nodes = model.home if self.only_clients else [*model.routers, *model.home]
         return [node for node in nodes if node not in model.failed]
 
-    def _request(self, do: str, among: Sequence[str], about: Subject) -> None:
+    def request(self, do: str, among: Sequence[str], about: Subject) -> None:
         if among and do in self.spec.services:
-            self._add(do, node=self.dice.one(among), **(about if about in CHANNELS else {"content": about}))
+            self.add(do, node=self.dice.one(among), **(about if about in CHANNELS else {"content": about}))
 
-    def _publish(self, count: int, gap_s: float = 0.25) -> None:
-        subscriptions, users = self.model.subscriptions, self.dice.shuffled(self._users())
+    def publish(self, count: int, gap_s: float = 0.25) -> None:
+        subscriptions, users = self.model.subscriptions, self.dice.shuffled(self.users())
         wanted = [c for c in self.contents if any(matches(s.wanted, c) for s in subscriptions)]
         for k in range(count if users else 0):
-            self._request("publish", [users[k % len(users)]], self.dice.one(2 * wanted + self.contents))
+            self.request("publish", [users[k % len(users)]], self.dice.one(2 * wanted + self.contents))
             self.t += gap_s
 
-    def _change_subscriptions(self) -> None:
+    def change_subscriptions(self) -> None:
         dice = self.dice
         active = dice.shuffled(s for s in self.model.active() if s.node not in self.model.failed)
         for subscription in active[: dice.between(1, max(1, len(active) // 2))]:
-            self._request("unsubscribe", [subscription.node], subscription.wanted)
+            self.request("unsubscribe", [subscription.node], subscription.wanted)
             self.t += dice.one((0, 0, 3))
         for _ in range(dice.between(0 if self.model.active() else 1, 2)):
-            self._request("subscribe", self._users(), dice.one(self.filters))
+            self.request("subscribe", self.users(), dice.one(self.filters))
 
     # --- faults
 
-    def _step(self, promise: Promise) -> None:
+    def step(self, promise: Promise) -> None:
         match promise:
             case Promise.QUIET | Promise.BURST:
-                self._change_subscriptions()
+                self.change_subscriptions()
             case Promise.CHURN:
-                self._change_subscriptions()
-                self._publish(60, gap_s=0.75)
+                self.change_subscriptions()
+                self.publish(60, gap_s=0.75)
             case Promise.PARTITION | Promise.MERGE:
                 self._divide(merge=promise is Promise.MERGE)
             case Promise.JOIN:
@@ -153,26 +170,26 @@ class _Story:
         clients = [client for client in model.home if client not in model.failed]
         divides = self.may_divide and len(routers) > 2 and dice.chance(0.2)
         if promise is Promise.REBOOT:
-            node = self._victim(routers + clients)
-            self._add("fail-node", node=node)
+            node = self.victim(routers + clients)
+            self.add("fail-node", node=node)
             self._outage()
-            self._add("restore-node", node=node)
+            self.add("restore-node", node=node)
         elif promise is Promise.NODE_FAILS:
             spare = [r for r in routers if divides or is_connected(set(routers) - {r}, links)]
             if spare:
-                self._add("fail-node", node=self._victim(spare + clients))
+                self.add("fail-node", node=self.victim(spare + clients))
         elif promise is Promise.CLIENT_MOVES:
             if moves := [(c, router) for c in clients for router in routers if router != model.home[c]]:
                 client, router = dice.one(moves)
-                self._add("attach", node=client, to=router)
+                self.add("attach", node=client, to=router)
         elif redundant := [x for x in links if divides or is_connected(routers, set(links) - {x})]:
             link = dice.shuffled(dice.one(redundant))
-            self._add("fail-link", link=link, **({"oneway": True} if promise is Promise.ONE_WAY else {}))
+            self.add("fail-link", link=link, **({"oneway": True} if promise is Promise.ONE_WAY else {}))
             if dice.chance(0.25):
                 self._outage()
-                self._add("restore-link", link=link)
+                self.add("restore-link", link=link)
 
-    def _victim(self, nodes: Sequence[str]) -> str:
+    def victim(self, nodes: Sequence[str]) -> str:
         """The hub, which is the root as a rule; the first node, which leads; or any."""
         hub = max(nodes, key=lambda node: sum(node in link for link in self.model.links))
         return self.dice.one((hub, hub, nodes[0], self.dice.one(nodes), self.dice.one(nodes)))
@@ -180,23 +197,28 @@ class _Story:
     def _outage(self) -> None:
         """The time until a repair: too short for anybody to notice, or long enough to forget."""
         seconds = self.dice.one((0.5, 2, 8, 30))
-        self._wait(seconds / 2)
+        self.wait(seconds / 2)
         if self.dice.chance(0.3):
-            self._change_subscriptions()
-        self._wait(seconds / 2)
+            self.change_subscriptions()
+        self.wait(seconds / 2)
 
-    def _divide(self, *, merge: bool) -> None:
+    def border(self) -> list[Link]:
+        """The links around a random connected part of the network."""
         routers, links = self.model.live_routers(), self.model.live_links()
         inside = {self.dice.one(routers)}
         for _ in range(self.dice.between(1, max(1, len(routers) // 2))):
             border = [(a, b) for a, b in links if (a in inside) != (b in inside)]
             inside.update(self.dice.one(border) if border else ())
+        return border
+
+    def _divide(self, *, merge: bool) -> None:
+        border = self.border()
         for link in border:
-            self._add("fail-link", link=list(link))
+            self.add("fail-link", link=list(link))
         if merge:
             self._outage()
             for link in border:
-                self._add("restore-link", link=list(link))
+                self.add("restore-link", link=list(link))
 
     def _join(self) -> None:
         dice, model = self.dice, self.model
@@ -205,19 +227,19 @@ class _Story:
         for k in range(min(room, 14 if in_a_row else dice.between(1, 3))):
             others = dice.shuffled(model.live_routers())[: dice.between(1, 2)]
             node, x, y = NAMES[len(model.routers)], dice.below(300), dice.below(300)
-            self._add("add-node", id=node, x=x, y=y, links=model.routers[-1:] if in_a_row and k else others)
+            self.add("add-node", id=node, x=x, y=y, links=model.routers[-1:] if in_a_row and k else others)
             self.t += 0 if in_a_row else dice.one((0, 1, 6))
-        if model.routers[-1] in self._users():
-            self._request("subscribe", model.routers[-1:], dice.one(self.filters))
+        if model.routers[-1] in self.users():
+            self.request("subscribe", model.routers[-1:], dice.one(self.filters))
         linked = set(map(frozenset, model.links))
         apart = [pair for pair in combinations(model.live_routers(), 2) if frozenset(pair) not in linked]
         if apart and dice.chance(0.3):
-            self._add("add-link", link=list(dice.one(apart)))
+            self.add("add-link", link=list(dice.one(apart)))
 
     def _corrupt(self) -> None:
         dice = self.dice
-        node = dice.one(("*", "*", self._victim(list(self.model.parts()))))
-        self._add("corrupt", node=node, layer=dice.one(("*", "*", dice.one(self.spec.layers).name)))
+        node = dice.one(("*", "*", self.victim(list(self.model.parts()))))
+        self.add("corrupt", node=node, layer=dice.one(("*", "*", dice.one(self.spec.layers).name)))
         if dice.chance(0.5):
-            self._publish(1, gap_s=0)
-            self._add("corrupt-messages", share=1)
+            self.publish(1, gap_s=0)
+            self.add("corrupt-messages", share=1)

@@ -70,13 +70,17 @@ class Subscription:
 
 @dataclass(frozen=True)
 class Expectation:
-    """A publication, the matching subscriptions of other nodes that it can reach, and the promises that this takes."""
+    """A publication, the matching subscriptions of other nodes that it can reach, and the promises that this takes.
+
+    away: the matching subscriptions that it cannot reach. A publisher that has no router has neither.
+    """
 
     t: float
     node: str
     content: Mapping[str, Any]
     subscriptions: tuple[Subscription, ...]
     needs: frozenset[Promise]
+    away: tuple[Subscription, ...] = ()
 
 
 class Model:
@@ -95,9 +99,16 @@ class Model:
         self.faults = [0.0]
         """When the network or the memory of nodes changed. The start counts."""
         self.corruptions = [e["t"] for e in case.events if e["do"] in CORRUPTIONS]
+        self.planted = {e["value"] for e in case.events if "value" in e}
+        """The values that corruption writes on purpose."""
         self._past = {Promise.QUIET}
         self.changes = {0.0: self.needs()}
         """By the time of each fault and each change of a subscription: the promises that it takes to settle."""
+        self.actions: dict[float, set[str]] = {}
+        """By the same times: the commands, other than publications."""
+        self.whole = {0.0: True}
+        """By the same times: whether all nodes work and are connected afterwards."""
+        self._parts: dict[str, str] | None = None
         if not is_connected(self.routers, self.links) or not set(case.homes) <= set(self.routers):
             raise InvalidCase("the network must be connected at the start")
         for t, events in groupby(case.events, lambda event: event["t"]):
@@ -105,8 +116,8 @@ class Model:
 
     def play(self, t: float, events: list[Event]) -> None:
         """Follow all events of one moment."""
-        recent = sum(p.t > t - 1 for p in self.publications) + sum(e["do"] == "publish" for e in events)
-        if recent > BURST:
+        recent = sum(p.t > t - 1 for p in self.publications[-BURST - 1 :])
+        if recent + sum(e["do"] == "publish" for e in events) > BURST:
             self._past.add(Promise.BURST)
         for event in events:
             named = [event.get("node", "*"), event.get("to", "*"), *event.get("link", event.get("links", ()))]
@@ -114,14 +125,18 @@ class Model:
                 raise InvalidCase("unknown node")
             if event["do"] not in REQUESTS:
                 self._change_network(event)
+                self._parts = None
                 self.faults.append(t)
             elif event["node"] not in self.failed:
                 self._request(event)
-        if any(event["do"] != "publish" for event in events):
+        if actions := {event["do"] for event in events} - {"publish"}:
             part = self.parts()
-            if any((b, a) in self.cut and part.get(a, a) == part.get(b, b) for a, b in self.cut):
+            cut = [link for link in self.cut if self.home.keys().isdisjoint(link)]
+            if any((b, a) in self.cut and part.get(a, a) == part.get(b, b) for a, b in cut):
                 self._past.add(Promise.LINK_FAILS)  # links between parts belong to a partition
             self.changes[t] = self.needs()
+            self.actions.setdefault(t, set()).update(actions)
+            self.whole[t] = not self.failed and len(set(part.values())) == 1
 
     def live_routers(self) -> list[str]:
         """The routers that have not failed."""
@@ -133,9 +148,12 @@ class Model:
         return [link for link in whole if self.failed.isdisjoint(link)]
 
     def parts(self) -> dict[str, str]:
-        """The component of each live node. A client of a failed router is alone."""
-        live = [node for node in (*self.routers, *self.home) if node not in self.failed]
-        return components(live, [*self.live_links(), *self.home.items()])
+        """The component of each live node. A client is alone if its router or its link has failed."""
+        if self._parts is None:
+            live = [node for node in (*self.routers, *self.home) if node not in self.failed]
+            attached = [link for link in self.home.items() if link not in self.cut]
+            self._parts = components(live, [*self.live_links(), *attached])
+        return self._parts
 
     def needs(self) -> frozenset[Promise]:
         """The promises that it takes to deliver now."""
@@ -154,9 +172,12 @@ class Model:
         same = [s for s in self.active() if (s.node, s.wanted) == (node, about)]
         if event["do"] == "publish":
             part = self.parts()
-            in_reach = (s for s in self.active() if s.node != node and part.get(s.node) == part[node])
-            matching = tuple(s for s in in_reach if matches(s.wanted, about))
-            self.publications.append(Expectation(t, node, about, matching, self.needs()))
+            matching = [s for s in self.active() if s.node != node and matches(s.wanted, about)]
+            if part.get(self.home.get(node, node)) != part[node]:
+                matching = []
+            near = tuple(s for s in matching if part.get(s.node) == part[node])
+            away = tuple(s for s in matching if part.get(s.node) != part[node])
+            self.publications.append(Expectation(t, node, about, near, self.needs(), away))
         elif event["do"] == "subscribe" and not same:
             self.subscriptions.append(Subscription(node, about, t))
         elif event["do"] == "unsubscribe" and same:
@@ -169,6 +190,11 @@ class Model:
             case "restore-node":
                 self.failed.discard(event["node"])
                 self._past.add(Promise.REBOOT)
+            case "fail-link" | "restore-link" if tuple(event["link"]) in self.home.items():
+                client, router = event["link"]
+                both = {(client, router), (router, client)}
+                self.cut = self.cut | both if event["do"] == "fail-link" else self.cut - both
+                self._past.add(Promise.CLIENT_MOVES)
             case "fail-link" if event.get("oneway"):
                 self.cut.add(self._link(event, exists=True))
                 self._past.add(Promise.ONE_WAY)
@@ -189,6 +215,8 @@ class Model:
                 self.links += [(other, event["id"]) for other in event["links"]]
                 self._past.add(Promise.JOIN)
             case "attach":
+                if (event["node"], event["to"]) in self.cut:
+                    raise InvalidCase("the client's link to this router has failed")
                 self.home[event["node"]] = event["to"]
                 self._past.add(Promise.CLIENT_MOVES)
             case do if do in CORRUPTIONS:

@@ -49,14 +49,20 @@ class Interim(NamedTuple):
 
 
 def play(
-    document: dict[str, Any], *, guarded: bool, interim: Interim | None = None, domains: bool = False
+    document: dict[str, Any],
+    *,
+    guarded: bool,
+    interim: Interim | None = None,
+    domains: bool = False,
+    judged: bool = True,
 ) -> Observed:
     """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused.
 
     domains: whether to look for values outside their domains, once a second.
     """
-    run = Run(load_scenario(document), drawn=False)
-    run.sample_s = SAMPLE_S
+    run = Run(load_scenario(document), drawn=False, judged=judged)
+    if judged:
+        run.sample_s = SAMPLE_S
     sim = run.simulation.interpreted().sim
     guard, seen = (PluginGuard if run.protocol.origin else Guard)(sim), Observed()
     if guarded:

@@ -13,21 +13,26 @@ from typing import Any
 from engine.check.case import Case, InvalidCase
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
-from engine.check.findings import Findings
+from engine.check.findings import Findings, settling_since
 from engine.check.generate import generate
 from engine.check.model import Model
 from engine.check.networks import Dice, size_of, tree
 from engine.check.play import Interim, Observed, play
-from engine.check.shrink import shrinking
+from engine.check.shrink import shrinking, with_only
+from engine.check.targeted import brief_cases, settled_cases
+from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.registry import protocol
+
+AFTERMATH_S = 1.0  # how long a brief case goes on after its last event
 
 
 class Checker:
     """Checks a protocol for `promises`, by default those that it makes. Raises ScenarioError.
 
-    `passed` counts the cases by the promise that they are about, `deliveries` those that they owed.
+    `passed` counts the cases by the promise that they are about, `deliveries` those that they owed. `short_cases` counts
+    the targeted cases that have passed together with them.
     With `times`, the protocol's own promises and judges do not count. With `trees`, no network has a cycle.
     With `times` and the promise of corruption, `stray` tells of the first value that was outside its domain.
     """
@@ -44,25 +49,22 @@ class Checker:
         self._trees = trees
         self.spec, self._is_judged = protocol(name), times is None
         if times is not None:
-            layers = tuple(replace(layer, judge=None) for layer in self.spec.layers)
-            self.spec = replace(self.spec, promises=times, layers=layers)
+            self.spec = _without_judges(replace(self.spec, promises=times))
         self.promises = tuple(dict.fromkeys(promises)) or self.spec.promised.made
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
         self.protocol = {"name": name, **({"params": dict(params)} if params else {})}
-        self.stray = ""
+        self.stray, self.short_cases = "", 0
         self.passed: Counter[Promise] = Counter()
         self.deliveries: Counter[Promise] = Counter()
 
     def search(
         self, numbers: Iterable[int], seed: int = 1, on_progress: Callable[[int], None] = lambda done: None
     ) -> Counterexample | None:
-        """Play the cases with these numbers, smallest first, up to the first that fails."""
+        """Simulate the cases with these numbers, each with its targeted cases: smallest first, up to the first failure."""
         for number in sorted(numbers, key=size_of):
-            on = tree(Dice(seed, "tree", number), size_of(number)) if self._trees else None
-            case = generate(self.spec, self.promises, seed, number, on)
             try:
-                failure, owed = self.examine(case)
+                found = self._search(number, seed)
             except ScenarioError as error:
                 if not error.path.startswith("events"):
                     raise
@@ -70,13 +72,38 @@ class Checker:
                 raise ScenarioError(
                     "params", self.protocol.get("params", {}), error.allowed, problem
                 ) from error
-            if failure is not None:
-                return Counterexample(self.protocol, case, failure)
-            promise = self.promises[number % len(self.promises)]
-            self.passed[promise] += 1
-            self.deliveries[promise] += owed
+            if found is not None:
+                return found
             on_progress(self.passed.total())
         return None
+
+    def _search(self, number: int, seed: int) -> Counterexample | None:
+        on = tree(Dice(seed, "tree", number), size_of(number)) if self._trees else None
+        case = generate(self.spec, self.promises, seed, number, on)
+        failure, owed = self.examine(case)
+        if failure is not None:
+            return Counterexample(self.protocol, case, failure)
+        for case in settled_cases(self.spec, self.promises, seed, number, trees=self._trees):
+            if failure := self.examine(case)[0]:
+                return Counterexample(self.protocol, case, failure)
+            self.short_cases += 1
+        for case in brief_cases(self.spec, self.promises, seed, number, trees=self._trees):
+            if failure := self._glance(case, case.events[-1]["t"] + AFTERMATH_S):
+                return Counterexample(self.protocol, case, failure)
+            self.short_cases += 1
+        promise = self.promises[number % len(self.promises)]
+        self.passed[promise] += 1
+        self.deliveries[promise] += owed
+        return None
+
+    def _glance(self, case: Case, until_s: float) -> Failure | None:
+        """The gravest failure up to this time, without waiting for the network to settle and without the judges."""
+        model = Model(case)
+        seen = play(case.document(self.protocol, until_s), guarded=case.guarded, judged=False)
+        if seen.failure is not None:
+            return seen.failure
+        found = Findings(_without_judges(self.spec), {Promise.QUIET, *self.promises}, model, seen)
+        return _gravest(f for f in found.failures if f.kind is Kind.UNWANTED)
 
     def examine(self, case: Case, sought: Kind | None = None) -> tuple[Failure | None, int]:
         """Play a case: its gravest failure, and how many deliveries it owed. Raises InvalidCase, ScenarioError.
@@ -99,7 +126,11 @@ class Checker:
                 interim = Interim(
                     max(deadlines), lambda seen: any(f.kind is sought for f in findings(seen).failures)
                 )
-        ends = [max(model.changes) + promised.settle_s, *(p.t for p in model.publications)]
+        ends = [
+            settling_since(model, promised) + promised.settle_s,
+            *model.changes,
+            *(p.t for p in model.publications),
+        ]
         document = case.document(self.protocol, max(ends) + promised.deliver_s)
         domains = not self._is_judged and Promise.CORRUPTION in self.promises and sought is None
         seen = play(document, guarded=case.guarded, interim=interim, domains=domains)
@@ -107,7 +138,7 @@ class Checker:
         if seen.failure is not None:
             return seen.failure, 0
         found = findings(seen)
-        return min(found.failures, key=lambda f: (f.kind.rank, f.t), default=None), found.owed
+        return _gravest(found.failures), found.owed
 
     def shrink(self, found: Counterexample) -> Counterexample:
         """A case that fails in the same way, and that no single step makes smaller."""
@@ -116,10 +147,16 @@ class Checker:
     def shrinking(self, found: Counterexample) -> Iterator[Counterexample]:
         """The same step by step: the smallest so far, after each case that is played."""
 
+        # Only rules run without the judges, so a failure that a judge causes needs the whole examination.
+        is_brief = found.failure.ends_run and self._glance(found.case, found.failure.end_s) is not None
+
         def still_fails(case: Case) -> bool:
             nonlocal found
             try:
-                failure, _ = self.examine(case, found.failure.kind)
+                if is_brief:
+                    failure = self._glance(case, found.failure.end_s + AFTERMATH_S)
+                else:
+                    failure, _ = self.examine(case, found.failure.kind)
             except (InvalidCase, ScenarioError):
                 return False
             if failure is None or failure.kind is not found.failure.kind:
@@ -129,9 +166,17 @@ class Checker:
 
         # The guard is slow. But only under it a traceback has the rules as they are written.
         case = replace(found.case, guarded=found.failure.kind in (Kind.NOT_LOCAL, Kind.RAISES))
-        needed = tuple(e for e in case.events if e["do"] != "publish" or e["t"] == found.failure.t)
-        if not still_fails(replace(case, events=needed)):
+        needed = [e for e in case.events if e["do"] != "publish" or e["t"] == found.failure.t]
+        if not any(map(still_fails, with_only(case, needed))):
             still_fails(case)
         yield found
         for _ in shrinking(found.case, still_fails, self.spec.promised.settle_s):
             yield found
+
+
+def _without_judges(spec: ProtocolSpec) -> ProtocolSpec:
+    return replace(spec, layers=tuple(replace(layer, judge=None) for layer in spec.layers))
+
+
+def _gravest(failures: Iterable[Failure]) -> Failure | None:
+    return min(failures, key=lambda f: (f.kind.rank, f.t), default=None)

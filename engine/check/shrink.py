@@ -4,7 +4,7 @@ The steps: leave out events (delta debugging), merge a node into another, drop c
 step may give any case at all: the model works out anew what that one owes.
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -41,8 +41,19 @@ def _fewer_events(case: Case) -> Iterator[Case]:
     events, size = case.events, len(case.events)
     while size:
         for k in reversed(range(0, len(events), size)):
-            yield replace(case, events=events[:k] + events[k + size :])
+            yield from with_only(case, events[:k] + events[k + size :])
         size //= 2
+
+
+def with_only(case: Case, events: Sequence[Event]) -> Iterator[Case]:
+    """The case with some of its events. A corrupt value may be the number of a publication, so it also follows that."""
+    yield replace(case, events=tuple(events))
+    if any("value" in event for event in events):
+        old = {id(e): k for k, e in enumerate((e for e in case.events if e["do"] == "publish"), 1)}
+        new = {old[id(e)]: k for k, e in enumerate((e for e in events if e["do"] == "publish"), 1)}
+        moved = tuple({**e, "value": new[e["value"]]} if e.get("value") in new else e for e in events)
+        if moved != tuple(events):
+            yield replace(case, events=moved)
 
 
 def _fewer_nodes(case: Case) -> Iterator[Case]:

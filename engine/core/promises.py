@@ -72,7 +72,7 @@ class Promises:
     settle_s: from the start, a fault or a subscription until the promises hold.
     deliver_s: from a publication to its last delivery.
     assumptions: what the promises require of the network, each with a sentence that gives the reason and its source.
-    subscribe_s: from a new subscription in a settled network until it is served. By default this is `settle_s`.
+    subscribe_s: from a new subscription in a settled network until the promises hold again. By default this is `settle_s`.
     stores: how many publications are kept for a disconnected subscriber, and delivered after it has reconnected.
     reconstructed: the weaknesses that come from Ringcast's reconstruction, and not from the published protocol.
     """

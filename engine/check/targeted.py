@@ -1,0 +1,202 @@
+"""Short cases that aim at faults which random stories rarely reveal. They accompany the numbered cases of `generate`.
+
+A brief case publishes immediately after each of several faults, and ends before the network has settled. No delivery is
+owed in it, but a message storm, an exception and a delivery without a subscription are failures.
+
+A settled case is examined like any other case. It corrupts variables to plausible values, publishes more than a table
+holds, or publishes for a subscriber that is disconnected.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import combinations
+
+from engine.check.case import Case
+from engine.check.generate import NEED_CYCLES, Story
+from engine.check.model import BURST, matches
+from engine.check.networks import ROUND, Dice, network, size_of, tree
+from engine.core.declare import NONE, Env, Field, Kind, ProtocolSpec, Seconds, Slot, fields
+from engine.core.promises import Promise
+
+NO_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
+WIDE = 255  # a variable that holds at least this value may hold the number of a publication
+FEWEST, MOST = 256, 4096  # entries of a table that a case overflows
+MOST_STORED = 24  # publications during an outage
+
+
+def brief_cases(
+    spec: ProtocolSpec, promises: Sequence[Promise], seed: int, number: int, *, trees: bool
+) -> Iterator[Case]:
+    """The brief cases of case `number`."""
+    faults = [promise for promise in promises if promise not in NO_FAULTS]
+    if not faults or "publish" not in spec.services:
+        return
+    for k in range(2):
+        dice = Dice(seed, "brief", 2 * number + k)
+        corrupts = Promise.CORRUPTION in faults and (k == 0 or number % 3 > 0)
+        fault = Promise.CORRUPTION if corrupts else dice.one(faults)
+        n, clients = min(size_of(number) + 4, 10), fault is Promise.CLIENT_MOVES or dice.chance(0.1)
+        start = tree(dice, n) if trees else network(dice, n, cycles=True, clients=clients)
+        if corrupts and not trees:  # where nodes have many neighbours, wrong routes can form cycles
+            more = (pair for pair in combinations(start.routers, 2) if dice.chance(0.25))
+            start = replace(start, links=tuple(sorted({*start.links, *more})))
+        story = _Targeted(dice, spec, start, may_divide=Promise.PARTITION in promises)
+        yield story.publish_after_faults(fault, 2 * number + k)
+
+
+def settled_cases(
+    spec: ProtocolSpec, promises: Sequence[Promise], seed: int, number: int, *, trees: bool
+) -> Iterator[Case]:
+    """The settled cases of case `number`."""
+    dice = Dice(seed, "settled", number)
+
+    def begin(n: int, *, clients: bool) -> _Targeted:
+        cycles = dice.chance(0.3) and not set(promises).isdisjoint(NEED_CYCLES)
+        start = tree(dice, n) if trees else network(dice, n, cycles=cycles, clients=clients)
+        return _Targeted(dice, spec, start, may_divide=False)
+
+    if Promise.CORRUPTION in promises and number % 4 == 1:
+        story = begin(dice.between(2, min(size_of(number), 4)), clients=dice.chance(0.2))
+        yield story.corrupt_plausibly(numbers=number % 12 == 1)
+    if "publish" in spec.services and number % ROUND == 6:
+        yield begin(3, clients=False).overflow()
+    if spec.promised.stores and number % 2 == 0:
+        can_divide = {Promise.PARTITION, Promise.MERGE} <= set(promises)
+        can_leave = Promise.CLIENT_MOVES in promises and not (spec.has_far_messages or trees)
+        if can_divide and not (can_leave and number % 6 == 0):
+            yield begin(dice.between(2, min(size_of(number), 6)), clients=dice.chance(0.3)).outage()
+        elif can_leave:
+            yield begin(dice.between(2, min(size_of(number), 5)), clients=True).outage(of_client=True)
+
+
+class _Targeted(Story):
+    """Writes the events of a targeted case."""
+
+    def __init__(self, dice: Dice, spec: ProtocolSpec, start: Case, *, may_divide: bool) -> None:
+        super().__init__(dice, spec, start, may_divide=may_divide)
+        self.start, self.is_busy = start, False
+
+    def publish_after_faults(self, fault: Promise, turn: int) -> Case:
+        """A single wrong variable in a consistent state does more harm than a random state, in which most messages are lost.
+
+        turn: selects that variable from the two top layers, so that each variable gets its share of the cases.
+        """
+        dice, variables = self.dice, self._variables()
+        self.t += dice.one((0, 12, 12, 12))  # a subscription that is sent once or rarely needs the structure
+        self.subscribe_some()
+        if dice.chance(0.5):
+            self._subscribe_all()
+        self.t = 13
+        if fault is not Promise.CORRUPTION or not variables:
+            self.step(fault)
+            self._publish_at_once()
+            return self._case()
+        top = [layer.name for layer in self.spec.layers[-2:]]
+        upper = [variable for variable in variables if variable[0] in top] or variables
+        for layer, field in [*[upper[turn % len(upper)]] * 3, dice.one(variables)]:
+            self.add("corrupt", node="*", layer=layer, field=field.name)
+            self._publish_at_once()
+        self._corrupt_variable(*dice.one(variables))
+        self._publish_at_once()
+        self.add("corrupt", node="*", layer=dice.one([*top, "*"]))
+        self._publish_at_once()
+        return self._case()
+
+    def _publish_at_once(self) -> None:
+        self.t += 1 / 64
+        self.publish(4, gap_s=0)
+        self.t += 15 / 64
+
+    def corrupt_plausibly(self, *, numbers: bool) -> Case:
+        """`numbers`: nodes seem to have seen the first publication that will be owed. Otherwise a few variables change."""
+        dice, variables = self.dice, self._variables()
+        if numbers:
+            self._subscribe_all()
+        else:
+            self.subscribe_some()
+        self.t += 12
+        self.publish(dice.between(0, 3))
+        self.t += 1
+        if numbers and variables:
+            if dice.chance(0.3):
+                self.add("corrupt", node="*", layer="*")
+            stamp = self.t + dice.one((0, 900))
+            for layer, field in variables:
+                if isinstance(field.kind, Seconds):
+                    self.add("corrupt", node="*", layer=layer, field=field.name, value=stamp)
+                elif isinstance(field.kind.hi, int) and field.kind.lo <= 1 and field.kind.hi >= WIDE:
+                    following = len(self.model.publications) + 1
+                    self.add("corrupt", node="*", layer=layer, field=field.name, value=following)
+        else:
+            for variable in dice.shuffled(variables)[: dice.between(1, 4)]:
+                self._corrupt_variable(*variable)
+        self.t += self.spec.promised.settle_s
+        self.publish(6)
+        return self._case()
+
+    def overflow(self) -> Case:
+        """Publish more than the protocol's largest table holds, at a rate that is not a burst."""
+        defaults = {p.name: p.default for p in self.spec.all_params()}
+        axes = [axis for _, field in self._variables() for axis in field.axes]
+        sizes = [int(axis) if axis.isdigit() else defaults.get(axis, 0) for axis in axes]
+        self._subscribe_all()
+        self.t += self.spec.promised.settle_s
+        self.publish(min(max([FEWEST, *sizes]), MOST) + 2 * BURST, gap_s=1 / BURST)
+        return self._case()
+
+    def outage(self, *, of_client: bool = False) -> Case:
+        """Disconnect a client or a part of the network, publish meanwhile, and connect it again."""
+        dice, model = self.dice, self.model
+        if of_client:
+            client = dice.one(list(model.home))
+            links = [(client, model.home[client])]
+            self.request("subscribe", [client], self.filters[0])
+        else:
+            links = self.border()
+        self.subscribe_some()
+        self.t += self.spec.promised.settle_s + dice.below(4)
+        for link in links:
+            self.add("fail-link", link=list(link))
+        count = max(1, min(MOST_STORED, self.spec.promised.stores // max(1, len(model.subscriptions))))
+        self.t += 0.25
+        self.publish(count, gap_s=dice.one((0.25, 1, 1.5)))
+        if of_client and dice.chance(0.6):
+            self.add("attach", node=client, to=dice.one([r for r in model.routers if r != links[0][1]]))
+        else:
+            for link in links:
+                self.add("restore-link", link=list(link))
+        return self._case()
+
+    def _case(self) -> Case:
+        return replace(self.start, events=tuple(self.events))
+
+    def _subscribe_all(self) -> None:
+        """From now on, every node wants every publication."""
+        wanted = self.filters[0]
+        self.contents = [next(content for content in self.contents if matches(wanted, content))]
+        for node in self.users():
+            self.request("subscribe", [node], wanted)
+
+    def _variables(self) -> list[tuple[str, Field]]:
+        """The variables that may be given any value between their bounds, each with the name of its layer."""
+        declared = [(layer.name, field) for layer in self.spec.layers for field in fields(layer.state)]
+        return [
+            (layer, f) for layer, f in declared if type(f.kind) in (Kind, Slot, Seconds) and not f.kind.needs
+        ]
+
+    def _corrupt_variable(self, layer: str, field: Field) -> None:
+        """Give one variable a value that is in use, or at the edge of its domain. The other variables stay consistent."""
+        dice, model, kind = self.dice, self.model, field.kind
+        node = self.victim(model.routers)
+        values: list[float]
+        if isinstance(kind, Slot):
+            values = [*range(NONE, sum(node in link for link in model.links))]
+        elif isinstance(kind, Seconds):
+            values = [0, self.t, self.t + 5, kind.latest]
+        else:
+            top, following = kind.top(Env(len(model.routers), NONE, 2)), len(model.publications) + 1
+            near = (kind.lo, 0, 1, 2, dice.below(2 * len(model.routers)), following, top - 1, top)
+            values = [value for value in near if kind.lo <= value <= top]
+        if not isinstance(kind, Slot) and dice.chance(0.5):
+            node = "*"
+        self.add("corrupt", node=node, layer=layer, field=field.name, value=dice.one(values))
