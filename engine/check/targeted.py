@@ -55,9 +55,10 @@ def settled_cases(
         start = tree(dice, n) if trees else network(dice, n, cycles=cycles, clients=clients)
         return _Targeted(dice, spec, start, may_divide=False)
 
-    if Promise.CORRUPTION in promises and number % 4 == 1:
+    turn = number - promises.index(Promise.CORRUPTION) if Promise.CORRUPTION in promises else -1
+    if turn >= 0 and turn % 4 == 0:
         story = begin(dice.between(2, min(size_of(number), 4)), clients=dice.chance(0.2))
-        yield story.corrupt_plausibly(numbers=number % 12 == 1)
+        yield story.corrupt_plausibly(numbers=turn % 12 == 0)
     if "publish" in spec.services and number % ROUND == 6:
         yield begin(3, clients=False).overflow()
     if spec.promised.stores and number % 2 == 0:
@@ -77,7 +78,7 @@ class _Targeted(Story):
         self.start, self.is_busy = start, False
 
     def publish_after_faults(self, fault: Promise, turn: int) -> Case:
-        """A single wrong variable in a consistent state does more harm than a random state, in which most messages are lost.
+        """A single wrong variable in a consistent state does more harm than a random state, which drops most messages.
 
         turn: selects that variable from the two top layers, so that each variable gets its share of the cases.
         """
