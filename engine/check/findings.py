@@ -34,7 +34,9 @@ class Findings:
             self._arrivals[number, node].append(t)
         self.failures = [*self._unwanted(), *self._unsettled(), *self._stored()]
         for number, publication in enumerate(model.publications, 1):
-            if publication.needs <= promises:
+            # `stabilises` alone names no time, and a number that a fault has planted does harm only once.
+            is_excused = spec.promises is None and number in model.planted
+            if publication.needs <= promises and not is_excused:
                 self.failures += self._exactly_once(number, publication)
 
     def _exactly_once(self, number: int, p: Expectation) -> Iterator[Failure]:
