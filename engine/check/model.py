@@ -173,7 +173,7 @@ class Model:
         if event["do"] == "publish":
             part = self.parts()
             matching = [s for s in self.active() if s.node != node and matches(s.wanted, about)]
-            if part.get(self.home.get(node, node)) != part[node]:
+            if node in self.home and part.get(self.home[node]) != part[node]:
                 matching = []
             near = tuple(s for s in matching if part.get(s.node) == part[node])
             away = tuple(s for s in matching if part.get(s.node) != part[node])
