@@ -15,6 +15,7 @@ from engine.core.promises import Promise
 from engine.core.rng import Stream
 from engine.documents.field_types import Part, Time
 from engine.networks.node_choice import draw
+from engine.radios.radio import Radio
 
 ANY = "*"
 """In place of a node or layer: all of them."""
@@ -71,7 +72,7 @@ class Command(Part):
     edits_network: ClassVar[bool] = False
     """Whether it changes which nodes or links there are, so that later events may no longer fit."""
     reshapes: ClassVar[bool] = False
-    """Whether it may add links or corrupt messages, for which a compiled run needs memory for an interpreted copy."""
+    """Whether it may add links or change pending events, for which a compiled run needs memory for an interpreted copy."""
 
     t: Time = Field(description="when it happens, in virtual time")
     do: str
@@ -127,6 +128,9 @@ class Command(Part):
             services = " or ".join(spec.services) or "no such events"
             allowed = f"{services} with protocol {spec.name}, or another protocol"
             raise ScenarioError(f"{path}.do", self.do, allowed, f"{spec.title} has no {self.do}")
+
+    def check_radio(self, radio: Radio, path: str) -> None:
+        """Refuse a radio on which the command cannot work. Raises ScenarioError."""
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         """Refuse nodes and links that do not exist now: those in the fields `node`, `nodes` and `link`.

@@ -38,9 +38,7 @@ class Inject(Command):
         return True
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
-        names = [m.name for m in spec.messages if m.shape != "local"]
-        if self.message not in names:
-            raise ScenarioError(f"{path}.message", self.message, ", ".join(names), "unknown message")
+        check_message(spec, self.message, f"{path}.message")
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         registry.check_node(self.to, f"{path}.to")
@@ -79,3 +77,10 @@ class Inject(Command):
         if list_field is not None:
             made["size"] = len(made[list_field])
         return message.type(**made)
+
+
+def check_message(spec: ProtocolSpec, name: str, path: str) -> None:
+    """Refuse a name that is not a message between nodes. Raises ScenarioError."""
+    names = [m.name for m in spec.messages if m.shape != "local"]
+    if name not in names:
+        raise ScenarioError(path, name, ", ".join(names), "unknown message")

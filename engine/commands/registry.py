@@ -21,6 +21,8 @@ from engine.commands.partition import Partition, RestoreAll
 from engine.commands.plant import Guess, Plant
 from engine.commands.publish import Publish
 from engine.commands.remove_node import RemoveNode
+from engine.commands.reschedule import DelayMessage, DeliverMessage, DropMessage
+from engine.commands.set_timer import SetTimer
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe, Unsubscribe
 
@@ -45,6 +47,10 @@ AnyCommand: TypeAlias = Annotated[
     | LossBurst
     | CorruptMessages
     | Inject
+    | DeliverMessage
+    | DelayMessage
+    | DropMessage
+    | SetTimer
     | Halt
     | Go
     | Storm

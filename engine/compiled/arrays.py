@@ -87,6 +87,8 @@ def create(
         "frame": np.zeros((frames + EXTRA_ROWS, kernel.F_FIELDS + width), np.int64),
         "lists": np.zeros(4 * need_list + longest + 1, np.int64),
         "receivers": np.zeros((most + 1, 2), np.int32),
+        "delayed": np.zeros((0, kernel.C_OVERTAKEN + 1), np.int64),
+        "split": np.zeros(0, np.int64),
         "due": np.zeros((entries, 2)),
         "local": np.zeros((local, kernel.E_SIZE + 1 + width), np.int64),
         "next_entry": np.full(entries, NONE, np.int32),

@@ -5,6 +5,7 @@ from typing import Any
 import numpy as np
 
 from engine.compiled.simulator import CompiledSimulator
+from engine.core.message_copy import MessageCopy
 
 LEFT_OUT = {"trace", "traced", "watched", "offset", "streams"}
 """Arrays that only serve a reader, or follow from network and seed."""
@@ -17,6 +18,8 @@ def save(sim: CompiledSimulator) -> dict[str, Any]:
         "alive": sim.alive,
         "works": sim.works,
         "digest": sim.digest,
+        "delayed": [copy.as_plain() for copy in sim.delayed],
+        "delayed_publications": sim.delayed_publications,
         "arrays": {name: (x.shape, x.tobytes()) for name, x in arrays.items() if name not in LEFT_OUT},
         "columns": [column.data.tobytes() for column in sim.columns],
     }
@@ -30,6 +33,8 @@ def load(sim: CompiledSimulator, saved: dict[str, Any]) -> None:
         for name, (shape, data) in saved["arrays"].items()
     }
     sim.net, sim.structure_valid = sim.net._replace(**arrays), False
+    copies = [MessageCopy.from_plain(sim.spec, copy) for copy in saved["delayed"]]
+    sim.set_delayed(copies, saved["delayed_publications"])
     for column, data in zip(sim.columns, saved["columns"], strict=True):
         column.data[:] = np.frombuffer(data, column.data.dtype)
     sim.watch(*sim.watching)

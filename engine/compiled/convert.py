@@ -37,7 +37,11 @@ def reshape(sim: CompiledSimulator, change: Callable[[Simulator], object]) -> No
     """Let the interpreted engine make a change, such as a new link. Only the nodes that it touches are converted."""
     before, columns = sim.columns, {c.path: LazyRows(c.table()) for c in sim.columns}
     other = to_interpreted(sim, columns)
+    kinds, nodes = sim.watching
+    if kinds is not None:
+        other.traced = [True] * len(kinds) if nodes else kinds
     change(other)
+    sim.trace += other.trace
     _from_interpreted(sim, other)
     for old, new in zip(before, sim.columns, strict=True):
         _fill(new, old, columns[new.path].rows)
@@ -73,14 +77,16 @@ def column_lists(sim: CompiledSimulator) -> dict[str, list[Any]]:
 
 
 def publication_frames(sim: CompiledSimulator) -> PublicationFrames:
-    """The frames in flight that carry publications."""
+    """The frames that carry publications, whether in flight or delayed."""
     net, k = sim.net, sim.k
     rows = net.frame[np.arange(k[kernel.HEAD], k[kernel.TAIL]) & (len(net.frame_t) - 1)]
     places = [kernel.F_SEQ, kernel.F_PUBLICATION, kernel.F_HOPS]
     frames = rows[:, places].tolist()
     if sim.medium is not None:
         frames += net.frames[net.frames[:, M_STATE] != UNUSED][:, [M_SEQ, M_PUBLICATION, M_HOPS]].tolist()
-    return {seq: (publication, hops) for seq, publication, hops in frames if publication}
+    return {
+        seq: (publication, hops) for seq, publication, hops in frames if publication
+    } | sim.delayed_publications
 
 
 # --- to the interpreted engine
@@ -111,6 +117,8 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "drawn": net.drawn.tolist(),
         "event_queue": sorted(_events(sim, numbers)),
         "frames_in_flight": [_frame(sim, i) for i in range(k[kernel.HEAD], k[kernel.TAIL])],
+        "delayed": [copy.as_plain() for copy in sim.delayed],
+        "split": net.split.tolist(),
         "pending_receivers": None,
         "radio": radio,
         "columns": {},
@@ -208,6 +216,8 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     _take_events(sim, other, frames)
     for t, seq, v, slot, kind, m in other.frames_in_flight:
         _take_frame(sim, t, (seq, v, slot, kind, *frames.get(seq, (0, 0))), m)
+    sim.net = sim.net._replace(split=np.array(sorted(other.split), np.int64))
+    sim.set_delayed(other.delayed, frames)
     k[kernel.SEQ] = other.seq
 
 

@@ -64,6 +64,7 @@ from engine.compiled.kernel import (
     count_frame,
     first_entry,
     inlined,
+    is_split,
     nearly_full,
     not_inlined,
     push,
@@ -240,7 +241,7 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
             continue
         reason = loss_reason(net, e, v, 1)
         tries = 1
-        while reason != NONE and j != NONE and tries < k[TRIES]:
+        while reason != NONE and j != NONE and tries < k[TRIES] and not is_split(net, row[F_SEQ]):
             tries += 1
             if net.alive[v]:
                 count_frame(net, v, j, kind, row[F_SIZE])
@@ -248,7 +249,8 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
         if reason == NONE and gate >= 0 and not gate_opens(st, gate, net.link[e][L_BACK]):
             reason = FILTERED
         count = record_outcome(net, frame, net.link[e][L_NODE], net.link[e][L_SLOT], reason, count)
-        if j >= 0 and reason != NONE and reason != FILTERED and net.returned[kind] != NONE:
+        comes_back = j >= 0 and reason != NONE and reason != FILTERED and net.returned[kind] != NONE
+        if comes_back and not is_split(net, row[F_SEQ]):
             fields = view(row, F_FIELDS, len(row))
             return_message(net, v, j, kind, fields, view(net.lists, row[F_LIST], row[F_LIST] + row[F_SIZE]))
     prefetch_frames(st, net)

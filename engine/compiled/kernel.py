@@ -29,6 +29,7 @@ FIELDS = (
     *("offset", "link", "alive", "loss", "gates"),  # the radio: slots, what works
     "returned",  # by kind of message: the kind under which it comes back if nobody acknowledged it, or NONE
     *("frame_t", "frame", "lists", "receivers"),  # frames in flight
+    *("delayed", "split"),  # see engine.core.scheduling
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
     *("counts", "sent_by", "dropped", "travel"),  # counters
     *("traffic", "radio_s", "sizes"),  # see engine.core.meter
@@ -59,6 +60,7 @@ NOW, DELAY, INVERSE, SAMPLE_S = range(4)  # of clock; INVERSE: buckets a second
 F_SEQ, F_NODE, F_SLOT, F_KIND, F_PUBLICATION, F_HOPS, F_LIST, F_SIZE, F_FIELDS = range(9)  # of a frame's row
 D_TIME, D_SEQ = range(2)  # of `due`, one row an entry: when, and its sequence number (exact up to 2^53)
 E_NODE, E_SLOT, E_KIND, E_SIZE = range(4)  # of the row of a local message
+C_SEQ, C_SENDER, C_RECEIVER, C_OVERTAKEN = range(4)  # of `delayed`, one row a copy
 # Of `link`: neighbour, its slot for this link (of all, its own), whether it works.
 L_NODE, L_BACK, L_SLOT, L_WORKS = range(4)
 FAILED, WORKS, AWAY = range(3)  # values of L_WORKS; AWAY: out of reach, where nodes move
@@ -293,6 +295,26 @@ def hops_made(net: Any, v: int, publication: int) -> Int:
     return max(0, net.received[publication][v] - 1)
 
 
+@not_inlined
+def is_split(net: Any, seq: Int) -> bool:
+    """Whether the frames with this sequence number are the copies of a broadcast."""
+    found = False
+    for i in range(len(net.split)):
+        found = found or net.split[i] == seq
+    return found
+
+
+@not_inlined
+def note_overtaking(net: Any, seq: Int, v: Int, count: Int) -> None:
+    """Mark the delayed copies that frame `seq` of v overtakes by reaching the first `count` of `receivers`."""
+    for c in range(len(net.delayed)):
+        copy = net.delayed[c]
+        if copy[C_SENDER] == v and copy[C_SEQ] < seq:
+            for i in range(count):
+                if net.receivers[i][0] == copy[C_RECEIVER]:
+                    copy[C_OVERTAKEN] = 1
+
+
 @inlined
 def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: int) -> None:
     """Prepare to handle a frame at the first `count` of `receivers`."""
@@ -301,6 +323,8 @@ def begin_handling(net: Any, count: Int, frame: Any, publication: int, depth: in
     if k[TRACING] != OFF:
         for i in range(count):
             trace_outcome(net, frame, net.receivers[i][0], np.int64(NONE))
+    if len(net.delayed) > 0:
+        note_overtaking(net, frame[0], frame[1], count)
     if publication > 0:
         for i in range(count):
             v = net.receivers[i][0]

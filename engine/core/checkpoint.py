@@ -4,6 +4,7 @@ from typing import Any
 
 from engine.core import storage
 from engine.core.medium import FRAME_DUE
+from engine.core.message_copy import MessageCopy
 from engine.core.meter import Meter
 from engine.core.simulator import Simulator
 from engine.core.trace import Digest
@@ -42,6 +43,8 @@ def save(sim: Simulator) -> dict[str, Any]:
         "drawn": [streams.drawn for streams in sim.streams],
         "event_queue": sorted(map(event, sim.event_queue), key=lambda e: e[:2]),
         "frames_in_flight": [event(e) for e in sim.frames_in_flight],
+        "delayed": [copy.as_plain() for copy in sim.delayed],
+        "split": sorted(sim.split),
         "pending_receivers": None
         if sim.pending_receivers is None
         else [list(x) for x in sim.pending_receivers],
@@ -68,13 +71,15 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.counts[:] = saved["counts"]
     sim.sent_by[:] = saved["sent_by"]
     sim.traffic[:], sim.radio_s[:] = saved.get("meter") or Meter.starting(sim.now, sim.alive)
-    sim.dropped[:] = saved["dropped"]
+    sim.dropped[: len(saved["dropped"])] = saved["dropped"]
     sim.travel[:] = saved["travel"]
     for streams, drawn in zip(sim.streams, saved["drawn"], strict=True):
         streams.restore(drawn)
     sim.event_queue.replace(map(event, saved["event_queue"]))
     sim.frames_in_flight.clear()
     sim.frames_in_flight.extend(event(e) for e in saved["frames_in_flight"])
+    sim.delayed[:] = [MessageCopy.from_plain(sim.spec, copy) for copy in saved.get("delayed", ())]
+    sim.split = set(saved.get("split", ()))
     if sim.radio is not None:
         sim.radio.load(saved["radio"])
     sim.pending_receivers = (

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Protocol
 
 from engine.core.medium import Medium
+from engine.core.message_copy import MessageCopy
 from engine.core.meter import Meter
 from engine.core.reach import Reach, SlotChange
 from engine.core.rng import Stream
@@ -56,6 +57,10 @@ class Engine(Protocol):
     @property
     def travel(self) -> list[list[int]]:
         """What `engine.core.underlay` counts, by kind."""
+
+    @property
+    def delayed(self) -> list[MessageCopy]:
+        """The messages that commands have delayed, in order of arrival. `run` and `step` do not release them."""
 
     def meter(self) -> Meter:
         """What the radio of each node has done so far; a copy."""

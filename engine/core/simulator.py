@@ -141,7 +141,7 @@ class Simulator(SimulatorState):
         jitters, refill = self.streams[P_TIMER].rows, self.streams[P_TIMER].more
         fused = [self.fused.get(handler) for handler in handlers]
         last_event = None if budget is None else self.events + budget
-        lossless, observing = not self.lossy, self.observing
+        undisturbed, observing = not (self.lossy or self.delayed), self.observing
         words, traced = self.digest.words, self.traced
         shortest, span = 1 - JITTER, 2 * JITTER
         events = self.events
@@ -153,7 +153,7 @@ class Simulator(SimulatorState):
                 self.now = t
                 self.cause = seq
                 handler, gate = handlers[kind], gates[kind]
-                if j == NONE and lossless and not unreachable[v]:
+                if j == NONE and undisturbed and not unreachable[v]:
                     receivers = receivers_of[v]
                     events += len(receivers)
                     for w, i in receivers if gate is not None else ():
@@ -251,24 +251,28 @@ class Simulator(SimulatorState):
             if self.alive[w]:
                 if observing:
                     self.digest.words.append(w)
+                if self.delayed:
+                    self.note_overtaking(seq, v, [(w, NONE)])
                 return [(w, NONE)]
             self.record_drop(t, seq, v, kind, w, DEAD_NODE)
             return []
         for slot in self.in_reach[v] if j == NONE else (j,):
             w, i = self.peers[v][slot], self.reverse_slots[v][slot]
             reason = self.loss_reason(v, slot)
-            if reason != NONE and j != NONE:
+            if reason != NONE and j != NONE and seq not in self.split:
                 reason = self._retry(v, j, kind, m, reason)
             if reason == NONE and gate is not None and not gate[w][i]:
                 reason = FILTERED
             if reason != NONE:
                 self.record_drop(t, seq, v, kind, w, reason)
-                if j != NONE and reason != FILTERED:
+                if j != NONE and reason != FILTERED and seq not in self.split:
                     self.return_message(v, j, kind, m)
                 continue
             reached.append((w, i))
             if observing:
                 self.digest.words.append(w)
+        if self.delayed:
+            self.note_overtaking(seq, v, reached)
         return reached
 
     def _retry(self, v: int, j: int, kind: int, m: Any, reason: int) -> int:
@@ -287,6 +291,8 @@ class Simulator(SimulatorState):
         self, t: float, seq: int, v: int, kind: int, m: Any, receivers: list[tuple[int, int]]
     ) -> None:
         """Let the receivers handle v's message."""
+        if self.delayed:
+            self.note_overtaking(seq, v, receivers)
         if self.traced[kind]:
             self.trace += [(RECV, t, seq, w, v, kind) for w, _ in receivers]
         handler = self.handlers[kind]
@@ -512,6 +518,7 @@ class Simulator(SimulatorState):
         self._rewrite_frames(lambda e: (*e[:5], changed(e[2], e[4], e[5])))
         if self.radio is not None:
             self.radio.rewrite(changed)
+        self.delayed[:] = [c._replace(message=changed(c.sender, c.kind, c.message)) for c in self.delayed]
 
 
 def _or_forward(rule: Callable[..., None]) -> Callable[..., None]:

@@ -10,6 +10,7 @@ from typing import Any
 
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
+from engine.core.message_copy import MessageCopy
 from engine.core.meter import Meter, settle
 from engine.core.rng import P_LOSS, PURPOSES, Streams
 from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, Digest, Record
@@ -61,6 +62,8 @@ class SimulatorState:
         self.event_queue = EventQueue(self.n * sum(1 / period for period in self.periods))
         self.frames_in_flight: deque[Event] = deque()
         self.transmit: Callable[[Event], None] = self.frames_in_flight.append
+        self.delayed: list[MessageCopy] = []  # this and `split`: see engine.core.scheduling
+        self.split: set[int] = set()
         self.streams = [Streams(seed, purpose, self.n) for purpose in PURPOSES]
         self.observing = True
         self.trace: list[Record] = []
@@ -109,6 +112,12 @@ class SimulatorState:
             self.digest.words += (w, ~reason)
         if self.traced[kind]:
             self.trace.append((DROP, t, seq, w, v, kind, reason))
+
+    def note_overtaking(self, seq: int, v: int, receivers: list[tuple[int, int]]) -> None:
+        """Mark the delayed copies that frame `seq` of v overtakes by reaching these receivers."""
+        for k, copy in enumerate(self.delayed):
+            if copy.sender == v and copy.seq < seq and any(w == copy.receiver for w, _ in receivers):
+                self.delayed[k] = copy._replace(overtaken=True)
 
     def loss_reason(self, v: int, slot: int, tries: int = 1) -> int:
         """Why the link at this slot loses what v sends now, so often; NONE if it does not."""

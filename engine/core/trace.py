@@ -10,6 +10,8 @@ Records are plain tuples, the code first (times in virtual seconds, nodes as ind
     (AIRBORNE, t, seq, until, v, to, kind, message)   the frame is on the air now; only under a real radio or an unfair
                                                    scheduler, and not part of the digest
     (ROUTE, t, cause, v, publication)              a node knows how to reach subscriber v; not part of the digest
+    (RESCHEDULE, t, seq, until, v, to, kind, message)   a command lets this receiver's copy arrive at `until`; not part of
+                                                   the digest
 
 The digest is a hash over all records in order, whether they are kept or not. Each record adds a few whole numbers, the
 words. Every `CHUNK` of them is hashed together with the previous value, so the state of the digest is plain data.
@@ -21,9 +23,9 @@ from typing import Any, TypeAlias
 
 Record: TypeAlias = tuple[Any, ...]
 
-SEND, RECV, DROP, DELIVER, COMMAND, AIRBORNE, ROUTE = range(7)
-LOSS, DEAD_LINK, DEAD_NODE, FILTERED, FADING, COLLISION, BUSY = range(7)
-REASONS = ("loss", "dead-link", "dead-node", "filtered", "fading", "collision", "busy")
+SEND, RECV, DROP, DELIVER, COMMAND, AIRBORNE, ROUTE, RESCHEDULE = range(8)
+LOSS, DEAD_LINK, DEAD_NODE, FILTERED, FADING, COLLISION, BUSY, BY_COMMAND = range(8)
+REASONS = ("loss", "dead-link", "dead-node", "filtered", "fading", "collision", "busy", "command")
 
 CHUNK = 8192
 
@@ -86,10 +88,11 @@ def as_json(record: Record, ids: list[str], names: list[str]) -> dict[str, Any]:
     if code == ROUTE:
         _, _, cause, v, publication = record
         return {"t": t, "do": "route", "cause": cause, "node": ids[v], "publication": publication}
-    if code == AIRBORNE:
+    if code in (AIRBORNE, RESCHEDULE):
         _, _, seq, until, v, to, kind, _ = record
         sent = {"from": ids[v], "to": ids[to] if to >= 0 else None, "message": names[kind]}
-        return {"t": t, "do": "on-air", "seq": seq, "until": round(until, 9), **sent}
+        do = "on-air" if code == AIRBORNE else "reschedule"
+        return {"t": t, "do": do, "seq": seq, "until": round(until, 9), **sent}
     return {"t": t, "do": "command", "index": record[2]}
 
 

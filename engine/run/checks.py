@@ -28,6 +28,7 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[st
     subscriptions = most_subscriptions(spec, values, network, scenario)
     for k, event in enumerate(scenario.events):
         event.check_protocol(spec, f"events[{k}]")
+        event.check_radio(scenario.radio, f"events[{k}]")
     check_workload(scenario, spec)
     return network, values, subscriptions
 

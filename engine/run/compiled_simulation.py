@@ -196,7 +196,8 @@ class CompiledSimulation(Simulation):
         rows = [(row[kernel.F_KIND], row[kernel.F_FIELDS :]) for row in frames.tolist()]
         rows += [(row[kernel.E_KIND], row[kernel.E_SIZE + 1 :]) for row in net.local[queued].tolist()]
         types, fields = self.spec.message_types, sim.stack.fields
-        return [types[kind](*row[: len(fields[kind])], *[()] * sim.listed[kind]) for kind, row in rows]
+        found = [types[kind](*row[: len(fields[kind])], *[()] * sim.listed[kind]) for kind, row in rows]
+        return found + [copy.message for copy in sim.delayed if copy.kind in kinds]
 
     def entries_in_use(self, key: str, value: str) -> list[tuple[int, int]]:
         keys, values = attrgetter(key, value)(self.sim.st)
@@ -215,7 +216,7 @@ class CompiledSimulation(Simulation):
     def interpreted(self) -> InterpretedSimulation:
         other = InterpretedSimulation(self._model._replace(par=self.par), convert.to_interpreted(self.sim))
         other.losses, other.cut, other.corrupted = self.losses, self.cut, self.corrupted
-        other.changes = self.changes
+        other.changes, other.interventions = self.changes, self.interventions
         other.legitimacy.bits = self.legitimacy.bits
         other.deliveries = self.delivery_log()
         self.list_sends(other.deliveries.all)

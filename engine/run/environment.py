@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from engine.commands.world import Burst, Pair, directions
+from engine.core import scheduling
 from engine.core.declare import Env, ProtocolSpec, Role
 from engine.core.engine import Engine
 from engine.core.errors import ScenarioError
@@ -13,6 +14,7 @@ from engine.core.rng import Stream
 from engine.core.simulator import Simulator
 from engine.radios.radio import Radio
 from engine.run.inputs import Inputs
+from engine.run.interventions import Interventions
 from engine.run.live_network import LiveNetwork
 from engine.run.losses import Losses
 from engine.run.memory import check_memory
@@ -84,6 +86,7 @@ class Environment(ABC):
         self.losses = Losses(model.radio.loss, model.measured)
         self.cut: set[Pair] = set()  # directed links that a command failed
         self.corrupted: set[int] = set()  # by a fault, and still wrong
+        self.interventions = Interventions()
 
     def _power_on(self) -> None:
         self.sync_inputs(range(self.sim.n))
@@ -274,6 +277,44 @@ class Environment(ABC):
         """Give node v a message as if a neighbour had sent it."""
         if sender in self.sim.peers[v]:  # else they have been apart for so long that v has no slot for it
             self.sim.inject(v, m, self.sim.peers[v].index(sender))
+
+    # --- the schedule
+
+    def reschedule(self, index: int, hop: Pair, message: str, nth: int, shift_s: float) -> None:
+        """Command `index` moves the arrival of the nth oldest such message on a hop, to no earlier than now."""
+
+        def change(sim: Simulator) -> None:
+            copies = [c for c in scheduling.in_flight(sim, *hop) if sim.spec.messages[c.kind].name == message]
+            if nth > len(copies):
+                self.interventions.without_effect.append(index)
+                return
+            due = max(sim.now, copies[nth - 1].due + shift_s)
+            scheduling.reschedule(sim, copies[nth - 1], due)
+            if due == sim.now:
+                self._release(sim)
+
+        self.reshape(change)
+
+    @property
+    def next_release(self) -> float | None:
+        """When the next delayed message is due; None: there is none."""
+        delayed = self.sim.delayed
+        return delayed[0].due if delayed else None
+
+    def release(self) -> None:
+        """Let the delayed message that is due now arrive with the next call of `run`."""
+        self.reshape(self._release)
+
+    def _release(self, sim: Simulator) -> None:
+        self.interventions.late_s = sim.now
+        if scheduling.release(sim):
+            self.interventions.reordered_s = sim.now
+
+    def set_timer(self, v: int, timer: int, in_s: float) -> None:
+        """Let a periodic timer of node v fire next in so many seconds."""
+        due = self.sim.now + in_s
+        self.interventions.timers_s = max(self.interventions.timers_s, due)
+        self.reshape(lambda sim: scheduling.set_timer(sim, v, timer, due))
 
     # --- movement
 

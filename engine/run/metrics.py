@@ -342,8 +342,8 @@ METRICS = (
     ),
     Metric("travel", "{} messages", "Messages", "less", _costs, family="cost"),
     Metric(
-        "dropped", "messages lost ({})", "Messages", "less", lambda r: views.dropped(r.run.simulation),
-        family="reason",
+        "dropped", "messages lost ({})", "Messages", "less",
+        lambda r: dict.fromkeys(REASONS, 0) | views.dropped(r.run.simulation), family="reason",
     ),
 )  # fmt: skip
 """All metrics. A new one is an entry here."""

@@ -112,7 +112,7 @@ class Run(DeprecatedMembers):
         """
         sim, end, last_check = self.simulation.sim, until, self._last_check()
         while True:
-            due = self.schedule.due
+            due = self._due()
             grid = self.simulation.next_sample((self._ticks + 1) * self.sample_s)
             step = (self._steps + 1) * self._step_s
             check = self._next_check
@@ -136,6 +136,8 @@ class Run(DeprecatedMembers):
                 self._follow_depth()
                 self._follow_tree_setup()
                 self._next_check += CHECK_S
+            elif (release := self.simulation.next_release) is not None and release <= stop:
+                self.simulation.release()
             elif due is not None and due <= stop:
                 self._check_tables()
                 index, event = self.schedule.peek()
@@ -146,6 +148,11 @@ class Run(DeprecatedMembers):
                 last_check = inf
             elif stop >= until:
                 return until >= end
+
+    def _due(self) -> float | None:
+        """When the next command or delayed message is due; None: there is none."""
+        command, release = self.schedule.due, self.simulation.next_release
+        return command if release is None or (command is not None and command < release) else release
 
     def _last_check(self) -> float:
         """The end of the scenario, if tables are still to be checked there."""
@@ -173,12 +180,12 @@ class Run(DeprecatedMembers):
     def step_event(self) -> bool:
         """Play one engine event, after any command, sample and check that is due before it; False if none is left.
 
-        The events that the commands of one moment start are a step together. The compiled engine and a real radio play a
-        broadcast with all its receivers.
+        The events that the commands and delayed messages of one moment start are a step together. The compiled engine and
+        a real radio play a broadcast with all its receivers.
         """
         begin, last_check = self.progress, self._last_check()
         while self.events == begin.events:
-            t, due = self.simulation.sim.next_time(), self.schedule.due
+            t, due = self.simulation.sim.next_time(), self._due()
             if t is None:  # a protocol without timers waits for the next command
                 if due is None:
                     return False
@@ -237,6 +244,7 @@ class Run(DeprecatedMembers):
         event = self.schedule.named(index, command, "event")
         event.check_network(self.schedule.registry, "event")
         event.check_protocol(self.protocol, "event")
+        event.check_radio(self.scenario.radio, "event")
         event.check_state(self.simulation, "event")
         event.check_live(self.simulation, "event")
         grown = self.sized_document().with_event(event)

@@ -283,6 +283,7 @@ class InterpretedSimulation(Simulation):
         sim = self.sim
         events = chain(sim.frames_in_flight, sim.event_queue)
         found = [event[5] for event in events if event[5] is not None and event[4] in kinds]
+        found += [copy.message for copy in sim.delayed if copy.kind in kinds]
         if sim.radio is not None:
             found += [m for m in sim.radio.messages if m is not None and sim.kinds[type(m)] in kinds]
         return found

@@ -1,10 +1,12 @@
 """A simulation as plain data, and back: the engine's checkpoint and the books beside it."""
 
+from dataclasses import asdict
 from typing import Any
 
 from engine.commands.world import Burst
 from engine.core.medium import M_SEQ
 from engine.radios.radio import LinkQuality
+from engine.run.interventions import Interventions
 from engine.run.live_network import LiveNetwork
 from engine.run.simulation import Simulation
 
@@ -27,6 +29,7 @@ def save(simulation: Simulation) -> dict[str, Any]:
         ],
         "topics": simulation.topics.as_plain(),
         "corrupted": sorted(simulation.corrupted),
+        "interventions": asdict(simulation.interventions),
         "books": [
             [
                 *(p.number, p.t, p.node, p.channel, p.data, sorted(p.expected)),
@@ -49,7 +52,9 @@ def save(simulation: Simulation) -> dict[str, Any]:
 def _in_flight(sim: dict[str, Any]) -> set[int]:
     """The sequence numbers of the frames in a checkpoint of the interpreted engine."""
     radio = [] if sim["radio"] is None else sim["radio"]["frames"]
-    return {event[1] for event in sim["frames_in_flight"]} | {frame[M_SEQ] for frame in radio}
+    return {event[1] for event in (*sim["frames_in_flight"], *sim["delayed"])} | {
+        frame[M_SEQ] for frame in radio
+    }
 
 
 def network(saved: dict[str, Any], link_quality: LinkQuality | None) -> LiveNetwork:
@@ -71,6 +76,7 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
     }
     simulation.topics.restore(saved["topics"])
     simulation.corrupted = set(saved["corrupted"])
+    simulation.interventions = Interventions(**saved.get("interventions", {}))
     carrier = {m.name: m.type for m in simulation.spec.messages}
     for number, t, node, channel, data, expected, *results, out_of_reach, routed in saved["books"]:
         entry = simulation.deliveries.published(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from math import inf
 
 from engine.commands.command import Command
+from engine.commands.reschedule import Reschedule
 from engine.core.simulator import JITTER
 from engine.registry import BUILT_IN, warnings
 from engine.run import views
@@ -164,4 +165,28 @@ class RunState:
         of_network = views.warnings(self.simulation, fixed_depth=not self._setup.automatic_depth)
         removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
         of_document = removed + document_warnings(self.scenario, self.protocol, self.now)
-        return of_document + warnings(self.protocol, self.params) + self.sizes.warnings() + of_network
+        return (
+            of_document
+            + warnings(self.protocol, self.params)
+            + self.sizes.warnings()
+            + of_network
+            + self._without_effect()
+        )
+
+    def _without_effect(self) -> list[str]:
+        """A warning about the scheduling commands that found no message, which names the first of them."""
+        indices = self.simulation.interventions.without_effect
+        if not indices:
+            return []
+        command = self.event(indices[0])[1]
+        assert isinstance(command, Reschedule)
+        more = f" (and {len(indices) - 1:,} more)" if len(indices) > 1 else ""
+        found = (
+            f"no {command.message} was"
+            if command.nth == 1
+            else f"fewer than {command.nth} {command.message} were"
+        )
+        hop = f"from {command.from_} to {command.to}"
+        return [
+            f"events[{indices[0]}]{more}: {command.do} had no effect, because {found} in flight {hop} at {command.t:g} s"
+        ]

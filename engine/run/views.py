@@ -3,7 +3,7 @@
 from typing import Any
 
 from engine.core.declare import NONE, Kind, Layer, Role, fields
-from engine.core.trace import REASONS
+from engine.core.trace import BY_COMMAND, REASONS
 from engine.layers.truth import structure
 from engine.run.simulation import Simulation
 
@@ -14,8 +14,9 @@ SHOWN_ENTRIES = 8
 
 
 def dropped(simulation: Simulation) -> dict[str, int]:
-    """Drops by reason."""
-    return dict(zip(REASONS, simulation.sim.dropped, strict=True))
+    """Drops by reason. The reason `command` is listed only in runs in which a command has dropped a message."""
+    counts = zip(REASONS, simulation.sim.dropped, strict=True)
+    return {reason: count for reason, count in counts if count or reason != REASONS[BY_COMMAND]}
 
 
 def receivers(simulation: Simulation, v: int, kind: int) -> list[int]:

@@ -100,7 +100,7 @@ def test_parameters_clients_and_paths_name_nodes_by_their_labels():
 
 def test_every_field_of_a_command_is_known_to_name_nodes_or_not():
     """A new field with text fails here until backend/python/plain.py, or the list below, has it."""
-    no_nodes = {"layer", "field", "channel", "content", "data", "message", "fields", "text"}
+    no_nodes = {"layer", "field", "channel", "content", "data", "message", "fields", "text", "timer"}
     for command in get_args(get_args(AnyCommand)[0]):
         for name, field in command.model_fields.items():
             if "str" in str(field.annotation).replace("strict", "") and name not in no_nodes:

@@ -85,6 +85,7 @@ class _Calls:
         self._outputs: list[Output] = []
         # What comes over the link between a client and its router has no slot that would tell its sender.
         self._access_senders = {seq: v for _, seq, v, j, _, _ in sim.frames_in_flight if j < NONE}
+        self._access_senders |= {copy.seq: copy.sender for copy in sim.delayed if copy.is_access}
         watch_outputs(sim, files, self._outputs.append)
         sim.timers[:] = [self._watched(rule, rule, "timer") for rule in sim.timers]
         spec = run.protocol

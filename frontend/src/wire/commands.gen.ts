@@ -378,6 +378,74 @@ export const COMMANDS = {
     ],
     "menu": null
   },
+  "deliver-message": {
+    "title": "Deliver a message",
+    "subject": "{message} from {from} to {to}",
+    "present": "arrives early",
+    "past": "arrived early",
+    "many": "messages arrive early",
+    "symbol": "move",
+    "effect": "change",
+    "service": false,
+    "fields": [
+      "from",
+      "to",
+      "message",
+      "nth"
+    ],
+    "menu": null
+  },
+  "delay-message": {
+    "title": "Delay a message",
+    "subject": "{message} from {from} to {to}",
+    "present": "is delayed by {by_s}",
+    "past": "was delayed by {by_s}",
+    "many": "messages are delayed",
+    "symbol": "halt",
+    "effect": "fault",
+    "service": false,
+    "fields": [
+      "from",
+      "to",
+      "message",
+      "nth",
+      "by_s"
+    ],
+    "menu": null
+  },
+  "drop-message": {
+    "title": "Drop a message",
+    "subject": "{message} from {from} to {to}",
+    "present": "is dropped",
+    "past": "was dropped",
+    "many": "messages are dropped",
+    "symbol": "loss",
+    "effect": "fault",
+    "service": false,
+    "fields": [
+      "from",
+      "to",
+      "message",
+      "nth"
+    ],
+    "menu": null
+  },
+  "set-timer": {
+    "title": "Set a timer",
+    "subject": "timer {timer} of {node}",
+    "present": "is set to {in_s}",
+    "past": "was set to {in_s}",
+    "many": "timers are set",
+    "symbol": "halt",
+    "effect": "change",
+    "service": false,
+    "fields": [
+      "node",
+      "timer",
+      "in_s"
+    ],
+    "menu": null
+  },
   "halt": {
     "title": "Stop all mobile nodes",
     "subject": "everybody",

@@ -7,6 +7,7 @@ type Reason = (typeof DROP_REASONS)[number]
 
 const TEXT: Record<Reason, string> = {
   loss: 'lost by chance',
+  command: 'dropped by a command',
   'dead-link': 'sent over a failed link',
   'dead-node': 'sent to a failed node',
   filtered: 'overheard and ignored',

@@ -1,0 +1,34 @@
+"""One receiver's copy of a message in flight, which a scheduling command can deliver, delay or drop."""
+
+from typing import Any, NamedTuple
+
+from engine.core import storage
+from engine.core.declare import ProtocolSpec
+
+
+class MessageCopy(NamedTuple):
+    """It names nodes instead of slots, so it stays valid when slots are renumbered. Copies sort in order of arrival.
+
+    `is_access`: it travels between a client and its router. `overtaken`: while it was delayed, the receiver got a message
+    that the sender had sent later.
+    """
+
+    due: float
+    seq: int
+    sender: int
+    receiver: int
+    kind: int
+    message: Any
+    is_access: bool = False
+    overtaken: bool = False
+
+    def as_plain(self) -> list[Any]:
+        """Plain data, for checkpoints."""
+        return list(self._replace(message=storage.listed(self.message)))
+
+    @classmethod
+    def from_plain(cls, spec: ProtocolSpec, saved: list[Any]) -> "MessageCopy":
+        """The copy that `as_plain` saved."""
+        copy = cls(*saved)
+        fields = (tuple(x) if isinstance(x, list) else x for x in copy.message)
+        return copy._replace(message=spec.message_types[copy.kind](*fields))

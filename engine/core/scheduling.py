@@ -1,0 +1,113 @@
+"""Changes to the schedule of a run: when one message arrives, and when one timer fires.
+
+Theory of operation. The event loops rely on frames arriving in the order in which they were sent, so a rescheduled copy
+leaves them and waits in `sim.delayed`. When it is due, the caller pauses the engine and calls `release`, which makes the
+copy the first frame in flight. It then arrives like any other frame, with its original sequence number, and is lost if
+its link or its receiver does not work at that moment.
+
+To take one copy out of a broadcast, the broadcast is split into a frame for each receiver. `sim.split` remembers its
+sequence number, because a lost copy of a broadcast is neither sent again nor returned to its sender.
+
+These functions run between calls of `run`, when no event is left at the present time. The compiled engine uses them
+through `engine.compiled.convert.reshape`.
+"""
+
+from bisect import insort
+from math import inf
+
+from engine.core.declare import NONE
+from engine.core.event_queue import Event
+from engine.core.medium import DELAYED, FRAME_DUE, M_KIND, M_NODE, M_SEQ, M_SLOT, M_STATE
+from engine.core.message_copy import MessageCopy
+from engine.core.simulator import TIMER, Simulator
+from engine.core.trace import BY_COMMAND, DEAD_LINK, RESCHEDULE
+from engine.core.underlay import access_slot
+
+
+def in_flight(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
+    """The messages that are in flight or delayed on the hop from v to w, the oldest first."""
+    found = [copy for copy in sim.delayed if (copy.sender, copy.receiver) == (v, w)]
+    for t, seq, sender, j, kind, m in (*sim.frames_in_flight, *_under_scheduler(sim).values()):
+        if sender == v and w in _receivers(sim, v, j):
+            found.append(MessageCopy(t, seq, v, w, kind, m, is_access=j < NONE))
+    return sorted(found, key=lambda copy: copy.seq)
+
+
+def reschedule(sim: Simulator, copy: MessageCopy, due: float) -> None:
+    """Let a copy from `in_flight` arrive at time `due`, which is not in the past. Infinity drops it."""
+    _withdraw(sim, copy)
+    if due == inf:
+        sim.record_drop(sim.now, copy.seq, copy.sender, copy.kind, copy.receiver, BY_COMMAND)
+        return
+    insort(sim.delayed, copy._replace(due=due))
+    if sim.traced[copy.kind]:
+        hop = copy.sender, copy.receiver
+        sim.trace.append((RESCHEDULE, sim.now, copy.seq, due, *hop, copy.kind, copy.message))
+
+
+def release(sim: Simulator) -> bool:
+    """Make the first delayed copy, which is due now, the next event. Returns whether it arrives out of order."""
+    copy = sim.delayed.pop(0)
+    _, seq, v, w, kind, m, is_access, overtaken = copy
+    if (
+        not is_access and w not in sim.peers[v]
+    ):  # mobile nodes have been apart for so long that the slot is gone
+        sim.events += 1
+        sim.record_drop(sim.now, seq, v, kind, w, DEAD_LINK)
+        if seq not in sim.split:
+            sim.return_message(v, len(sim.peers[v]) - 1, kind, m)
+        return False
+    overtakes = any(other.seq < seq and other not in sim.delayed for other in in_flight(sim, v, w))
+    slot = access_slot(w) if is_access else sim.peers[v].index(w)
+    sim.frames_in_flight.appendleft((sim.now, seq, v, slot, kind, m))
+    return overtaken or overtakes
+
+
+def set_timer(sim: Simulator, v: int, timer: int, due: float) -> None:
+    """Move the next firing of a periodic timer of node v to time `due`, behind the events that are already due then."""
+    others = [event for event in sim.event_queue if event[2:5] != (v, TIMER, timer)]
+    sim.event_queue.replace([*others, (due, sim.seq, v, TIMER, timer, None)])
+    sim.seq += 1
+
+
+def _receivers(sim: Simulator, v: int, j: int) -> list[int]:
+    """The nodes to which a frame of v for slot j is addressed."""
+    if j < NONE:
+        return [access_slot(j)]
+    return [sim.peers[v][slot] for slot in (sim.in_reach[v] if j == NONE else (j,))]
+
+
+def _under_scheduler(sim: Simulator) -> dict[int, Event]:
+    """The frames of an unfair scheduler in the form of `frames_in_flight`, by their number in the radio."""
+    found: dict[int, Event] = {}
+    if sim.radio is not None:
+        for t, _, _, slot, x, _ in sim.event_queue:
+            if slot == FRAME_DUE and (frame := sim.radio.frames[x])[M_STATE] == DELAYED:
+                header = frame[M_SEQ], frame[M_NODE], frame[M_SLOT], frame[M_KIND]
+                found[x] = (t, *header, sim.radio.messages[x])
+    return found
+
+
+def _withdraw(sim: Simulator, copy: MessageCopy) -> None:
+    """Remove a copy from wherever it waits."""
+    v, w, frames = copy.sender, copy.receiver, sim.frames_in_flight
+
+    def carries(frame: Event) -> bool:
+        return frame[1] == copy.seq and w in _receivers(sim, v, frame[3])
+
+    if copy in sim.delayed:
+        sim.delayed.remove(copy)
+    elif (place := next((k for k, frame in enumerate(frames) if carries(frame)), None)) is not None:
+        t, seq, _, j, kind, m = frames[place]
+        del frames[place]
+        if j == NONE:
+            sim.split &= {waiting[1] for waiting in (*frames, *sim.delayed)}
+            sim.split.add(seq)
+            for slot in reversed(sim.in_reach[v]):
+                if sim.peers[v][slot] != w:
+                    frames.insert(place, (t, seq, v, slot, kind, m))
+    else:
+        assert sim.radio is not None
+        x = next(x for x, frame in _under_scheduler(sim).items() if carries(frame))
+        sim.event_queue.replace([event for event in sim.event_queue if event[3:5] != (FRAME_DUE, x)])
+        sim.radio.free_frame(x)
