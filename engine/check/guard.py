@@ -1,20 +1,46 @@
-"""Watch the rules of a run: each stays at its own node, and lets time pass."""
+"""Watch the rules of a run: each acts only for its own node, shares no memory with other nodes, and lets time pass.
 
+The guard takes the place of the simulator's `net`, and wraps the rules so that it knows which node is acting. It checks
+the calls of `net` and the variables that all nodes share in every case. Watching each access to the declared state takes
+several times as long, so that is done only after `watch_state`.
+"""
+
+import dis
 from collections.abc import Callable
-from types import SimpleNamespace
-from typing import Any
+from copy import copy
+from functools import lru_cache
+from itertools import pairwise
+from types import CodeType
+from typing import Any, NoReturn, TypeAlias
 
-from engine.core.checked_port import CheckedPort
+from engine.check.shared_values import SharedValues
 from engine.core.declare import NONE, fields
 from engine.core.errors import Interruption
 from engine.core.port import Port
 from engine.core.simulator import Simulator
+from engine.plugins.parts import is_built_in
 
 MAX_AT_ONCE = 50_000  # messages of nodes to themselves at one moment
+Rule: TypeAlias = Callable[..., None]
 
 
 class NotLocal(Interruption):
     """The rule of one node has reached for another node. The text says for what."""
+
+    def clause(self, place: str) -> str:
+        """What has happened, given the place in the code that raised this error."""
+        return f"{place} uses {self} of another node"
+
+
+class SharedWrite(NotLocal):
+    """A rule has changed a value that all nodes share. `place` is empty if the traceback leads to the rule."""
+
+    def __init__(self, name: str, place: str = "") -> None:
+        super().__init__(name)
+        self._place = place
+
+    def clause(self, place: str) -> str:
+        return f"{self._place or place} changes {self}, which all nodes share"
 
 
 class TimeStands(Interruption):
@@ -22,44 +48,145 @@ class TimeStands(Interruption):
 
 
 class Guard(Port):
-    """The `net` of a checked run. After `watch_state`, rules get a view of the state that has only their own node."""
+    """The `net` of a checked run. It passes each permitted call on to the `net` that it replaces.
 
+    `count_routed` is not guarded, because its node is the subscriber that a statistic is about, and not the acting node.
+    """
+
+    __slots__ = ("_breach", "_count", "_moment", "_net", "acting")
     _sim: Simulator
 
     def __init__(self, sim: Simulator) -> None:
         super().__init__(sim)
         self.acting = NONE
         self._moment, self._count = 0.0, 0
-        sim.net = self
+        self._breach: NotLocal | None = None
+        self._net, sim.net = sim.net, self
+        self._wrap_rules()
+        if sim.spec.origin is not None:
+            for name in sim.st._fields:
+                self._seal(getattr(sim.st, name), f"st.{name}")
+            self._seal(sim.st, "st")
+
+    def broadcast(self, v: int, m: Any) -> None:
+        if v != self.acting:
+            self._refuse("net.broadcast")
+        self._net.broadcast(v, m)
+
+    def unicast(self, v: int, j: int, m: Any) -> None:
+        if v != self.acting:
+            self._refuse("net.unicast")
+        self._net.unicast(v, j, m)
+
+    def send(self, v: int, m: Any) -> None:
+        if v != self.acting:
+            self._refuse("net.send")
+        self._net.send(v, m)
+
+    def forward(self, v: int, m: Any) -> None:
+        if v != self.acting:
+            self._refuse("net.forward")
+        self._net.forward(v, m)
+
+    def distance(self, v: int, w: int) -> int:
+        if v != self.acting:
+            self._refuse("net.distance")
+        return self._net.distance(v, w)
 
     def after(self, v: int, delay: float, m: Any) -> None:
-        self._check(v, "net.after")
+        if v != self.acting:
+            self._refuse("net.after")
         now = self._sim.now
         self._moment, self._count = now, self._count + 1 if now == self._moment else 0
         if self._count > MAX_AT_ONCE:
             raise TimeStands
-        super().after(v, delay, m)
+        self._net.after(v, delay, m)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
-        self._check(v, "net.deliver")
-        super().deliver(v, channel, publication)
+        if v != self.acting:
+            self._refuse("net.deliver")
+        self._net.deliver(v, channel, publication)
 
-    def _check(self, v: int, name: str) -> None:
-        if self.acting not in (NONE, v):
-            raise NotLocal(name)
+    def uniform(self, v: int) -> float:
+        if v != self.acting:
+            self._refuse("net.uniform")
+        return self._net.uniform(v)
+
+    def _refuse(self, name: str) -> None:
+        if self.acting != NONE:
+            self.stop(NotLocal(name))
+
+    def stop(self, breach: NotLocal) -> NoReturn:
+        """Raise the error. If a plug-in's rule catches it, it is raised again when that rule ends."""
+        self._breach = breach
+        raise breach
+
+    def _wrap_rules(self) -> None:
+        """Most events are hellos and beacons, whose built-in handlers only store values. They stay as fast as they are."""
+        sim, spec = self._sim, self._sim.spec
+        timers = [rule for layer in spec.layers for rule in layer.every]
+        sim.timers = [self._acting(self._strict(*pair)) for pair in zip(sim.timers, timers, strict=True)]
+        for kind, handler in enumerate(sim.handlers):
+            if not is_built_in(handler) or _may_act(handler.__code__):
+                sim.handlers[kind] = self._acting(self._strict(handler, spec.handler(kind)))
+                sim.fused[sim.handlers[kind]] = None
+
+    def _acting(self, rule: Rule) -> Rule:
+        def call(st: Any, net: Any, v: int, j: int = NONE, m: Any = None) -> None:
+            self.acting = v
+            if m is None:
+                rule(st, net, v)
+            else:
+                rule(st, net, v, j, m)
+            self.acting = NONE
+
+        return call
+
+    def _strict(self, rule: Rule, declared: Rule) -> Rule:
+        """The simulator's `rule` for a `declared` rule, with the checks that only a plug-in's code needs."""
+        if self._sim.spec.origin is None or is_built_in(declared):
+            return rule
+        shared = SharedValues(declared, self._sim.spec)
+
+        def call(*arguments: Any) -> None:
+            self._breach = None
+            try:
+                rule(*arguments)
+            finally:
+                changed = shared.undo_changes()  # so that the next case starts from the same values
+            if breach := self._breach:
+                raise breach
+            if changed:
+                raise SharedWrite(changed, shared.place)
+
+        return call
+
+    def _seal(self, record: Any, name: str) -> None:
+        """Refuse assignments such as `st.flood.last = 1` in rules. Reading the record is as fast as before."""
+
+        def assign(record: Any, field: str, value: Any) -> None:
+            if self.acting != NONE and field in record._fields:
+                self.stop(SharedWrite(f"{name}.{field}"))
+            object.__setattr__(record, field, value)
+
+        kind = type(record)
+        record.__class__ = type(kind.__name__, (kind,), {"__slots__": (), "__setattr__": assign})
 
     def watch_state(self) -> None:
         """From now on a rule raises NotLocal when it reads or writes a variable of another node."""
-        sim, view = self._sim, SimpleNamespace(content=getattr(self._sim.st, "content", None))
+        sim, view = self._sim, copy(self._sim.st)
         for layer in sim.spec.layers:
             state = getattr(sim.st, layer.key)
-            columns = {f.name: _OwnRow(self, state, layer.key, f.name) for f in fields(layer.state)}
-            setattr(view, layer.key, SimpleNamespace(**columns))
+            own = copy(state)
+            for f in fields(layer.state):
+                setattr(own, f.name, _OwnRow(self, state, layer.key, f.name))
+            setattr(view, layer.key, own)
 
-        def watched(rule: Callable[..., None]) -> Callable[..., None]:
+        def watched(rule: Rule) -> Rule:
             def call(st: Any, net: Any, v: int, *rest: Any) -> None:
-                self.acting, view.env, view.par = v, st.env, st.par
+                view.env, view.par, self.acting = st.env, st.par, v
                 rule(view, net, v, *rest)
+                self.acting = NONE
 
             return call
 
@@ -67,8 +194,19 @@ class Guard(Port):
         sim.fused = dict.fromkeys(sim.handlers)
 
 
-class PluginGuard(Guard, CheckedPort):
-    """The same for a plug-in, whose messages are checked too."""
+PluginGuard = Guard
+"""The name in 2.1.0 of the guard for plug-ins."""
+
+
+@lru_cache(maxsize=512)
+def _may_act(code: CodeType) -> bool:
+    """Whether a handler uses its argument `net` for anything but `net.now()`."""
+    net = code.co_varnames[1]
+    for step, following in pairwise(dis.get_instructions(code)):
+        used = step.argval if isinstance(step.argval, tuple) else (step.argval,)
+        if net in used and (used[-1] != net or following.argval != "now"):
+            return True
+    return False
 
 
 class _OwnRow:
@@ -84,10 +222,10 @@ class _OwnRow:
 
     def __getitem__(self, v: int) -> Any:
         if v != self._guard.acting:
-            raise NotLocal(self._name)
+            self._guard.stop(NotLocal(self._name))
         return self._column[v]
 
     def __setitem__(self, v: int, value: Any) -> None:
         if v != self._guard.acting:
-            raise NotLocal(self._name)
+            self._guard.stop(NotLocal(self._name))
         self._column[v] = value

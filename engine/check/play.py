@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from engine.check.domains import stray_value
 from engine.check.failure import Failure, Kind
-from engine.check.guard import Guard, NotLocal, PluginGuard, TimeStands
+from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import DELIVER, SEND
 from engine.run.run import Run
@@ -64,7 +64,7 @@ def play(
     if judged:
         run.sample_s = SAMPLE_S
     sim = run.simulation.interpreted().sim
-    guard, seen = (PluginGuard if run.protocol.origin else Guard)(sim), Observed()
+    guard, seen = Guard(sim), Observed()
     if guarded:
         guard.watch_state()
     try:
@@ -75,7 +75,7 @@ def play(
             "nodes send messages to themselves endlessly, so virtual time does not advance",
         )
     except NotLocal as error:
-        kind, text = Kind.NOT_LOCAL, f"{_place(error)} uses {error} of another node"
+        kind, text = Kind.NOT_LOCAL, error.clause(_place(error))
     except PluginError as error:
         kind, text = Kind.RAISES, f"a rule fails in {str(error).removesuffix('.')}"
     except ScenarioError as error:

@@ -18,6 +18,11 @@ def is_foreign(thing: Any) -> bool:
     return str(getattr(thing, "__module__", "")).partition(".")[0] not in NOT_PLUGINS
 
 
+def is_built_in(rule: object) -> bool:
+    """Whether a rule is a function of Ringcast's own layers and protocols."""
+    return isinstance(rule, FunctionType) and str(rule.__module__).startswith("engine.")
+
+
 def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
     """The rules, judges and other functions that the plug-in brings, with all that they call."""
     given: list[Any] = [*spec.rules, spec.check]

@@ -2,20 +2,18 @@
 
 import inspect
 import sys
-from functools import partial
 from types import ModuleType
 
 import pytest
 
+from engine.check.guard import Guard
 from engine.core.declare import Layer
-from engine.core.simulator import Simulator
 from engine.layers import branches, next_subscribers, on_ring
 from engine.registry import protocols
-from engine.run import simulation
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.locality import violations
-from tests.engine.support import Guarded, document_of, publish, subscribe
+from tests.engine.support import document_of, publish, subscribe
 
 LAYERS = {id(layer): layer for spec in protocols().values() for layer in spec.layers}
 
@@ -28,15 +26,14 @@ def test_rules_stay_at_their_node_and_in_their_layer(layer: Layer) -> None:
 
 
 @pytest.mark.parametrize("protocol", protocols())
-def test_no_rule_touches_another_node(protocol: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(simulation, "Simulator", partial(Simulator, guard=Guarded))
+def test_no_rule_touches_another_node(protocol: str) -> None:
     requests = [subscribe("c1", t=9.0), publish("c0", 12.0)] if protocols()[protocol].services else []
     # Corruption fills a store of events, and its rules search all of it for each event.
     params = {p.name: 64 for p in protocols()[protocol].all_params() if p.name == "store"}
     events = [{"t": 1, "do": "corrupt", "node": "*", "layer": "*"}, *requests]
     document = document_of(protocol, {"kind": "zones", "Z": 3, "clients": 3}, events, 13, params=params)
     run = Run(load_scenario(document))
-    monkeypatch.setattr(Guarded, "sim", run.simulation.sim)
+    Guard(run.simulation.interpreted().sim).watch_state()
     run.advance(13.0)
     assert not requests or run.publications[0].messages > 0
 

@@ -1,0 +1,85 @@
+"""Notice when a plug-in's rule changes a value outside the declared state, which all nodes would share.
+
+`engine.plugins.determinism` refuses the obvious cases by reading the source. This module finds the other cases while the
+rule runs, such as a change through an alias or through a library function. It keeps a shallow copy of every list, set,
+dictionary and object that the rule can reach by name. Most rules reach none, and then nothing has to be compared.
+"""
+
+from collections import deque
+from collections.abc import Callable, Iterator, Mapping, Set
+from contextlib import suppress
+from copy import copy
+from functools import partial
+from pathlib import PurePath
+from types import FunctionType, MethodType, SimpleNamespace
+from typing import Any
+
+from engine.core.declare import ProtocolSpec
+from engine.core.source import names
+from engine.plugins.parts import own_classes, own_functions
+
+CONTAINERS = (list, dict, set, deque, bytearray)
+
+
+class SharedValues:
+    """The changeable values that a rule of this protocol can reach. `place` names the rule, its file and its line."""
+
+    def __init__(self, rule: Callable[..., None], spec: ProtocolSpec) -> None:
+        code = getattr(rule, "__code__", None)
+        self.place = (
+            f"{code.co_name} ({PurePath(code.co_filename).name}:{code.co_firstlineno})" if code else "a rule"
+        )
+        modules = {x.__module__ for x in (*own_functions(spec), *own_classes(spec))}
+        self._copies: list[tuple[str, Any, Any]] = []
+        ahead: deque[tuple[str, Any]] = deque([("", rule), *((c.__name__, c) for c in own_classes(spec))])
+        seen: dict[int, Any] = {}  # it keeps the values alive, so their ids stay unique
+        while ahead:
+            name, value = ahead.popleft()
+            if id(value) not in seen:
+                seen[id(value)] = value
+                if isinstance(value, CONTAINERS):
+                    self._copies.append((name, value, copy(value)))
+                ahead += _parts(name, value, modules)
+
+    def undo_changes(self) -> str:
+        """Restore every value that has changed. Returns the name of such a value; empty if there is none."""
+        changed = ""
+        for name, value, before in self._copies:
+            if value != before:
+                changed = changed or name
+                value.clear()
+                (value.update if isinstance(value, dict | set) else value.extend)(before)
+        return changed
+
+
+def _parts(name: str, value: Any, modules: Set[str]) -> Iterator[tuple[str, Any]]:
+    """What code can reach from a value in one step, with the name by which the user knows it.
+
+    Only the functions, classes and objects of the plug-in's `modules` are entered, because a library may keep caches.
+    """
+    if isinstance(value, Mapping):
+        yield from ((name, entry) for entry in value.values())
+    elif isinstance(value, list | tuple | set | frozenset | deque):
+        yield from ((name, entry) for entry in value)
+    elif isinstance(value, partial):
+        yield from ((name or "an argument of partial", x) for x in (value.func, value.args, value.keywords))
+    elif isinstance(value, MethodType | classmethod | staticmethod):
+        yield from ((name, value.__func__), (name, getattr(value, "__self__", None)))
+    elif isinstance(value, FunctionType):
+        yield from _names_in(value) if value.__module__ in modules else ()
+    elif isinstance(value, type) and value.__module__ in modules:
+        own = ((key, x) for key, x in vars(value).items() if not key.startswith(("__", "_field")))
+        yield from ((f"{value.__name__}.{key}", x) for key, x in own)
+        yield from ((name, base) for base in value.__bases__)
+    elif type(value).__module__ in modules or isinstance(value, SimpleNamespace):
+        yield name or type(value).__name__, getattr(value, "__dict__", None)
+        yield name, type(value)
+
+
+def _names_in(f: FunctionType) -> Iterator[tuple[str, Any]]:
+    yield from ((name, f.__globals__[name]) for name in sorted(names(f.__code__)) if name in f.__globals__)
+    for name, cell in zip(f.__code__.co_freevars, f.__closure__ or (), strict=True):
+        with suppress(ValueError):  # an empty cell
+            yield name, cell.cell_contents
+    yield f"a default argument of {f.__name__}", (f.__defaults__, *(f.__kwdefaults__ or {}).values())
+    yield from ((f"{f.__name__}.{key}", x) for key, x in vars(f).items())
