@@ -5,12 +5,14 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from keyword import iskeyword
+from math import inf
+from numbers import Integral, Real
 from typing import Any, NamedTuple, get_args, get_origin, get_type_hints
 
 from engine.core.declare import Ints, Layer, Message, Param, ProtocolSpec, fields
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.origin import Origin
-from engine.core.promises import Promises
+from engine.core.promises import Assumption, Promises
 from engine.plugins import places
 
 NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,39}")
@@ -31,7 +33,7 @@ class Mistake(NamedTuple):
 
 def check_declaration(spec: ProtocolSpec, origin: Origin) -> None:
     """Raises PluginError for the first mistake. Each group of checks relies on those before it."""
-    checks = (_structure, _names, _parameters, _types, _rules)
+    checks = (_structure, _promises, _names, _parameters, _types, _rules)
     try:
         mistake = next((found for check in checks for found in check(spec)), None)
     except Exception as error:  # a declaration may hold any object
@@ -69,6 +71,43 @@ def _structure(spec: ProtocolSpec) -> Iterator[Mistake]:
         if not (isinstance(given, tuple) and all(isinstance(x, kind) for x in given)):
             remedy = f"Write {name}=({kind.__name__}(…),), with a comma even after a single item"
             yield Mistake(f"`{name}` is not a tuple of {kind.__name__}", remedy, at)
+
+
+def _promises(spec: ProtocolSpec) -> Iterator[Mistake]:
+    def mistake(field: str, expected: str, remedy: str) -> Mistake:
+        return Mistake(f"`{field}` of the promises is not {expected}", remedy, field=field)
+
+    given: Any = spec.promised
+    remedy = 'Import Assumption from ringcast.declare, and write assumptions={Assumption.FIFO: "the reason"}'
+    if not isinstance(given.assumptions, Mapping):
+        yield mistake("assumptions", "a dictionary", remedy)
+    for assumption, reason in given.assumptions.items():
+        if assumption not in list(Assumption):
+            yield Mistake(f"{assumption!r} is not an assumption", remedy, field="assumptions")
+        if not (isinstance(reason, str) and reason.strip()):
+            yield Mistake(f"the assumption {assumption} has no reason", remedy, field="assumptions")
+    if given.subscribe_s is not None and not _is_amount(given.subscribe_s, Real):
+        remedy = (
+            "Give the seconds until a new subscription is served, such as subscribe_s=2.0, or leave it out"
+        )
+        yield mistake("subscribe_s", "a number of seconds from 0 on", remedy)
+    if not _is_amount(given.stores, Integral):
+        remedy = (
+            "Give the number of publications that are kept for a disconnected subscriber, such as stores=16"
+        )
+        yield mistake("stores", "a whole number from 0 on", remedy)
+    if not isinstance(given.reconstructed, tuple):
+        remedy = "Write reconstructed=(Promise.CHURN,), with a comma even after a single item"
+        yield mistake("reconstructed", "a tuple", remedy)
+    for promise in given.reconstructed:
+        if promise not in list(given.weaknesses):
+            problem = f"`reconstructed` lists {str(promise)!r}, which is not one of the weaknesses"
+            remedy = "List only promises that are keys of the first argument of Promises(…)"
+            yield Mistake(problem, remedy, field="reconstructed")
+
+
+def _is_amount(value: Any, kind: type) -> bool:
+    return isinstance(value, kind) and not isinstance(value, bool) and 0 <= float(value) < inf  # type: ignore[arg-type]
 
 
 def _names(spec: ProtocolSpec) -> Iterator[Mistake]:

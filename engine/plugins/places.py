@@ -31,7 +31,10 @@ def of_caller() -> tuple[str, int]:
 
 
 def of(origin: Origin, thing: Any = None, field: str = "") -> tuple[str, int]:
-    """The place of a function, of a class or one of its fields, or of a word in quotes. Else that of the protocol."""
+    """The place of a function, of a class or one of its fields, or of a word in quotes. Else that of the protocol.
+
+    Without a `thing`, `field` is the keyword of an argument.
+    """
     if code := getattr(thing, "__code__", None):
         return PurePath(code.co_filename).name, code.co_firstlineno
     for node in ast.walk(ast.parse(origin.text)):
@@ -39,5 +42,7 @@ def of(origin: Origin, thing: Any = None, field: str = "") -> tuple[str, int]:
             own = (x for x in node.body if isinstance(x, ast.AnnAssign) and ast.unparse(x.target) == field)
             return origin.file, next(own, node).lineno
         if isinstance(thing, str) and isinstance(node, ast.Constant) and node.value == thing:
+            return origin.file, node.lineno
+        if thing is None and isinstance(node, ast.keyword) and node.arg == field:
             return origin.file, node.lineno
     return origin.file, origin.line

@@ -195,3 +195,41 @@ def test_a_file_that_is_no_source_is_refused(tmp_path, data, words):
         (tmp_path / "mine.py").write_bytes(data)
     with pytest.raises(ScenarioError, match=words):
         register(tmp_path / "mine.py")
+
+
+def with_promises(tmp_path, arguments):
+    """The template with these arguments of `Promises` in line 37."""
+    promises = f"promises=Promises(\n    {{Promise.BURST: 'No.'}},\n    {arguments})"
+    file = written(tmp_path, "stabilises=True", promises)
+    file.write_text(file.read_text().replace("    NONE,", "    Assumption, Promise, Promises, NONE,"))
+    return file
+
+
+@pytest.mark.parametrize(
+    ("arguments", "problem", "remedy"),
+    [
+        ("assumptions=Assumption.FIFO", "not a dictionary", "{Assumption.FIFO: "),
+        ("assumptions={Assumption.FIFO}", "not a dictionary", "{Assumption.FIFO: "),
+        ("assumptions=None", "not a dictionary", "{Assumption.FIFO: "),
+        ("assumptions={'FIFO': 'Why.'}", "'FIFO' is not an assumption", "{Assumption.FIFO: "),
+        ("assumptions={Assumption.FIFO: True}", "fifo has no reason", "the reason"),
+        ("assumptions={Assumption.FIFO: ''}", "fifo has no reason", "the reason"),
+        *((f"subscribe_s={x}", "not a number of seconds", "subscribe_s=2.0")
+          for x in ("'2'", -1, True, "1e999", "float('nan')")),
+        *((f"stores={x}", "not a whole number", "stores=16") for x in ("'16'", -1, True, 1.5, None)),
+        ("reconstructed=(Promise.BURST)", "not a tuple", "with a comma"),
+        ("reconstructed=(Promise.CHURN,)", "'churn', which is not one of the weaknesses", "first argument"),
+    ],
+)  # fmt: skip
+def test_a_wrong_value_in_the_promises_is_explained(tmp_path, arguments, problem, remedy):
+    error = failure(with_promises(tmp_path, arguments))
+    assert (error.path, problem in error.problem, remedy in error.allowed) == ("mine.py:37", True, True), (
+        error
+    )
+
+
+def test_assumptions_and_deadlines_can_be_declared(tmp_path):
+    arguments = (
+        "assumptions={Assumption.FIFO: 'Why.'}, subscribe_s=0, stores=4, reconstructed=(Promise.BURST,)"
+    )
+    assert register(with_promises(tmp_path, arguments))[0].promised.stores == 4
