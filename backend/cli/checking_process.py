@@ -16,9 +16,7 @@ from pydantic import TypeAdapter
 
 from engine.check.report import CheckProgress, CheckReport, Outcome, check, finished, unchecked
 from engine.check.task import Task
-from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.documents.wording import listed
 from engine.plugins import load
 from engine.registry import BUILT_IN, add, plugin_mistake
 
@@ -26,22 +24,11 @@ _MESSAGE: TypeAdapter[CheckProgress | CheckReport] = TypeAdapter(CheckProgress |
 
 
 def chosen(name: str | None, plugins: Sequence[Path]) -> str:
-    """Load the plug-ins. Returns `name`, or that of the last plug-in's only protocol. Raises ScenarioError."""
-    defined = [[spec.name for spec in _registered(file)] for file in plugins]
-    if name is None and len(defined[-1]) > 1:
-        problem = "it defines several protocols"
-        raise ScenarioError(
-            plugins[-1].name,
-            listed(defined[-1]),
-            "a file with one protocol, or the name of the PROTOCOL to check",
-            problem,
-        )
-    return name or defined[-1][0]
-
-
-def _registered(file: Path) -> list[ProtocolSpec]:
-    """An endless loop is a mistake with a line, as on the page."""
-    return add(load.from_source(str(file.resolve()), load.read(file), BUILT_IN.values(), stop_loops=True))
+    """Load the plug-ins. Returns `name`, or that of the last protocol of the last plug-in. Raises ScenarioError."""
+    defined = [
+        add(load.load_answer(str(file.resolve()), load.read(file), BUILT_IN.values())) for file in plugins
+    ]
+    return name or defined[-1][-1].name
 
 
 def check_apart(

@@ -2,12 +2,14 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from os import PathLike
 from typing import Any
 
 from backend.cli.check import PAGE
 from backend.python.labels import builtin
 from backend.python.plain import Converter
 from backend.terminal import MAX_COUNT, progress_bar
+from engine.check.answer import under_check
 from engine.check.search import Checker
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -34,7 +36,7 @@ class CheckResult:
 
 
 def check(
-    protocol: str | ProtocolSpec,
+    protocol: str | PathLike[str] | ProtocolSpec,
     *,
     cases: int = 100,
     seed: int = 1,
@@ -43,6 +45,7 @@ def check(
 ) -> CheckResult:
     """Test a protocol's promises on random cases, and shrink a failure to a minimal network.
 
+    protocol: a name, a ProtocolSpec, or a plug-in file, whose last protocol is checked.
     promises: test these promises, whether the protocol makes them or not.
     Raises: ScenarioError
     """
@@ -51,11 +54,14 @@ def check(
     for name in names:
         if name not in list(Promise):
             raise ScenarioError("promises", name, ", ".join(Promise), "unknown promise")
-    if not isinstance(protocol, str | ProtocolSpec):
-        raise ScenarioError("protocol", protocol, "a name, or a ProtocolSpec", "not a protocol")
-    converter = Converter()
-    chosen = converter.value(protocol, "protocol")["name"]
-    checker = Checker(chosen, list(map(Promise, names)), converter.value(params or {}, "protocol.params"))
+    with under_check(protocol) as chosen:
+        converter = Converter()
+        converter.value(chosen, "protocol")
+        given = converter.value(params or {}, "protocol.params")
+        return _result(Checker(chosen, list(map(Promise, names)), given), cases, seed)
+
+
+def _result(checker: Checker, cases: int, seed: int) -> CheckResult:
     with progress_bar("check", cases) as bar:
 
         def show(done: int) -> None:

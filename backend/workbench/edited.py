@@ -33,9 +33,7 @@ class Edited:
         self._path = f"/edited/{next(_versions)}/{code.file}"
         try:
             text = load.decoded(code.text.encode(errors="surrogatepass"), code.file)
-            given = {"print": self._print, "input": self._input}
-            specs = load.from_source(self._path, text, BUILT_IN.values(), stop_loops=True, given=given)
-            self.spec = specs[-1]
+            self.spec = load.load_answer(self._path, text, BUILT_IN.values(), {"print": self._print})[-1]
         except PluginError as error:
             self.note(error)
         self._printed_at_load = tuple(self._printed)
@@ -73,9 +71,6 @@ class Edited:
         text = io.StringIO()
         print(*values, sep=sep, end="", file=text)
         self._printed.append((sys._getframe(1).f_lineno, _shown(text.getvalue())))
-
-    def _input(self, prompt: object = "") -> str:
-        raise EOFError("input() is not available here")
 
 
 def _shown(text: str) -> str:

@@ -40,6 +40,25 @@ def decoded(data: bytes, file: str) -> str:
         raise PluginError(file, 1, "this is not text in UTF-8", "Save the file as UTF-8") from None
 
 
+def load_answer(
+    path: str, text: str, imported: Collection[ProtocolSpec], given: Mapping[str, object] | None = None
+) -> list[ProtocolSpec]:
+    """Load a file for the editor or for a check. The protocol to check is the last of the list. Raises PluginError.
+
+    Loops are limited, and `input` raises an error instead of waiting. A protocol that only serves as the base of a later
+    protocol may have a name that is taken, and is then left out. The arguments are those of `from_source`.
+    """
+    *earlier, last = from_source(
+        path, text, imported, stop_loops=True, given={"input": _no_input, **(given or {})}
+    )
+    taken = {last.name, *(spec.name for spec in imported)}
+    return [*{spec.name: spec for spec in earlier if spec.name not in taken}.values(), last]
+
+
+def _no_input(prompt: object = "") -> str:
+    raise EOFError("input() is not available here")
+
+
 def from_source(
     path: str,
     text: str,
@@ -62,8 +81,8 @@ def from_source(
     try:
         source: str | ast.Module = text
         if stop_loops:
-            source = loops.counted(ast.parse(text, path))
-            vars(module)[loops.COUNTER] = loops.counter()
+            source = loops.counted(ast.parse(text, path), text)
+            vars(module)[loops.COUNTER] = vars(module)[loops.FOR_CALLER] = loops.counter()
         vars(module).update(given or {})
         exec(compile(source, path, "exec", dont_inherit=True), vars(module))
     except (Exception, SystemExit) as error:

@@ -1,4 +1,4 @@
-"""Stop a plug-in's endless loop at its line, by counting rounds. No clock is read, so a slow machine stops nothing.
+"""Stop a plug-in's endless loop at its line, by counting iterations. No clock is read, so a slow machine stops nothing.
 
 Theory of operation. `counted` puts a call of the counter at the top of each loop, comprehension and function that calls
 itself. The call has the line of the loop, and a name that no source can have. Nothing else changes.
@@ -7,43 +7,68 @@ Every `STRIDE` rounds the counter looks at the stack. While the outermost call w
 Past the limit, the loop that runs is often an inner one that would end. So the counter watches `STRIDE` more rounds, and
 then raises in the outermost loop that went round meanwhile. It raises in every round from then on, so `try` does not help.
 
+The limit grows with the network. Functions that are copied unchanged from a built-in protocol have no limit of their own
+for their `for` loops, which end: these loops call the counter by another name, and count only towards a caller's limit.
+
 A long call of a built-in function, such as `sum(range(10**12))`, has no rounds to count.
 """
 
 import ast
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from functools import cache
 from types import FrameType
 from typing import Any
 
 from engine.core.errors import ProtocolBug
+from engine.plugins.starting_point import PROTOCOLS
 
 COUNTER = "count a round"
+FOR_CALLER = "count a round for the caller"
 STRIDE = 1_000
 MOST_IN_RULE = 200_000
 MOST_ELSEWHERE = 2_000_000
-"""Rounds in one call. A rule works for one node; a judge may look at all pairs of nodes."""
+"""Iterations in one call on a small network; see `limit`."""
+_COMPREHENSIONS = ("<genexpr>", "<listcomp>", "<setcomp>", "<dictcomp>")
 REMEDY = (
     "Change a variable of the loop's condition in each iteration. To wait, end the rule and "
     "continue with net.after(v, delay, m)"
 )
 
 
-def counted(tree: ast.Module) -> ast.Module:
-    """The same tree, with calls of the global `COUNTER`."""
-    for node in list(ast.walk(tree)):
-        if isinstance(node, ast.For | ast.While):
-            node.body.insert(0, _placed(ast.Expr(_call()), node))
-        elif isinstance(node, ast.comprehension):
-            node.ifs.insert(0, _placed(_call(), node.iter))
-        elif isinstance(node, ast.FunctionDef) and _calls_itself(node):
-            first = int(ast.get_docstring(node) is not None)
-            node.body.insert(first, _placed(ast.Expr(_call()), node.body[first]))
+def limit(n: int, *, is_rule: bool) -> int:
+    """Iterations in one call with n nodes. A rule may look at all pairs of nodes, and a judge at all triples."""
+    return max(MOST_IN_RULE, 20 * n**2) if is_rule else max(MOST_ELSEWHERE, 20 * n**3)
+
+
+def counted(tree: ast.Module, text: str = "") -> ast.Module:
+    """The same tree, with calls of the globals `COUNTER` and `FOR_CALLER`. `text` is its source."""
+    lines = text.split("\n")
+    for statement in tree.body:
+        source = "\n".join(["", *lines[statement.lineno - 1 : statement.end_lineno], ""])
+        is_copy = (
+            isinstance(statement, ast.FunctionDef | ast.ClassDef) and text and source in _built_in_source()
+        )
+        finite = FOR_CALLER if is_copy else COUNTER
+        for node in list(ast.walk(statement)):
+            if isinstance(node, ast.For | ast.While):
+                name = finite if isinstance(node, ast.For) else COUNTER
+                node.body.insert(0, _placed(ast.Expr(_call(name)), node))
+            elif isinstance(node, ast.comprehension):
+                node.ifs.insert(0, _placed(_call(finite), node.iter))
+            elif isinstance(node, ast.FunctionDef) and _calls_itself(node):
+                first = int(ast.get_docstring(node) is not None)
+                node.body.insert(first, _placed(ast.Expr(_call(COUNTER)), node.body[first]))
     return tree
 
 
-def _call() -> ast.Call:
-    return ast.Call(ast.Name(COUNTER, ast.Load()), [], [])
+@cache
+def _built_in_source() -> str:
+    return "".join(file.read_text("utf-8") for file in sorted(PROTOCOLS.glob("*.py")))
+
+
+def _call(name: str) -> ast.Call:
+    return ast.Call(ast.Name(name, ast.Load()), [], [])
 
 
 def _placed(new: Any, at: ast.stmt | ast.expr) -> Any:
@@ -58,7 +83,7 @@ def _calls_itself(function: ast.FunctionDef) -> bool:
 
 
 def counter() -> Callable[[], bool]:
-    """The value of `COUNTER` for one module. It returns True, or raises ProtocolBug."""
+    """The value of `COUNTER` and `FOR_CALLER` for one module. It returns True, or raises ProtocolBug."""
     left, watch = STRIDE, _Watch()
 
     def count() -> bool:
@@ -72,31 +97,59 @@ def counter() -> Callable[[], bool]:
 
 
 class _Watch:
-    """The outermost call with a loop, and the rounds that it has taken."""
+    """The outermost call with a loop, and the iterations that it has taken."""
 
     def __init__(self) -> None:
         self._call: FrameType | None = None
-        self._rounds = 0
+        self._rounds = self._most = 0
         self._outermost = (sys.maxsize, 0)  # depth and line
 
     def look(self, frame: FrameType) -> int:
-        """Returns the rounds until the next look. Raises ProtocolBug."""
-        call, depth = frame, 0
-        above: FrameType | None = frame
-        while above := above and above.f_back:
-            if COUNTER in above.f_code.co_names:
-                call, depth = above, depth + 1
+        """Returns the iterations until the next look. Raises ProtocolBug."""
+        looping = [above for above in _stack(frame) if COUNTER in above.f_code.co_names]
+        if not looping:
+            return STRIDE
+        call = looping[-1]
+        function = next(
+            (above for above in _stack(call) if above.f_code.co_name not in _COMPREHENSIONS), call
+        )
+        is_rule = "net" in function.f_code.co_varnames
         if call is not self._call:
             self._call, self._rounds, self._outermost = call, 0, (sys.maxsize, 0)
-        most = MOST_IN_RULE if "net" in call.f_code.co_varnames else MOST_ELSEWHERE
+            self._most = limit(0, is_rule=is_rule)
+        if self._rounds == self._most:
+            self._most = limit(_nodes(call), is_rule=is_rule)
+        most = self._most
         if self._rounds < most:
-            self._rounds += STRIDE
+            self._rounds = min(most, self._rounds + STRIDE)
             return STRIDE
         self._rounds += 1
-        here = depth, frame.f_lineno
+        if frame is not looping[0]:  # an unchanged function is never blamed
+            return 1
+        here = len(looping), frame.f_lineno
         self._outermost = min(self._outermost, here)
         if self._rounds > most + (STRIDE if here == self._outermost else 2 * STRIDE):
-            raise ProtocolBug(
-                f"this loop does not end: it was stopped after {most:,} iterations", remedy=REMEDY
+            problem = (
+                f"this loop exceeded {most:,} iterations, and was stopped because it probably does not end"
             )
+            raise ProtocolBug(problem, remedy=REMEDY)
         return 1
+
+
+def _stack(frame: FrameType | None) -> Iterator[FrameType]:
+    while frame is not None:
+        yield frame
+        frame = frame.f_back
+
+
+def _nodes(call: FrameType) -> int:
+    """The size of the network, from the state that this call or a caller was given; 0 outside a run."""
+    for frame in _stack(call):
+        for name in frame.f_code.co_varnames[: frame.f_code.co_argcount]:
+            given: Any = frame.f_locals.get(name)
+            if (
+                "env" in getattr(type(given), "_fields", ())
+                and type(n := getattr(given.env, "n", None)) is int
+            ):
+                return n
+    return 0

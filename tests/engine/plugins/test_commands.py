@@ -86,4 +86,7 @@ def test_an_installed_package_offers_its_protocols_and_a_broken_one_hinders_noth
 
 def test_the_check_stops_an_endless_loop_at_its_line(folder):
     done = ringcast(folder, "check", "--plugin", written(folder, DELIVER, "while v >= 0: pass"))
-    assert (done.returncode, "mine.py:30: this loop does not end" in done.stdout) == (1, True), done.stderr
+    assert (done.returncode, "mine.py:30: this loop exceeded 200,000 iterations" in done.stdout) == (
+        1,
+        True,
+    ), done.stderr

@@ -1,0 +1,41 @@
+"""Check a protocol that a Python program names, with its file loaded as the editor and `ringcast check` load it."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from os import PathLike
+from pathlib import Path
+
+from engine import registry
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
+from engine.plugins import load
+
+
+@contextmanager
+def under_check(protocol: object) -> Iterator[str]:
+    """Register a protocol or the last protocol of a file, and give its name. Raises ScenarioError.
+
+    Within the block, a protocol from a file has its loops limited. Afterwards it is registered without the limit, so that
+    its counterexample can be simulated on both engines. A protocol without a file has no source in which to limit loops.
+    """
+    built_in = registry.BUILT_IN.values()
+    if isinstance(protocol, PathLike) or (isinstance(protocol, str) and protocol.endswith(".py")):
+        file = Path(protocol)
+        path, text = str(file.resolve()), load.read(file)
+        limited = load.load_answer(path, text, built_in)[-1]
+        (spec,) = registry.add(load.from_source(path, text, built_in)[-1:])
+    elif isinstance(protocol, str | ProtocolSpec):
+        limited = spec = registry.protocol(protocol) if isinstance(protocol, str) else protocol
+        if spec.origin and spec.origin.text and registry.PROTOCOLS.get(spec.name) is spec:
+            loaded = load.load_answer(spec.origin.path, spec.origin.text, built_in)
+            limited = next((x for x in loaded if x.name == spec.name), spec)
+        elif isinstance(protocol, ProtocolSpec):
+            limited = spec = registry.register(protocol)[0]
+    else:
+        allowed = "a name, a ProtocolSpec, or the path of a Python file"
+        raise ScenarioError("protocol", protocol, allowed, "not a protocol")
+    registry.PROTOCOLS[spec.name] = limited
+    try:
+        yield spec.name
+    finally:
+        registry.PROTOCOLS[spec.name] = spec

@@ -1,0 +1,78 @@
+"""The limit on iterations stops endless loops, and leaves long but finite loops alone."""
+
+import pytest
+
+import ringcast
+from engine.core.errors import PluginError
+from engine.plugins import loops
+from engine.plugins.load import load_answer
+from engine.plugins.starting_point import copy_of
+from engine.registry import BUILT_IN, add, protocol
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.plugins.support import DELIVER, GRID, SOURCE, written
+
+FAKE = "class FakeNet:\n    def unicast(*arguments): pass\n"
+
+
+def simulate(text, **changes):
+    (spec,) = add(load_answer("mine.py", text, BUILT_IN.values()))
+    document = {**GRID, **changes, "protocol": {**changes.get("protocol", {}), "name": spec.name}}
+    Run(load_scenario(document), drawn=False).advance(document["duration_s"])
+
+
+def test_the_limit_of_a_rule_grows_with_the_network():
+    large = {"kind": "grid", "rows": 12, "cols": 12}
+    text = SOURCE.replace(DELIVER, "for _ in range(300_000): pass")
+    with pytest.raises(PluginError, match=r"mine\.py:30: this loop exceeded 200,000 iterations"):
+        simulate(text)
+    simulate(text, topology=large)
+    with pytest.raises(PluginError, match=rf"mine\.py:30: this loop exceeded {20 * 144**2:,} iterations"):
+        simulate(SOURCE.replace(DELIVER, "while True: pass"), topology=large)
+
+
+def test_an_unchanged_function_is_not_blamed_whatever_the_limit(monkeypatch):
+    monkeypatch.setattr(loops, "limit", lambda n, is_rule: 1)
+    monkeypatch.setattr(loops, "STRIDE", 1)
+    text, advertised = copy_of(BUILT_IN["brokers"]).text, {"params": {"advertisements": 1}}
+    simulate(text, protocol=advertised)
+    with pytest.raises(PluginError, match="exceeded 1 iterations"):
+        simulate(
+            text.replace("for who in range(st.env.n):", "for who in range(0, st.env.n):"), protocol=advertised
+        )
+
+
+def test_an_endless_loop_around_an_unchanged_function_is_blamed():
+    text = copy_of(BUILT_IN["brokers"]).text
+    head = "def renew(st: FiltersState, net: Net, v: int) -> None:\n"
+    line = text[: text.index(head)].count("\n") + 2
+    with pytest.raises(PluginError, match=rf"mine\.py:{line}: this loop exceeded"):
+        simulate(
+            text.replace(head, f"{head}    while True: flood(st, FakeNet, v, NONE, None)\n") + FAKE,
+            duration_s=30,
+        )
+
+
+def test_the_limit_of_a_judge_grows_with_the_network():
+    judge = "from ringcast.declare import Judge\ndef judge(st, truth, wrong):\n    for _ in range(2_100_000): pass\n"
+    text = SOURCE.replace("FLOOD = ", f"{judge}FLOOD = ").replace(
+        "state=", "judge=Judge(everywhere=judge), state="
+    )
+    with pytest.raises(PluginError, match="this loop exceeded 2,000,000 iterations"):
+        simulate(text, events=[], duration_s=0.1)
+    simulate(text, events=[], duration_s=0.1, topology={"kind": "grid", "rows": 7, "cols": 7})
+
+
+@pytest.mark.parametrize(
+    "given",
+    [
+        lambda file: file,
+        str,
+        lambda file: ringcast.register(file)[0],
+        lambda file: ringcast.register(file)[0].name,
+    ],
+)
+def test_the_python_function_stops_an_endless_loop(tmp_path, given):
+    result = ringcast.check(given(written(tmp_path, DELIVER, "while v >= 0: pass")), cases=1)
+    assert "mine.py:30: this loop exceeded 200,000 iterations" in result.summary
+    assert all(loops.COUNTER not in rule.__globals__ for rule in protocol("my-flood").rules)
