@@ -106,9 +106,12 @@ def _task(args: argparse.Namespace) -> Task:
         from backend.settings import Settings
 
         if args.exercise.endswith(".md"):
-            task = ExerciseFile(Path(args.exercise).name, read_file(args.exercise, MAX_DOCUMENT)).task
+            file = ExerciseFile(Path(args.exercise).name, read_file(args.exercise, MAX_DOCUMENT))
         else:
-            task = lessons.exercise(args.exercise, Settings.from_env().lessons).task
+            file = lessons.exercise(args.exercise, Settings.from_env().lessons)
+        if file.warning:
+            print(f"ringcast: {file.file}: {file.warning}", file=sys.stderr)
+        task = file.task
     return replace(task, cases=args.cases or task.cases, seed=task.seed if args.seed is None else args.seed)
 
 

@@ -59,16 +59,16 @@ def _check_exercise(file: ExerciseFile) -> None:
 
     if "solution" not in file.code:
         raise file.error(1, "no solution", "`## Solution` with a block ```python", "")
+    if file.warning:
+        print(f"ringcast: {file.file}: {file.warning}", file=sys.stderr)
     exercise = file.exercise
     print(f"# {exercise.title}\n\n{exercise.summary}\n")
     _print_text([*exercise.text, *(f"Hint: {' '.join(hint)}" for hint in exercise.hints), ""])
     for part in ("start", "solution"):
         code = file.code[part]
         # Blank lines before the code give its mistakes the line numbers of the exercise's file.
-        specs = load.from_source(file.file, "\n" * code.line + code.text, registry.BUILT_IN.values())
-        if len(specs) > 1:
-            raise file.error(code.line, f"the {part} defines several protocols", "one protocol")
-        report = finished(check(registry.add(specs)[0].name, file.task))
+        specs = load.load_answer(file.file, "\n" * code.line + code.text, registry.BUILT_IN.values())
+        report = finished(check(registry.add(specs)[-1].name, file.task))
         if part == "start" and report.outcome == "passed":
             raise file.error(
                 code.line,

@@ -45,6 +45,7 @@ def without_solution(text: str) -> str:
 class ExerciseFile(LessonFile):
     """An exercise as it is written. `code` has its `start`, and its `solution` if there is one.
 
+    `warning` says which settings of the scenario's radio the check leaves out. The student reads it below the task.
     Raises ScenarioError.
     """
 
@@ -64,12 +65,13 @@ class ExerciseFile(LessonFile):
         if not text or "start" not in self.code:
             remedy = "`## Task` with a text, and `## Start` with a block ```python"
             raise self.error(len(self._lines), "no task" if not text else "no code to start from", remedy)
+        self.warning = asked.ignored()
         self.exercise = Exercise(
             name=self.name,
             title=self.intro.title.text,
             summary=" ".join(paragraph.text for paragraph in self.intro.before),
             rules=sha256(asked.model_dump_json(exclude_defaults=True).encode()).hexdigest()[:8],
-            text=text,
+            text=[*text, self.warning] if self.warning else text,
             hints=self._sections("hint"),
             start=self.code["start"].text,
             from_s=max(0.0, window(self.task.example, 0)[0] - 1),

@@ -1,5 +1,6 @@
 """An exercise as the page gets it, and its task for the checker. Nothing here runs its code."""
 
+from dataclasses import replace
 from typing import Any
 
 from pydantic import BaseModel, Field
@@ -11,12 +12,15 @@ from engine.check.model import Model
 from engine.check.task import Task
 from engine.commands.command import Command
 from engine.core.errors import ScenarioError
-from engine.core.promises import CHECKED_NODES, Promise, Promises
+from engine.core.promises import CHECKED_NODES, Assumption, Promise, Promises
+from engine.radios.ideal import IdealRadio
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.workload import expand
 
 MOST_CASES = 1_000
 LONGEST_S = 600.0
+_RADIO = IdealRadio()
+_IN_ORDER = {Assumption.FIFO: "The links of an exercise deliver messages in order."}
 _FIELDS = {"t", "do", "node", "link", "channel", "layer", "share", "oneway", "id", "x", "y", "links"}
 
 
@@ -37,15 +41,31 @@ class ExerciseTask(BaseModel):
         """The same for the checker. Raises ScenarioError if the scenario would test nothing."""
         example = _as_case(load_scenario(self.scenario))
         self._check(example)
+        if example.delay_s is not None:
+            # `deliver_s` suits the fast links of the random cases. A route around a virtual ring has up to 2n hops.
+            slower_s = 2 * len(example.nodes) * max(0.0, example.delay_s - _RADIO.delay_s)
+            example = replace(example, deliver_s=self.deliver_s + round(slower_s, 1))
         return Task(
             promises=tuple(self.promises),
             cases=self.cases,
             params=self.params,
-            times=Promises(settle_s=self.settle_s, deliver_s=self.deliver_s),
+            times=Promises(settle_s=self.settle_s, deliver_s=self.deliver_s, assumptions=_IN_ORDER),
             trees=self.trees,
             example=example,
             budget=self.budget,
             exercise=self.name,
+        )
+
+    def ignored(self) -> str:
+        """A sentence about the settings of the scenario's radio that the check leaves out; empty if there are none."""
+        radio = load_scenario(self.scenario).radio
+        loses, reorders = radio.loss > 0, radio.constant_delay_s is None
+        if not (loses or reorders):
+            return ""
+        does = " and ".join(["loses"] * loses + ["reorders"] * reorders)
+        return (
+            f"The scenario's radio {does} messages, but the check simulates the scenario with every message "
+            "arriving, and in order. A correct answer may therefore show errors when you run the scenario."
         )
 
     def _check(self, example: Case) -> None:
@@ -85,7 +105,8 @@ class Exercise(ExerciseTitle):
 
 
 def _as_case(scenario: Scenario) -> Case:
-    if scenario.clients or scenario.radio.kind != "ideal" or scenario.mobility.kind != "static":
+    radio = scenario.radio
+    if scenario.clients or not isinstance(radio, IdealRadio) or scenario.mobility.kind != "static":
         raise _unusable("it has clients, a realistic radio or mobile nodes", "a scenario without these")
     network = scenario.topology.build(scenario.seed, drawn=False)
     if network.n > CHECKED_NODES:
@@ -106,7 +127,8 @@ def _as_case(scenario: Scenario) -> Case:
         events.append({"t": command.t, **event})
     ids = tuple(network.ids)
     links = tuple((ids[a], ids[b]) for a in range(network.n) for b in network.neighbours(a) if a < b)
-    return Case(scenario.seed, ids, links, events=tuple(events))
+    delay_s = None if radio.delay_s == _RADIO.delay_s else radio.delay_s
+    return Case(scenario.seed, ids, links, events=tuple(events), guarded=True, delay_s=delay_s)
 
 
 def _unusable(problem: str, allowed: str) -> ScenarioError:

@@ -19,6 +19,7 @@ class Case:
 
     guarded: whether every access of a rule to the state is watched, which takes several times as long.
     delay_s: the time that a message takes over a link; None: the default of the ideal radio.
+    deliver_s: the time that a delivery may take over these links; None: the time that the protocol promises.
     """
 
     seed: int
@@ -28,6 +29,7 @@ class Case:
     events: tuple[Event, ...] = ()
     guarded: bool = False
     delay_s: float | None = None
+    deliver_s: float | None = None
 
     @property
     def clients(self) -> list[str]:

@@ -57,6 +57,8 @@ class Counterexample:
         network = listed(["–".join(link) for link in case.links] or case.routers)
         if case.homes:
             network += " with " + " and ".join(map("{} at {}".format, case.clients, case.homes))
+        if case.delay_s is not None:
+            network += f", where a hop takes {case.delay_s:g} s"
         events = [event for event in case.events if event["t"] <= failure.end_s]
         if not failure.ends_run and [e["t"] for e in events if e["do"] == "publish"] == [failure.t]:
             events = [event for event in events if event["do"] != "publish"]  # the failure names it

@@ -110,11 +110,14 @@ class Checker:
 
         sought: only a failure of this kind is of interest. The case is given up as soon as it cannot have one.
         """
-        model, promised = Model(case), self.spec.promised
+        spec = self.spec
+        if case.deliver_s is not None:
+            spec = replace(spec, promises=replace(spec.promised, deliver_s=case.deliver_s))
+        model, promised = Model(case), spec.promised
 
         def findings(seen: Observed) -> Findings:
             judged = seen if self._is_judged else replace(seen, verdicts=[])
-            return Findings(self.spec, {Promise.QUIET, *self.promises}, model, judged)
+            return Findings(spec, {Promise.QUIET, *self.promises}, model, judged)
 
         interim = None
         if sought in (Kind.MISSED, Kind.MISJUDGED, Kind.TWICE):

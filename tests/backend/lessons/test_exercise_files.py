@@ -8,6 +8,7 @@ from hashlib import sha256
 import pytest
 
 from backend import lessons
+from backend.cli import main
 from backend.lessons.exercise_file import ExerciseFile, read_lesson, without_solution
 from engine.core.errors import ScenarioError
 
@@ -145,7 +146,7 @@ def test_the_report_of_a_failure_has_its_run(tmp_path):
         ("def on_pub(:\n", "300", 2, "error", "answer.py:1: "),
         ("import os\nos._exit(0)\n", "300", 2, "error", "ended its process"),
         ("sum(range(10**15))\n", "2", 1, "timeout", "did not end within 2 s"),
-        ("while True:\n    pass\n", "60", 2, "error", ":1: this loop does not end"),
+        ("while True:\n    pass\n", "60", 2, "error", ":1: this loop exceeded 2,000,000 iterations"),
     ],
 )
 def test_there_is_a_report_whatever_the_file_does(tmp_path, text, timeout, status, outcome, words):
@@ -166,3 +167,42 @@ def test_an_exercise_from_a_file_takes_no_other_promise(tmp_path):
     words = ["check", "flooding", "--exercise", "mine.md", "--cases", "3"]
     assert "and the budget is 20." in ringcast(tmp_path, *words).stdout
     assert "the exercise sets this option itself" in ringcast(tmp_path, *words, "--promise", "quiet").stderr
+
+
+def test_the_command_stops_an_endless_loop_at_its_line(tmp_path):
+    text = TEXT.replace("if k != j:", "while k != j:").replace(
+        "            net.unicast(v, k, m)", "            pass"
+    )
+    (tmp_path / "mine.md").write_text(text, "utf-8")
+    done = ringcast(tmp_path, "lesson", "mine.md")
+    assert done.returncode == 2
+    assert f"mine.md:{line_of('if k != j')}: this loop exceeded 200,000 iterations" in done.stderr
+
+
+@pytest.mark.parametrize(
+    ("setting", "words"),
+    [
+        ('"loss": 0.5', "radio loses messages, but"),
+        ('"order": "random", "worst_delay_s": 3', "radio reorders messages, but"),
+        ('"loss": 0.5, "order": "stale", "worst_delay_s": 3', "radio loses and reorders messages, but"),
+    ],
+)
+def test_a_radio_that_the_check_cannot_use_is_named(tmp_path, capsys, setting, words):
+    text = TEXT.replace('"delay_s": 0.2', f'"delay_s": 0.2, {setting}').replace("Cases: 48", "Cases: 3")
+    plain, file = ExerciseFile("x.md", TEXT), ExerciseFile("x.md", text)
+    assert (plain.warning, file.task.example) == ("", plain.task.example)
+    assert words in file.exercise.text[-1]
+    (tmp_path / "mine.md").write_text(text, "utf-8")
+    for command in (["lesson"], ["check", "flooding", "--out", str(tmp_path), "--exercise"]):
+        assert main([*command, str(tmp_path / "mine.md")]) == 0
+        assert words in capsys.readouterr().err
+
+
+def test_slow_links_do_not_make_the_solution_late(tmp_path):
+    """The farthest subscriber is four hops away, which now takes 8 s instead of the allowed 1 s."""
+    text = TEXT.replace('"delay_s": 0.2', '"delay_s": 2').replace("Cases: 48", "Cases: 3")
+    (tmp_path / "mine.md").write_text(
+        text.replace('"t": 10,', '"t": 30,').replace('"t": 12,', '"t": 32,').replace(": 20\n", ": 60\n"),
+        "utf-8",
+    )
+    assert main(["lesson", str(tmp_path / "mine.md")]) == 0

@@ -29,7 +29,7 @@ def code(name, part, *edits):
 
 
 def registered(text):
-    return registry.add(load.from_source("answer.py", text, registry.BUILT_IN.values()))[0].name
+    return registry.add(load.load_answer("answer.py", text, registry.BUILT_IN.values()))[-1].name
 
 
 def judged(name, text, **changes):
