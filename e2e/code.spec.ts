@@ -87,7 +87,7 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await stepTo(page, `Node ${MIDDLE} got PUB from a.`)
   const forward = 'net.broadcast(v, Pub(m.channel, m.publication, m.hops + 1))'
   await expect(marks.filter({ hasText: forward })).toBeInViewport()
-  await expect(marks.filter({ hasText: 'remember(st, v, m.publication)' })).toHaveCount(1)
+  await expect(marks.filter({ hasText: 'remember(st, v, m.publication, net.now())' })).toHaveCount(1)
   await expect(marks.filter({ hasText: 'net.deliver' })).toHaveCount(0)
   await expect(view.getByTestId('got')).toContainText('hops = 1')
   await expect(view.getByTestId('sent')).toContainText(/PUB to all neighbours .*hops = 2/)

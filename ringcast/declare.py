@@ -24,6 +24,7 @@ from engine.core.declare import (
     RoutedNet,
     Seconds,
     Slot,
+    Stopwatch,
     Table,
     TooSmall,
     Voids,
@@ -36,9 +37,9 @@ from engine.layers.on_ring import on_the_ring
 from engine.layers.subscriptions import SUBSCRIPTIONS, is_subscribed
 
 __all__ = [
-    "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "SUBSCRIPTIONS",
-    "Annotated", "Assumption", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer",
-    "Message", "NamedTuple", "Net", "NodeId", "Param", "Period", "Position", "Profile", "Promise", "Promises",
-    "ProtocolSpec", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Subscribe", "Table", "TooSmall", "Unsubscribe",
-    "Voids", "is_subscribed", "on_the_ring",
+    "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "SUBSCRIPTIONS", "Annotated", "Assumption", "Column", "Cube",
+    "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message", "NamedTuple", "Net", "NodeId",
+    "Param", "Period", "Position", "Profile", "Promise", "Promises", "ProtocolSpec", "Publish", "Role", "RoutedNet",
+    "Seconds", "Slot", "Stopwatch", "Subscribe", "Table", "TooSmall", "Unsubscribe", "Voids", "is_subscribed",
+    "on_the_ring",
 ]  # fmt: skip

@@ -107,7 +107,7 @@ def quiet_tree(system: str) -> Params:
 
 
 def _is_time(param: Param) -> bool:
-    return param.unit == "s"
+    return param.unit == "s" and param.size is None  # a time that follows from the scenario is not tuned
 
 
 def choose(scores: Mapping[str, Score]) -> str:

@@ -602,7 +602,7 @@ class CompiledSimulator:
         storage.reset_node(self.columns, self.env, v)
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
-        storage.corrupt(self.spec, self.columns, self.env, self.links, stream, nodes, **which)
+        storage.corrupt(self.spec, self.columns, self.env, self.links, stream, nodes, now=self.now, **which)
 
 
 class _MediumNet:

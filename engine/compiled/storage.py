@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 
 from engine.compiled.memory import Flat, Ragged, Ragged3
 from engine.core.bulk_draw import draw
-from engine.core.declare import NONE, Env, Field, Input, Kind, ProtocolSpec, Seconds, Slot
+from engine.core.declare import NONE, Env, Field, Input, Kind, ProtocolSpec, Seconds, Slot, written_by_fault
 from engine.core.errors import ProtocolBug
 from engine.core.rng import Stream
 
@@ -245,6 +245,7 @@ def corrupt(
     layer: str | None = None,
     field_name: str | None = None,
     value: float | None = None,
+    now: float = 0.0,
 ) -> None:
     """The same as `engine.core.storage.corrupt`."""
     names = {part.key: part.name for part in spec.layers}
@@ -256,8 +257,8 @@ def corrupt(
             continue
         begin, sizes = column.spans(np.array(nodes, np.int64))
         where = _places(begin, sizes)
-        if value is not None:
-            column.data[where] = value
+        if (written := written_by_fault(field.kind, value, now)) is not None:
+            column.data[where] = written
             continue
         whose = np.repeat(np.array(nodes, np.int64), sizes)
         column.data[where] = draw(field.kind, stream, env, links.degree[whose])

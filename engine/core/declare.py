@@ -155,6 +155,22 @@ class Seconds(Kind):
 
 
 @dataclass(frozen=True)
+class Stopwatch(Seconds):
+    """An age, stored as the time at which it was zero: rules write `net.now()`, and subtract the field from `net.now()`.
+
+    It models a counter that the node's clock advances. Such a counter is never negative, so a fault can write any time but
+    a future time. Without a given value, a fault restarts the stopwatch, which keeps a wrong entry alive the longest.
+    """
+
+
+def written_by_fault(kind: Kind, value: float | None, now: float) -> float | None:
+    """What a fault with this `value` writes into a field of this kind. None stands for random values."""
+    if isinstance(kind, Stopwatch):
+        return float(now if value is None else min(value, now))
+    return value
+
+
+@dataclass(frozen=True)
 class Input(Kind):
     """Given from outside: memory faults leave it alone, a restart keeps it.
 

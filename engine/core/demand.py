@@ -44,6 +44,10 @@ class Demand(Protocol):
     def crossing_s(self) -> float:
         """An estimate from above of the time that a flood takes."""
 
+    @property
+    def latest_copy_s(self) -> float:
+        """An estimate from above of the age of a flood's last copy, after detours, queues and delays by commands."""
+
     def publications_within(self, seconds: float) -> int:
         """The most publications in any interval of this length."""
 

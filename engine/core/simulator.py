@@ -499,7 +499,7 @@ class Simulator(SimulatorState):
         storage.reset_node(self.spec, self.st, v, self.peers)
 
     def corrupt(self, stream: Stream, nodes: list[int], **which: Any) -> None:
-        storage.corrupt(self.spec, self.st, stream, nodes, self.peers, **which)
+        storage.corrupt(self.spec, self.st, stream, nodes, self.peers, now=self.now, **which)
 
     def corrupt_messages(self, stream: Stream, share: float) -> None:
         """Give this share of the messages in flight random fields; a list keeps its length."""

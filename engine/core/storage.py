@@ -7,7 +7,18 @@ from math import prod
 from types import FunctionType
 from typing import Any
 
-from engine.core.declare import NONE, Content, Env, Field, Input, Kind, ProtocolSpec, Slot, fields
+from engine.core.declare import (
+    NONE,
+    Content,
+    Env,
+    Field,
+    Input,
+    Kind,
+    ProtocolSpec,
+    Slot,
+    fields,
+    written_by_fault,
+)
 from engine.core.long_row import LONG, LongRow, LongRows
 from engine.core.rng import NUMPY, Stream
 
@@ -222,16 +233,17 @@ def corrupt(
     layer: str | None = None,
     field_name: str | None = None,
     value: float | None = None,
+    now: float = 0.0,
 ) -> None:
     """Put any value of its domain (or `value`) into each variable of these nodes, of one layer or field or of all."""
 
-    names = {part.key: part.name for part in spec.layers}
+    names, given = {part.key: part.name for part in spec.layers}, value
     for key, field in columns(spec):
         if isinstance(field.kind, Input) or (layer is not None and names[key] != layer):
             continue
         if field_name is not None and field.name != field_name:
             continue
-        column = getattr(getattr(st, key), field.name)
+        column, value = getattr(getattr(st, key), field.name), written_by_fault(field.kind, given, now)
         if not field.axes:
             drawn = _values(
                 field.kind, stream, st.env, [len(peers[v]) for v in nodes], [1] * len(nodes), value
@@ -243,7 +255,12 @@ def corrupt(
         slots: list[int] = []
         waiting = 0  # entries of these rows
 
-        def settle(field: Field = field, rows: list[list[Any]] = rows, slots: list[int] = slots) -> None:
+        def settle(
+            field: Field = field,
+            rows: list[list[Any]] = rows,
+            slots: list[int] = slots,
+            value: float | None = value,
+        ) -> None:
             sizes, end = list(map(len, rows)), 0
             drawn = _values(field.kind, stream, st.env, slots, sizes, value)
             for row, size in zip(rows, sizes, strict=True):

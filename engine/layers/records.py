@@ -97,7 +97,10 @@ def is_wanted(st: Any, table: Any, v: int, event: int) -> bool:
 
 
 def is_first(table: Any, v: int, publication: int) -> bool:
-    """Whether v meets a publication for the first time; from now on it remembers it, in place of the oldest."""
+    """Whether v meets a publication for the first time; from now on it remembers it, in place of the oldest.
+
+    These entries never expire. A protocol that must recover from memory faults calls `duplicates.is_new`.
+    """
     served = table.served[v]
     for k in range(len(served)):
         if served[k] == publication:

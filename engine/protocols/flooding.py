@@ -1,8 +1,7 @@
 """Flooding: every node passes every publication on, once.
 
-Source: the baseline of the slides. Stabilises: yes, through use. A node remembers the numbers of the last `memory`
-publications, and whatever a fault wrote there is overwritten by as many new publications. There is no routing structure
-that could be wrong.
+Source: the baseline of the slides. Stabilises: yes. A node remembers the numbers of the last `memory` publications for
+`remember_s`, so whatever a fault wrote there expires. There is no routing structure that could be wrong.
 A publication takes n messages: one broadcast by the publisher, and one by each other node of its partition, leaves
 included.
 
@@ -21,6 +20,7 @@ from engine.core.profile import Family, Profile
 from engine.core.promises import Promises
 from engine.layers import application
 from engine.layers.application import Publish, Subscribe, Unsubscribe
+from engine.layers.duplicates import SINCE, remember_for
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState
 
 LARGEST = (1 << 31) - 1  # publication number
@@ -33,6 +33,7 @@ class Flood(NamedTuple):
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     seen: Annotated[Table[int], "memory", Int("publication seen", NONE, LARGEST, NONE)]
     next: Annotated[Column[int], Int("index of the next entry", 0, MOST - 1)]
+    seen_at: Annotated[Table[float], "memory", SINCE]
 
 
 class Pub(NamedTuple):
@@ -59,33 +60,34 @@ def on_unsubscribe(st: FloodState, net: Net, v: int, j: int, m: Unsubscribe) -> 
 
 
 def on_publish(st: FloodState, net: Net, v: int, j: int, m: Publish) -> None:
-    if not is_known(st, v, m.publication):
-        remember(st, v, m.publication)
+    if not is_known(st, v, m.publication, net.now()):
+        remember(st, v, m.publication, net.now())
     net.broadcast(v, Pub(m.channel, m.publication, 1))
 
 
 def on_pub(st: FloodState, net: Net, v: int, j: int, m: Pub) -> None:
-    if is_known(st, v, m.publication):
+    if is_known(st, v, m.publication, net.now()):
         return
-    remember(st, v, m.publication)
+    remember(st, v, m.publication, net.now())
     if st.flood.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)
     if m.hops < st.env.n:
         net.broadcast(v, Pub(m.channel, m.publication, m.hops + 1))
 
 
-def is_known(st: FloodState, v: int, publication: int) -> bool:
+def is_known(st: FloodState, v: int, publication: int, now: float = 0.0) -> bool:
     seen = st.flood.seen[v]
     for k in range(st.par.memory):
-        if seen[k] == publication:
+        if seen[k] == publication and now - st.flood.seen_at[v][k] <= st.par.remember_s:
             return True
     return False
 
 
-def remember(st: FloodState, v: int, publication: int) -> None:
+def remember(st: FloodState, v: int, publication: int, now: float = 0.0) -> None:
     """In place of the oldest."""
     k = st.flood.next[v] % st.par.memory
     st.flood.seen[v][k] = publication
+    st.flood.seen_at[v][k] = now
     st.flood.next[v] = (k + 1) % st.par.memory
 
 
@@ -122,6 +124,7 @@ FLOOD = Layer(
                 "nodes send and deliver again what they have forgotten",
             ),
         ),
+        remember_for(6.0, crossings=1),
     ),
 )
 

@@ -50,6 +50,7 @@ from engine.core.promises import Promises
 from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content, receipts
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, key_of, matches
+from engine.layers.duplicates import REMEMBER_S, SINCE, is_new
 from engine.layers.lattice import SIDES, beside, broker_of, candidate, next_slot
 from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState, slots
 from engine.layers.receipts import (
@@ -75,7 +76,6 @@ from engine.layers.records import (
     find_own,
     find_record,
     in_use,
-    is_first,
     is_wanted,
     record_facts,
     record_table,
@@ -107,6 +107,7 @@ class Broker(NamedTuple):
     due: Annotated[Table[int], "records", Int("targets of the next message", 0, "pairs")]
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
     newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
+    served_at: Annotated[Table[float], "remembered", SINCE]
     receipt_s: Annotated[Table[float], "node", RECEIPT_S]
 
 
@@ -274,7 +275,7 @@ def keep(st: HashState, net: RoutedNet, v: int, who: int, at: int, f: int, gone:
 
 
 def on_publish(st: HashState, net: RoutedNet, v: int, j: int, m: Publish) -> None:
-    is_first(st.broker, v, m.publication)  # the publisher does not get it back
+    is_new(st, net, st.broker, v, m.publication)  # the publisher does not get it back
     keys, home = st.content.keys[m.event], st.broker.home[v]
     for i in range(len(keys)):
         if keys[i] != NONE and home == v:
@@ -347,7 +348,7 @@ def deliver(st: HashState, net: RoutedNet, v: int, event: int, publication: int)
     """Two of a client's filters may match, at two brokers: it gets the event once."""
     if not is_wanted(st, st.broker, v, event):
         report_failure(st, net, v, v, st.broker.home[v], event)
-    elif is_first(st.broker, v, publication):
+    elif is_new(st, net, st.broker, v, publication):
         net.deliver(v, event, publication)
 
 
@@ -464,6 +465,7 @@ BROKER = Layer(
         *application.LEASES,
         RECORDS,
         REMEMBERED,
+        REMEMBER_S,
         LAZY,
     ),
 )

@@ -43,6 +43,7 @@ from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, key_of, matches
 from engine.layers.chord import CHORD, LONGEST, ChordState, are_connected, is_other, next_peer, works
+from engine.layers.duplicates import REMEMBER_S, SINCE, is_new
 from engine.layers.records import (
     LARGEST,
     LEASES,
@@ -53,7 +54,6 @@ from engine.layers.records import (
     end_of_records,
     find_own,
     find_record,
-    is_first,
     is_wanted,
     record_facts,
     record_table,
@@ -84,6 +84,7 @@ class Rendezvous(NamedTuple):
     targets: Annotated[Table[int], "records", NodeId("targets of the next message")]
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
     newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
+    served_at: Annotated[Table[float], "remembered", SINCE]
 
 
 class Sub(NamedTuple):
@@ -189,7 +190,7 @@ def keep(st: RbState, net: RoutedNet, v: int, m: Sub) -> None:
 
 
 def on_publish(st: RbState, net: RoutedNet, v: int, j: int, m: Publish) -> None:
-    is_first(st.rendezvous, v, m.publication)  # the publisher does not get it back
+    is_new(st, net, st.rendezvous, v, m.publication)  # the publisher does not get it back
     keys = st.content.keys[m.event]
     for i in range(len(keys)):
         if keys[i] != NONE:
@@ -249,7 +250,7 @@ def on_note(st: RbState, net: RoutedNet, v: int, j: int, m: Note) -> None:
 
 def deliver(st: RbState, net: RoutedNet, v: int, event: int, publication: int) -> None:
     """Two of a peer's filters may match, at two rendezvous: it gets the event once."""
-    if is_wanted(st, st.rendezvous, v, event) and is_first(st.rendezvous, v, publication):
+    if is_wanted(st, st.rendezvous, v, event) and is_new(st, net, st.rendezvous, v, publication):
         net.deliver(v, event, publication)
 
 
@@ -354,6 +355,7 @@ RENDEZVOUS = Layer(
         *application.LEASES,
         RECORDS,
         REMEMBERED,
+        REMEMBER_S,
     ),
 )
 

@@ -43,6 +43,7 @@ from engine.core.promises import Promises
 from engine.core.underlay import ASSUMES_ROUTES
 from engine.layers import application, by_content
 from engine.layers.by_content import MOST, ContentState, Publish, Subscribe, Unsubscribe, matches
+from engine.layers.duplicates import REMEMBER_S, SINCE, is_new
 from engine.layers.records import (
     LARGEST,
     LEASES,
@@ -53,7 +54,6 @@ from engine.layers.records import (
     end_of_records,
     find_own,
     find_record,
-    is_first,
     is_wanted,
     record_facts,
     record_table,
@@ -87,6 +87,7 @@ class Paths(NamedTuple):
     targets: Annotated[Table[int], "records", NodeId("targets of the next message")]
     served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
     newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
+    served_at: Annotated[Table[float], "remembered", SINCE]
 
 
 class Sub(NamedTuple):
@@ -276,7 +277,7 @@ def spread_end(st: SpineState, net: RoutedNet, v: int, who: int, f: int, heading
 
 
 def on_publish(st: SpineState, net: RoutedNet, v: int, j: int, m: Publish) -> None:
-    is_first(st.paths, v, m.publication)  # the publisher does not get it back
+    is_new(st, net, st.paths, v, m.publication)  # the publisher does not get it back
     for d in (UP, DOWN):
         if st.paths.next[v][d] != NONE:
             net.send(v, Pub(st.paths.next[v][d], d, m.event, m.publication))
@@ -284,7 +285,7 @@ def on_publish(st: SpineState, net: RoutedNet, v: int, j: int, m: Publish) -> No
 
 
 def on_pub(st: SpineState, net: RoutedNet, v: int, j: int, m: Pub) -> None:
-    if is_first(st.paths, v, m.publication):
+    if is_new(st, net, st.paths, v, m.publication):
         to = st.paths.next[v][m.heading]
         if to != NONE:
             net.send(v, Pub(to, m.heading, m.event, m.publication))
@@ -309,7 +310,11 @@ def match(st: SpineState, net: RoutedNet, v: int, event: int, publication: int) 
 
 def on_cbr(st: SpineState, net: RoutedNet, v: int, j: int, m: Cbr) -> None:
     for i in range(m.size):
-        if m.targets[i] == v and is_wanted(st, st.paths, v, m.event) and is_first(st.paths, v, m.publication):
+        if (
+            m.targets[i] == v
+            and is_wanted(st, st.paths, v, m.event)
+            and is_new(st, net, st.paths, v, m.publication)
+        ):
             net.deliver(v, m.event, m.publication)
     turn_back(st, net, v, m)
 
@@ -463,6 +468,7 @@ PATHS = Layer(
         *application.LEASES,
         RECORDS,
         REMEMBERED,
+        REMEMBER_S,
     ),
 )
 

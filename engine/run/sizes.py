@@ -87,6 +87,14 @@ class ScenarioDemand:
             hops = min(hops, 2 * max(depths(self._network.adjacency, [])))
         return (hops + ECHO_HOPS) * scenario.radio.slow_hop_s
 
+    @cached_property
+    def latest_copy_s(self) -> float:
+        """After losses a copy may pass every node. On a shared medium it also waits for the other publications."""
+        radio, hops = self._scenario.radio, self.nodes + self.joins + ECHO_HOPS
+        if radio.shares_medium:
+            hops += ECHO_HOPS * self.publications_within(self.crossing_s)
+        return hops * radio.slow_hop_s
+
     def publications_within(self, seconds: float) -> int:
         times = self._published
         return max((bisect_right(times, t + seconds) - k for k, t in enumerate(times)), default=0)
@@ -99,7 +107,7 @@ class Sizes:
         self.demand = demand
         self._declared = [(p, size) for p in spec.all_params() if (size := _size_of(p))]
         self.automatic = {
-            p.name: min(max(p.default, size.needed(demand)), int(p.hi))
+            p.name: type(p.default)(min(max(p.default, size.needed(demand)), int(p.hi)))
             for p, size in self._declared
             if _is_open(p, given)
         }

@@ -80,10 +80,15 @@ def changes(call):
     return [(change["name"], change["old"], change["new"]) for change in call["changes"]]
 
 
-SEARCH = ["seen = st.flood.seen[v]", "for k in range(st.par.memory):", "if seen[k] == publication:"]
+SEARCH = [
+    "seen = st.flood.seen[v]",
+    "for k in range(st.par.memory):",
+    "if seen[k] == publication and now - st.flood.seen_at[v][k] <= st.par.remember_s:",
+]
 REMEMBER = [
     "k = st.flood.next[v] % st.par.memory",
     "st.flood.seen[v][k] = publication",
+    "st.flood.seen_at[v][k] = now",
     "st.flood.next[v] = (k + 1) % st.par.memory",
 ]
 REMEMBERED = [("st.flood.seen[v][0]", "-1", "1"), ("st.flood.next[v]", "0", "1")]
@@ -96,13 +101,13 @@ def test_flooding_on_a_line():
     assert (publish["node"], publish["cause"], publish["sender"]) == ("0", "command", None)
     assert values(publish["message"]) == ("publish", "channel=0 (news)", "publication=1")
     assert line_at(FLOODING, publish["rule"]["line"]).startswith("def on_publish(")
-    assert changes(publish) == REMEMBERED
+    assert changes(publish) == [*REMEMBERED, ("st.flood.seen_at[v][0]", "0.0", "10.0")]
 
     assert (relay["node"], relay["cause"], relay["sender"]) == ("1", "message", "0")
     assert values(relay["message"]) == ("PUB", "channel=0 (news)", "publication=1", "hops=1")
     assert texts(relay, FLOODING) == [
-        "if is_known(st, v, m.publication):",
-        "remember(st, v, m.publication)",
+        "if is_known(st, v, m.publication, net.now()):",
+        "remember(st, v, m.publication, net.now())",
         "if st.flood.wants[v] >> m.channel & 1:",
         "if m.hops < st.env.n:",
         "net.broadcast(v, Pub(m.channel, m.publication, m.hops + 1))",
@@ -110,13 +115,18 @@ def test_flooding_on_a_line():
         "return False",
         *REMEMBER,
     ]
-    assert changes(relay) == REMEMBERED
+    assert changes(relay) == [*REMEMBERED, ("st.flood.seen_at[v][0]", "0.0", "10.001")]
     (sent,) = relay["outputs"]
     assert (sent["how"], sent["to"], values(sent["message"])[-1]) == ("broadcast", None, "hops=2")
     assert line_at(FLOODING, sent["place"]["line"]).endswith("m.hops + 1))")
 
     assert (echo["node"], echo["changes"], echo["outputs"]) == ("0", [], [])
-    assert texts(echo, FLOODING) == ["if is_known(st, v, m.publication):", "return", *SEARCH, "return True"]
+    assert texts(echo, FLOODING) == [
+        "if is_known(st, v, m.publication, net.now()):",
+        "return",
+        *SEARCH,
+        "return True",
+    ]
 
     assert subscriber["node"] == "2"
     assert "net.deliver(v, m.channel, m.publication)" in texts(subscriber, FLOODING)
@@ -197,7 +207,7 @@ def test_answers_and_replays_are_bounded(monkeypatch):
     monkeypatch.setattr(steps, "MOST_LISTED", 1)
     run = played(LINE, 10.001)
     (relay,) = traced(run)["calls"]
-    assert (changes(relay), relay["more_changes"]) == (REMEMBERED[:1], 1)
+    assert (changes(relay), relay["more_changes"]) == (REMEMBERED[:1], 2)
     monkeypatch.setattr(steps, "MOST_EVENTS", 10)
     with pytest.raises(ScenarioError, match="replayed for too long"):
         traced(run)

@@ -1,0 +1,56 @@
+"""Recognising duplicates: a node remembers the number of each publication, but only for `remember_s`.
+
+A number that never expired could stem from a memory fault, and would suppress a publication that is made much later. Each
+entry therefore has a `Stopwatch`, which rules read when the number comes up. Expiry needs no timer and sends no message.
+
+A layer that uses `is_new` declares these fields, and adds `records.REMEMBERED` and REMEMBER_S to its parameters:
+
+    served: Annotated[Table[int], "remembered", Int("publication", NONE, LARGEST, NONE)]
+    newest: Annotated[Column[int], Int("index of the latest", 0, MOST)]
+    served_at: Annotated[Table[float], "remembered", SINCE]
+"""
+
+from math import ceil
+from typing import Any
+
+from engine.core.declare import NONE, Net, Param, Stopwatch
+from engine.core.demand import Size
+from engine.layers.records import CROSSINGS, is_first
+
+SINCE = Stopwatch("remembered since")
+
+
+def remember_for(default_s: float, crossings: int) -> Param:
+    """The parameter `remember_s` of a protocol whose copies cross the network so many times.
+
+    The default must be shorter than the protocol's `settle_s`.
+    """
+    return Param(
+        "remember_s",
+        default_s,
+        "Remember for",
+        "How long a node remembers a publication. It treats a later copy as a new publication. "
+        "By default this time grows with the size of the network and the delays of the scenario.",
+        0.5,
+        1_000_000.0,
+        "s",
+        size=Size(
+            lambda demand: ceil(crossings * demand.latest_copy_s),
+            "nodes treat late copies as new publications",
+        ),
+    )
+
+
+REMEMBER_S = remember_for(30.0, CROSSINGS)
+
+
+def is_new(st: Any, net: Net, table: Any, v: int, publication: int) -> bool:
+    """Whether v does not remember a publication. From now on it does. `table` is the state of the layer."""
+    served, served_at = table.served[v], table.served_at[v]
+    for k in range(len(served)):
+        if served[k] == publication and net.now() - served_at[k] > st.par.remember_s:
+            served[k] = NONE
+    if not is_first(table, v, publication):
+        return False
+    served_at[table.newest[v]] = net.now()
+    return True

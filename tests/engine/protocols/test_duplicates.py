@@ -1,0 +1,83 @@
+"""Remembered publication numbers expire, but not before the last copy of the publication has arrived."""
+
+import pytest
+
+from engine.plugins.starting_point import template
+from engine.registry import PROTOCOLS, protocol
+from tests.engine.support import document_of, play, publish, subscribe
+
+MEMORIES = {
+    "flooding": ("flooding", "seen", "seen_at"),
+    "hash": ("brokers", "served", "served_at"),
+    "spine": ("paths", "served", "served_at"),
+    "rb": ("rendezvous", "served", "served_at"),
+}
+LINE = {"kind": "line", "n": 3}
+ENGINES = ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)]
+
+
+def corrupt(t, layer, field, value):
+    return {"t": t, "do": "corrupt", "node": "*", "layer": layer, "field": field, "value": value}
+
+
+def deliveries(run):
+    return [(len(p.delivered), p.duplicates) for p in run.publications]
+
+
+def after_corruption(name, memory, settle_s, stamp):
+    """At 20 s all nodes remember publication 1, which is made `settle_s` later."""
+    layer, numbers, stamps = memory
+    t = 20 + settle_s
+    faults = [corrupt(20, layer, numbers, 1), corrupt(20, layer, stamps, stamp(t))]
+    return document_of(name, LINE, [subscribe("2"), *faults, publish("0", t)], t + 2)
+
+
+@pytest.mark.parametrize(
+    "stamp", [lambda t: 20, lambda t: t - 1, lambda t: 999], ids=["now", "then", "later"]
+)
+@pytest.mark.parametrize("name", MEMORIES)
+def test_a_corrupted_number_suppresses_no_publication_after_settling(name, stamp):
+    document = after_corruption(name, MEMORIES[name], protocol(name).promised.settle_s, stamp)
+    assert deliveries(play(document)) == [(1, 0)]
+
+
+def test_the_numbers_of_the_template_expire(monkeypatch):
+    names = {"__name__": __name__}
+    exec(template().text, names)
+    spec = names["PROTOCOL"]
+    monkeypatch.setitem(PROTOCOLS, spec.name, spec)
+    document = after_corruption(spec.name, ("flood", "seen", "since"), spec.promised.settle_s, lambda t: t)
+    assert deliveries(play(document)) == [(1, 0)]
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+@pytest.mark.parametrize(("value", "written"), [(None, 20.0), (5, 5.0), (500, 20.0)])
+def test_a_fault_cannot_set_a_stopwatch_to_the_future(value, written, engine):
+    run = play(document_of("flooding", LINE, [corrupt(20, "flooding", "seen_at", value)], 21), engine=engine)
+    assert set(run.simulation.sim.st.flood.seen_at[1]) == {written}
+
+
+@pytest.mark.parametrize(
+    "radio",
+    [
+        {"kind": "ideal", "delay_s": 10},
+        {"kind": "ideal", "order": "slow-links", "worst_delay_s": 10},
+        {"kind": "ideal", "order": "stale", "worst_delay_s": 10},
+    ],
+)
+def test_late_copies_on_slow_links_are_still_duplicates(radio):
+    events = [*(subscribe(str(v)) for v in range(1, 9)), publish("0", 60)]
+    params = {"hello_timeout_s": 30.0}
+    run = play(
+        document_of(
+            "flooding", {"kind": "grid", "rows": 3, "cols": 3}, events, 200, radio=radio, params=params
+        )
+    )
+    assert deliveries(run) == [(8, 0)]
+    assert run.counts["PUB"] == 9
+
+
+def test_too_short_a_memory_gets_a_warning():
+    radio = {"kind": "ideal", "delay_s": 2}
+    run = play(document_of("flooding", LINE, [], 1, radio=radio, params={"remember_s": 3.0}))
+    assert any("remember_s = 3.0 is less than the 10" in warning for warning in run.sizes.warnings())
