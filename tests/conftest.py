@@ -1,6 +1,7 @@
 """Settings for all tests."""
 
 import gc
+import os
 
 import pytest
 from hypothesis import HealthCheck, settings
@@ -13,6 +14,8 @@ settings.register_profile(
 )
 settings.register_profile("seeded", settings.get_profile("random"), derandomize=True, database=None)
 settings.load_profile("seeded")
+
+os.environ.setdefault("RINGCAST_CHECK_PROCESSES", "1")  # the suites already run side by side
 
 gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command: frequent collections only cost time
 

@@ -6,8 +6,8 @@ import argparse
 import json
 import sys
 from contextlib import nullcontext, redirect_stdout
-from dataclasses import replace
 from pathlib import Path
+from textwrap import fill
 from typing import TYPE_CHECKING, Any
 
 from backend.cli.files import open_output, read_file
@@ -18,11 +18,13 @@ from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.locations import output_path
 
 if TYPE_CHECKING:
-    from engine.check.report import CheckProgress, CheckReport
+    from engine.check.report import CheckProgress, CheckReport, SearchResult
     from engine.check.task import Task
 
 PAGE = "http://127.0.0.1:8000/"
 TIMEOUT_S = 300
+EXHAUSTIVE_TIMEOUT_S = 3600
+WIDTH = 100
 
 
 def add_to(commands: Any) -> None:
@@ -39,7 +41,21 @@ def add_to(commands: Any) -> None:
         help="a name that `ringcast protocols` lists (default: that of the plug-in)",
     )
     command.add_argument(
-        "--cases", type=count, metavar="N", help="number of scenarios (default: 100, or the exercise's)"
+        "--cases",
+        type=count,
+        metavar="N",
+        help="number of random scenarios (default: 100, or the exercise's; none with --exhaustive)",
+    )
+    command.add_argument(
+        "--exhaustive",
+        action="store_true",
+        help="search all schedules on the smallest networks, and all networks up to a size",
+    )
+    command.add_argument(
+        "--nodes",
+        type=_nodes,
+        metavar="N",
+        help="with --exhaustive, the size of the largest networks (default: depends on the protocol)",
     )
     command.add_argument("--seed", type=seed, metavar="S", help="random seed of the scenarios (default: 1)")
     command.add_argument(
@@ -74,9 +90,25 @@ def add_to(commands: Any) -> None:
         "--timeout",
         type=seconds,
         metavar="SECONDS",
-        help=f"stop a plug-in's check after this time (default with --report or --exercise: {TIMEOUT_S})",
+        help="stop a plug-in's check or an exhaustive check after this time (default for a plug-in with "
+        f"--report or --exercise: {TIMEOUT_S}, or {EXHAUSTIVE_TIMEOUT_S} with --exhaustive)",
+    )
+    command.add_argument(
+        "--processes",
+        type=count,
+        metavar="N",
+        help="number of processes, which has no effect on the result "
+        "(default: RINGCAST_CHECK_PROCESSES, or one for each core)",
     )
     command.set_defaults(run=_check, loads_plugins=True)
+
+
+def _nodes(text: str) -> int:
+    from engine.check.exhaustive import MOST_NODES
+
+    if text not in map(str, range(2, MOST_NODES + 1)):
+        raise argparse.ArgumentTypeError(f"{text!r}; use a whole number from 2 to {MOST_NODES}")
+    return int(text)
 
 
 def _parameter(text: str) -> tuple[str, Any]:
@@ -112,11 +144,12 @@ def _task(args: argparse.Namespace) -> Task:
         if file.warning:
             print(f"ringcast: {file.file}: {file.warning}", file=sys.stderr)
         task = file.task
-    return replace(task, cases=args.cases or task.cases, seed=task.seed if args.seed is None else args.seed)
+    return task.with_options(args.cases, args.seed, exhaustive=args.exhaustive, nodes=args.nodes)
 
 
 def _check(args: argparse.Namespace) -> int:
     # No other command needs to load these.
+    from backend.check_pool import Pool
     from backend.cli.checking_process import check_apart, chosen
     from engine.check.report import check, finished
 
@@ -124,19 +157,20 @@ def _check(args: argparse.Namespace) -> int:
         raise ScenarioError("--out", str(args.out), "a folder", "this is a file")
     if args.protocol is None and not args.plugin:
         raise ScenarioError("PROTOCOL", "", "a name, or --plugin FILE.py", "there is nothing to check")
-    if args.timeout and not args.plugin:
+    if args.timeout and not (args.plugin or args.exhaustive):
         raise ScenarioError(
             "--timeout",
             args.timeout,
-            "--timeout with --plugin",
-            "only the check of a plug-in can have a timeout",
+            "--timeout with --plugin or --exhaustive",
+            "only the check of a plug-in and an exhaustive check can have a timeout",
         )
-    task = _task(args)
+    task, pool = _task(args), Pool(args.processes)
     with open_output(args.report) if args.report else nullcontext() as out:
-        if args.plugin and (args.report or args.exercise or args.timeout):
-            report = check_apart(args.protocol, args.plugin, task, args.timeout or TIMEOUT_S, _show)
+        if args.timeout or (args.plugin and (args.report or args.exercise)):
+            timeout_s = args.timeout or (EXHAUSTIVE_TIMEOUT_S if task.exhaustive else TIMEOUT_S)
+            report = check_apart(args.protocol, args.plugin, task, timeout_s, _show, pool)
         else:
-            report = finished(check(chosen(args.protocol, args.plugin), task), _show)
+            report = finished(check(chosen(args.protocol, args.plugin), task, pool), _show)
         clear_progress()
         if out is not None:
             out.write(report.model_dump_json(indent=2) + "\n")
@@ -151,6 +185,9 @@ def _check(args: argparse.Namespace) -> int:
 def _show(progress: CheckProgress) -> None:
     if progress.stage == "shrinking":
         show_progress("shrinking a case that fails")
+    elif progress.stage == "search":
+        note = f"{progress.done:,} of {progress.total:,} parts, {progress.states:,} states"
+        show_share("search", progress.done / progress.total, note)
     else:
         show_share("check", progress.done / progress.total)
 
@@ -158,20 +195,40 @@ def _show(progress: CheckProgress) -> None:
 def _print(report: CheckReport, file: Path) -> None:
     if (failure := report.failure) is not None:
         number = sum(promise.cases for promise in report.promises) + 1
-        print(f"{report.title} fails case {number:,}: {failure.kind}\n{report.sentence}")
+        search = next((search for search in report.searches if search.family == failure.search), None)
+        where = f"the search of {search.title.lower()}" if search else f"case {number:,}"
+        print(f"{report.title} fails {where}: {failure.kind}\n{report.sentence}")
         print(f"link      {PAGE}#{failure.link}")
         file.parent.mkdir(parents=True, exist_ok=True)
         with open_output(str(file)) as out:
             out.write(json.dumps(failure.scenario, indent=2) + "\n")
         print(f"scenario  {file}")
+        if failure.advice:
+            print(failure.advice)
         return
     for one in report.promises if report.outcome != "timeout" else ():
         if one.state == "ok":
             print(f"{one.promise:<13} ok  cases {one.cases:<5,} deliveries {one.deliveries:,}")
-        elif report.exercise is None:
-            print(f"{one.promise:<13} {one.state}{one.reason and '. ' + one.reason}")
+        elif report.exercise is None and (report.cases or one.state == "not promised"):
+            origin = " This weakness comes from Ringcast's reconstruction." if one.reconstructed else ""
+            print(f"{one.promise:<13} {one.state}{one.reason and '. ' + one.reason}{origin}")
+    if report.short_cases:
+        print(f"{'short cases':<13} ok  cases {report.short_cases:,}")
+    for name, reason in report.assumptions.items() if report.exercise is None else ():
+        print(f"{'assumes':<13} {name}. {reason}")
+    for search in report.searches:
+        _print_search(search, in_full=report.exhaustive)
     if report.messages is not None:
         print(f"{'messages':<13} {report.messages.sent:,} of at most {report.messages.budget:,}")
     print(report.sentence)
     if file.exists():
         print(f"{file} is from an earlier check.")
+
+
+def _print_search(search: SearchResult, *, in_full: bool) -> None:
+    state = "ok" if search.state == "complete" else search.state
+    print(f"{search.family:<13} {state}  cases {search.cases:<5,} states {search.states:,} ({search.bounds})")
+    details = {"covered": search.covered, "held fixed": search.fixed, "note": search.note} if in_full else {}
+    for label, text in details.items():
+        if text:
+            print(fill(text, WIDTH, initial_indent=f"  {label:<12}", subsequent_indent=" " * 14))

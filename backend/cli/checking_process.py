@@ -12,8 +12,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+import psutil
 from pydantic import TypeAdapter
 
+from engine.check.jobs import Runner, in_this_process
 from engine.check.report import CheckProgress, CheckReport, Outcome, check, finished, unchecked
 from engine.check.task import Task
 from engine.core.errors import ScenarioError
@@ -37,39 +39,60 @@ def check_apart(
     task: Task,
     timeout_s: float,
     on_progress: Callable[[CheckProgress], None],
+    runner: Runner = in_this_process,
 ) -> CheckReport:
     """The report, also if a file does not load, never ends or ends its process."""
     text = ""
     with suppress(ScenarioError):  # the process reports it
-        text = load.read(plugins[-1])
+        text = load.read(plugins[-1]) if plugins else ""
 
     def without_result(outcome: Outcome, sentence: str) -> CheckReport:
         return unchecked(task, outcome, sentence, text)
 
     context = multiprocessing.get_context("spawn")
     answers, sender = context.Pipe(duplex=False)
-    process = context.Process(target=_work, args=(name, plugins, task, text, sender), daemon=True)
+    process = context.Process(target=_work, args=(name, plugins, task, runner, text, sender), daemon=True)
     end = time.monotonic() + timeout_s
     process.start()
     sender.close()
+    progress = None
     try:
         while (left := end - time.monotonic()) > 0 and answers.poll(left):
             message = _MESSAGE.validate_json(answers.recv_bytes())
             if isinstance(message, CheckReport):
                 return message
-            on_progress(message)
+            on_progress(progress := message)
         return without_result(
-            "timeout", f"The check did not end within {timeout_s:g} s. Look for an infinite loop."
+            "timeout", f"The check did not end within {timeout_s:g} s. {_advice(task, progress)}"
         )
     except (EOFError, OSError):
         return without_result("error", "The code ended its process before the check was over.")
     finally:
+        with suppress(psutil.Error):
+            checking = psutil.Process(process.pid)
+            checking.suspend()  # so that it starts no further workers
+            for worker in checking.children(recursive=True):
+                with suppress(psutil.Error):
+                    worker.kill()
         process.kill()
         process.join()
         answers.close()
 
 
-def _work(name: str | None, plugins: Sequence[Path], task: Task, text: str, sender: Any) -> None:
+def _advice(task: Task, progress: CheckProgress | None) -> str:
+    """What a timeout means. A search may simply need more time."""
+    if progress is None or progress.stage != "search":
+        return "Look for an infinite loop."
+    return (
+        f"The search was cut short after {progress.done:,} of {progress.total:,} parts and "
+        f"{progress.states:,} states, so there is no verdict. "
+        f"Allow more time{' or fewer nodes' if task.exhaustive else ''}, or look for an infinite loop."
+    )
+
+
+def _work(
+    name: str | None, plugins: Sequence[Path], task: Task, runner: Runner, text: str, sender: Any
+) -> None:
     os.dup2(2, 1)  # what the code prints must not get into a report on standard output
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent ends this process
 
@@ -77,7 +100,7 @@ def _work(name: str | None, plugins: Sequence[Path], task: Task, text: str, send
         sender.send_bytes(message.model_dump_json().encode())
 
     try:
-        send(finished(check(chosen(name, plugins), task), send))
+        send(finished(check(chosen(name, plugins), task, runner), send))
     except (Exception, SystemExit) as error:  # a plug-in may raise anything
         known = plugin_mistake(error) or (error if isinstance(error, ScenarioError) else None)
         sentence = str(known or f"{type(error).__name__}: {error}")

@@ -19,17 +19,20 @@ class CheckAsked(Asked):
 
     promises: list[str] = Field([], description="default: the promises that the protocol makes")
     params: dict[str, Any] = Field({}, description="parameters of the protocol that replace its defaults")
-    cases: int = Field(Task.cases, ge=1, le=10_000)
+    cases: int | None = Field(None, ge=1, le=10_000, description="default: 100, or none with `exhaustive`")
     seed: int = Field(Task.seed, ge=0, lt=1 << 32)
-    exercise: ExerciseTask | None = Field(None, description="an exercise, which replaces all other fields")
+    exercise: ExerciseTask | None = Field(None, description="an exercise, which replaces the fields above")
+    exhaustive: bool = Field(False, description="whether to search all schedules and all small networks")
+    nodes: int | None = Field(None, description="the largest networks of the exhaustive search")
 
     def task(self) -> Task:
-        """Raises ScenarioError for an unknown promise."""
+        """Raises ScenarioError for an unknown promise, and for `nodes` without `exhaustive`."""
         if self.exercise is not None:
-            return self.exercise.task()
+            return self.exercise.task().with_options(exhaustive=self.exhaustive, nodes=self.nodes)
         if unknown := [name for name in self.promises if name not in list(Promise)]:
             raise ScenarioError("promises", unknown[0], one_of(unknown[0], list(Promise)), "no such promise")
-        return Task(tuple(map(Promise, self.promises)), self.cases, self.seed, self.params)
+        task = Task(tuple(map(Promise, self.promises)), params=self.params)
+        return task.with_options(self.cases, self.seed, exhaustive=self.exhaustive, nodes=self.nodes)
 
 
 class CheckState(BaseModel):

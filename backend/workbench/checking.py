@@ -19,7 +19,10 @@ class Checking:
         self._step()
 
     def go_on(self) -> None:
-        """Play cases for about `SLICE_S`, at least one. The clock has no effect on the report. Raises ScenarioError."""
+        """Continue for about `SLICE_S`, and at least one step. The clock has no effect on the report.
+
+        Raises ScenarioError.
+        """
         end, stage = time.monotonic() + SLICE_S, self.progress.stage
         while self.report is None:
             self._step()
@@ -31,6 +34,5 @@ class Checking:
             self.progress = next(self._steps)
         except StopIteration as end:
             self.report = end.value
-            if end.value.failure is None:
-                done = sum(promise.cases for promise in end.value.promises)
-                self.progress = self.progress.model_copy(update={"done": done})
+            if end.value.outcome == "passed":
+                self.progress = self.progress.model_copy(update={"done": self.progress.total})

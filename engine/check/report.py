@@ -1,16 +1,19 @@
 """A whole check and its result as a document: for the command line, for the page and for grading."""
 
-from collections.abc import Callable, Generator
+from collections import Counter
+from collections.abc import Callable, Generator, Sequence
+from contextlib import closing
+from dataclasses import asdict
 from hashlib import sha256
 from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
 from engine import ENGINE_VERSION
-from engine.check import budget
+from engine.check import budget, exhaustive
 from engine.check.counterexample import Counterexample
+from engine.check.jobs import CaseJob, Job, Result, Runner, Worker, in_this_process
 from engine.check.model import Model
-from engine.check.networks import size_of
 from engine.check.search import Checker
 from engine.check.task import Task
 from engine.core.declare import ProtocolSpec
@@ -18,14 +21,20 @@ from engine.core.promises import TITLES, Promise
 from engine.scenario.share_link import decode
 
 Outcome = Literal["passed", "failed", "over budget", "error", "timeout"]
+Stage = Literal["cases", "search", "budget", "shrinking"]
+DECLARE_FIFO = (
+    "In this run, a message overtakes another message on the same link. If the protocol is meant for links "
+    'that keep the order, declare that: Promises(assumptions={Assumption.FIFO: "the reason"}).'
+)
 
 
 class CheckProgress(BaseModel):
     """What a check does next."""
 
-    stage: Literal["cases", "budget", "shrinking"]
-    done: int = Field(description="the number of cases that have passed")
+    stage: Stage
+    done: int = Field(description="the number of random cases, or of parts of the search, that have passed")
     total: int
+    states: int = Field(default=0, description="the states that these parts of the search have visited")
 
 
 class PromiseResult(BaseModel):
@@ -37,6 +46,9 @@ class PromiseResult(BaseModel):
     cases: int = Field(description="the number of cases that passed")
     deliveries: int = Field(description="the deliveries that these cases required")
     reason: str = Field(description="why it is not promised")
+    reconstructed: bool = Field(
+        default=False, description="whether the weakness is due to Ringcast's reconstruction"
+    )
 
 
 class FailingRun(BaseModel):
@@ -47,6 +59,27 @@ class FailingRun(BaseModel):
     from_s: float = Field(description="shortly before it goes wrong")
     until_s: float = Field(description="it has gone wrong by then, or cannot be simulated further")
     link: str = Field(description="the fragment of a share link")
+    search: str | None = Field(
+        default=None, description="the family of the search that found it; null: a random case"
+    )
+    advice: str = Field(
+        default="", description="what to declare if the run is outside the protocol's assumptions"
+    )
+
+
+class SearchResult(BaseModel):
+    """One systematic search. Only the state `complete` means that everything within the bounds was tried."""
+
+    family: str
+    title: str
+    state: Literal["complete", "cut short", "failed", "unconfirmed", "not finished"]
+    nodes: int = Field(description="the size of the largest networks")
+    bounds: str = Field(description="the bounds in a few words")
+    cases: int
+    states: int
+    covered: str = Field(description="what the search varies")
+    fixed: str = Field(description="what the search holds fixed")
+    note: str = Field(description="explains any state other than `complete`")
 
 
 class MessageCount(BaseModel):
@@ -72,44 +105,103 @@ class CheckReport(BaseModel):
     promises: list[PromiseResult]
     failure: FailingRun | None = None
     messages: MessageCount | None = None
+    short_cases: int = Field(default=0, description="the number of additional short cases that passed")
+    exhaustive: bool = Field(
+        False, description="whether the full search was requested instead of the short search"
+    )
+    searches: list[SearchResult] = []
+    assumptions: dict[str, str] = Field(
+        {}, description="what the protocol assumes of the network, with the reasons"
+    )
 
 
 Steps = Generator[CheckProgress, None, CheckReport]
 
 
-def check(name: str, task: Task) -> Steps:
-    """Check a registered protocol. Yields before each case, and returns the report. Raises ScenarioError."""
-    checker = Checker(name, task.promises, task.params, task.times, trees=task.trees)
-    spec = checker.spec
+class _Tally:
+    """The sum of the results up to `last`, the first job that ends the check.
+
+    error: why the check has no verdict.
+    """
+
+    def __init__(self, jobs: Sequence[Job]) -> None:
+        self.cases = [job for job in jobs if isinstance(job, CaseJob)]
+        self.searches = [job for job in jobs if not isinstance(job, CaseJob)]
+        self.passed: Counter[Promise] = Counter()
+        self.deliveries: Counter[Promise] = Counter()
+        self.searched: list[exhaustive.Result] = []
+        self.short_cases = self.states = 0
+        self.found: Counterexample | None = None
+        self.last: Job | None = None
+        self.error = ""
+
+    def progress(self, stage: Stage) -> CheckProgress:
+        if stage == "search":
+            return CheckProgress(
+                stage=stage, done=len(self.searched), total=len(self.searches), states=self.states
+            )
+        return CheckProgress(stage=stage, done=self.passed.total(), total=len(self.cases))
+
+    def add(self, job: Job, result: Result) -> None:
+        if isinstance(result, exhaustive.Result):
+            self.searched.append(result)
+            self.states += result.states
+            self.error = result.unconfirmed
+        else:
+            self.passed[job.promise] += result.found is None
+            self.deliveries[job.promise] += result.deliveries
+            self.short_cases += result.short_cases
+            self.error = result.stray
+        self.found = result.found
+        if self.found or self.error:
+            self.last = job
+
+
+def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
+    """Check a registered protocol. Yields between short steps, and returns the report. Raises ScenarioError.
+
+    The first failure in the order of the jobs ends the check, so the report does not depend on the runner.
+    """
+    worker = Worker(name, task)
+    checker, spec = worker.checker, worker.checker.spec
     text = spec.origin.text if spec.origin else ""
     if objection := task.objection(spec):
         return unchecked(task, "error", objection, text, spec)
-    found, count, suspect = None, None, Promise.QUIET
-    for number in sorted(range(task.cases), key=size_of):
-        yield CheckProgress(stage="cases", done=checker.passed.total(), total=task.cases)
-        if found := checker.search([number], task.seed):
-            suspect = checker.promises[number % len(checker.promises)]
-            break
-        if checker.stray:
-            break
-    if found is None and not checker.stray and task.example is not None:
-        yield CheckProgress(stage="budget", done=task.cases, total=task.cases)
+    tally = yield from _run(worker, runner)
+    found, error, count = tally.found, tally.error, None
+    if tally.last is None and task.example is not None:
+        yield tally.progress("budget")
+        checker.stray = ""
         if failure := checker.examine(task.example)[0]:
             found = Counterexample(checker.protocol, task.example, failure)
         elif task.budget is not None:
             sent = budget.messages(task.example, checker.protocol, spec.promised.deliver_s)
             count = MessageCount(sent=sent, budget=task.budget)
-    if found is None and checker.stray:
-        return unchecked(task, "error", checker.stray, text, spec)
+        error = checker.stray
     report = unchecked(task, "passed", "", text, spec)
-    report.messages = count
-    if found is not None:
-        progress = CheckProgress(stage="shrinking", done=checker.passed.total(), total=task.cases)
+    report.short_cases = tally.short_cases
+    coverage = exhaustive.summarise(tally.searches, tally.searched)
+    report.searches = [SearchResult(**asdict(entry)) for entry in coverage]
+    if found is None and error:
+        report.outcome, report.sentence = "error", error
+        return report
+    broken = None
+    if found is not None and isinstance(tally.last, exhaustive.Job):  # its counterexample is already minimal
+        broken, report.failure = tally.last.promise, _failing_run(found)
+        report.failure.search = tally.last.family
+        if getattr(tally.searched[-1], "needs_reordering", False):
+            report.failure.advice = DECLARE_FIFO
+    elif found is not None:
+        progress = tally.progress("shrinking")
         yield progress
         for smaller in checker.shrinking(found):
             found = smaller
             yield progress
-        report.outcome, report.sentence, report.failure = "failed", found.sentence(), _failing_run(found)
+        suspect = tally.last.promise if tally.last else Promise.QUIET
+        broken, report.failure = _broken(found, suspect), _failing_run(found)
+    report.messages, report.promises = count, _promises(checker, tally, broken)
+    if found is not None:
+        report.outcome, report.sentence = "failed", found.sentence()
     elif count is not None and count.sent > count.budget:
         report.outcome = "over budget"
         report.sentence = (
@@ -117,9 +209,41 @@ def check(name: str, task: Task) -> Steps:
             f"and the budget is {count.budget:,}."
         )
     else:
-        report.sentence = f"{spec.title} passes {task.cases:,} of {task.cases:,} cases."
-    report.promises = _promises(checker, task, _broken(found, suspect) if found else None)
+        report.sentence = _passes(report)
     return report
+
+
+def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tally]:
+    jobs = worker.plan()
+    tally = _Tally(jobs)
+    with closing(runner(worker, jobs)) as results:
+        for job in jobs:
+            progress, result = tally.progress("cases" if isinstance(job, CaseJob) else "search"), None
+            while result is None:
+                yield progress
+                result = next(results)
+            tally.add(job, result)
+            if tally.last is not None:
+                break
+    return tally
+
+
+def _passes(report: CheckReport) -> str:
+    """The sentence of a check without a failure. It claims no more than the searches have covered."""
+    sentences = [f"{report.title} passes {report.cases:,} of {report.cases:,} cases."] if report.cases else []
+    if not report.exhaustive:
+        return sentences[0]
+    if complete := [search for search in report.searches if search.state == "complete"]:
+        bounds = "; ".join(f"{search.title.lower()}, {search.bounds}" for search in complete)
+        sentences.append(f"{report.title} passes the exhaustive search within these bounds: {bounds}.")
+    sentences += [
+        f"The search of {search.title.lower()} found no failure, but it was cut short after {search.states:,} states."
+        for search in report.searches
+        if search.state != "complete"
+    ]
+    if not report.searches:
+        sentences.append("No exhaustive search applies to these promises, so none was run.")
+    return " ".join(sentences)
 
 
 def unchecked(
@@ -135,21 +259,21 @@ def unchecked(
         exercise=task.exercise,
         seed=task.seed,
         cases=task.cases,
-        promises=[
-            PromiseResult(promise=p, title=TITLES[p], state="not tested", cases=0, deliveries=0, reason="")
-            for p in Promise
-        ],
+        promises=_untested(),
+        exhaustive=task.exhaustive,
+        assumptions={str(a): why for a, why in spec.promised.assumptions.items()} if spec else {},
     )
 
 
 def finished(steps: Steps, on_progress: Callable[[CheckProgress], None] = lambda step: None) -> CheckReport:
     """Take all steps of a check, and return its report."""
-    while True:
-        try:
-            on_progress(next(steps))
-        except StopIteration as end:
-            report: CheckReport = end.value
-            return report
+    with closing(steps):  # ends the worker processes if `on_progress` is interrupted
+        while True:
+            try:
+                on_progress(next(steps))
+            except StopIteration as end:
+                report: CheckReport = end.value
+                return report
 
 
 def _failing_run(found: Counterexample) -> FailingRun:
@@ -175,16 +299,23 @@ def _broken(found: Counterexample, suspect: Promise) -> Promise:
     return next((p for p in reversed(Promise) if p in needs), Promise.QUIET)
 
 
-def _promises(checker: Checker, task: Task, broken: Promise | None) -> list[PromiseResult]:
-    asked, weaknesses = checker.promises, checker.spec.promised.weaknesses
-    results = unchecked(task, "passed", "").promises
+def _promises(checker: Checker, tally: _Tally, broken: Promise | None) -> list[PromiseResult]:
+    planned = Counter(job.promise for job in tally.cases)
+    weaknesses, results = checker.spec.promised.weaknesses, _untested()
     for promise, result in zip(Promise, results, strict=True):
-        result.cases, result.deliveries = checker.passed[promise], checker.deliveries[promise]
+        result.cases, result.deliveries = tally.passed[promise], tally.deliveries[promise]
         if promise is broken:
             result.state = "failed"
-        elif promise in asked:
-            planned = len(range(asked.index(promise), task.cases, len(asked)))
-            result.state = "ok" if 0 < planned == result.cases else "not tested"
+        elif promise in checker.promises:
+            result.state = "ok" if 0 < planned[promise] == result.cases else "not tested"
         elif promise in weaknesses:
             result.state, result.reason = "not promised", weaknesses[promise]
+            result.reconstructed = promise in checker.spec.promised.reconstructed
     return results
+
+
+def _untested() -> list[PromiseResult]:
+    return [
+        PromiseResult(promise=p, title=TITLES[p], state="not tested", cases=0, deliveries=0, reason="")
+        for p in Promise
+    ]

@@ -1,12 +1,13 @@
 """What a protocol is checked for."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from engine.check.case import Case
 from engine.check.domains import spared
 from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 
 SERVICES = ("subscribe", "unsubscribe", "publish")
@@ -20,6 +21,8 @@ class Task:
     trees: whether the networks have no cycle.
     example: one more case, which is played last.
     budget: the most messages that the example may take.
+    exhaustive: whether the full search of schedules and networks replaces the short search. `cases` may then be 0.
+    nodes: the largest networks of the full search. By default the size depends on the protocol.
     """
 
     promises: tuple[Promise, ...] = ()
@@ -31,6 +34,28 @@ class Task:
     example: Case | None = None
     budget: int | None = None
     exercise: str | None = None
+    exhaustive: bool = False
+    nodes: int | None = None
+
+    def with_options(
+        self,
+        cases: int | None = None,
+        seed: int | None = None,
+        *,
+        exhaustive: bool = False,
+        nodes: int | None = None,
+    ) -> "Task":
+        """The task with the options that a user has given. Raises ScenarioError.
+
+        An exhaustive check has random cases only if the user or an exercise asks for them.
+        """
+        if nodes is not None and not exhaustive:
+            allowed = "nodes together with the option exhaustive"
+            raise ScenarioError("nodes", nodes, allowed, "only an exhaustive check has a number of nodes")
+        if cases is None:
+            cases = 0 if exhaustive and self.exercise is None else self.cases
+        seed = self.seed if seed is None else seed
+        return replace(self, cases=cases, seed=seed, exhaustive=exhaustive, nodes=nodes)
 
     def objection(self, spec: ProtocolSpec) -> str:
         """Why the cases of an exercise would not test this protocol; empty if they would."""

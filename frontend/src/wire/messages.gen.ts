@@ -98,18 +98,25 @@ export interface CheckAsked {
   promises?: string[];
   /** parameters of the protocol that replace its defaults */
   params?: Record<string, unknown>;
-  cases?: number;
+  /** default: 100, or none with `exhaustive` */
+  cases?: number | null;
   seed?: number;
-  /** an exercise, which replaces all other fields */
+  /** an exercise, which replaces the fields above */
   exercise?: ExerciseTask | null;
+  /** whether to search all schedules and all small networks */
+  exhaustive?: boolean;
+  /** the largest networks of the exhaustive search */
+  nodes?: number | null;
 }
 
 /** What a check does next. */
 export interface CheckProgress {
-  stage: 'cases' | 'budget' | 'shrinking';
-  /** the number of cases that have passed */
+  stage: 'cases' | 'search' | 'budget' | 'shrinking';
+  /** the number of random cases, or of parts of the search, that have passed */
   done: number;
   total: number;
+  /** the states that these parts of the search have visited */
+  states: number;
 }
 
 /** The result of a check. */
@@ -130,6 +137,13 @@ export interface CheckReport {
   promises: PromiseResult[];
   failure: FailingRun | null;
   messages: MessageCount | null;
+  /** the number of additional short cases that passed */
+  short_cases: number;
+  /** whether the full search was requested instead of the short search */
+  exhaustive: boolean;
+  searches: SearchResult[];
+  /** what the protocol assumes of the network, with the reasons */
+  assumptions: Record<string, string>;
 }
 
 /** The progress of a check. The check has finished when it has a report. */
@@ -452,6 +466,10 @@ export interface FailingRun {
   until_s: number;
   /** the fragment of a share link */
   link: string;
+  /** the family of the search that found it; null: a random case */
+  search: string | null;
+  /** what to declare if the run is outside the protocol's assumptions */
+  advice: string;
 }
 
 /** A field of a message. */
@@ -1079,6 +1097,8 @@ export interface PromiseResult {
   deliveries: number;
   /** why it is not promised */
   reason: string;
+  /** whether the weakness is due to Ringcast's reconstruction */
+  reconstructed: boolean;
 }
 
 /** What would happen if a scenario were started. */
@@ -1381,6 +1401,25 @@ export interface RunState {
 export interface ScenarioAsked {
   /** a scenario document; GET /api/schemas/scenario describes it */
   scenario: Record<string, unknown>;
+}
+
+/** One systematic search. Only the state `complete` means that everything within the bounds was tried. */
+export interface SearchResult {
+  family: string;
+  title: string;
+  state: 'complete' | 'cut short' | 'failed' | 'unconfirmed' | 'not finished';
+  /** the size of the largest networks */
+  nodes: number;
+  /** the bounds in a few words */
+  bounds: string;
+  cases: number;
+  states: number;
+  /** what the search varies */
+  covered: string;
+  /** what the search holds fixed */
+  fixed: string;
+  /** explains any state other than `complete` */
+  note: string;
 }
 
 /** Show another moment of the run to everybody; the run itself stays as it is. */

@@ -20,11 +20,11 @@ export const SHAPES = {
 
   Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}},
 
-  CheckAsked: {"promises": {"list": "string"}, "params": {"map": "unknown"}, "cases": "number", "seed": "number", "exercise": {"any": ["ExerciseTask", "null"]}},
+  CheckAsked: {"promises": {"list": "string"}, "params": {"map": "unknown"}, "cases": {"any": ["number", "null"]}, "seed": "number", "exercise": {"any": ["ExerciseTask", "null"]}, "exhaustive": "boolean", "nodes": {"any": ["number", "null"]}},
 
-  CheckProgress: {"stage": {"is": ["cases", "budget", "shrinking"]}, "done": "number", "total": "number"},
+  CheckProgress: {"stage": {"is": ["cases", "search", "budget", "shrinking"]}, "done": "number", "total": "number", "states": "number"},
 
-  CheckReport: {"version": {"is": [1]}, "ringcast": "string", "outcome": {"is": ["passed", "failed", "over budget", "error", "timeout"]}, "sentence": "string", "protocol": {"any": ["string", "null"]}, "title": {"any": ["string", "null"]}, "sha256": {"any": ["string", "null"]}, "exercise": {"any": ["string", "null"]}, "seed": "number", "cases": "number", "promises": {"list": "PromiseResult"}, "failure": {"any": ["FailingRun", "null"]}, "messages": {"any": ["MessageCount", "null"]}},
+  CheckReport: {"version": {"is": [1]}, "ringcast": "string", "outcome": {"is": ["passed", "failed", "over budget", "error", "timeout"]}, "sentence": "string", "protocol": {"any": ["string", "null"]}, "title": {"any": ["string", "null"]}, "sha256": {"any": ["string", "null"]}, "exercise": {"any": ["string", "null"]}, "seed": "number", "cases": "number", "promises": {"list": "PromiseResult"}, "failure": {"any": ["FailingRun", "null"]}, "messages": {"any": ["MessageCount", "null"]}, "short_cases": "number", "exhaustive": "boolean", "searches": {"list": "SearchResult"}, "assumptions": {"map": "string"}},
 
   CheckState: {"progress": "CheckProgress", "report": {"any": ["CheckReport", "null"]}, "open": {"any": ["NewSession", "null"]}, "mistake": {"any": ["Mistake", "null"]}},
 
@@ -94,7 +94,7 @@ export const SHAPES = {
 
   Fact: {"label": "string", "value": "string", "wrong": "boolean", "help": "string"},
 
-  FailingRun: {"kind": "string", "scenario": {"map": "unknown"}, "from_s": "number", "until_s": "number", "link": "string"},
+  FailingRun: {"kind": "string", "scenario": {"map": "unknown"}, "from_s": "number", "until_s": "number", "link": "string", "search": {"any": ["string", "null"]}, "advice": "string"},
 
   FieldValue: {"name": "string", "value": "string"},
 
@@ -210,7 +210,7 @@ export const SHAPES = {
 
   PromiseCase: {"promise": "string", "title": "string", "meaning": "string", "counterexample": {"any": ["Demo", "null"]}},
 
-  PromiseResult: {"promise": "string", "title": "string", "state": {"is": ["ok", "failed", "not promised", "not tested"]}, "cases": "number", "deliveries": "number", "reason": "string"},
+  PromiseResult: {"promise": "string", "title": "string", "state": {"is": ["ok", "failed", "not promised", "not tested"]}, "cases": "number", "deliveries": "number", "reason": "string", "reconstructed": "boolean"},
 
   Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
 
@@ -253,6 +253,8 @@ export const SHAPES = {
   RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "measuring": "boolean", "measured_at": "number", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
 
   ScenarioAsked: {"scenario": {"map": "unknown"}},
+
+  SearchResult: {"family": "string", "title": "string", "state": {"is": ["complete", "cut short", "failed", "unconfirmed", "not finished"]}, "nodes": "number", "bounds": "string", "cases": "number", "states": "number", "covered": "string", "fixed": "string", "note": "string"},
 
   Seek: {"type": {"is": ["seek"]}, "t": {"any": ["number", "null"]}},
 

@@ -1,0 +1,220 @@
+"""Runs the jobs of a check on several cores.
+
+Theory of operation. A worker is a new Python process that exchanges pickles with one thread of this process. Unlike
+`multiprocessing`, this needs no `fork` and does not import the user's script again, so it works in the same way on every
+system, in a notebook and in a script without a `__main__` guard.
+
+Workers take the jobs in order. This process runs a job itself only if that job is the next to be reported and no worker
+has it. That one rule covers a short check, which ends before any worker has started, and every problem of a worker: if
+a worker cannot load the protocol, raises an exception or dies, its job is run here, with the effect that it would have
+had without workers.
+
+The workers are killed when the check ends. If this process is killed first, a worker ends when it finds its pipe closed,
+or after `STUCK_S` if a rule never returns.
+"""
+
+import faulthandler
+import gc
+import os
+import pickle
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections import deque
+from collections.abc import Iterator, Sequence
+from contextlib import redirect_stdout, suppress
+from types import FunctionType
+from typing import IO, Any
+
+from backend.platforms import cores
+from engine import plugin_transfer, registry
+from engine.check.jobs import Job, Result, Results, Worker, in_this_process
+from engine.core.errors import ScenarioError
+
+VARIABLE = "RINGCAST_CHECK_PROCESSES"
+MAX_PROCESSES = 256
+START_AFTER_S = 0.15
+"""A check that ends earlier starts no workers."""
+PAUSE_S = 0.2
+"""The time between two signs of life while a job runs."""
+STUCK_S = 60
+PROGRAM = "import sys; sys.path[:] = sys.argv[1:]; from backend.check_pool import work; work()"
+
+
+class Pool:
+    """A runner for `engine.check.report.check`. By default it uses all cores. Raises ScenarioError."""
+
+    def __init__(self, processes: int | None = None) -> None:
+        given = str(processes or os.environ.get(VARIABLE) or min(cores(), MAX_PROCESSES))
+        if given not in map(str, range(1, MAX_PROCESSES + 1)):
+            allowed = f"a whole number from 1 to {MAX_PROCESSES}"
+            raise ScenarioError("--processes" if processes else VARIABLE, processes or given, allowed)
+        self.processes = int(given)
+
+    def __call__(self, worker: Worker, jobs: Sequence[Job]) -> Results:
+        team, began = _Team(jobs), time.monotonic()
+        shown, to_start = began, min(self.processes, len(jobs))
+        try:
+            for result in team.results(worker):
+                now = time.monotonic()
+                if to_start > 1 and now >= began + START_AFTER_S:
+                    team.start(to_start, worker)
+                    to_start = 0
+                if result is not None or now >= shown + PAUSE_S:
+                    shown = now
+                    yield result
+        finally:
+            team.stop()
+
+
+class _Team:
+    """The worker processes of one check, and the jobs that nobody has taken yet."""
+
+    def __init__(self, jobs: Sequence[Job]) -> None:
+        self._jobs = jobs
+        self._waiting = deque(range(len(jobs)))
+        self._finished: dict[int, Result | None] = {}  # None: the worker gave no result
+        self._changed = threading.Condition()
+        self._processes: list[subprocess.Popen[bytes]] = []
+        self._threads: list[threading.Thread] = []
+
+    def results(self, worker: Worker) -> Results:
+        for index, job in enumerate(self._jobs):
+            with self._changed:
+                if self._waiting and self._waiting[0] == index:
+                    self._finished[self._waiting.popleft()] = None
+            while not self._has_finished(index):
+                yield None
+            if (result := self._finished.pop(index)) is None:
+                yield from in_this_process(worker, [job])
+            else:
+                yield result
+
+    def _has_finished(self, index: int) -> bool:
+        with self._changed:
+            return self._changed.wait_for(lambda: index in self._finished, PAUSE_S)
+
+    def start(self, count: int, worker: Worker) -> None:
+        spec = registry.protocol(worker.name)
+        if spec.origin is None and spec is not registry.BUILT_IN.get(spec.name):
+            return  # it was put into the registry directly, so no other process can get it
+        try:
+            plugin = plugin_transfer.packed(spec, "numba.cloudpickle") if spec.origin else None
+            setup = pickle.dumps((plugin, worker.name, worker.task, _built_in_code()))
+        except Exception:  # a protocol may refer to any object
+            return
+        command = [sys.executable, "-P", "-c", PROGRAM, *map(str, sys.path)]
+        with suppress(OSError, RuntimeError):  # the system refuses more processes or threads
+            for _ in range(count):
+                process = subprocess.Popen(
+                    command,
+                    stdin=subprocess.PIPE,
+                    stdout=subprocess.PIPE,
+                    # Ctrl-C must reach only this process, which then ends the workers.
+                    start_new_session=True,
+                    creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
+                )
+                self._processes.append(process)
+                thread = threading.Thread(target=self._feed, args=(process, setup), daemon=True)
+                thread.start()
+                self._threads.append(thread)
+
+    def stop(self) -> None:
+        for process in self._processes:
+            process.kill()
+        for thread in self._threads:
+            thread.join()
+        for process in self._processes:
+            process.wait()
+
+    def _feed(self, process: subprocess.Popen[bytes], setup: bytes) -> None:
+        if sys.platform != "win32":  # the `ringcast` command would die from writing to a dead worker
+            signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGPIPE])
+        assert process.stdin is not None
+        assert process.stdout is not None
+        index = None
+        with suppress(Exception), process.stdin as requests, process.stdout as answers:
+            requests.write(setup)
+            requests.flush()
+            result = _receive(answers)  # the worker is ready
+            while (index := self._exchange(index, result)) is not None:
+                _send(requests, self._jobs[index])
+                while (result := _receive(answers)) is None:
+                    pass
+        if index is not None:
+            with self._changed:
+                self._finished[index] = None
+                self._changed.notify()
+
+    def _exchange(self, index: int | None, result: Result | None) -> int | None:
+        """Hand in a result, and take the next job."""
+        with self._changed:
+            if index is not None:
+                self._finished[index] = result
+                self._changed.notify()
+            return self._waiting.popleft() if self._waiting else None
+
+
+def work() -> None:
+    """The program of a worker. It ends silently on any error, which the other process then meets itself."""
+    gc.set_threshold(100_000, 20, 20)  # as in the `ringcast` command
+    with (
+        suppress(BaseException),
+        open(os.dup(0), "rb") as requests,
+        open(os.dup(1), "wb") as answers,
+        open(os.devnull, "r+", encoding="utf-8") as nowhere,
+    ):
+        os.dup2(nowhere.fileno(), 0)  # what a rule reads or prints must not touch the pipes
+        os.dup2(2, 1)
+
+        def answer(result: Result | None) -> None:
+            _send(answers, result)
+            # This watchdog needs no interpreter lock, so it also ends a call such as sum(range(10**15)).
+            faulthandler.dump_traceback_later(STUCK_S, exit=True, file=nowhere)
+
+        plugin, name, task, code = _receive(requests)
+        if plugin is not None:
+            with redirect_stdout(nowhere):  # the plug-in has already printed this once
+                plugin_transfer.unpack(plugin)
+        if any(code.get(key, value) != value for key, value in _built_in_code().items()):
+            return
+        worker, shown = Worker(name, task), time.monotonic()
+        answer(None)
+        for job in _requested(requests):
+            for result in in_this_process(worker, [job]):
+                if result is not None or time.monotonic() >= shown + PAUSE_S:
+                    shown = time.monotonic()
+                    answer(result)
+
+
+def _requested(requests: IO[bytes]) -> Iterator[Job]:
+    while True:
+        yield _receive(requests)
+
+
+def _built_in_code() -> dict[str, object]:
+    """The functions and constants of protocols and layers. A worker must not check other code than its caller has.
+
+    The two differ if a program has patched a module, or if a file was edited after it had been imported.
+    """
+    found: dict[str, object] = {}
+    for module in [name for name in sys.modules if name.startswith(("engine.protocols.", "engine.layers."))]:
+        for name, value in vars(sys.modules[module]).items():
+            if isinstance(value, FunctionType):
+                code = value.__code__
+                numbers = [x for x in code.co_consts if isinstance(x, int | float)]
+                found[f"{module}.{name}"] = (code.co_code, code.co_names, repr(numbers))
+            elif isinstance(value, int | float):
+                found[f"{module}.{name}"] = repr(value)
+    return found
+
+
+def _send(pipe: IO[bytes], message: object) -> None:
+    pipe.write(pickle.dumps(message))
+    pipe.flush()
+
+
+def _receive(pipe: IO[bytes]) -> Any:
+    return pickle.load(pipe)  # noqa: S301 (both ends of the pipe belong to one check)

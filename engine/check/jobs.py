@@ -1,0 +1,71 @@
+"""The independent parts of a check. Each job gives the same result in every process and in every order."""
+
+from collections.abc import Callable, Generator, Sequence
+from dataclasses import dataclass
+from typing import TypeAlias
+
+from engine.check import exhaustive
+from engine.check.counterexample import Counterexample
+from engine.check.networks import size_of
+from engine.check.search import Checker
+from engine.check.task import Task
+from engine.core.promises import Promise
+
+
+@dataclass(frozen=True)
+class CaseJob:
+    """The random case with this number, together with its short cases. `promise` is what the case is about."""
+
+    number: int
+    promise: Promise
+
+
+@dataclass(frozen=True)
+class CaseResult:
+    """What the job has added to the members of `Checker` that have these names."""
+
+    found: Counterexample | None
+    deliveries: int
+    short_cases: int
+    stray: str
+
+
+Job: TypeAlias = CaseJob | exhaustive.Job
+Result: TypeAlias = CaseResult | exhaustive.Result
+
+
+class Worker:
+    """Runs the jobs of one check of a registered protocol. Raises ScenarioError."""
+
+    def __init__(self, name: str, task: Task) -> None:
+        self.name, self.task = name, task
+        self.checker = Checker(name, task.promises, task.params, task.times, trees=task.trees)
+
+    def plan(self) -> list[Job]:
+        """All jobs in the order in which their failures count. Raises ScenarioError."""
+        task, promises = self.task, self.checker.promises
+        cases = [CaseJob(k, promises[k % len(promises)]) for k in sorted(range(task.cases), key=size_of)]
+        searches = exhaustive.jobs(self.name, task, nodes=task.nodes, short=not task.exhaustive)
+        # A full search comes first, because its counterexamples are the shortest.
+        return [*searches, *cases] if task.exhaustive else [*cases, *searches]
+
+    def run(self, job: Job) -> Generator[None, None, Result]:
+        """Run a job in short steps. Raises ScenarioError."""
+        if not isinstance(job, CaseJob):
+            return (yield from exhaustive.run(job))
+        checker = self.checker
+        checker.stray, checker.short_cases = "", 0
+        checker.deliveries.clear()
+        found = checker.search([job.number], self.task.seed)
+        return CaseResult(found, checker.deliveries.total(), checker.short_cases, checker.stray)
+
+
+Results: TypeAlias = Generator[Result | None, None, None]
+"""The results in the order of the jobs. None is a pause in which the next result is not ready yet."""
+Runner: TypeAlias = Callable[[Worker, Sequence[Job]], Results]
+
+
+def in_this_process(worker: Worker, jobs: Sequence[Job]) -> Results:
+    """Run the jobs one after another. This runner needs neither threads nor processes, so it works in a browser."""
+    for job in jobs:
+        yield (yield from worker.run(job))

@@ -1,0 +1,159 @@
+"""A check on several cores gives the report of one core, and leaves no process behind."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+import time
+
+import psutil
+import pytest
+
+from backend import check_pool
+from backend.check_pool import Pool
+from engine import registry
+from engine.check.jobs import Worker
+from engine.check.report import check, finished
+from engine.check.task import Task
+from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
+from engine.protocols import psvr
+from tests.engine.plugins.support import DELIVER, SOURCE
+
+
+@pytest.fixture
+def here(monkeypatch):
+    """The jobs that this process runs itself. Its first job lasts until a worker is ready or all have ended."""
+    jobs, run, teams, start = [], Worker.run, [], check_pool._Team.start
+
+    def start_and_wait(team, count, worker):
+        teams.append(team)
+        left = len(team._waiting)
+        start(team, count, worker)
+        wait_for(lambda: len(team._waiting) < left or not any(t.is_alive() for t in team._threads))
+
+    monkeypatch.setattr(check_pool, "START_AFTER_S", 0)
+    monkeypatch.setattr(check_pool._Team, "start", start_and_wait)
+    monkeypatch.setattr(Worker, "run", lambda worker, job: jobs.append(job) or run(worker, job))
+    yield jobs
+    assert teams
+    assert all(process.returncode is not None for team in teams for process in team._processes)
+
+
+def wait_for(condition):
+    end = time.monotonic() + 120
+    while not (value := condition()):
+        assert time.monotonic() < end
+        time.sleep(0.02)
+    return value
+
+
+def test_the_first_failure_in_the_order_wins(here):
+    task = Task(cases=24, params={"rule": "as-printed"})
+    parallel = finished(check("psvr", task, Pool(2)))
+    assert (parallel.failure.kind, len(here)) == ("twice", 1)
+    assert parallel == finished(check("psvr", task))
+
+
+@pytest.mark.slow
+def test_a_plug_in_is_checked_as_it_was_loaded(here, tmp_path):
+    file = tmp_path / "mine.py"
+    file.write_text(SOURCE.replace(DELIVER, f"print('delivers'); {DELIVER}"), "utf-8")
+    (spec,) = registry.register(file)
+    file.unlink()
+    task = Task((Promise.QUIET,), cases=6)
+    parallel = finished(check(spec.name, task, Pool(3)))
+    assert (parallel.outcome, len(here)) == ("passed", 1)
+    assert parallel == finished(check(spec.name, task))
+
+
+@pytest.mark.slow
+def test_the_job_of_a_worker_that_dies_is_run_again(here, tmp_path):
+    dies = f"os.getpid() == {os.getpid()} or os._exit(0); {DELIVER}"
+    (tmp_path / "mine.py").write_text(SOURCE.replace(DELIVER, dies) + "import os\n", "utf-8")
+    (spec,) = registry.register(tmp_path / "mine.py")
+    task = Task((Promise.QUIET,), cases=4)
+    parallel = finished(check(spec.name, task, Pool(2)))
+    assert (parallel.outcome, len(here) > 1) == ("passed", True)
+    assert parallel == finished(check(spec.name, task))
+
+
+@pytest.mark.slow
+def test_workers_do_not_check_other_code_than_their_caller_has(here, monkeypatch):
+    monkeypatch.setattr(psvr, "on_pub", lambda *arguments: None)
+    jobs = Worker("flooding", Task(cases=3)).plan()[:3]
+    results = [result for result in Pool(2)(Worker("flooding", Task(cases=3)), jobs) if result]
+    assert (here, len(results)) == (jobs, 3)
+
+
+IN_A_SCRIPT = """
+import ringcast
+from backend import check_pool
+
+print("the script starts")
+exchange, from_workers = check_pool._Team._exchange, []
+check_pool._Team._exchange = lambda team, k, result: from_workers.append(result) or exchange(team, k, result)
+results = [ringcast.check(PROTOCOL, cases=100, promises="quiet", processes=n) for n in (2, 1)]
+print(results[0].ok, results[0] == results[1], any(from_workers))
+"""
+
+
+@pytest.mark.slow
+def test_a_protocol_from_a_script_without_a_main_guard_reaches_the_workers(tmp_path):
+    (tmp_path / "script.py").write_text(SOURCE + IN_A_SCRIPT, "utf-8")
+    done = subprocess.run(
+        [sys.executable, tmp_path / "script.py"], capture_output=True, text=True, check=False
+    )
+    assert (done.stdout, done.stderr) == ("the script starts\nTrue True True\n", "")
+
+
+def started(*words, **options):
+    """A command whose two workers exist, and all its processes."""
+    command = [sys.executable, "-m", "backend.cli", "check", "--processes", "2", *map(str, words)]
+    process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, **options)
+
+    def family():
+        children = psutil.Process(process.pid).children(recursive=True)
+        return children if sum(check_pool.PROGRAM in child.cmdline() for child in children) == 2 else None
+
+    return process, wait_for(family)
+
+
+def have_ended(processes):
+    def has_ended(process):
+        try:
+            return process.status() == psutil.STATUS_ZOMBIE
+        except psutil.NoSuchProcess:
+            return True
+
+    return wait_for(lambda: all(map(has_ended, processes)))
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform == "win32", reason="needs process groups")
+@pytest.mark.parametrize(("name", "code", "said"), [("SIGINT", 130, "stopped\n"), ("SIGKILL", -9, "")])
+def test_the_workers_end_with_the_command(name, code, said):
+    process, family = started("psvr", "--cases", 5000, start_new_session=True)
+    os.killpg(process.pid, getattr(signal, name))
+    assert (process.communicate()[1], process.returncode) == (said, code)
+    assert have_ended(family)
+
+
+@pytest.mark.slow
+def test_a_timeout_ends_workers_that_are_stuck(tmp_path):
+    stuck = f"sum(range(10**15 * ('backend.cli' not in sys.modules))); {DELIVER}"
+    (tmp_path / "mine.py").write_text(SOURCE.replace(DELIVER, stuck) + "import sys\n", "utf-8")
+    words = ["--plugin", tmp_path / "mine.py", "--cases", 10_000, "--timeout", 8, "--report", "-"]
+    process, family = started(*words)
+    report = json.loads(process.communicate(timeout=check_pool.STUCK_S - 10)[0])
+    assert (process.returncode, report["outcome"]) == (1, "timeout")
+    assert have_ended(family)
+
+
+@pytest.mark.parametrize("value", ["0", "two", "-1", "257"])
+def test_a_wrong_number_of_processes_is_refused(monkeypatch, value):
+    monkeypatch.setenv(check_pool.VARIABLE, value)
+    with pytest.raises(ScenarioError, match="RINGCAST_CHECK_PROCESSES"):
+        Pool()
+    assert Pool(3).processes == 3
