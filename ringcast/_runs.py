@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Hashable
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Literal
@@ -29,9 +30,12 @@ def run(
 
     scenario: a dict, a file, a share link, the name of an example, or a NetworkX graph.
     fields: fields of a scenario, which replace those of the first argument. None removes a field.
-    Raises: ScenarioError
+    Warns if the run breaks an assumption of the protocol. Raises: ScenarioError
     """
-    return Run(Played(lambda: read_scenario(scenario, fields), engine))
+    played = Played(lambda: read_scenario(scenario, fields), engine)
+    if broken := played.run.broken_assumption():
+        warnings.warn(broken, stacklevel=2)
+    return Run(played)
 
 
 def examples() -> dict[str, str]:

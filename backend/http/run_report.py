@@ -206,6 +206,6 @@ class Report(Part):
     )
     parts: list[ReportedPart] = Field(description="connected components, largest first")
     warnings: list[str] = Field(
-        description="warnings about unexpected effects of the parameters, in general or on this network"
+        description="warnings about unexpected effects of the parameters, the radio and the commands"
     )
     ring: ReportedRing = Field(description="the virtual ring at the end")

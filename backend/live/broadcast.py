@@ -93,7 +93,7 @@ class Broadcast:
         self.frames.replace_run(run, self.present)
         self._run_state_due = 0.0
         self._outlook = outlook(run).state  # at the latest command
-        self._warned_of: tuple[int, int] | None = None
+        self._warned_of: tuple[int, int, int] | None = None
         self._warnings: list[str] = []
         self._note_progress()
         self.trace()
@@ -225,8 +225,10 @@ class Broadcast:
         )
 
     def _latest_warnings(self) -> list[str]:
-        """The run's warnings, which can only change with its network or its document."""
-        changes = self.run.simulation.changes, len(self.run.scenario.events)
+        """The run's warnings, which can only change with its network, its document or its scheduling commands."""
+        simulation = self.run.simulation
+        scheduled = len(simulation.interventions.without_effect) + simulation.has_reordered()
+        changes = simulation.changes, len(self.run.scenario.events), scheduled
         if changes != self._warned_of:
             self._warned_of, self._warnings = changes, self.run.warnings()
         return self._warnings

@@ -411,8 +411,8 @@ class RunState(Outgoing):
     measured_at: float = Field(0, description="when the first measurement of links ends; 0: there is none")
     stopped: str = Field("", description="why the run cannot continue from here; empty: it can")
     hunt: Hunt | None = None
-    warnings: list[Short] = Field(
-        [], description="warnings about unexpected effects of the parameters, in general or on this network"
+    warnings: list[str] = Field(
+        [], description="warnings about unexpected effects of the parameters, the radio and the commands"
     )
 
 

@@ -65,6 +65,11 @@ class IdealRadio(Radio):
         """See Radio."""
         return self.constant_delay_s or self.worst_delay_s
 
+    @property
+    def reorders(self) -> bool:
+        """See Radio. Under `slow-links`, each link has a constant delay."""
+        return self.order not in ("fifo", "slow-links") and self.worst_delay_s > self.delay_s
+
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
         """See Radio. Only for the delays of an unfair scheduler."""
         delays = Physical(min_delay_s=self.delay_s, max_delay_s=self.worst_delay_s)

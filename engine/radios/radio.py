@@ -57,6 +57,11 @@ class Radio(Variant):
         """The time that a message takes to a neighbour under load. Memories of publications are sized by it."""
         return self.constant_delay_s or 0.1
 
+    @property
+    def reorders(self) -> bool:
+        """Whether a message can overtake another on a link. On a shared medium it cannot: a node sends one at a time."""
+        return False
+
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
         """The medium for nodes at these positions; `peers` are the radio neighbours by node.
 

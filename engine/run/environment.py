@@ -306,15 +306,18 @@ class Environment(ABC):
         self.reshape(self._release)
 
     def _release(self, sim: Simulator) -> None:
-        self.interventions.late_s = sim.now
+        self.interventions.released_s = sim.now
         if scheduling.release(sim):
             self.interventions.reordered_s = sim.now
 
     def set_timer(self, v: int, timer: int, in_s: float) -> None:
         """Let a periodic timer of node v fire next in so many seconds."""
-        due = self.sim.now + in_s
-        self.interventions.timers_s = max(self.interventions.timers_s, due)
-        self.reshape(lambda sim: scheduling.set_timer(sim, v, timer, due))
+        self.reshape(lambda sim: scheduling.set_timer(sim, v, timer, sim.now + in_s))
+
+    def has_reordered(self, since: float = 0.0) -> bool:
+        """Whether scheduling commands have changed the order of the messages on a link, at this time or later."""
+        latest = self.interventions.reordered_s
+        return (latest is not None and latest >= since) or any(copy.overtaken for copy in self.sim.delayed)
 
     # --- movement
 

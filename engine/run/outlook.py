@@ -1,7 +1,8 @@
 """Whether the protocol promises to recover from all that has happened since it was last correct.
 
 Commands declare the promises that cover them. This adds what depends on the network: partitions and merges, who is a
-client, links that still work one way only, and a radio that loses messages. Parameters can void promises.
+client, links that still work one way only, and a radio that loses messages. Parameters can void promises, and so can
+links that reorder messages, if the protocol assumes that they do not.
 """
 
 from bisect import bisect_left, bisect_right
@@ -12,6 +13,7 @@ from typing import Literal, NamedTuple, TypeAlias
 from engine.commands.command import Command
 from engine.commands.move_node import MoveNode
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.set_timer import SetTimer
 from engine.core.declare import Role
 from engine.core.promises import CHECKED_NODES, Promise
 from engine.networks.network import components
@@ -41,6 +43,8 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
     """What is promised after the commands up to time `at`; by default now. The radio counts as it is now."""
     until = run.now if at is None else at
     commands, weak = commands_since_correct(run, until), weaknesses(run)
+    if reason := run.broken_assumption(since=commands[0].t if commands else 0.0):
+        return Outlook("unpromised", reason)
     if weak:
         needed = _needed(run, commands, by_parts=Promise.PARTITION in weak or Promise.MERGE in weak)
         if (broken := next((promise for promise in needed if promise in weak), None)) is not None:
@@ -54,9 +58,17 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
     last, settle_s = run.recoveries.last, run.protocol.promised.settle_s
     is_calm = not run.simulation.losses.bursts and run.simulation.movement is None
     is_timed = is_calm and len(run.network.ids) <= CHECKED_NODES
-    if is_timed and run.layers and last.t <= until and last.end is None and run.now - last.t > settle_s:
+    is_late = run.now - max(last.t, _postponed_until(run, commands)) > settle_s
+    if is_timed and run.layers and last.t <= until and last.end is None and is_late:
         return Outlook("overdue", f"With default parameters it promises to settle within {settle_s:g} s.")
     return Outlook("promised")
+
+
+def _postponed_until(run: RunState, commands: list[Command]) -> float:
+    """When the last message or timer that a command has moved is due. The time to settle counts from then."""
+    timers = {(c.node, c.timer): c.t + c.in_s for c in commands if isinstance(c, SetTimer)}
+    messages = [copy.due for copy in run.simulation.sim.delayed]
+    return max([run.simulation.interventions.released_s, *messages, *timers.values()])
 
 
 def _outside_promises(run: RunState) -> str:

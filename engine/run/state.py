@@ -6,6 +6,7 @@ from math import inf
 
 from engine.commands.command import Command
 from engine.commands.reschedule import Reschedule
+from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
 from engine.registry import BUILT_IN, warnings
 from engine.run import views
@@ -165,13 +166,21 @@ class RunState:
         of_network = views.warnings(self.simulation, fixed_depth=not self._setup.automatic_depth)
         removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
         of_document = removed + document_warnings(self.scenario, self.protocol, self.now)
-        return (
-            of_document
-            + warnings(self.protocol, self.params)
-            + self.sizes.warnings()
-            + of_network
-            + self._without_effect()
-        )
+        of_parameters = warnings(self.protocol, self.params) + self.sizes.warnings()
+        of_order = [broken] if (broken := self.broken_assumption()) else []
+        return of_document + of_parameters + of_network + of_order + self._without_effect()
+
+    def broken_assumption(self, since: float = 0.0) -> str:
+        """What the protocol needs and this run does not provide; empty: nothing. Commands count from time `since` on."""
+        reason = self.protocol.promised.assumptions.get(Assumption.FIFO)
+        if reason is None:
+            return ""
+        needs = f"{self.protocol.title} needs links that keep the order of messages"
+        if self.scenario.radio.reorders:
+            return f"{needs}, but this radio reorders them. {reason}".strip()
+        if self.simulation.has_reordered(since):
+            return f"{needs}, but a command has reordered them. {reason}".strip()
+        return ""
 
     def _without_effect(self) -> list[str]:
         """A warning about the scheduling commands that found no message, which names the first of them."""
