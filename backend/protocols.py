@@ -92,6 +92,7 @@ class Protocol(Declared):
         description="events by which an application asks its node for something"
     )
     has_table: bool = Field(description="whether nodes show a routing table")
+    timers: list[str] = Field(description="the periodic timers, by the names that `set-timer` takes")
     by_content: bool = Field(
         description="whether subscriptions and publications may name attributes in place of a channel"
     )

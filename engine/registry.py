@@ -9,6 +9,7 @@ from os import PathLike
 from pathlib import Path
 from typing import Any
 
+from engine.commands.set_timer import timer_names
 from engine.core.declare import Param, ProtocolSpec, Role, fields
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.profile import Family, Profile
@@ -283,6 +284,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
         "compiled": spec.compiled,
         "services": list(spec.services),
         "has_table": any(layer.table is not None for layer in spec.layers),
+        "timers": timer_names(spec),
         "by_content": spec.by_content,
         "params": [_param(p, "") for p in spec.params]
         + [_param(p, layer.name) for layer in spec.layers for p in layer.params],

@@ -43,6 +43,7 @@ class AdaptedDocument:
             return self._notes[id(event)][1]
         try:
             event.check_protocol(self._spec, "event")
+            event.check_radio(self.radio, "event")
         except ScenarioError as error:
             return self.leave_out(event, error)
         return event

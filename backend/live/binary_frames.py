@@ -25,12 +25,15 @@ MAGIC, VERSION = b"RC", 1
     LEGITIMACY,
     DELIVERIES,
     PLACES,
-) = range(1, 12)
+    RESCHEDULED,
+) = range(1, 13)
 
 Send = tuple[float, float, int, int, int, int, int, int]
 """start, flight, from, to, from_pos, to_pos, publication, kind."""
 Drop = tuple[float, int, int, int, int]
 """t, from, to, kind, reason."""
+Rescheduled = tuple[float, float, int, int, int, int]
+"""old end, new end, from, to, publication, kind."""
 Delivery = tuple[float, int, int]
 """t, node, publication."""
 
@@ -146,10 +149,12 @@ def events(
     lost: Sequence[Drop] = (),
     samples: Sequence[tuple[float, Sequence[int]]] = (),
     delivered: Sequence[Delivery] = (),
+    rescheduled: Sequence[Rescheduled] = (),
 ) -> list[bytes]:
     """The sections about what happened since the last frame; none for what did not happen."""
     found = [
         table(SENDS, "dfIIiiiB", flights) if flights else b"",
+        table(RESCHEDULED, "ddIIiB", rescheduled) if rescheduled else b"",
         table(DROPS, "dIIBB", lost) if lost else b"",
         legitimacy(layers, samples) if samples else b"",
         table(DELIVERIES, "dIi", delivered) if delivered else b"",

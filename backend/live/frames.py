@@ -89,7 +89,14 @@ class Frames:
         sends, drops, left_out = self._flights(batch, shown)
         if not shown:
             self._in_flight.extend(sends)
-        events = binary_frames.events(self._layers, sends, drops, batch.samples, batch.deliveries)
+        rescheduled = [
+            (was, until, v, w, getattr(m, "publication", -1), kind)
+            for _, _, _, until, v, w, kind, m, was in batch.rescheduled[:MAX_SENDS]
+            if kind in self.traffic or kind in shown
+        ]
+        events = binary_frames.events(
+            self._layers, sends, drops, batch.samples, batch.deliveries, rescheduled
+        )
         return self._frame(self.complete, [*self._sections, *events], left_out)
 
     def for_newcomers(self) -> bytes:
@@ -99,9 +106,21 @@ class Frames:
             drawn = set(path)
             flying = [row for row in self._in_flight if row[0] + row[1] >= state.t and row not in drawn]
             samples = self.run.samples[-1:] if self.run is not self._present else []
-            events = binary_frames.events(self._layers, [*path, *flying], samples=samples)
+            events = binary_frames.events(self._layers, self._with_delayed([*path, *flying]), samples=samples)
             self._newcomers = self._frame(True, [*state.full(), *events], 0)
         return self._newcomers
+
+    def _with_delayed(self, rows: list[Send]) -> list[Send]:
+        """These rows, with the traffic that commands have delayed in flight until it is due."""
+        delayed: list[Send] = []
+        for due, _, v, w, kind, m, *_ in self.run.simulation.sim.delayed[:MAX_SENDS]:
+            if kind in self.traffic:
+                (row,) = self._rows(self.run.now, 0.0, v, w, kind, m)
+                if sent := next((other for other in reversed(rows) if other[2:] == row[2:]), None):
+                    rows.remove(sent)
+                start = (sent or row)[0]
+                delayed.append((start, due - start, *row[2:]))
+        return sorted([*rows, *delayed], key=lambda row: row[0]) if delayed else rows
 
     def _latest_path(self) -> list[Send]:
         """The messages that carried the latest publication so far; none where the radio decides how long they take."""

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from backend.live import event_log
 from backend.live.binary_frames import Delivery
 from backend.live.messages import MAX_LINES, Line
-from engine.core.trace import AIRBORNE, COMMAND, DELIVER, DROP, FILTERED, RECV, SEND, Record
+from engine.core.trace import AIRBORNE, COMMAND, DELIVER, DROP, FILTERED, RECV, RESCHEDULE, SEND, Record
 from engine.run.run import Run
 
 TRAFFIC = ("publication", "subscription")
@@ -27,6 +27,7 @@ class TraceBatch:
     records: list[Record] = field(default_factory=list)
     traffic: list[Record] = field(default_factory=list)
     deliveries: list[Delivery] = field(default_factory=list)
+    rescheduled: list[Record] = field(default_factory=list)
     commands: list[int] = field(default_factory=list)
     samples: list[tuple[float, tuple[int, ...]]] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
@@ -66,6 +67,8 @@ class TraceReader:
                 batch.deliveries.append((record[1], record[3], record[5]))
             elif code == COMMAND:
                 batch.commands.append(record[2])
+            elif code == RESCHEDULE:
+                batch.rescheduled.append(record)
         samples = self.run.samples
         batch.samples = [(t, tuple(wrong)) for t, wrong in samples[self._sampled :]]
         self._sampled = len(samples)

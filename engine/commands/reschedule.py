@@ -14,7 +14,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import Duration, Name, NodeId, WholeNumber
 from engine.radios.radio import Radio
 
-_SUBJECT = "{message} from {from} to {to}"
+_SUBJECT = "{message}[ no. {nth}] from {from} to {to}"
 
 
 class Reschedule(Command):
@@ -59,7 +59,7 @@ class DeliverMessage(Reschedule):
     """A message that is in flight or delayed arrives now."""
 
     title = "Deliver a message"
-    wording = Wording(_SUBJECT, "arrives early", "arrived early", "messages arrive early")
+    wording = Wording(_SUBJECT, "is delivered now", "was delivered early", "messages are delivered now")
     symbol, effect = "move", "change"
 
     do: Literal["deliver-message"]

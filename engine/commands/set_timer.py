@@ -15,7 +15,7 @@ class SetTimer(Command):
     """Moves the next firing of one periodic timer of a node. After that firing, the timer keeps its usual period."""
 
     title = "Set a timer"
-    wording = Wording("timer {timer} of {node}", "is set to {in_s}", "was set to {in_s}", "timers are set")
+    wording = Wording("the {timer} timer of {node}", "is set to fire in {in_s}", "was set", "timers are set")
     symbol, effect = "halt", "change"
     covered_by = ()
     reshapes = True

@@ -26,23 +26,20 @@ from engine.core.underlay import access_slot
 
 def in_flight(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
     """The messages that are in flight or delayed on the hop from v to w, the oldest first."""
-    found = [copy for copy in sim.delayed if (copy.sender, copy.receiver) == (v, w)]
-    for t, seq, sender, j, kind, m in (*sim.frames_in_flight, *_under_scheduler(sim).values()):
-        if sender == v and w in _receivers(sim, v, j):
-            found.append(MessageCopy(t, seq, v, w, kind, m, is_access=j < NONE))
-    return sorted(found, key=lambda copy: copy.seq)
+    delayed = [copy for copy in sim.delayed if (copy.sender, copy.receiver) == (v, w)]
+    return sorted([*delayed, *_not_delayed(sim, v, w)], key=lambda copy: copy.seq)
 
 
 def reschedule(sim: Simulator, copy: MessageCopy, due: float) -> None:
     """Let a copy from `in_flight` arrive at time `due`, which is not in the past. Infinity drops it."""
     _withdraw(sim, copy)
+    was, seq, v, w, kind, m, *_ = copy
+    if sim.traced[kind]:
+        sim.trace.append((RESCHEDULE, sim.now, seq, sim.now if due == inf else due, v, w, kind, m, was))
     if due == inf:
-        sim.record_drop(sim.now, copy.seq, copy.sender, copy.kind, copy.receiver, BY_COMMAND)
-        return
-    insort(sim.delayed, copy._replace(due=due))
-    if sim.traced[copy.kind]:
-        hop = copy.sender, copy.receiver
-        sim.trace.append((RESCHEDULE, sim.now, copy.seq, due, *hop, copy.kind, copy.message))
+        sim.record_drop(sim.now, seq, v, kind, w, BY_COMMAND)
+    else:
+        insort(sim.delayed, copy._replace(due=due))
 
 
 def release(sim: Simulator) -> bool:
@@ -57,7 +54,7 @@ def release(sim: Simulator) -> bool:
         if seq not in sim.split:
             sim.return_message(v, len(sim.peers[v]) - 1, kind, m)
         return False
-    overtakes = any(other.seq < seq and other not in sim.delayed for other in in_flight(sim, v, w))
+    overtakes = any(other.seq < seq for other in _not_delayed(sim, v, w))
     slot = access_slot(w) if is_access else sim.peers[v].index(w)
     sim.frames_in_flight.appendleft((sim.now, seq, v, slot, kind, m))
     return overtaken or overtakes
@@ -68,6 +65,15 @@ def set_timer(sim: Simulator, v: int, timer: int, due: float) -> None:
     others = [event for event in sim.event_queue if event[2:5] != (v, TIMER, timer)]
     sim.event_queue.replace([*others, (due, sim.seq, v, TIMER, timer, None)])
     sim.seq += 1
+
+
+def _not_delayed(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
+    """The messages on the hop from v to w that the radio still carries."""
+    return [
+        MessageCopy(t, seq, v, w, kind, m, is_access=j < NONE)
+        for t, seq, sender, j, kind, m in (*sim.frames_in_flight, *_under_scheduler(sim).values())
+        if sender == v and w in _receivers(sim, v, j)
+    ]
 
 
 def _receivers(sim: Simulator, v: int, j: int) -> list[int]:

@@ -10,8 +10,8 @@ Records are plain tuples, the code first (times in virtual seconds, nodes as ind
     (AIRBORNE, t, seq, until, v, to, kind, message)   the frame is on the air now; only under a real radio or an unfair
                                                    scheduler, and not part of the digest
     (ROUTE, t, cause, v, publication)              a node knows how to reach subscriber v; not part of the digest
-    (RESCHEDULE, t, seq, until, v, to, kind, message)   a command lets this receiver's copy arrive at `until`; not part of
-                                                   the digest
+    (RESCHEDULE, t, seq, until, v, to, kind, message, was)   a command ends the flight of this receiver's copy at `until`
+                                                   instead of `was`; not part of the digest
 
 The digest is a hash over all records in order, whether they are kept or not. Each record adds a few whole numbers, the
 words. Every `CHUNK` of them is hashed together with the previous value, so the state of the digest is plain data.
@@ -89,7 +89,7 @@ def as_json(record: Record, ids: list[str], names: list[str]) -> dict[str, Any]:
         _, _, cause, v, publication = record
         return {"t": t, "do": "route", "cause": cause, "node": ids[v], "publication": publication}
     if code in (AIRBORNE, RESCHEDULE):
-        _, _, seq, until, v, to, kind, _ = record
+        _, _, seq, until, v, to, kind = record[:7]
         sent = {"from": ids[v], "to": ids[to] if to >= 0 else None, "message": names[kind]}
         do = "on-air" if code == AIRBORNE else "reschedule"
         return {"t": t, "do": do, "seq": seq, "until": round(until, 9), **sent}

@@ -25,6 +25,7 @@ class Frame:
     places: list[tuple[float, float]] | None = None
     sends: list[tuple[Any, ...]] = field(default_factory=list)
     drops: list[tuple[Any, ...]] = field(default_factory=list)
+    rescheduled: list[tuple[Any, ...]] = field(default_factory=list)
     samples: list[tuple[float, tuple[int, ...]]] = field(default_factory=list)
     deliveries: list[tuple[Any, ...]] = field(default_factory=list)
 
@@ -94,6 +95,8 @@ def _section(frame: Frame, tag: int, id: int, k: int, read: Reader) -> None:
     elif tag == 11:
         assert k == frame.n
         frame.places = list(zip(take("f", k), take("f", k), strict=True))
+    elif tag == 12:
+        frame.rescheduled = list(zip(*(take(code, k) for code in "ddIIiB"), strict=True))
     else:
         raise AssertionError(f"section {tag} is not in the document")
 

@@ -36,7 +36,7 @@ LOOK_BACK_S = 8.0
 SETTLE_S = 0.1
 MOST_EVENTS = 300_000
 """Engine events that a replay plays; what happens after them is not told."""
-CAN_BE_SAVED = ("loss", "fading", "collision", "busy", "dead-link")
+CAN_BE_SAVED = ("loss", "fading", "collision", "busy", "dead-link", "command")
 
 
 @dataclass

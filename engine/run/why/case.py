@@ -20,6 +20,7 @@ LOST = {
     "dead-link": "The link had failed.",
     "dead-node": "{to} was off.",
     "filtered": "{to} did not accept {node} as a neighbour.",
+    "command": "The command drop-message dropped it at {end:g} s.",
 }
 
 
@@ -100,4 +101,4 @@ def lost(case: Case, v: int, k: int, entry: tuple[Look, int] | None = None) -> R
 def how_lost(case: Case, hop: Hop) -> str:
     """Where and why a hop was lost, in words."""
     node, to = case.names[hop.node], case.names[hop.to]
-    return f"{node} sent it to {to}. {LOST[hop.outcome].format(node=node, to=to)}"
+    return f"{node} sent it to {to}. {LOST[hop.outcome].format(node=node, to=to, end=hop.end)}"

@@ -115,6 +115,10 @@ def on_its_way(case: Case, v: int) -> Reason | None:
     if case.waiting.get(v) is not DeliveryState.ON_ITS_WAY:
         return None
     text = "Messages are still on their way." if case.story.under_way() else "A node may still send it on."
+    delayed = [hop for hop in case.story.hops if hop.due is not None]
+    if hop := min(delayed, key=lambda hop: hop.to != v, default=None):
+        ends = f"from {case.names[hop.node]} to {case.names[hop.to]}"
+        text = f"The command delay-message holds back the message {ends} until {hop.due:g} s."
     return Reason("on-its-way", f"It has not reached {case.names[v]} yet.", text)
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from engine.core.declare import NONE
-from engine.core.trace import DELIVER, DROP, REASONS, RECV, SEND, Record
+from engine.core.trace import DELIVER, DROP, REASONS, RECV, RESCHEDULE, SEND, Record
 
 DELIVERED, DUPLICATE, PASSED_ON, IGNORED = "delivered", "duplicate", "passed-on", "ignored"
 ON_ITS_WAY = "on-its-way"
@@ -18,7 +18,7 @@ class Hop:
     `outcome`: delivered to the receiver's application, duplicate (delivered there before), passed-on, ignored, on-its-way,
     or why it was lost (`engine.core.trace.REASONS`). `parent`: the hop that brought the publication to the sender, by its
     place in the story; NONE at the publisher. `cause`: the event in which the sender sent it. `to`: NONE for a broadcast
-    that is on its way.
+    that is on its way. `due`: when a message that a command has delayed will arrive.
     """
 
     seq: int
@@ -30,6 +30,7 @@ class Hop:
     message: Any
     end: float | None = None
     outcome: str = ON_ITS_WAY
+    due: float | None = None
 
     @property
     def lost(self) -> bool:
@@ -73,6 +74,7 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
     received = story.received
     first: dict[int, int] = {}  # node: the hop that brought it the publication first
     waiting: dict[int, Record] = {}  # frames that nobody has received or missed yet
+    delayed: dict[tuple[int, int], float] = {}  # by sequence number and receiver: when the copy is due
 
     def parent(cause: int, v: int) -> int:
         return received.get((cause, v), NONE if number is None else first.get(v, NONE))
@@ -94,12 +96,18 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
         elif code == RECV and record[2] in sent:
             _, t, seq, w, _, _ = record
             waiting.pop(seq, None)
+            delayed.pop((seq, w), None)
             received[seq, w] = hop = add(sent[seq], w, t, IGNORED)
             first.setdefault(w, hop)
         elif code == DROP and record[2] in sent:
             _, t, seq, w, _, _, reason = record
             waiting.pop(seq, None)
+            delayed.pop((seq, w), None)
             add(sent[seq], w, t, REASONS[reason])
+        elif code == RESCHEDULE and record[2] in sent:
+            _, _, seq, until, _, w = record[:6]
+            waiting.pop(seq, None)
+            delayed[seq, w] = until
         elif code == DELIVER and record[5] == number:
             _, t, cause, v, _, _ = record
             hop = parent(cause, v)
@@ -110,4 +118,6 @@ def read(records: Iterable[Record], kinds: Collection[int], number: int | None) 
                 story.arrivals[v] = hop
     for record in waiting.values():
         add(record, record[5], None, ON_ITS_WAY)
+    for (seq, w), due in delayed.items():
+        story.hops[add(sent[seq], w, None, ON_ITS_WAY)].due = due
     return story

@@ -31,6 +31,21 @@ describe('a command', () => {
     ],
     [{ do: 'subscribe', node: 'a', channel: 'x' }, 'A subscribed to x', 'A subscribes to x'],
     [{ do: 'restore-all' }, 'every link worked again', 'every link works again'],
+    [
+      { do: 'delay-message', from: 'a', to: 'b', message: 'SUB', nth: 1, by_s: 0.1 + 0.2 },
+      'SUB from A to B was delayed by 0.3 s',
+      'SUB from A to B is delayed by 0.3 s',
+    ],
+    [
+      { do: 'drop-message', from: 'a', to: 'b', message: 'PUB', nth: 2 },
+      'PUB no. 2 from A to B was dropped',
+      'PUB no. 2 from A to B is dropped',
+    ],
+    [
+      { do: 'set-timer', node: 'a', timer: 'hello', in_s: 0 },
+      'the hello timer of A was set',
+      'the hello timer of A is set to fire in 0 s',
+    ],
   ])('%o is a sentence', (event, past, present) => {
     const said = sentenceOf(event, name)
     expect(`${said.subject} ${said.past}`).toBe(past)
@@ -54,6 +69,7 @@ describe('an event fits a protocol', () => {
     services: ['publish'],
     layers: [{ name: 'token', title: 'Token', summary: '', fields: [{ name: 'value' }] }],
     messages: [{ name: 'TOKEN' }],
+    timers: ['tell'],
   } as unknown as Protocol
 
   it.each<[ScenarioEvent, boolean]>([
@@ -67,6 +83,8 @@ describe('an event fits a protocol', () => {
     [{ do: 'corrupt', layer: 'pubsub' }, false],
     [{ do: 'inject', message: 'TOKEN' }, true],
     [{ do: 'inject', message: 'PUB' }, false],
+    [{ do: 'set-timer', timer: 'tell' }, true],
+    [{ do: 'set-timer', timer: 'clean' }, false],
   ])('%j: %s', (event, is) => expect(fits(event, protocol)).toBe(is))
 })
 

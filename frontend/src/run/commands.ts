@@ -56,6 +56,7 @@ function valueOf(event: ScenarioEvent, field: string, name: Name): string | null
   switch (field) {
     case 'node':
       return value === '*' ? 'every node' : name(String(value))
+    case 'from':
     case 'to':
       return name(String(value))
     case 'nodes':
@@ -69,8 +70,13 @@ function valueOf(event: ScenarioEvent, field: string, name: Name): string | null
       return percent(Number(value))
     case 'content':
       return inWords(event)
+    case 'nth':
+      return value === 1 ? null : String(value)
     case 'duration_s':
       return `${Number(value)} s`
+    case 'by_s':
+    case 'in_s':
+      return `${Number(Number(value).toPrecision(6))} s`
     default:
       return String(value)
   }
@@ -112,16 +118,17 @@ export function eventTitle(event: ScenarioEvent, name: Name): string {
 export const effectOf = (event: ScenarioEvent): Effect =>
   event.loss === 0 ? 'repair' : COMMANDS[event.do].effect
 
-/** Whether an event means anything to this protocol: a service it offers, a layer and a message it has. */
+/** Whether an event means anything to this protocol: a service it offers, a layer, message and timer it has. */
 export function fits(event: ScenarioEvent, protocol: Protocol | null): boolean {
   if (!protocol) return true
-  const { layer, field, message } = event
+  const { layer, field, message, timer } = event
   const found = protocol.layers.find((l) => l.name === layer)
   return (
     (!COMMANDS[event.do].service || protocol.services.some((service) => service === event.do)) &&
     (layer === undefined || layer === '*' || found !== undefined) &&
     (field === undefined || found?.fields.some((f) => f.name === field) === true) &&
     (event.fault !== 'wrong-table' || protocol.has_table) &&
+    (timer === undefined || protocol.timers.includes(timer)) &&
     (message === undefined || protocol.messages.some((m) => m.name === message))
   )
 }

@@ -288,3 +288,33 @@ describe('curves', () => {
     expect(curves.since).toEqual([null])
   })
 })
+
+describe('rescheduled messages', () => {
+  /** Three equal messages from a to b, sent at 1, 1.1 and 1.2 s. Each takes 0.3 s. */
+  const sends = section(7, 0, 3, [
+    ['f64', [1, 1.1, 1.2]],
+    ['f32', [0.3, 0.3, 0.3]],
+    ['u32', [0, 0, 0, 1, 1, 1]],
+    ['i32', Array<number>(9).fill(-1)],
+    ['u8', [2, 2, 2]],
+  ])
+
+  it('change the flight that was meant, and no other', () => {
+    const m = model()
+    const delayFirstAndDropSecond = section(12, 0, 2, [
+      ['f64', [1.3, 1.4, 5, 1.25]],
+      ['u32', [0, 0, 1, 1]],
+      ['i32', [-1, -1]],
+      ['u8', [2, 2]],
+    ])
+    const drop = section(8, 0, 1, [
+      ['f64', [1.25]],
+      ['u32', [0, 1]],
+      ['u8', [2, 7]],
+    ])
+    apply(decode(frame({ t: 1.25 }, sends, delayFirstAndDropSecond, drop)), m)
+    expect([...m.flights.flight.subarray(0, 3)]).toEqual([4, 0.15, 0.3].map(Math.fround))
+    expect([...m.flights.lost.subarray(0, 3)]).toEqual([0, 1, 0])
+    expect(m.flights.longestDelayed).toBe(4)
+  })
+})

@@ -5,7 +5,7 @@
  * connection restarts with a full frame. Columns are views of the received bytes: every payload is aligned, and
  * both ends are little-endian.
  */
-import { clearFlights, columnOf, originOf, pushFlight, pushLoss, pushSample } from './model'
+import { clearFlights, columnOf, originOf, pushFlight, pushLoss, pushSample, reschedule } from './model'
 import type { Curves, Flights, Places, State, World } from './model'
 import { FRAME, HEADER_BYTES, SECTION, SECTION_HEADER_BYTES, WIRE_VERSION } from '../wire/messages.gen'
 
@@ -20,7 +20,10 @@ interface Changes<T> {
   value: T
 }
 
-export type Sends = Omit<Flights, 'capacity' | 'head' | 'size' | 'lost' | 'losses' | 'origins'>
+export type Sends = Omit<
+  Flights,
+  'capacity' | 'head' | 'size' | 'lost' | 'losses' | 'origins' | 'longestDelayed'
+>
 
 export interface Frame {
   full: boolean
@@ -33,6 +36,8 @@ export interface Frame {
   links: Changes<Uint8Array> | null
   positions: (Changes<Int32Array> & { start: Uint32Array }) | null
   sends: Sends | null
+  rescheduled:
+    ({ was: Float64Array; end: Float64Array } & Pick<Sends, 'from' | 'to' | 'publication' | 'kind'>) | null
   drops: { t: Float64Array; from: Uint32Array; to: Uint32Array; kind: Uint8Array; reason: Uint8Array } | null
   samples: { layers: number; t: Float64Array; wrong: Int32Array } | null
   deliveries: { t: Float64Array; node: Uint32Array; publication: Int32Array } | null
@@ -110,6 +115,7 @@ export function decode(buffer: ArrayBuffer): Frame {
     links: null,
     positions: null,
     sends: null,
+    rescheduled: null,
     drops: null,
     samples: null,
     deliveries: null,
@@ -167,6 +173,13 @@ function section(frame: Frame, tag: number, id: number, k: number, read: Reader)
       const [from, to] = [below(read.u32(k), n, 'node'), below(read.u32(k), n, 'node')]
       const [fromPos, toPos, publication] = [read.i32(k), read.i32(k), read.i32(k)]
       frame.sends = { start, flight, from, to, fromPos, toPos, publication, kind: read.u8(k) }
+      return
+    }
+    case SECTION.RESCHEDULED: {
+      const [was, end] = [read.f64(k), read.f64(k)]
+      finite(end)
+      const [from, to] = [below(read.u32(k), n, 'node'), below(read.u32(k), n, 'node')]
+      frame.rescheduled = { was, end, from, to, publication: read.i32(k), kind: read.u8(k) }
       return
     }
     case SECTION.DROPS: {
@@ -238,6 +251,13 @@ export function apply(frame: Frame, model: Model): void {
   if (frame.places) state.places = frame.places
   if (frame.positions) applyPositions(state, world.n, frame.positions)
   if (frame.sends) applySends(model.flights, frame.sends, model.columns.includes('home'))
+  if (frame.rescheduled) {
+    const { was, end, from, to, publication, kind } = frame.rescheduled
+    for (let i = 0; i < was.length; i++) {
+      const hop = { from: from[i]!, to: to[i]!, publication: publication[i]!, kind: kind[i]! }
+      reschedule(model.flights, hop, was[i]!, end[i]!)
+    }
+  }
   if (frame.drops) {
     const { t, from, to, kind, reason } = frame.drops
     for (let i = 0; i < t.length; i++)

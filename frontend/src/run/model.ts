@@ -112,6 +112,8 @@ export interface Flights {
   losses: Losses
   /** Who sent the messages that others pass on, by message and where it is. */
   origins: Map<string, number>
+  /** The longest flight that a command has caused, virtual s. */
+  longestDelayed: number
 }
 
 /** The latest losses, also in a ring buffer. They are drawn at `node`, or at its ring position `pos`. */
@@ -224,6 +226,7 @@ export function createFlights(capacity: number): Flights {
     lost: new Uint8Array(capacity),
     losses: createLosses(Math.max(1, capacity >> 2)),
     origins: new Map(),
+    longestDelayed: 0,
   }
 }
 
@@ -289,20 +292,50 @@ export function flightSlot(f: Pick<Flights, 'head' | 'size' | 'capacity'>, i: nu
   return (f.head - f.size + i + f.capacity) % f.capacity
 }
 
+/** Whether a flight ends at `t`, within the precision of its 32-bit duration. */
+const endsAt = (f: Flights, k: number, t: number): boolean =>
+  Math.abs(f.start[k]! + f.flight[k]! - t) <= 1e-9 + 1e-6 * f.flight[k]!
+
+/** Moves the end of a flight from `was` to `end`, because a command has delivered, delayed or dropped the message. */
+export function reschedule(
+  f: Flights,
+  hop: { from: number; to: number; publication: number; kind: number },
+  was: number,
+  end: number,
+): void {
+  for (let i = f.size - 1; i >= 0; i--) {
+    const k = flightSlot(f, i)
+    if (f.from[k] !== hop.from || f.to[k] !== hop.to || f.kind[k] !== hop.kind || f.lost[k]) continue
+    if (f.publication[k] !== hop.publication || !endsAt(f, k, was)) continue
+    f.flight[k] = Math.max(0, end - f.start[k]!)
+    f.longestDelayed = Math.max(f.longestDelayed, f.flight[k]!)
+    return
+  }
+}
+
 /** How long a sender waits for an acknowledgement before it reports a loss, virtual s. */
 const UNANSWERED = 0.05
 
 /**
- * Marks the latest message of this kind from `from` to `to` that was in the air at `t` as lost.
+ * Marks the latest message of this kind from `from` to `to` that was in the air at `t` as lost. With `exact`, its
+ * flight must end at `t`.
  *
  * Returns its slot, or -1 when the buffer no longer holds it (or it was never streamed).
  */
-export function markLost(f: Flights, t: number, from: number, to: number, kind: number): number {
+export function markLost(
+  f: Flights,
+  t: number,
+  from: number,
+  to: number,
+  kind: number,
+  exact = false,
+): number {
   for (let i = f.size - 1; i >= 0; i--) {
     const k = flightSlot(f, i)
     if (f.from[k] !== from || f.to[k] !== to || f.kind[k] !== kind || f.lost[k]) continue
     const start = f.start[k] ?? 0
     if (start > t + 1e-9 || start + (f.flight[k] ?? 0) < t - UNANSWERED) continue
+    if (exact && !endsAt(f, k, t)) continue
     f.lost[k] = 1
     return k
   }
@@ -311,6 +344,7 @@ export function markLost(f: Flights, t: number, from: number, to: number, kind: 
 
 /** The sender gave up before it sent the frame, so the loss is drawn at the sender. */
 const BUSY = DROP_REASONS.indexOf('busy')
+const BY_COMMAND = DROP_REASONS.indexOf('command')
 
 /** Adds a loss, and marks the message in flight as lost. */
 export function pushLoss(
@@ -321,7 +355,7 @@ export function pushLoss(
   kind: number,
   reason: number,
 ): void {
-  const slot = markLost(f, t, from, to, kind)
+  const slot = markLost(f, t, from, to, kind, reason === BY_COMMAND)
   const l = f.losses
   const k = l.head
   const before = (k - 1 + l.capacity) % l.capacity
@@ -340,7 +374,7 @@ export function pushLoss(
 
 /** Removes all messages, for instance after a reset. */
 export function clearFlights(f: Flights): void {
-  f.head = f.size = f.losses.head = f.losses.size = 0
+  f.head = f.size = f.losses.head = f.losses.size = f.longestDelayed = 0
   f.origins.clear()
 }
 

@@ -36,6 +36,10 @@ export interface ScenarioEvent {
   to?: string
   from?: string
   message?: string
+  nth?: number
+  by_s?: number
+  timer?: string
+  in_s?: number
   text?: string
   fault?: 'one-way-link' | 'silent-node' | 'wrong-table'
   where?: string[]

@@ -43,4 +43,13 @@ export type Glyph =
 export type Loss = 'loss' | 'fading' | 'collision' | 'busy' | 'dead-end'
 
 /** Symbols in the order of DROP_REASONS. */
-export const LOSSES: readonly Loss[] = ['loss', 'dead-end', 'dead-end', 'loss', 'fading', 'collision', 'busy']
+export const LOSSES: readonly Loss[] = [
+  'loss',
+  'dead-end',
+  'dead-end',
+  'loss',
+  'fading',
+  'collision',
+  'busy',
+  'loss',
+]

@@ -67,7 +67,7 @@
     [
       'Lost messages',
       lossReasons
-        .filter(({ reason }) => reason !== 'filtered' && reason !== 'dead-link')
+        .filter(({ reason }) => !['filtered', 'dead-link', 'command'].includes(reason))
         .map(({ glyph, text }) => [glyph, text]),
     ],
   ])

@@ -1139,6 +1139,8 @@ export interface Protocol {
   services: ('subscribe' | 'unsubscribe' | 'publish')[];
   /** whether nodes show a routing table */
   has_table: boolean;
+  /** the periodic timers, by the names that `set-timer` takes */
+  timers: string[];
   /** whether subscriptions and publications may name attributes in place of a channel */
   by_content: boolean;
   /** bottom up */
@@ -1393,7 +1395,7 @@ export interface RunState {
   /** why the run cannot continue from here; empty: it can */
   stopped: string;
   hunt: Hunt | null;
-  /** warnings about unexpected effects of the parameters, in general or on this network */
+  /** warnings about unexpected effects of the parameters, the radio and the commands */
   warnings: string[];
 }
 
@@ -2060,6 +2062,7 @@ export const SECTION = {
   LEGITIMACY: 9,
   DELIVERIES: 10,
   PLACES: 11,
+  RESCHEDULED: 12,
 } as const;
 export const CLOSE = {
   GOING_AWAY: 1001,

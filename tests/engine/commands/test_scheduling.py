@@ -1,21 +1,25 @@
 """Commands that deliver, delay or drop one message, and that set a timer. Expected times follow from the radio's delay."""
 
 import json
+from dataclasses import replace
 
 import pytest
 
+import ringcast
 from engine.commands.set_timer import timer_names
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, RECV, SEND, as_json
+from engine.protocols.flooding import FLOODING, Pub
 from engine.radios.ideal import ORDERS
 from engine.registry import protocols
 from engine.run import views
 from engine.run.delivery_states import DeliveryState, is_final, states
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.why.answer import why
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import Shared, decode, encode
-from tests.engine.support import document_of, play, publish, subscribe
+from tests.engine.support import document_of, play, publish, slow_unless, subscribe
 
 STAR = {"kind": "explicit", "nodes": [{"id": node} for node in "ABCDE"], "links": [["B", w] for w in "CDE"]}
 """B is the centre, and A has no link, so that a link to A renumbers all slots of B."""
@@ -116,6 +120,7 @@ def test_the_trace_shows_what_the_commands_did():
     common = {"seq": seq, "from": "B", "message": "PUB"}
     assert [line for line in lines if line.get("seq") == seq][1:] == [
         {"t": 10.125, "do": "reschedule", "until": 12.25, "to": "C", **common},
+        {"t": 10.125, "do": "reschedule", "until": 10.125, "to": "D", **common},
         {"t": 10.125, "do": "drop", "node": "D", "reason": "command", **common},
         {"t": 10.25, "do": "receive", "node": "E", **common},
         {"t": 12.25, "do": "receive", "node": "C", **common},
@@ -214,3 +219,34 @@ def test_refusals(event, radio, path, problem):
         run.command(event)
     assert live.value.path.endswith(path)
     assert len(run.scenario.events) == 4
+
+
+def why_not(document, until):
+    run = play(document, until)
+    answer = why(lambda _: Run(run.scenario, trace="none", judged=False), run.publications[0], run.now)
+    return {run.network.ids[v]: (reason.kind, reason.text) for v, reason in answer.reasons.items()}
+
+
+def test_why_names_the_command():
+    assert why_not(flood(act("delay", by_s=2), act("drop", 11)), 20) == {
+        "C": ("lost", "B sent it to C. The command drop-message dropped it at 11 s.")
+    }
+    assert why_not(flood(act("delay", by_s=2)), 12) == {
+        "C": ("on-its-way", "The command delay-message holds back the message from B to C until 12.25 s.")
+    }
+
+
+@pytest.mark.parametrize("engine", ["interpreted", slow_unless(False, "compiled")])
+def test_a_lost_copy_of_a_broadcast_is_not_returned_to_its_sender(engine, own_registry):
+    """Here a PUB that comes back is delivered to its sender."""
+    (*below, layer) = FLOODING.layers
+    ringcast.register(
+        replace(FLOODING, name="returning", layers=(*below, replace(layer, back={Pub: on_back})))
+    )
+    cuts = [{"t": 10.2, "do": "fail-link", "link": ["B", node]} for node in "CD"]
+    run = play(flood(act("delay", by_s=2), *cuts) | {"protocol": {"name": "returning"}}, engine=engine)
+    assert arrivals(run) == {"E": 10.25}
+
+
+def on_back(st, net, v, j, m):
+    net.deliver(v, m.channel, m.publication)

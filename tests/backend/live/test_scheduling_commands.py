@@ -1,0 +1,41 @@
+"""Scheduling commands in a live session: what viewers are sent, and seeking and undoing past them."""
+
+from tests.backend.decode import Frame
+from tests.backend.live.test_past import ask, moment, play_to, shown
+from tests.backend.support import kind
+from tests.engine.commands.test_scheduling import flood
+
+B, C, D = 1, 2, 3
+PUB = {"from": "B", "message": "PUB"}
+
+
+def test_viewers_see_the_changed_flights_also_after_a_seek(server):
+    with server.viewer(server.create(**flood())) as viewer:
+        before = play_to(viewer, 10.125)
+        viewer.command(1, do="delay-message", to="C", by_s=2, **PUB)
+        viewer.command(2, do="drop-message", to="D", **PUB)
+        waiting = play_to(viewer, 11)
+        frames = viewer.frames()
+        changed = [row for frame in frames for row in frame.rescheduled]
+        assert changed == [(10.25, 12.25, B, C, 1, 0), (10.25, 10.125, B, D, 1, 0)]
+        assert [row for frame in frames for row in frame.drops] == [(10.125, B, D, 0, 7)]
+        end = play_to(viewer, 14)
+
+        viewer.send(type="seek", t=11)
+        viewer.until(lambda m: kind(m) == "run" and m["t"] == 11 and m["replaying"] is None)
+        picture = viewer.until(lambda m: isinstance(m, Frame) and m.kind == 1 and m.t == 11)
+        assert [send[:2] for send in picture.sends if send[2:4] == (B, C)] == [(10, 2.25)]
+        assert moment(viewer.all("run")[-1]) == moment(waiting)
+        viewer.send(type="seek", t=14)
+        assert moment(shown(viewer, 14)) == moment(end)
+
+        ask(viewer, "undo", 3)
+        assert moment(ask(viewer, "undo", 4)) == moment(before)
+
+
+def test_a_warning_appears_when_a_command_of_the_document_finds_no_message(server):
+    document = flood({"t": 5, "do": "drop-message", "to": "C", **PUB})
+    with server.viewer(server.create(**document)) as viewer:
+        assert play_to(viewer, 4)["warnings"] == []
+        (warning,) = play_to(viewer, 6)["warnings"]
+        assert "drop-message had no effect" in warning
