@@ -11,6 +11,10 @@ from typing import Any
 from engine.check.case import Case, Event
 from engine.check.networks import NAMES
 
+LONG_SERIES = 60
+"""More publications than this are removed only in blocks or from the end, and keep their pace. A failure that needs so
+many is the overflow of a table, and trying each publication by itself would take minutes."""
+
 
 def shrink(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> Case:
     """The last case for which `still_fails` was true."""
@@ -39,10 +43,18 @@ def shrinking(case: Case, still_fails: Callable[[Case], bool], settle_s: float) 
 
 def _fewer_events(case: Case) -> Iterator[Case]:
     events, size = case.events, len(case.events)
-    while size:
+    is_long = _is_long(case)
+    while size > (len(events) // 16 if is_long else 0):
         for k in reversed(range(0, len(events), size)):
             yield from with_only(case, events[:k] + events[k + size :])
         size //= 2
+    for k in reversed(range(len(events) if is_long else 0)):
+        if events[k]["do"] != "publish" or k == len(events) - 1:
+            yield from with_only(case, events[:k] + events[k + 1 :])
+
+
+def _is_long(case: Case) -> bool:
+    return sum(event["do"] == "publish" for event in case.events) > LONG_SERIES
 
 
 def with_only(case: Case, events: Sequence[Event]) -> Iterator[Case]:
@@ -84,8 +96,10 @@ def _fewer_links(case: Case) -> Iterator[Case]:
 
 
 def _shorter_pauses(case: Case, settle_s: float) -> Iterator[Case]:
-    events = case.events
+    events, is_long = case.events, _is_long(case)
     for k, event in enumerate(events):
+        if is_long and k and event["do"] == events[k - 1]["do"] == "publish":
+            continue
         pause = event["t"] - (events[k - 1]["t"] if k else 0)
         # A fault keeps a moment of its own, so that one can watch it.
         least = 0 if event["do"] == "subscribe" or (k and event["do"] == events[k - 1]["do"]) else 1
