@@ -102,13 +102,13 @@ class Model:
         self.planted = {e["value"] for e in case.events if "value" in e}
         """The values that corruption writes on purpose."""
         self._past = {Promise.QUIET}
+        self._parts: dict[str, str] | None = None
         self.changes = {0.0: self.needs()}
         """By the time of each fault and each change of a subscription: the promises that it takes to settle."""
         self.actions: dict[float, set[str]] = {}
         """By the same times: the commands, other than publications."""
         self.whole = {0.0: True}
         """By the same times: whether all nodes work and are connected afterwards."""
-        self._parts: dict[str, str] | None = None
         if not is_connected(self.routers, self.links) or not set(case.homes) <= set(self.routers):
             raise InvalidCase("the network must be connected at the start")
         for t, events in groupby(case.events, lambda event: event["t"]):
@@ -157,9 +157,10 @@ class Model:
 
     def needs(self) -> frozenset[Promise]:
         """The promises that it takes to deliver now."""
+        part = self.parts()
         present = {
             Promise.NODE_FAILS: bool(self.failed),
-            Promise.PARTITION: not is_connected(self.live_routers(), self.live_links()),
+            Promise.PARTITION: len({part[router] for router in self.live_routers()}) != 1,
         }
         return frozenset(self._past | {promise for promise, holds in present.items() if holds})
 
