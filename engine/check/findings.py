@@ -8,8 +8,9 @@ The judges never excuse anything. They can only make a delivery owed sooner, by 
 """
 
 from bisect import bisect_right
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Set
+from itertools import pairwise
 from math import inf
 from typing import Any
 
@@ -28,6 +29,7 @@ class Findings:
     def __init__(self, spec: ProtocolSpec, promises: Set[Promise], model: Model, seen: Observed) -> None:
         self._spec, self._promises, self._model, self._seen = spec, promises, model, seen
         self._settle_s, self._deliver_s = spec.promised.settle_s, spec.promised.deliver_s
+        self._disturbances = model.faults if Promise.CHURN in promises else self._changes_that_disturb()
         self.owed = 0
         self._arrivals: defaultdict[tuple[int, str], list[float]] = defaultdict(list)
         for t, node, number in seen.deliveries:
@@ -39,10 +41,21 @@ class Findings:
             if publication.needs <= promises and not is_excused:
                 self.failures += self._exactly_once(number, publication)
 
+    def _changes_that_disturb(self) -> list[float]:
+        """All changes; with `single_leaver`, not an unsubscription that is the only change within `settle_s`."""
+        model, times = self._model, list(self._model.changes)
+        ends = [s.end for s in model.subscriptions]
+        return times[:1] + [
+            t
+            for before, t in pairwise(times)
+            if not self._spec.promised.single_leaver
+            or (model.actions[t], ends.count(t)) != ({"unsubscribe"}, 1)
+            or t < before + self._settle_s
+        ]
+
     def _exactly_once(self, number: int, p: Expectation) -> Iterator[Failure]:
         deadline = p.t + self._deliver_s
-        disturbances = self._model.faults if Promise.CHURN in self._promises else self._model.changes
-        last = max(t for t in disturbances if t <= deadline)
+        last = max(t for t in self._disturbances if t <= deadline)
         is_correct = self._is_judged_correct(p.t - CALM_S, deadline)
         since = {s.node: s.begin for s in reversed(p.subscriptions) if s.end > deadline}
         for node, begin in sorted(since.items()):
@@ -96,8 +109,9 @@ class Findings:
             ):
                 during = [(k, p) for k, p in enumerate(model.publications, 1) if cut <= p.t < back]
                 kept = sorted({(k, s.node) for k, p in during if p.needs <= self._promises for s in p.away})
-                if sum(len(p.away) for _, p in during) <= self._spec.promised.stores:
-                    for number, node in kept:
+                counts = Counter(node for _, p in during for node in {s.node for s in p.away})
+                for number, node in kept:
+                    if counts[node] <= self._spec.promised.stores:
                         yield from self._owe(number, node, deadline, ", though it must be stored meanwhile")
 
     def _is_judged_correct(self, begin: float, end: float) -> bool:

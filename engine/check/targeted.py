@@ -4,7 +4,7 @@ A brief case publishes immediately after each of several faults, and ends before
 owed in it, but a message storm, an exception and a delivery without a subscription are failures.
 
 A settled case is examined like any other case. It corrupts variables to plausible values, publishes more than a table
-holds, or publishes for a subscriber that is disconnected.
+holds, lets a single subscriber leave, or publishes for a subscriber that is disconnected.
 """
 
 from collections.abc import Iterator, Sequence
@@ -21,7 +21,7 @@ from engine.core.promises import Promise
 NO_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
 WIDE = 255  # a variable that holds at least this value may hold the number of a publication
 FEWEST, MOST = 256, 4096  # entries of a table that a case overflows
-MOST_STORED = 24  # publications during an outage
+MOST_STORED = 40  # publications during an outage
 
 
 def brief_cases(
@@ -61,6 +61,8 @@ def settled_cases(
         yield story.corrupt_plausibly(numbers=turn % 12 == 0)
     if "publish" in spec.services and number % ROUND == 6:
         yield begin(3, clients=False).overflow()
+    if spec.promised.single_leaver and "unsubscribe" in spec.services and number % 8 == 3:
+        yield begin(min(size_of(number), 6), clients=False).leave()
     if spec.promised.stores and number % 2 == 0:
         can_divide = {Promise.PARTITION, Promise.MERGE} <= set(promises)
         can_leave = Promise.CLIENT_MOVES in promises and not (spec.has_far_messages or trees)
@@ -91,6 +93,7 @@ class _Targeted(Story):
         if fault is not Promise.CORRUPTION or not variables:
             self.step(fault)
             self._publish_at_once()
+            self.publish(16, gap_s=0.5)  # the nodes notice the fault, and disagree for a while
             return self._case()
         top = [layer.name for layer in self.spec.layers[-2:]]
         upper = [variable for variable in variables if variable[0] in top] or variables
@@ -145,6 +148,16 @@ class _Targeted(Story):
         self.publish(min(max([FEWEST, *sizes]), MOST) + 2 * BURST, gap_s=1 / BURST)
         return self._case()
 
+    def leave(self) -> Case:
+        """One subscriber leaves a settled network, and others publish while it is forgotten."""
+        self._subscribe_all()
+        for node in self.dice.shuffled(self.users())[: self.dice.below(len(self.users()) // 2 + 1)]:
+            self.request("unsubscribe", [node], self.filters[0])
+        self.t += self.spec.promised.settle_s
+        self.request("unsubscribe", [s.node for s in self.model.active()], self.filters[0])
+        self.publish(80, gap_s=0.5)
+        return self._case()
+
     def outage(self, *, of_client: bool = False) -> Case:
         """Disconnect a client or a part of the network, publish meanwhile, and connect it again."""
         dice, model = self.dice, self.model
@@ -158,8 +171,8 @@ class _Targeted(Story):
         self.t += self.spec.promised.settle_s + dice.below(4)
         for link in links:
             self.add("fail-link", link=list(link))
-        count = max(1, min(MOST_STORED, self.spec.promised.stores // max(1, len(model.subscriptions))))
         self.t += 0.25
+        count = min(dice.one((6, 16, MOST_STORED)), self.spec.promised.stores)
         self.publish(count, gap_s=dice.one((0.25, 1, 1.5)))
         if of_client and dice.chance(0.6):
             self.add("attach", node=client, to=dice.one([r for r in model.routers if r != links[0][1]]))

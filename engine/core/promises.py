@@ -75,6 +75,7 @@ class Promises:
     subscribe_s: from a new subscription in a settled network until the promises hold again. By default this is `settle_s`.
     stores: how many publications are kept for a disconnected subscriber, and delivered after it has reconnected.
     reconstructed: the weaknesses that come from Ringcast's reconstruction, and not from the published protocol.
+    single_leaver: whether one unsubscription in a settled network skips no other subscriber, even without `churn`.
     """
 
     weaknesses: Mapping[Promise, str] = field(default_factory=dict)
@@ -84,6 +85,7 @@ class Promises:
     subscribe_s: float | None = None
     stores: int = 0
     reconstructed: tuple[Promise, ...] = ()
+    single_leaver: bool = False
 
     @property
     def made(self) -> tuple[Promise, ...]:

@@ -123,7 +123,13 @@ def changes(node):
             yield but(id="min" if node.id == "max" else "max")
         case ast.If() | ast.IfExp():
             yield from (but(test=ast.Constant(value)) for value in (True, False))
-        case ast.Expr(value=ast.Call()) | ast.AugAssign() | ast.Return(value=None) | ast.Continue() | ast.Break():
+        case (
+            ast.Expr(value=ast.Call())
+            | ast.AugAssign()
+            | ast.Return(value=None)
+            | ast.Continue()
+            | ast.Break()
+        ):
             yield ast.Pass()
         case ast.Assign(targets=[target]) if any(isinstance(x, ast.Subscript) for x in ast.walk(target)):
             yield ast.Pass()
@@ -135,7 +141,10 @@ def mutants_of(group, function):
     for argument in tree.body[0].args.args:
         argument.annotation = None
     ast.increment_lineno(tree, function.__code__.co_firstlineno - 1)
-    lines, place = ast.unparse(tree).splitlines(), f"{function.__module__.rpartition('.')[2]}.{function.__name__}"
+    lines, place = (
+        ast.unparse(tree).splitlines(),
+        f"{function.__module__.rpartition('.')[2]}.{function.__name__}",
+    )
     texts, names = {"\n".join(lines)}, Counter()
     for node in ast.walk(tree):
         for change in changes(node):
@@ -220,7 +229,9 @@ def main():
     parser.add_argument("--only", default="", help="a text that the mutant's name or group must contain")
     parser.add_argument("--seconds", type=float, default=float("inf"), help="begin no mutant after this time")
     parser.add_argument("--again", action="store_true", help="forget the verdicts about survivors")
-    parser.add_argument("--unjudged", action="store_true", help="check without judges what a judge has caught")
+    parser.add_argument(
+        "--unjudged", action="store_true", help="check without judges what a judge has caught"
+    )
     args, begin = parser.parse_args(), time.monotonic()
     results = json.loads(args.results.read_text("utf-8")) if args.results.exists() else {}
     for mutant in sample(args.seed, args.each):
