@@ -33,6 +33,7 @@ from engine.layers.records import (
     write_record,
 )
 from engine.layers.spanning_tree import TreeState, is_tree
+from engine.layers.storm_limits import HANDLED, RECENT, is_repeated
 from engine.layers.truth import Truth
 
 
@@ -48,6 +49,7 @@ class Filters(NamedTuple):
     towards: Annotated[Table[int], "records", Slot("link towards it")]
     heard: Annotated[Table[float], "records", Seconds("renewed")]
     waits: Annotated[Column[int], Input("waits for the first tree (only SF)", 0, 1)]
+    handled: Annotated[Table[int], str(RECENT), HANDLED]
 
 
 class Sub(NamedTuple):
@@ -101,6 +103,12 @@ def is_wanted_behind(st: FiltersState, v: int, j: int, event: int) -> bool:
 
 def on_publish(st: FiltersState, net: Net, v: int, j: int, m: Publish) -> None:
     forward(st, net, v, NONE, Pub(m.event, m.publication, 1))
+
+
+def on_pub_once(st: FiltersState, net: Net, v: int, j: int, m: Pub) -> None:
+    """`on_pub`, but an event that comes a second time has no hops left. That happens only while the tree has cycles."""
+    repeated = is_tree(st, v, j) and is_repeated(st.filters.handled[v], m.publication)
+    on_pub(st, net, v, j, Pub(m.event, m.publication, st.env.n) if repeated else m)
 
 
 def on_pub(st: FiltersState, net: Net, v: int, j: int, m: Pub) -> None:

@@ -81,6 +81,7 @@ from engine.layers.records import (
     remove_own,
 )
 from engine.layers.spanning_tree import is_tree
+from engine.layers.storm_limits import HANDLED, RECENT, forget_handled, is_repeated
 from engine.layers.truth import Truth
 
 
@@ -99,6 +100,7 @@ class Leases(NamedTuple):
     advertised_behind: Annotated[Table[int], "node", BEHIND]
     advertised_s: Annotated[Table[float], "node", RENEWED]
     established: Annotated[Table[int], "1", ESTABLISHED]
+    handled: Annotated[Table[int], str(RECENT), HANDLED]
 
 
 class Flood(NamedTuple):
@@ -149,6 +151,7 @@ def spread(st: FiltersState, net: Net, v: int, back: int, m: Sub) -> None:
 def clean(st: FiltersState, net: Net, v: int) -> None:
     """Forget the subscriptions and advertisements that were not renewed."""
     remove_old_records(st.filters, v, net.now(), st.par.forget_s)
+    forget_handled(st.filters.handled[v])
     if st.par.advertisements == 1:
         age_advertisements(st, v, net.now())
 
@@ -177,7 +180,7 @@ def on_flood(st: FiltersState, net: Net, v: int, j: int, m: Flood) -> None:
     if is_tree(st, v, j):
         if is_wanted(st, st.filters, v, m.event):
             net.deliver(v, m.event, m.publication)
-        if m.hops < st.env.n:
+        if m.hops < st.env.n and not is_repeated(st.filters.handled[v], m.publication):
             flood(st, net, v, j, Flood(m.event, m.publication, m.hops + 1))
 
 
@@ -226,7 +229,7 @@ LEASED_FILTERS = Layer(
         Unsubscribe: on_unsubscribe,
         Publish: on_publish,
         Sub: on_sub,
-        Pub: filters.on_pub,
+        Pub: filters.on_pub_once,
         Adv: on_adv,
         Flood: on_flood,
     },

@@ -2,7 +2,7 @@
 
 Source: PSVR §4, Alg. 1 (subscribing), Alg. 2 (publications), Alg. 3 (unsubscriptions). Stabilises: yes.
 Symbols: C_S = wants; RS[c, p] = (ns, heard, spare), printed as (ns, t_s, nstmp); δ_S = lease_s; T_wb = forget_s.
-Deviations, each an erratum of the printed paper:
+Deviations; the first four are errata of the printed paper:
   1. Alg. 1 updates RS for the channels a node subscribes to; it must be for the message's channels, as all nodes route. As
      printed: `update = own-channels`.
   2. Alg. 2 forwards from every own position; it must be from the positions between the position reached and the end point.
@@ -11,6 +11,8 @@ Deviations, each an erratum of the printed paper:
      `update = old-candidates`.
   4. A SUB also carries whether it is on its way down. While a tree is being repaired, nodes disagree about parents, and
      without this SUBs multiply in cycles; with it a SUB climbs, then descends, and ends.
+  5. On a wrong ring the intervals of a PUB's copies can overlap, and on a wrong tree SUBs can still multiply. Nodes
+     limit both, so that no state causes a message storm (engine.layers.storm_limits).
 
 The lease is constant, or follows from the length of the ring (§4.3). The paper gives no formula. With
 `lease_per_position_s`, δ_S is that time for each ring position, rounded to a multiple of `lease_s`, from 1 to 4,096 times.
@@ -51,6 +53,7 @@ from engine.layers.next_subscribers import Pub
 from engine.layers.on_ring import closest
 from engine.layers.on_tree import has_child
 from engine.layers.spanning_tree import from_child, from_parent
+from engine.layers.storm_limits import RELAYED, UNPAID, may_relay, pay, room_between
 from engine.layers.virtual_ring import RingState, in_half, in_open, own
 
 AS_PRINTED, OWN_CHANNELS, OLD_CANDIDATES = 1, 1, 2  # places in the lists of choices
@@ -76,6 +79,8 @@ class PubSub(NamedTuple):
     heard: Annotated[Cube[float], "channel", "pos", Seconds("renewed")]
     spare: Annotated[Cube[int], "channel", "pos", Position("candidate while stale", NONE, NONE)]
     waited: Annotated[Table[int], "1", WAITED]
+    relayed: Annotated[Table[int], "1", RELAYED]
+    unpaid: Annotated[Table[int], "1", UNPAID]
 
 
 class Sub(NamedTuple):
@@ -145,7 +150,8 @@ def on_sub(st: PsvrState, net: Net, v: int, j: int, m: Sub) -> None:
             for i in range(m.size):
                 update_next(st, net, v, c, m.pos[i])
     rest = m.channels & ~st.pubsub.wants[v]
-    if rest != 0 and has_child(st, v):
+    relayed = st.pubsub.relayed[v]
+    if rest != 0 and has_child(st, v) and may_relay(relayed, st.env.n, st.env.channels, st.par.clean_s):
         net.broadcast(v, Sub(st.hood.peer[v][j], 1 if above else 0, rest, m.size, m.pos))
 
 
@@ -174,6 +180,7 @@ def update_next(st: PsvrState, net: Net, v: int, c: int, sp: int) -> None:
 def clean(st: PsvrState, net: Net, v: int) -> None:
     """TIMER_CLEAN: what was not renewed for T_wb gives way to its candidate."""
     rs, now, forget, each = st.pubsub, net.now(), st.par.forget_s * lease_factor(st, v), own(st, v)
+    rs.relayed[v][0], rs.unpaid[v][0] = 0, 0
     table = rs.ns[v]
     for c in range(st.env.channels):
         ns = table[c]
@@ -198,16 +205,21 @@ def on_publish(st: PsvrState, net: Net, v: int, j: int, m: Publish) -> None:
 def on_pub(st: PsvrState, net: Net, v: int, j: int, m: Pub) -> None:
     if st.pubsub.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)
-    # The corrected rule ends by itself.
     most = st.par.hop_limit if st.par.rule == AS_PRINTED else 2 * st.env.n
     if st.ring.length[v] > 0 and m.hops < most:
-        route(st, net, v, m.goal, m.ep, m.channel, m.publication, m.hops)
+        route(st, net, v, m.goal, m.ep, m.channel, m.publication, m.hops, m.from_pos)
 
 
-def route(st: PsvrState, net: Net, v: int, cur: int, ep: int, c: int, publication: int, hops: int) -> None:
-    """handlePub: into every branch that begins between here and the end point and holds a subscriber."""
+def route(
+    st: PsvrState, net: Net, v: int, cur: int, ep: int, c: int, publication: int, hops: int, left: int = NONE
+) -> None:
+    """handlePub: into every branch that begins between here and the end point and holds a subscriber.
+
+    left: the position that the PUB came from; NONE at the publisher.
+    """
     pos, length, count = st.ring.pos[v], st.ring.length[v], len(own(st, v))
     printed = st.par.rule == AS_PRINTED
+    room = room_between(left, ep, st.env.n)
     for k in range(count):
         p, after = pos[k], pos[(k + 1) % count]
         if printed or cur == ep or p == cur or in_open(p, cur, ep, length):  # erratum 2
@@ -215,7 +227,10 @@ def route(st: PsvrState, net: Net, v: int, cur: int, ep: int, c: int, publicatio
             ns = st.pubsub.ns[v][c][k]
             if ns != NONE and in_open(ns, cur if printed else p, new_ep, length):
                 j, goal = closest(st, v, p, ns, length)
-                if j != NONE:
+                sends = j != NONE
+                if sends and not printed:  # deviation 5
+                    sends, room = pay(room, 1 + room_between(p, new_ep, st.env.n), st.pubsub.unpaid[v])
+                if sends:
                     net.unicast(v, j, Pub(p, goal, new_ep, c, publication, hops + 1))
 
 

@@ -23,8 +23,9 @@ circular.
 A publication that was not acknowledged comes back, and goes to the next best neighbour: one that is ahead, but not as far.
 Each attempt covers less of the ring, so attempts end. No subscriber is skipped, because the next subscriber lies beyond all
 these neighbours.
-A node floods a publication if no neighbour is left, if it does not have the position that was meant, or if it is restless
-(its links keep changing).
+A node floods a publication if no neighbour is left, if it does not have the position that was meant, if it is restless (its
+links keep changing), or if its copies keep covering more of the ring than the PUBs that it received. The last condition
+prevents message storms on a wrong ring (engine.layers.storm_limits).
 
 Weaknesses: where links keep changing, publications cost as much as with flooding. A wrong entry that no node notices still
 loses publications.
@@ -62,6 +63,7 @@ from engine.layers.next_subscribers import Pub
 from engine.layers.on_ring import closest
 from engine.layers.repetition import LONGEST, mixed
 from engine.layers.spanning_tree import is_tree
+from engine.layers.storm_limits import UNPAID, pay, room_between
 from engine.layers.virtual_ring import in_open, own
 
 REFRESH = 256  # periods after which steps are told again, since checksums can agree by chance
@@ -82,6 +84,7 @@ class PubSub(NamedTuple):
     seen: Annotated[Table[int], "memory", SEEN]
     seen_at: Annotated[Table[float], "memory", Seconds("seen at")]
     flooded: Annotated[Table[int], "memory", Flag("sent to all neighbours")]
+    unpaid: Annotated[Table[int], "1", UNPAID]
 
 
 class Steps(NamedTuple):
@@ -120,6 +123,7 @@ def on_unsubscribe(st: Psvr2State, net: Net, v: int, j: int, m: Unsubscribe) -> 
 
 def tell_and_check(st: Psvr2State, net: Net, v: int) -> None:
     """Every period: tell what is new. Every `repeat` periods: let the neighbours check what v has from them."""
+    st.pubsub.unpaid[v][0] = 0
     if not takes_turn(st, net, v):
         return
     rs, count = st.pubsub, tell(st, net, v)
@@ -240,7 +244,7 @@ def on_pub(st: Psvr2State, net: Net, v: int, j: int, m: Pub) -> None:
     if m.hops >= 2 * st.env.n:  # only while the ring is being repaired
         return
     if is_on_ring(st, v, m.goal, net.now()) or not flood(st, net, v, m.channel, m.publication, 0):
-        route(st, net, v, m.goal, m.ep, m.channel, m.publication, m.hops)
+        route(st, net, v, m.goal, m.ep, m.channel, m.publication, m.hops, m.from_pos)
 
 
 def is_on_ring(st: Psvr2State, v: int, p: int, now: float) -> bool:
@@ -251,15 +255,25 @@ def is_on_ring(st: Psvr2State, v: int, p: int, now: float) -> bool:
     return False
 
 
-def route(st: Psvr2State, net: Net, v: int, cur: int, ep: int, c: int, publication: int, hops: int) -> None:
-    """handlePub: into every branch that begins between here and the end point and holds a subscriber."""
+def route(
+    st: Psvr2State, net: Net, v: int, cur: int, ep: int, c: int, publication: int, hops: int, left: int = NONE
+) -> None:
+    """handlePub: into every branch that begins between here and the end point and holds a subscriber.
+
+    left: the position that the PUB came from; NONE at the publisher.
+    """
     pos, length, count = st.ring.pos[v], st.ring.length[v], find_exits(st, v)
+    room = room_between(left, ep, st.env.n)
     update_next(st, v, c, count)
     for k in range(count):
         p, after, ns = pos[k], pos[(k + 1) % count], st.pubsub.ns[v][c][k]
         if cur == ep or p == cur or in_open(p, cur, ep, length):
             new_ep = after if p == ep or in_open(after, p, ep, length) else ep
             if ns != NONE and in_open(ns, p, new_ep, length):
+                sends, room = pay(room, 1 + room_between(p, new_ep, st.env.n), st.pubsub.unpaid[v])
+                if not sends:  # the ring is wrong
+                    flood(st, net, v, c, publication, 0)
+                    return
                 j, goal = closest(st, v, p, ns, length)
                 if j == NONE:  # the neighbours' positions are not known yet
                     j, goal = st.pubsub.exit[v][k], (p + 1) % length

@@ -120,6 +120,10 @@ def renew(st: SbState, net: Net, v: int) -> None:
 def clean(st: SbState, net: Net, v: int) -> None:
     if st.par.renewal == LEASES:
         remove_old_records(st.filters, v, net.now(), st.par.forget_s)
+    table = st.filters
+    for i in range(len(table.ended_who[v])):
+        if table.ended_heard[v][i] > net.now():
+            table.ended_who[v][i] = NONE  # a stamp from the future is a fault, and would block a later SUB
 
 
 def on_sub(st: SbState, net: Net, v: int, j: int, m: Sub) -> None:

@@ -150,7 +150,7 @@ FORWARDED_FILTERS = Layer(
         Publish: filters.on_publish,
         Sub: on_sub,
         Unsub: on_unsub,
-        Pub: filters.on_pub,
+        Pub: filters.on_pub_once,
     },
     messages=(
         filters.MESSAGE,

@@ -14,7 +14,8 @@ node can restore the entry, and the subscriber gets no publications any more (PS
 entries").
 Deviations: the papers say nothing about the end of a subscription: here it is removed from the node's own entry, and then
 from the other tables in turn. A node that is switched on subscribes again to what its applications want. SUBs carry whether
-they are on their way down, so that they end while nodes disagree about parents.
+they are on their way down, so that they end while nodes disagree about parents. Nodes also limit what they
+forward, so that messages cannot multiply in a corrupted tree (engine.layers.storm_limits).
 """
 
 from collections.abc import Callable
@@ -43,6 +44,7 @@ from engine.layers.branches import wrong as wrong_branches
 from engine.layers.neighbourhood import slots
 from engine.layers.on_tree import branch_table, has_child
 from engine.layers.spanning_tree import TreeState, from_child, from_parent, is_tree
+from engine.layers.storm_limits import HANDLED, RECENT, RELAYED, forget_handled, is_repeated, may_relay
 
 
 class PubSub(NamedTuple):
@@ -54,6 +56,8 @@ class PubSub(NamedTuple):
         Table[int], "slot", Int("channels with a subscriber behind this neighbour", 0, "channels")
     ]
     awake: Annotated[Column[int], Flag("has made its own entry since it was switched on")]
+    handled: Annotated[Table[int], str(RECENT), HANDLED]
+    relayed: Annotated[Table[int], "1", RELAYED]
 
 
 class Sub(NamedTuple):
@@ -105,7 +109,7 @@ def on_sub(st: ShenState, net: Net, v: int, j: int, m: Sub) -> None:
     if m.previous == v or not (above or (m.down == 0 and from_child(st, v, j))):
         return
     st.pubsub.behind[v][j] |= m.channels
-    if has_child(st, v):
+    if has_child(st, v) and may_relay(st.pubsub.relayed[v], st.env.n, st.env.channels, st.par.exchange_s):
         net.broadcast(v, Sub(st.hood.peer[v][j], 1 if above else 0, m.channels))
 
 
@@ -115,6 +119,8 @@ def on_sub(st: ShenState, net: Net, v: int, j: int, m: Sub) -> None:
 def exchange(st: ShenState, net: Net, v: int) -> None:
     """Every period, with every tree neighbour; what is noted for others is void."""
     table, behind = st.pubsub, st.pubsub.behind[v]
+    forget_handled(table.handled[v])
+    table.relayed[v][0] = 0
     if table.awake[v] == 0:
         table.awake[v], table.own[v] = 1, table.wants[v]
     table.own[v] &= table.wants[v]
@@ -161,7 +167,8 @@ def on_pub(st: ShenState, net: Net, v: int, j: int, m: Pub) -> None:
     if is_tree(st, v, j):
         if st.pubsub.wants[v] >> m.channel & 1:
             net.deliver(v, m.channel, m.publication)
-        if m.hops < st.env.n:  # while parents form a circle, so might publications
+        # While parents form a circle, so might publications.
+        if m.hops < st.env.n and not is_repeated(st.pubsub.handled[v], m.publication):
             spread(st, net, v, j, m.channel, m.publication, m.hops)
 
 

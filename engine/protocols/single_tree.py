@@ -21,6 +21,7 @@ from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.neighbourhood import slots
 from engine.layers.on_tree import branch_table
 from engine.layers.spanning_tree import TreeState, is_tree
+from engine.layers.storm_limits import HANDLED, RECENT, forget_handled, is_repeated
 
 
 class Branches(NamedTuple):
@@ -28,6 +29,7 @@ class Branches(NamedTuple):
 
     wants: Annotated[Column[int], Input("subscribed channels", 0, "channels")]
     behind: Annotated[Table[int], "slot", Int("channels wanted behind it", 0, "channels")]
+    handled: Annotated[Table[int], str(RECENT), HANDLED]
 
 
 class Wanted(NamedTuple):
@@ -67,6 +69,7 @@ def on_unsubscribe(st: SingleTreeState, net: Net, v: int, j: int, m: Unsubscribe
 def tell(st: SingleTreeState, net: Net, v: int) -> None:
     """Every period, and when a subscription changes: to each tree neighbour, what is wanted on this side of the link."""
     behind, wanted, twice = st.pubsub.behind[v], st.pubsub.wants[v], 0
+    forget_handled(st.pubsub.handled[v])
     for j in slots(st, v):
         if is_tree(st, v, j):
             twice |= wanted & behind[j]
@@ -95,7 +98,7 @@ def on_pub(st: SingleTreeState, net: Net, v: int, j: int, m: Pub) -> None:
         return  # the tree is being repaired: nodes disagree about it
     if st.pubsub.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)
-    if m.hops < st.env.n:
+    if m.hops < st.env.n and not is_repeated(st.pubsub.handled[v], m.publication):
         forward(st, net, v, j, m.channel, m.publication, m.hops + 1)
 
 

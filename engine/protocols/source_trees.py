@@ -159,7 +159,7 @@ def on_publish(st: SourceTreesState, net: Net, v: int, j: int, m: Publish) -> No
 
 
 def on_pub(st: SourceTreesState, net: Net, v: int, j: int, m: Pub) -> None:
-    if st.pubsub.parent[v][m.source] != j:
+    if m.source == v or st.pubsub.parent[v][m.source] != j:
         return  # the tree is being repaired: not the way it should come
     if st.pubsub.wants[v] >> m.channel & 1:
         net.deliver(v, m.channel, m.publication)

@@ -57,7 +57,8 @@ def stack(links: list[tuple[int, int]], n: int, spec: ProtocolSpec = PSVR, **par
         peers[b].append(a)
     ids = [str(v) for v in range(n)]
     values = parameters(spec, params, ids)
-    values["max_depth"] = values["max_depth"] or n
+    if values.get("max_depth") == 0:
+        values["max_depth"] = n
     sim = Simulator(spec, peers, as_tuple(spec, values), root=0, channels=2)
     for v in range(n):
         sim.st.hood.degree[v] = len(sim.peers[v])
