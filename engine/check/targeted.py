@@ -15,10 +15,11 @@ from engine.check.case import Case
 from engine.check.generate import NEED_CYCLES, Story
 from engine.check.model import BURST, matches
 from engine.check.networks import ROUND, Dice, network, size_of, tree
-from engine.core.declare import NONE, Env, Field, Kind, ProtocolSpec, Seconds, Slot, fields
+from engine.core.declare import NONE, Env, Field, Kind, ProtocolSpec, Seconds, Slot, Stopwatch, fields
 from engine.core.promises import Promise
 
 NO_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
+PLAIN = (Kind, Slot, Seconds, Stopwatch)
 WIDE = 255  # a variable that holds at least this value may hold the number of a publication
 FEWEST, MOST = 256, 4096  # entries of a table that a case overflows
 MOST_STORED = 40  # publications during an outage
@@ -41,7 +42,8 @@ def brief_cases(
             more = (pair for pair in combinations(start.routers, 2) if dice.chance(0.25))
             start = replace(start, links=tuple(sorted({*start.links, *more})))
         story = _Targeted(dice, spec, start, may_divide=Promise.PARTITION in promises)
-        yield story.publish_after_faults(fault, 2 * number + k)
+        earlier = 2 * number + k - (number + 2) // 3  # the brief cases that have corrupted so far
+        yield story.publish_after_faults(fault, earlier)
 
 
 def settled_cases(
@@ -194,9 +196,7 @@ class _Targeted(Story):
     def _variables(self) -> list[tuple[str, Field]]:
         """The variables that may be given any value between their bounds, each with the name of its layer."""
         declared = [(layer.name, field) for layer in self.spec.layers for field in fields(layer.state)]
-        return [
-            (layer, f) for layer, f in declared if type(f.kind) in (Kind, Slot, Seconds) and not f.kind.needs
-        ]
+        return [(layer, f) for layer, f in declared if type(f.kind) in PLAIN and not f.kind.needs]
 
     def _corrupt_variable(self, layer: str, field: Field) -> None:
         """Give one variable a value that is in use, or at the edge of its domain. The other variables stay consistent."""

@@ -251,7 +251,7 @@ def main():
         else:
             continue
         args.results.write_text(json.dumps(results, indent=1), "utf-8")
-        print(mutant.name, result, flush=True)
+        sys.stdout.write(f"{mutant.name} {result}\n")
 
 
 if __name__ == "__main__":
