@@ -7,6 +7,8 @@ from typing import Any, TypeAlias
 Event: TypeAlias = Mapping[str, Any]
 """As in a scenario document."""
 Link: TypeAlias = tuple[str, str]
+SCHEDULING = ("deliver-message", "delay-message", "set-timer")
+"""Commands that only choose a schedule. They change nothing in what a protocol owes."""
 
 
 class InvalidCase(Exception):

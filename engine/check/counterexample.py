@@ -28,8 +28,12 @@ CLAUSES = {
     "attach": ("{node} moves to {to}", "clients move"),
     "corrupt": ("{node} is corrupted", "nodes are corrupted"),
     "corrupt-messages": ("the messages in flight are corrupted", "corruptions of messages happen"),
+    "deliver-message": ("{which} from {from} to {to} arrives", "messages arrive in a chosen order"),
+    "delay-message": ("{which} from {from} to {to} is delayed", "messages are delayed"),
+    "set-timer": ("the timer {timer} of {node} fires", "timers fire early"),
 }
 """For one event, and for many in a row."""
+ORDINALS = {1: "the", 2: "the second", 3: "the third", 4: "the fourth"}
 
 
 @dataclass(frozen=True)
@@ -57,6 +61,8 @@ class Counterexample:
         network = listed(["–".join(link) for link in case.links] or case.routers)
         if case.homes:
             network += " with " + " and ".join(map("{} at {}".format, case.clients, case.homes))
+        if root := self.protocol.get("params", {}).get("root"):
+            network += f", whose root is {root}"
         if case.delay_s is not None:
             network += f", where a hop takes {case.delay_s:g} s"
         events = [event for event in case.events if event["t"] <= failure.end_s]
@@ -66,11 +72,11 @@ class Counterexample:
         for do, group in groupby(events, lambda event: event["do"]):
             alike = list(group)
             many = f"{len(alike)} {CLAUSES[do][1]} from {alike[0]['t']:g} s on"
-            clauses += [many] if len(alike) > 3 else map(_clause, alike)
+            clauses += [many] if len(alike) > 3 else [_clause(event, events) for event in alike]
         return f"In the network {network}: {', '.join(clauses)}{', and ' if clauses else ''}{failure.text}."
 
 
-def _clause(event: Event) -> str:
+def _clause(event: Event, events: list[Event]) -> str:
     words = {
         **event,
         "link": ("→" if event.get("oneway") else "–").join(event.get("link", ())),
@@ -78,6 +84,14 @@ def _clause(event: Event) -> str:
     }
     if event.get("node") == "*":
         words["node"] = "every node"
+    if "message" in event:
+        nth = event.get("nth", 1)
+        words["which"] = (
+            f"{ORDINALS[nth]} {event['message']}" if nth in ORDINALS else f"{event['message']} {nth}"
+        )
     if "channel" in event or "content" in event:
         words["subject"] = in_words(subject(event))
-    return f"{CLAUSES[event['do']][0].format(**words)} at {event['t']:g} s"
+    clause = CLAUSES[event["do"]][0].format(**words)
+    if event["do"] == "deliver-message" and not any(e["do"] == "delay-message" for e in events):
+        return f"{clause} first"  # it belongs to the moment of the event before it
+    return f"{clause} at {event['t']:g} s"

@@ -10,7 +10,7 @@ from itertools import groupby
 from math import inf
 from typing import Any
 
-from engine.check.case import Case, Event, InvalidCase, Link
+from engine.check.case import SCHEDULING, Case, Event, InvalidCase, Link
 from engine.core.promises import Promise
 
 REQUESTS = ("subscribe", "unsubscribe", "publish")
@@ -116,6 +116,7 @@ class Model:
 
     def play(self, t: float, events: list[Event]) -> None:
         """Follow all events of one moment."""
+        events = [event for event in events if event["do"] not in SCHEDULING]
         recent = sum(p.t > t - 1 for p in self.publications[-BURST - 1 :])
         if recent + sum(e["do"] == "publish" for e in events) > BURST:
             self._past.add(Promise.BURST)

@@ -129,11 +129,7 @@ class Checker:
                 interim = Interim(
                     max(deadlines), lambda seen: any(f.kind is sought for f in findings(seen).failures)
                 )
-        ends = [
-            settling_since(model, promised) + promised.settle_s,
-            *model.changes,
-            *(p.t for p in model.publications),
-        ]
+        ends = [settling_since(model, promised) + promised.settle_s, *(event["t"] for event in case.events)]
         document = case.document(self.protocol, max(ends) + promised.deliver_s)
         domains = not self._is_judged and Promise.CORRUPTION in self.promises and sought is None
         seen = play(document, guarded=case.guarded, interim=interim, domains=domains)

@@ -1,26 +1,95 @@
-"""The exhaustive search: all schedules on the smallest networks, and all networks up to a size."""
+"""The exhaustive search: all schedules on the smallest networks, and all networks up to a size.
+
+A search of everything at once would never end. So there are five families, each of which varies a few things completely
+and holds the others fixed:
+
+    orders     every interleaving of a few requests, their messages and timers (`interleavings`)
+    faults     one fault at every point of such an interleaving
+    late       every message of a settled network, delayed past newer messages
+    phases     every order of the nodes' timers, with changes of subscriptions between any two firings
+    networks   every connected graph, root, set of subscribers and publisher (`graphs`)
+
+All families run the protocol's rules on the interpreted engine, through a `bench` that can save and restore its state.
+None of them can report a failure by itself: the `referee` simulates each suspicious schedule as an ordinary scenario, and
+judges it by the ordinary model. Every limit is a number of states or cases, so the results do not depend on the machine.
+"""
 
 from collections.abc import Generator, Sequence
+from dataclasses import replace
+from itertools import zip_longest
 
+from engine.check.exhaustive import faults, late, networks, orders, phases
 from engine.check.exhaustive.job import Coverage, Job, Result
+from engine.check.exhaustive.referee import Referee, Setting, Stop
 from engine.check.task import Task
+from engine.core.errors import ScenarioError
 
-__all__ = ["MOST_NODES", "Coverage", "Job", "Result", "jobs", "run", "summarise"]
+__all__ = ["DEFAULT_NODES", "MOST_NODES", "Coverage", "Job", "Result", "jobs", "run", "summarise"]
 
-MOST_NODES = 7
+DEFAULT_NODES, MOST_NODES = 5, 7
+FEWEST_CASES = 20  # a check of fewer random cases is meant to be quick, and has no short search
+_FAMILIES = {"orders": orders, "faults": faults, "late": late, "phases": phases, "networks": networks}
 
 
 def jobs(name: str, task: Task, *, nodes: int | None = None, short: bool = False) -> list[Job]:
-    """The jobs of a search, with the smallest first. Raises ScenarioError."""
-    return []
+    """The jobs of a search, with the smallest networks first. Raises ScenarioError.
+
+    nodes: the size up to which all networks are tried. short: only the few schedules of the default check.
+    """
+    most = DEFAULT_NODES if nodes is None else nodes
+    if not 2 <= most <= MOST_NODES:
+        raise ScenarioError(
+            "nodes", nodes, f"2 to {MOST_NODES}", "outside the range of the exhaustive search"
+        )
+    if short and task.cases < FEWEST_CASES:
+        return []
+    setting, planned = Setting(name, task), []
+    for family, module in _FAMILIES.items():
+        if parts := module.plan(setting, most, short=short):
+            scope = module.describe(setting, parts)
+            planned += [Job(name, task, family, part.nodes, part.promise, part.plan, scope) for part in parts]
+    return sorted(planned, key=lambda job: job.nodes)
 
 
 def run(job: Job) -> Generator[None, None, Result]:
-    """Run a job in short steps, and return its result."""
-    yield
-    raise NotImplementedError(job.family)
+    """Run a job in short steps, and return its result. Raises ScenarioError if the parameters do not allow it."""
+    referee = Referee(Setting(job.protocol, job.task))
+    try:
+        yield from _FAMILIES[job.family].search(referee, job.plan)
+    except Stop:
+        return referee.result
+    return referee.result
 
 
 def summarise(planned: Sequence[Job], results: Sequence[Result | None]) -> list[Coverage]:
     """An entry for each family. `results[k]` belongs to `planned[k]`; it is None or absent if the job was not run."""
-    return []
+    pairs = list(zip_longest(planned, results[: len(planned)]))
+    families = ([pair for pair in pairs if pair[0].family == family] for family in _FAMILIES)
+    return [_coverage(*zip(*family, strict=True)) for family in families if family]
+
+
+def _coverage(planned: Sequence[Job], results: Sequence[Result | None]) -> Coverage:
+    done, scope = [result for result in results if result is not None], planned[0].scope
+    entry = Coverage(
+        family=planned[0].family,
+        title=scope.title,
+        state="complete",
+        nodes=max(job.nodes for job in planned),
+        bounds=scope.bounds,
+        cases=sum(result.cases for result in done),
+        states=sum(result.states for result in done),
+        covered=scope.covered,
+        fixed=scope.fixed,
+    )
+    if any(result.found for result in done):
+        return replace(entry, state="failed", note="The search stopped at a counterexample.")
+    if doubts := [result.unconfirmed for result in done if result.unconfirmed]:
+        return replace(entry, state="unconfirmed", note=doubts[0])
+    if len(done) < len(planned):
+        return replace(
+            entry, state="not finished", note=f"{len(done):,} of its {len(planned):,} parts were run."
+        )
+    if cut := sum(result.cut_short for result in done):
+        note = f"{cut:,} of its {len(planned):,} parts reached a limit, so some schedules were not tried."
+        return replace(entry, state="cut short", note=note)
+    return entry

@@ -1,11 +1,21 @@
 """The jobs of an exhaustive search and their results, as plain data that can be pickled."""
 
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 from engine.check.counterexample import Counterexample
 from engine.check.task import Task
 from engine.core.promises import Promise
+
+
+@dataclass(frozen=True)
+class Scope:
+    """A family of jobs in words. `Coverage` explains the fields."""
+
+    title: str
+    bounds: str
+    covered: str
+    fixed: str
 
 
 @dataclass(frozen=True)
@@ -16,11 +26,21 @@ class Job:
     nodes: the size of its largest network.
     promise: the promise that a counterexample of this job breaks.
     plan: what the family needs to know to run the job.
+    scope: what all jobs of the family cover together.
     """
 
     protocol: str
     task: Task
     family: str
+    nodes: int
+    promise: Promise
+    plan: Any
+    scope: Scope
+
+
+class Part(NamedTuple):
+    """The fields of a `Job` that its family chooses."""
+
     nodes: int
     promise: Promise
     plan: Any
@@ -34,6 +54,7 @@ class Result:
     states: the distinct states that were visited.
     cut_short: whether the job reached its limit of states before it had visited all of them.
     found: a failure that the ordinary engine and the ordinary model have confirmed.
+    needs_reordering: whether a message overtakes another on the same link in that counterexample.
     unconfirmed: a sentence about a failure that the search saw but that its replay did not show.
     """
 
@@ -41,6 +62,7 @@ class Result:
     states: int = 0
     cut_short: bool = False
     found: Counterexample | None = None
+    needs_reordering: bool = False
     unconfirmed: str = ""
 
 

@@ -1,0 +1,258 @@
+"""A run on the interpreted engine that a search can steer, save and restore.
+
+An ordinary `Run` takes the network through its start. From then on the bench drives the simulator directly, which is many
+times as fast as a snapshot of the run. It does exactly what the commands of a scenario would do, so each sequence of its
+operations can be written as a scenario. Links and nodes never change on a bench.
+"""
+
+import marshal
+from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
+from typing import Any, NamedTuple, TypeAlias
+
+from engine.check.case import Case, Event
+from engine.check.exhaustive.referee import Setting
+from engine.check.guard import Guard, NotLocal, TimeStands
+from engine.commands.set_timer import timer_names
+from engine.core import scheduling, storage
+from engine.core.checked_port import CheckedPort
+from engine.core.event_queue import Event as EngineEvent
+from engine.core.message_copy import MessageCopy
+from engine.core.port import Port
+from engine.core.rng import P_PROTOCOL, P_TIMER
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+WARM_UP_S = 40  # enough for most protocols to leave the special behaviour of their start behind
+DURATION_S = 100_000
+HOPS = 25  # a publication is watched for at least the time of so many hops
+INSTANT_S = 1e-7  # a hop, while time stands still
+Subscriptions: TypeAlias = frozenset[tuple[int, int]]
+"""Pairs of a node and the index of a filter."""
+
+
+class Breakdown(Exception):
+    """The run cannot continue. The text is a clause that says why."""
+
+
+class Saved(NamedTuple):
+    """The state of a bench."""
+
+    now: float
+    columns: bytes
+    queue: list[EngineEvent]
+    frames: list[EngineEvent]
+    drawn: tuple[tuple[int, ...], ...]
+    subscriptions: Subscriptions
+
+    def key(self) -> Hashable:
+        """States with equal keys have equal futures. Sequence numbers matter only for the order of the events."""
+        events = tuple(tuple((t, *rest) for t, _, *rest in part) for part in (self.queue, self.frames))
+        return self.now, self.columns, events, self.drawn, self.subscriptions
+
+
+class _Listening(Port):
+    """Notes deliveries in the trace as pairs of node and publication, although the simulator records nothing else."""
+
+    __slots__ = ()
+
+    def deliver(self, v: int, channel: int, publication: int) -> None:
+        self._sim.trace.append((v, publication))
+
+
+class _CheckedListening(CheckedPort, _Listening):
+    """The same for a plug-in."""
+
+
+class Bench:
+    """The run of a case, whose events are subscriptions at the start. Raises ScenarioError.
+
+    `filters` and `contents` are what further requests can name, by index. A scenario numbers them as it first uses them,
+    so a search must first use them in this order. Every operation raises Breakdown if a rule fails or messages multiply.
+    """
+
+    def __init__(
+        self, setting: Setting, case: Case, filters: Sequence[Event], contents: Sequence[Event]
+    ) -> None:
+        self.setting, self.ids = setting, case.nodes
+        document = case.document(setting.checker.protocol, DURATION_S)
+        self._run = Run(load_scenario(document), trace="none", drawn=False, judged=False)
+        self._simulation = self._run.simulation.interpreted()
+        self.sim = sim = self._simulation.sim
+        spec, topics = sim.spec, self._simulation.topics
+        self._filters = [topics.filter(wanted) for wanted in filters] if setting.publishes else []
+        self._contents = [topics.event(content) for content in contents] if setting.publishes else []
+        sim.observing, sim.traced = False, [False] * len(sim.traced)
+        sim.net = _Listening(sim) if spec.origin is None else _CheckedListening(sim)
+        self._guard = None if spec.origin is None else Guard(sim)
+        self.columns = list(storage.plain(sim.st).values())
+        self.round_s, self.hop_s = self._run.round_s, sim.delay_s
+        self.timer_names = timer_names(spec)
+        self._carriers = [k for k, m in enumerate(spec.messages) if "publication" in m.type.__annotations__]
+        self._budget = 10_000 + 500 * sim.n**2
+
+    # --- running
+
+    def settle(self, *, fully: bool) -> None:
+        """Run to a whole second at which the network is settled, and if possible no message is in flight.
+
+        fully: wait for the settling time, even if the judges are content before that.
+        """
+        run, settle_s = self._run, self.setting.promised.settle_s
+        earliest = settle_s if fully or not self.setting.spec.judged else min(settle_s, WARM_UP_S)
+        while run.now < earliest or (run.now < settle_s and not self.is_correct()):
+            self._guarded(run.advance, run.now + 1, self._budget)
+        for _ in range(10):
+            if self.sim.frames_in_flight:
+                self._guarded(run.advance, run.now + 1, self._budget)
+        if not self.is_correct():
+            raise Breakdown("a layer is wrong after the settling time")
+
+    def advance(self, until: float) -> None:
+        """Run up to this time."""
+        budget = self._budget * (1 + int(until - self.sim.now))
+        self._guarded(self.sim.run, until, budget)
+
+    def _guarded(self, action: Callable[..., bool | None], *arguments: Any) -> None:
+        """Call something that runs rules, and that returns False if it has used up its budget of events."""
+        try:
+            done = action(*arguments)
+        except (Exception, NotLocal, TimeStands) as error:  # a rule may raise anything
+            raise Breakdown(f"a rule raises {type(error).__name__}") from error
+        if done is False:
+            raise Breakdown("messages multiply")
+
+    def is_correct(self) -> bool:
+        """Whether the judges, as far as they count, call every layer correct."""
+        if self.setting.spec.judged:
+            self._guarded(lambda: bool(self._simulation.judged()) or None)
+            return not any(self._simulation.legitimacy.wrong)
+        return True
+
+    def watch_state(self) -> None:
+        """From now on a rule fails if it uses a variable of another node."""
+        (self._guard or Guard(self.sim)).watch_state()
+
+    def stop_time(self) -> None:
+        """Remove all pending timers, and let messages take almost no time. `restore` lets time run again."""
+        self.sim.event_queue.replace(())
+        self.sim.frames_in_flight.clear()
+        self.sim.delay_s = INSTANT_S
+
+    # --- what commands do
+
+    def subscribe(self, v: int, wanted: int, *, on: bool = True) -> None:
+        """Node v subscribes to a filter, or unsubscribes."""
+        self._simulation.subscribe(v, self._filters[wanted], on)
+        self.advance(self.sim.now)
+
+    def publish(self, v: int, content: int, number: int) -> None:
+        """Node v publishes."""
+        self.sim.inject(v, self.sim.spec.services["publish"](self._contents[content], number))
+        self.advance(self.sim.now)
+
+    def fire(self, v: int, timer: int) -> None:
+        """A periodic timer of node v fires now, and its next period begins."""
+        scheduling.set_timer(self.sim, v, timer, self.sim.now)
+        self.advance(self.sim.now)
+
+    def call(self, timer: int, nodes: Iterable[int]) -> None:
+        """The rule of a timer runs at these nodes, while the timer itself is stopped."""
+        sim = self.sim
+        for v in nodes:
+            self._guarded(sim.timers[timer], sim.st, sim.net, v)
+        self.advance(sim.now)
+
+    def in_flight(self) -> list[MessageCopy]:
+        """Each receiver's copy of the messages in flight. The copies on one hop are in the order of sending."""
+        senders, nodes = sorted({frame[2] for frame in self.sim.frames_in_flight}), range(self.sim.n)
+        return [copy for v in senders for w in nodes for copy in scheduling.in_flight(self.sim, v, w)]
+
+    def deliver(self, copy: MessageCopy) -> None:
+        """A message that is no longer in flight arrives now."""
+        self.sim.delayed[:] = [copy._replace(due=self.sim.now)]
+        scheduling.release(self.sim)
+        self.advance(self.sim.now)
+
+    def about(self, copy: MessageCopy, nth: int) -> Event:
+        """The fields by which a scheduling command names a message."""
+        name = self.sim.spec.messages[copy.kind].name
+        hop = {"from": self.ids[copy.sender], "to": self.ids[copy.receiver]}
+        return {**hop, "message": name, **({"nth": nth} if nth > 1 else {})}
+
+    # --- testing
+
+    def serves(
+        self, publisher: int, owed: Collection[int], allowed: Collection[int], number: int = 1
+    ) -> bool:
+        """Publish the first content. Returns whether the `owed` nodes get it once, and only `allowed` nodes get it."""
+        sim, begin = self.sim, self.sim.now
+        counts, got = sim.counts, sim.trace
+        before = sum([counts[kind] for kind in self._carriers])
+        got.clear()
+        sim.inject(publisher, sim.spec.services["publish"](self._contents[0], number))
+        deadline = begin + self.setting.promised.deliver_s
+        wanted = [(v, number) for v in owed if v != publisher]
+        if sim.delay_s == INSTANT_S:
+            self.advance(begin + self._budget * INSTANT_S)
+            if sim.event_queue.near:  # a rule has set a timer
+                self.advance(deadline)
+        else:
+            self.advance(min(begin + HOPS * sim.delay_s, deadline))
+            while sim.now < deadline and not set(wanted) <= set(got):
+                self.advance(min(sim.now + 1, deadline))
+        if sum([counts[kind] for kind in self._carriers]) - before > 100 + 20 * sim.n**2:
+            raise Breakdown("the copies of a publication multiply")
+        return sorted(got) == wanted or (
+            all(got.count(delivery) == 1 for delivery in wanted)
+            and all(v in allowed and 1 <= k <= number for v, k in got)
+        )
+
+    # --- saving
+
+    @property
+    def subscriptions(self) -> Subscriptions:
+        """What the applications have asked for."""
+        subscribers = self._simulation.topics.subscribers
+        return frozenset(
+            (v, k) for k, number in enumerate(self._filters) for v in subscribers.get(number, ())
+        )
+
+    @subscriptions.setter
+    def subscriptions(self, pairs: Subscriptions) -> None:
+        topics, nodes = self._simulation.topics, range(self.sim.n)
+        topics.subscribers = {
+            f: {v for v, wanted in pairs if wanted == k} for k, f in enumerate(self._filters)
+        }
+        self._simulation.inputs.fill_wants(self.sim.st, topics, nodes, of=nodes)
+
+    def save(self) -> Saved:
+        """The present state."""
+        sim = self.sim
+        columns = marshal.dumps(self.columns, 2)  # in version 2, equal values give equal bytes
+        queue = sorted(sim.event_queue, key=lambda event: event[:2])
+        drawn = tuple(tuple(sim.streams[purpose].drawn) for purpose in (P_TIMER, P_PROTOCOL))
+        return Saved(sim.now, columns, queue, list(sim.frames_in_flight), drawn, self.subscriptions)
+
+    def restore(self, saved: Saved, *, timers: bool = True) -> None:
+        """Return to a saved state. Without `timers`, time stands still as after `stop_time`."""
+        sim = self.sim
+        sim.now, sim.delay_s = saved.now, self.hop_s
+        for column, values in zip(self.columns, marshal.loads(saved.columns), strict=True):
+            column[:] = values
+        for purpose, drawn in zip((P_TIMER, P_PROTOCOL), saved.drawn, strict=True):
+            if tuple(sim.streams[purpose].drawn) != drawn:
+                sim.streams[purpose].restore(drawn)
+        self.subscriptions = saved.subscriptions
+        sim.delayed.clear()
+        if timers:
+            sim.event_queue.replace(saved.queue)
+            sim.frames_in_flight.clear()
+            sim.frames_in_flight.extend(saved.frames)
+        else:
+            self.stop_time()
+
+
+def top_timers(setting: Setting) -> range:
+    """The indices of the periodic timers of the highest layer that has any."""
+    counts = [len(layer.every) for layer in setting.spec.layers if layer.every]
+    return range(sum(counts[:-1]), sum(counts))

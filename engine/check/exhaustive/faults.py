@@ -1,0 +1,117 @@
+"""The family `faults`: one fault at every point of the interleavings of a request and its messages."""
+
+from collections.abc import Iterator, Sequence
+from itertools import permutations
+from typing import NamedTuple, TypeAlias
+
+from engine.check.case import Case, Event
+from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
+from engine.check.exhaustive.job import Part, Scope
+from engine.check.exhaustive.orders import LINE, MOST_CASES, PAIR, TRIANGLE, order_of_messages, subscribed
+from engine.check.exhaustive.referee import Referee, Setting, extended
+from engine.check.generate import NEED_CYCLES
+from engine.core.promises import Promise
+from engine.documents.wording import listed
+
+OUTAGES_S = (0.5, 10)  # too short for a neighbour to notice, and long enough
+LATER_S = 5  # from a fault to a request that follows it
+Fault: TypeAlias = tuple[Event, ...]
+"""Events whose times count from the moment of the fault."""
+
+
+class Plan(NamedTuple):
+    """Each of the faults is tried in each state of the script."""
+
+    script: Script
+    faults: tuple[Fault, ...]
+
+
+def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
+    """A job for each kind of fault that the protocol is checked for."""
+    parts = []
+    for promise in () if short else setting.promises:
+        if promise is Promise.CLIENT_MOVES:
+            start, first, last = setting.network(PAIR, "AB"), "c0", "c1"
+        elif promise in NEED_CYCLES and setting.task.trees:
+            continue
+        else:
+            start, first, last = setting.network(TRIANGLE if promise in NEED_CYCLES else LINE), "A", "C"
+        script = Script(start, firings=1)
+        if setting.publishes:
+            script = Script(subscribed(subscribed(start, [first]), [last], CHANNELS[1]), (last,), 1)
+        if faults := tuple(_faults(promise, start)):
+            parts.append(Part(len(start.nodes), promise, Plan(script, faults)))
+    return parts
+
+
+def _faults(promise: Promise, case: Case) -> Iterator[Fault]:
+    """All single faults of one kind in a network."""
+
+    def event(do: str, t: float = 0, **fields: object) -> Event:
+        return {"t": t, "do": do, **fields}
+
+    links = [list(link) for link in case.links]
+    match promise:
+        case Promise.LINK_FAILS | Promise.PARTITION:
+            yield from ((event("fail-link", link=link),) for link in links)
+        case Promise.ONE_WAY:
+            yield from (
+                (event("fail-link", link=list(way), oneway=True),) for way in permutations(case.routers, 2)
+            )
+        case Promise.NODE_FAILS:
+            yield from ((event("fail-node", node=node),) for node in case.routers)
+        case Promise.REBOOT:
+            for node in case.routers:
+                yield from (
+                    (event("fail-node", node=node), event("restore-node", t, node=node)) for t in OUTAGES_S
+                )
+        case Promise.MERGE:
+            for link in links:
+                yield from (
+                    (event("fail-link", link=link), event("restore-link", t, link=link)) for t in OUTAGES_S
+                )
+        case Promise.JOIN:
+            yield (event("add-link", link=["A", "C"]),)
+            yield from ((event("add-node", id="D", x=150, y=150, links=[node]),) for node in case.routers)
+        case Promise.CLIENT_MOVES:
+            for client, home in zip(case.clients, case.homes, strict=True):
+                yield from ((event("attach", node=client, to=to),) for to in case.routers if to != home)
+        case Promise.CORRUPTION:
+            yield from ((event("corrupt", node=node, layer="*"),) for node in case.routers)
+            yield (event("corrupt-messages", share=1),)
+
+
+def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
+    """What the faults cover."""
+    kinds = [str(part.promise) for part in parts]
+    step = "one change of a subscription" if setting.publishes else "one firing of a timer"
+    corruption = " Each corruption draws one set of random values." if Promise.CORRUPTION in kinds else ""
+    return Scope(
+        "Faults at every moment",
+        f"up to {max(part.nodes for part in parts)} nodes, 1 fault",
+        f"Every single fault of the promise{'s' * (len(kinds) > 1)} {listed(kinds)}, at every point of every interleaving "
+        f"of {step} with its messages, and {LATER_S} s before that step. The networks have 3 routers, or 2 routers with "
+        f"a client each. {order_of_messages(setting)}",
+        "The network is settled before. After the fault, messages and timers follow the engine's ordinary schedule. "
+        f"An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s.{corruption}",
+    )
+
+
+def search(referee: Referee, job: Plan) -> Iterator[None]:
+    """Simulate each fault in each state, with the shortest schedules first."""
+    setting, result, space = referee.setting, referee.result, Interleavings(referee, job.script)
+    yield from space.explore()
+    now = space.bench.sim.now
+    steps = [step for step in space.steps(space.states[0]) if step.do != "deliver-message"]
+    moments: list[tuple[Case, Fault]] = [(space.case(state), ()) for state in space.states[:MOST_CASES]]
+    moments[1:1] = [(job.script.start, ({**space.event(step, []), "t": LATER_S},)) for step in steps]
+    for case, later in moments:
+        for fault in job.faults:
+            if result.cases == MOST_CASES:
+                result.cut_short = True
+                return
+            result.cases += 1
+            events = (
+                {**event, "t": now + event["t"]} for event in sorted(fault + later, key=lambda e: e["t"])
+            )
+            yield from referee.examine(setting.tested(extended(case, events), job.script.contents))

@@ -1,0 +1,262 @@
+"""Breadth-first search of all interleavings of requests, deliveries of messages and firings of timers.
+
+Theory of operation. All steps happen at one instant of simulated time, as the commands of a scenario can. Time stamps
+therefore cannot tell two orders apart, and the number of states is finite unless messages never end. A timer that a rule
+sets with a delay is noted in the node's state, and fires after the interleaving.
+
+A step changes a single node. So each distinct state of a node and each distinct message gets a number, a state of the
+network is a few tuples of such numbers, and the rules run only once for each pair of a node's state and a step. The guard
+makes sure that the rules really use no other node's variables.
+"""
+
+import marshal
+from collections.abc import Hashable, Iterator
+from dataclasses import dataclass
+from typing import Any, Generic, NamedTuple, TypeVar
+
+from engine.check.case import Case, Event
+from engine.check.exhaustive.bench import Bench, Breakdown, Subscriptions, top_timers
+from engine.check.exhaustive.referee import Referee, extended, request
+from engine.core.message_copy import MessageCopy
+from engine.core.rng import P_PROTOCOL
+
+MOST_STATES = 200_000
+MOST_IN_FLIGHT = 60
+STATES_PER_YIELD = 200
+CHANNELS: tuple[Event, ...] = ({"channel": "x"}, {"channel": "y"})
+T = TypeVar("T", bound=Hashable)
+
+
+@dataclass(frozen=True)
+class Script:
+    """What may happen in a settled network, in any order. The numbers are upper limits.
+
+    start: the network, with the subscriptions that exist before.
+    actors: the nodes that may subscribe to any of the `filters` or unsubscribe, `requests` times in all.
+    publishers: the nodes that may publish the first of the `contents`, `publications` times in all.
+    firings: how often a timer of the highest layer that has timers may fire, at any node.
+    """
+
+    start: Case
+    actors: tuple[str, ...] = ()
+    requests: int = 0
+    publishers: tuple[str, ...] = ()
+    publications: int = 0
+    firings: int = 0
+    filters: tuple[Event, ...] = CHANNELS
+    contents: tuple[Event, ...] = CHANNELS
+
+
+class Step(NamedTuple):
+    """A command at a node. `what` is the index of a filter or timer, or the number of a message or publication."""
+
+    do: str
+    node: int
+    what: int
+
+
+class State(NamedTuple):
+    """`in_flight` is sorted by hop. `history` has the requests so far, but only if the script has publications."""
+
+    nodes: tuple[int, ...]
+    subscriptions: Subscriptions
+    history: tuple[Step, ...]
+    in_flight: tuple[int, ...]
+    requests: int = 0
+    publications: int = 0
+    firings: int = 0
+
+
+class _Numbering(Generic[T]):
+    """Gives equal values the same number."""
+
+    def __init__(self) -> None:
+        self.values: list[T] = []
+        self._numbers: dict[T, int] = {}
+
+    def of(self, value: T) -> int:
+        number = self._numbers.setdefault(value, len(self.values))
+        if number == len(self.values):
+            self.values.append(value)
+        return number
+
+
+class Interleavings:
+    """The states of a script. After `explore`, `states` has them in the order of their distance from the start."""
+
+    def __init__(self, referee: Referee, script: Script) -> None:
+        self._referee, self._script, self._setting = referee, script, referee.setting
+        self.bench = Bench(self._setting, script.start, script.filters, script.contents)
+        self._nodes: _Numbering[tuple[Any, ...]] = _Numbering()
+        self._messages: _Numbering[MessageCopy] = _Numbering()
+        self._places: list[tuple[int, int, int]] = []  # by message: where it is sorted among those in flight
+        self._effects: dict[Hashable, tuple[int, tuple[int, ...]]] = {}
+        self._origin: dict[State, tuple[State, Step] | None] = {}
+        self._actors = [self.bench.ids.index(node) for node in script.actors]
+        self._publishers = [self.bench.ids.index(node) for node in script.publishers]
+        self._timers = [
+            Step("set-timer", v, k) for v in range(self.bench.sim.n) for k in top_timers(self._setting)
+        ]
+        self._at_start: tuple[int, ...] = ()
+        self.states: list[State] = []
+
+    def explore(self) -> Iterator[None]:
+        """Visit all states, or as many as the limits allow. Raises Stop if a rule fails."""
+        referee, script, bench = self._referee, self._script, self.bench
+        try:
+            bench.settle(fully=script.publications > 0 or not self._setting.publishes)
+        except Breakdown as error:
+            yield from referee.confirm(self._setting.tested(script.start, ()), str(error))
+        bench.watch_state()
+        self._at_start = self._sent()
+        nodes = tuple(self._read(v, (), ()) for v in range(bench.sim.n))
+        first = State(nodes, bench.subscriptions, (), self._sorted(self._at_start))
+        origin, states = self._origin, self.states
+        origin[first] = None
+        states.append(first)
+        for count, state in enumerate(states):
+            if count % STATES_PER_YIELD == 0:
+                yield
+            if len(states) > MOST_STATES or len(state.in_flight) > MOST_IN_FLIGHT:
+                referee.result.cut_short = True
+                break
+            for step in self.steps(state):
+                try:
+                    following = self._after(state, step)
+                except Breakdown as error:
+                    referee.result.states += len(states)
+                    yield from referee.confirm(self.case(state, step), str(error))
+                if following not in origin:
+                    origin[following] = state, step
+                    states.append(following)
+        referee.result.states += len(states)
+
+    def restless(self) -> State | None:
+        """The first state from which messages do not end if the oldest message of the first hop always arrives next."""
+        ends: set[State] = set()
+        for first in self.states:
+            state, way = first, set()
+            while state.in_flight and state not in ends:
+                if state in way or state not in self._origin:
+                    return first
+                way.add(state)
+                try:
+                    state = self._after(state, next(self.steps(state)))
+                except Breakdown:
+                    return first
+            ends |= way
+        return None
+
+    def steps(self, state: State) -> Iterator[Step]:
+        """What can happen next."""
+        script, places, previous = self._script, self._places, None
+        for message in state.in_flight:
+            if (place := places[message]) != previous:
+                yield Step("deliver-message", place[1], message)
+                previous = place
+        if state.requests < script.requests:
+            # Filters get their numbers as they are first used, so a schedule begins with the first filter.
+            known = len(script.filters) if state.requests or script.start.events else 1
+            for v in self._actors:
+                for k in range(known):
+                    if (v, k) not in state.subscriptions:
+                        yield Step("subscribe", v, k)
+                    elif self._setting.unsubscribes:
+                        yield Step("unsubscribe", v, k)
+        if state.publications < script.publications:
+            yield from (Step("publish", v, state.publications + 1) for v in self._publishers)
+        if state.firings < script.firings:
+            yield from self._timers
+
+    def case(self, state: State, *more: Step) -> Case:
+        """The scenario that reaches a state by a shortest path, and then takes a further step if one is given."""
+        path = [(state, step) for step in more]
+        while (origin := self._origin[state]) is not None:
+            path.append(origin)
+            state = origin[0]
+        in_flight, events = list(self._at_start), []
+        for before, step in reversed(path):
+            events.append(self.event(step, in_flight))
+            if step.do == "deliver-message":
+                in_flight.remove(step.what)
+            in_flight += self._effects.get((before.nodes[step.node], before.subscriptions, step), (0, ()))[1]
+        return extended(self._script.start, events)
+
+    def event(self, step: Step, in_flight: list[int]) -> Event:
+        """A step as a command. `in_flight` has the messages in the order of sending."""
+        bench, t, node = self.bench, self.bench.sim.now, self.bench.ids[step.node]
+        if step.do == "set-timer":
+            return {"t": t, "do": step.do, "node": node, "timer": bench.timer_names[step.what], "in_s": 0}
+        if step.do == "deliver-message":
+            copy = self._messages.values[step.what]
+            older = (self._messages.values[message] for message in in_flight[: in_flight.index(step.what)])
+            nth = 1 + sum(
+                (c.sender, c.receiver, c.kind) == (copy.sender, copy.receiver, copy.kind) for c in older
+            )
+            return {"t": t, "do": step.do, **bench.about(copy, nth)}
+        about = self._script.contents[0] if step.do == "publish" else self._script.filters[step.what]
+        return request(t, step.do, node, about)
+
+    # --- one step
+
+    def _after(self, state: State, step: Step) -> State:
+        nodes, subscriptions, history, in_flight, requests, publications, firings = state
+        do, v, what = step
+        key = nodes[v], subscriptions, step
+        if (effect := self._effects.get(key)) is None:
+            effect = self._effects[key] = self._run(*key)
+        node, sent = effect
+        if do == "deliver-message":
+            k = in_flight.index(what)
+            in_flight = in_flight[:k] + in_flight[k + 1 :]
+        elif do == "set-timer":
+            firings += 1
+        else:
+            history += (step,) if self._script.publications else ()
+            if do == "publish":
+                publications += 1
+            else:
+                requests, subscriptions = requests + 1, subscriptions ^ {(v, what)}
+        in_flight = self._sorted(in_flight + sent) if sent else in_flight
+        nodes = (*nodes[:v], node, *nodes[v + 1 :])
+        return State(nodes, subscriptions, history, in_flight, requests, publications, firings)
+
+    def _run(self, node: int, subscriptions: Subscriptions, step: Step) -> tuple[int, tuple[int, ...]]:
+        """Run the rules for a step. Returns the node's next state and the messages that it sends."""
+        bench, sim, (do, v, what) = self.bench, self.bench.sim, step
+        values, drawn, timers, deliveries = self._nodes.values[node]
+        for column, value in zip(bench.columns, marshal.loads(values), strict=True):
+            column[v] = value
+        bench.subscriptions = subscriptions
+        sim.streams[P_PROTOCOL].restore([drawn] * sim.n)
+        sim.event_queue.replace(())
+        sim.frames_in_flight.clear()
+        sim.trace.clear()
+        if do == "deliver-message":
+            bench.deliver(self._messages.values[what])
+        elif do == "set-timer":
+            bench.call(what, [v])
+        elif do == "publish":
+            bench.publish(v, 0, what)
+        else:
+            bench.subscribe(v, what, on=do == "subscribe")
+        timers += tuple((t, kind, m) for t, _, _, _, kind, m in sorted(sim.event_queue))
+        return self._read(v, timers, tuple(sorted((*deliveries, *sim.trace)))), self._sent()
+
+    def _read(self, v: int, timers: tuple[Any, ...], deliveries: tuple[Any, ...]) -> int:
+        """The number of node v's present state, given the timers that it has set and what it has delivered."""
+        values = marshal.dumps([column[v] for column in self.bench.columns], 2)
+        return self._nodes.of((values, self.bench.sim.streams[P_PROTOCOL].drawn[v], timers, deliveries))
+
+    def _sent(self) -> tuple[int, ...]:
+        numbers = []
+        for copy in self.bench.in_flight():
+            numbers.append(number := self._messages.of(copy._replace(due=0.0, seq=0)))
+            if number == len(self._places):
+                keeps_order = self._setting.is_fifo or copy.sender == copy.receiver
+                self._places.append((copy.sender, copy.receiver, 0 if keeps_order else number))
+        return tuple(numbers)
+
+    def _sorted(self, in_flight: tuple[int, ...]) -> tuple[int, ...]:
+        """The sort is stable, so messages that keep their order stay in it. Only the first of them can arrive."""
+        return tuple(sorted(in_flight, key=self._places.__getitem__))

@@ -1,0 +1,159 @@
+"""The family `networks`: every connected graph, root, set of subscribers and publisher.
+
+Theory of operation. Waiting for the settling time in each of millions of cases would take days. So the network settles
+once for each graph and root. Then time stands still: the nodes of a set subscribe, the timers of the layers that serve
+applications fire for some rounds, and each node publishes. If a publication goes wrong, the set is tried again with more
+rounds, then with time running, and finally with the whole settling time. Only a failure at that stage is a suspicion.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import combinations
+from typing import NamedTuple
+
+from engine.check.case import Case
+from engine.check.exhaustive import graphs
+from engine.check.exhaustive.bench import INSTANT_S, Bench, Breakdown
+from engine.check.exhaustive.job import Part, Scope
+from engine.check.exhaustive.orders import X
+from engine.check.exhaustive.referee import Referee, Setting, extended, request
+from engine.check.networks import NAMES
+from engine.core.declare import Role
+from engine.core.promises import Promise
+
+ALL_NUMBERINGS = 4  # nodes; there are 728 numbered graphs of 5 nodes, but only 21 shapes
+SPREAD_S = 1000 * INSTANT_S
+
+
+class Plan(NamedTuple):
+    """A graph, whose nodes are each tried as the root."""
+
+    n: int
+    graph: graphs.Graph
+
+
+class Wait(NamedTuple):
+    """The time that subscriptions get: rounds of timers while time stands still, or else seconds."""
+
+    rounds: int = 0
+    seconds: float = 0.0
+
+
+def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
+    """A job for each graph."""
+    return [
+        Part(n, Promise.QUIET, Plan(n, graph))
+        for n in range(2, 0 if short else nodes + 1)
+        for graph in (graphs.numbered(n) if n <= ALL_NUMBERINGS else graphs.connected(n))
+        if len(graph) == n - 1 or not setting.task.trees
+    ]
+
+
+def _root_parameter(setting: Setting) -> str:
+    """The name of the parameter that chooses the root; empty if there is none, or if the task has decided on the root."""
+    spec, params = setting.spec, setting.task.params
+    name, leader = spec.name_of(Role.ROOT), spec.name_of(Role.LEADER)
+    leads = params.get(leader, next((p.default for p in spec.all_params() if p.name == leader), None))
+    return "" if params.get(name) or leads == "smallest" else name
+
+
+def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
+    """What the networks cover."""
+    most, kind = max(part.nodes for part in parts), "tree" if setting.task.trees else "connected graph"
+    has_root = bool(_root_parameter(setting))
+    varied = ["every root"] * has_root + ["every set of subscribers and every publisher"] * setting.publishes
+    numbering = f"Up to {min(most, ALL_NUMBERINGS)} nodes, every numbering of the nodes is tried."
+    if most > ALL_NUMBERINGS:
+        larger = "one numbering" if has_root else "one numbering for each choice of the first node"
+        numbering += f" Larger graphs have {larger}, although rules may break ties by number."
+    timing = (
+        " There is one channel. Nodes subscribe in a settled network, and publish one after another as soon as the "
+        "subscriptions have spread, so the expiry of entries is not tested here."
+    )
+    return Scope(
+        "All networks",
+        f"2 to {most} nodes" if most > 2 else "2 nodes",
+        f"Every {kind} of up to {most} nodes{', with ' * bool(varied)}{', '.join(varied)}. {numbering}",
+        f"Messages keep their order, nothing fails, and there are no clients.{timing * setting.publishes}",
+    )
+
+
+def search(referee: Referee, job: Plan) -> Iterator[None]:
+    """Try each node as the root. Without such a parameter, each node becomes the first, which usually leads."""
+    base, root = referee.setting, _root_parameter(referee.setting)
+    tried = set()
+    for v in range(job.n if root or job.n > ALL_NUMBERINGS else 1):
+        graph = job.graph if root else graphs.renumbered(job.graph, [v, *range(v), *range(v + 1, job.n)])
+        if root:
+            referee.setting = Setting(base.spec.name, base.task, {root: NAMES[v]})
+        elif graph in tried:
+            continue
+        tried.add(graph)
+        network = base.network((NAMES[a], NAMES[b]) for a, b in graph)
+        if base.publishes:
+            yield from _all_sets(referee, network)
+        else:
+            referee.result.cases += 1
+            referee.result.states += 1
+            yield from referee.examine(network)
+
+
+def _all_sets(referee: Referee, network: Case) -> Iterator[None]:
+    setting, n = referee.setting, len(network.routers)
+    bench = Bench(setting, network, X, X)
+    try:
+        bench.settle(fully=False)
+    except Breakdown as error:
+        yield from referee.confirm(network, str(error))
+    trial = _Trial(bench)
+    for size in range(n + 1):
+        for subscribers in combinations(range(n), size):
+            try:
+                trial.serve(subscribers)
+            except Breakdown as error:
+                events = (request(trial.empty.now, "subscribe", NAMES[v], X[0]) for v in subscribers)
+                yield from referee.confirm(setting.tested(extended(network, events), X), str(error))
+            referee.result.cases += n
+            referee.result.states += 1
+            yield
+
+
+class _Trial:
+    """Tests sets of subscribers on a settled bench. A wait that was too short for one set is not tried again."""
+
+    def __init__(self, bench: Bench) -> None:
+        self._bench, self.empty = bench, bench.save()
+        spec, settle_s = bench.setting.spec, bench.setting.promised.settle_s
+        lowest = next(k for k, layer in enumerate(spec.layers) if spec.services["publish"] in layer.on)
+        self._timers = range(sum(len(layer.every) for layer in spec.layers[:lowest]), len(bench.timer_names))
+        self._waits = [Wait(rounds) for rounds in ((1, 2, 4, 8, 16) if self._timers else (0,))]
+        self._waits += [Wait(seconds=seconds) for seconds in (settle_s / 16, settle_s / 4, settle_s)]
+
+    def serve(self, subscribers: Sequence[int]) -> None:
+        """Raises Breakdown unless every node's publication reaches exactly these subscribers."""
+        while not self._is_served(subscribers, self._waits[0]):
+            if len(self._waits) == 1:
+                raise Breakdown("a publication goes wrong after the settling time")
+            del self._waits[0]
+
+    def _is_served(self, subscribers: Sequence[int], wait: Wait) -> bool:
+        bench, sim = self._bench, self._bench.sim
+        self._subscribe(subscribers, wait)
+        for v in range(sim.n):
+            if not wait.seconds and sim.now > self.empty.now + bench.setting.promised.deliver_s:
+                self._subscribe(
+                    subscribers, wait
+                )  # time has passed for a rule's timer, but not for the other timers
+            if not bench.serves(v, subscribers, subscribers, v + 1):
+                return False
+        return True
+
+    def _subscribe(self, subscribers: Sequence[int], wait: Wait) -> None:
+        bench, sim = self._bench, self._bench.sim
+        bench.restore(self.empty, timers=wait.seconds > 0)
+        for v in subscribers:
+            bench.subscribe(v, 0)
+        bench.advance(sim.now + (wait.seconds or SPREAD_S))
+        for _ in range(wait.rounds):
+            for timer in self._timers:
+                bench.call(timer, range(sim.n))
+                bench.advance(sim.now + SPREAD_S)

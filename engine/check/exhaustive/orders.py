@@ -1,0 +1,122 @@
+"""The family `orders`: every interleaving of a few requests, their messages and timers, without a fault."""
+
+from collections.abc import Hashable, Iterator, Sequence
+
+from engine.check.case import Case, Event
+from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
+from engine.check.exhaustive.job import Part, Scope
+from engine.check.exhaustive.referee import Referee, Setting, extended, request
+from engine.core.promises import Promise
+from engine.documents.wording import listed
+
+MOST_CASES = 600
+PAIR, LINE, TRIANGLE = ("AB",), ("AB", "BC"), ("AB", "AC", "BC")
+X = CHANNELS[:1]
+FILTERS: tuple[Event, ...] = ({"temp": [10, 30]}, {"temp": [20, 25]})  # the first covers the second
+CONTENTS: tuple[Event, ...] = ({"temp": 22}, {"temp": 12})
+
+
+def subscribed(case: Case, nodes: Sequence[str], wanted: Event = CHANNELS[0]) -> Case:
+    """The case in which these nodes also subscribe at the start."""
+    return extended(case, (request(0, "subscribe", node, wanted) for node in nodes))
+
+
+def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
+    """A job for each script."""
+    pair, line = setting.network(PAIR), setting.network(LINE)
+    shapes = [line] if setting.task.trees else [line, setting.network(TRIANGLE)]
+    if not setting.publishes:
+        return [_part(Script(shape, firings=3)) for shape in ([pair] if short else [pair, *shapes])]
+    parts = [
+        _part(Script(pair, ("B",), 3)),
+        _part(Script(subscribed(line, "C"), ("B", "C"), 2, filters=X, contents=X)),
+    ]
+    if short:
+        return parts
+    clients = subscribed(setting.network(PAIR, "AB"), ["c1"])
+    parts[1:] = [
+        _part(Script(subscribed(pair, "B"), ("A", "B"), 2, firings=1)),
+        _part(Script(clients, ("c1",), 2, firings=1)),
+    ]
+    if setting.spec.by_content:
+        parts.append(_part(Script(line, ("C",), 3, filters=FILTERS, contents=CONTENTS)))
+    for shape in shapes:
+        start, everyone = subscribed(shape, "C"), shape.routers
+        parts.append(_part(Script(start, everyone, 2, firings=1, filters=X, contents=X)))
+        at_once = 2 if Promise.BURST in setting.promises else 1
+        publishing = Script(
+            subscribed(shape, everyone), publishers=everyone, publications=at_once, contents=X
+        )
+        parts.append(_part(publishing))
+        if Promise.CHURN in setting.promises:
+            starts = (start, subscribed(start, "B"))
+            parts += [
+                _part(Script(s, ("B",), 2, ("A",), 1, filters=X, contents=X), Promise.CHURN) for s in starts
+            ]
+    return parts
+
+
+def _part(script: Script, promise: Promise = Promise.QUIET) -> Part:
+    return Part(len(script.start.nodes), promise, script)
+
+
+def order_of_messages(setting: Setting) -> str:
+    """A sentence about the orders that are tried."""
+    if setting.is_fifo:
+        return "Each link keeps its messages in order, because the protocol assumes FIFO links."
+    return "Any message may overtake any other, also on the same link."
+
+
+def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
+    """What the scripts cover."""
+    scripts: list[Script] = [part.plan for part in parts]
+    networks = dict.fromkeys(_in_words(script.start) for script in scripts)
+    steps = dict.fromkeys(_steps_in_words(script) for script in scripts)
+    return Scope(
+        "All orders of messages",
+        f"up to {max(part.nodes for part in parts)} nodes, {'FIFO links' if setting.is_fifo else 'any order'}",
+        f"Every interleaving of a few steps with the deliveries of all messages that they cause, on "
+        f"{listed(list(networks))}. The steps of a script are at most: {'; '.join(steps)}. {order_of_messages(setting)} "
+        "Each distinct outcome is simulated for the settling time, and is then tested.",
+        "The steps happen at one instant in a settled network, and nothing fails. Only the timers of the highest layer "
+        "that has timers are interleaved. The root, the random numbers and the schedule after the interleaving are fixed.",
+    )
+
+
+def _in_words(case: Case) -> str:
+    shape = {1: "2 nodes", 2: "a line of 3 nodes", 3: "a triangle"}[len(case.links)]
+    return "2 routers with a client each" if case.homes else shape
+
+
+def _steps_in_words(script: Script) -> str:
+    counts = {
+        "change{} of subscriptions": script.requests,
+        "publication{}": script.publications,
+        "firing{} of a timer": script.firings,
+    }
+    return " and ".join(f"{n} {noun.format('s' * (n > 1))}" for noun, n in counts.items() if n)
+
+
+def search(referee: Referee, script: Script) -> Iterator[None]:
+    """Test each distinct state in which no message is in flight, with the shortest schedules first."""
+    setting, result, space = referee.setting, referee.result, Interleavings(referee, script)
+    yield from space.explore()
+    tested: set[Hashable] = set()
+    for state in space.states:
+        if (
+            not state.in_flight
+            and (outcome := (state.nodes, state.subscriptions, state.history)) not in tested
+        ):
+            if len(tested) == MOST_CASES:
+                result.cut_short = True
+                break
+            tested.add(outcome)
+            result.cases += 1
+            case = space.case(state)
+            yield from referee.examine(setting.tested(case, script.contents))
+    if (restless := space.restless()) is not None:
+        # This is a message storm, or else a protocol that keeps messages circulating and has no outcomes to test.
+        result.cut_short = True
+        for state in (restless, space.states[-1]):
+            result.cases += 1
+            yield from referee.examine(setting.tested(space.case(state), script.contents))

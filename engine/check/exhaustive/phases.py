@@ -1,0 +1,199 @@
+"""The family `phases`: every order of the nodes' timers, and two changes of subscriptions between any two firings.
+
+Theory of operation. Leases fail when renewals, expiry and changes fall in an unlucky order over several periods. So time
+runs here, on a line of four nodes. Three of them take turns: in a turn, the timers of the highest layer that has timers
+fire at that node. The turns repeat after 0.9 of the longest period of these timers. That is the shortest period that the
+engine's jitter allows, so a timer only ever fires early, and no subset of the commands can skip a renewal.
+
+The search follows all branches together from one moment to the next, and merges those whose complete states are equal.
+At each moment it tests publications on a copy of each branch. The first failure is therefore the earliest.
+"""
+
+from collections.abc import Hashable, Iterator, Sequence
+from itertools import count, permutations
+from typing import NamedTuple
+
+from engine.check.case import Case, Event
+from engine.check.exhaustive.bench import Bench, Breakdown, Saved, top_timers
+from engine.check.exhaustive.job import Part, Scope
+from engine.check.exhaustive.orders import X, subscribed
+from engine.check.exhaustive.referee import Referee, Setting, extended, request
+from engine.core.promises import Promise
+from engine.core.simulator import JITTER
+
+MOST_STATES = 20_000
+LINKS = ("AB", "BC", "CD")
+CHANGERS, STABLE, PUBLISHERS = (1, 2), 3, (0, 3)
+WARM_UP, FIRST, SECOND, AFTERMATH = 1, 2, 4, 3
+"""In periods: when changes begin, by when the first and the second must come, and how long the last one is followed."""
+CLOSE_S = 0.1  # between turns that are close together
+
+
+class Plan(NamedTuple):
+    """`turns` has the nodes in the order of their turns, which are close together or `spread` over the period."""
+
+    start: Case
+    turns: tuple[int, ...]
+    spread: bool
+
+
+class Branch(NamedTuple):
+    """A state, the changes that led to it, and the nodes that have made them."""
+
+    saved: Saved
+    changes: tuple[Event, ...] = ()
+    changed: frozenset[int] = frozenset()
+
+
+def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
+    """A job for each order of the turns, in which B and C leave. In two further jobs they join."""
+    churns = Promise.CHURN in setting.promises
+    if not (setting.unsubscribes and top_timers(setting)) or (short and not churns):
+        return []
+    network = setting.network(LINKS)
+    leaving, joining = subscribed(network, "BCD"), subscribed(network, "D")
+    plans = [Plan(leaving, turns, spread=False) for turns in permutations((3, 2, 1))]
+    plans += [
+        Plan(start, turns, spread=True) for start in (leaving, joining) for turns in ((3, 2, 1), (1, 2, 3))
+    ]
+    return [
+        Part(4, Promise.CHURN if churns else Promise.QUIET, job) for job in (plans[:1] if short else plans)
+    ]
+
+
+def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
+    """What the phases cover."""
+    turns = (
+        "in every order in quick succession, and in both cyclic orders evenly spread over the period. B and C each "
+        "unsubscribe (with spread timers, also subscribe)"
+        if len(parts) > 1
+        else "in one order in quick succession. B and C each unsubscribe"
+    )
+    owed = "at every moment" if Promise.CHURN in setting.promises else "once the network has settled"
+    return Scope(
+        "Timer phases",
+        "4 nodes, 2 changes",
+        f"On the line A–B–C–D, the timers of B, C and D fire {turns} between any two firings, up to "
+        f"{SECOND - WARM_UP} periods apart. A and D publish between all firings, and D must be served {owed}.",
+        "Messages keep their order, nothing fails, and the other timers keep their ordinary schedule. A branch ends "
+        f"when it is correct {AFTERMATH} periods after its last change, or else after the settling time.",
+    )
+
+
+def search(referee: Referee, job: Plan) -> Iterator[None]:
+    """Follow all branches until each has settled."""
+    bench = Bench(referee.setting, job.start, X, X)
+    try:
+        bench.settle(fully=True)
+    except Breakdown as error:
+        yield from referee.confirm(referee.setting.tested(job.start, ()), str(error))
+    yield from _Timeline(referee, job, bench).follow()
+
+
+class _Timeline:
+    """The moments of one job. `_firings` has the commands for the turns so far, which all branches share."""
+
+    def __init__(self, referee: Referee, job: Plan, bench: Bench) -> None:
+        self._referee, self._job, self._bench = referee, job, bench
+        self._timers = top_timers(referee.setting)
+        self._begin = bench.sim.now
+        self._period = (1 - JITTER) * max(bench.sim.periods[k] for k in self._timers)
+        self._firings: list[Event] = []
+        self._events: list[Event] = []  # the changes and the publication of the branch that is being followed
+
+    def _moments(self) -> Iterator[tuple[int, float, int | None]]:
+        """The number of the period, a time, and the node whose turn it is; None for a moment between turns."""
+        turns = self._job.turns
+        gap = self._period / len(turns) if self._job.spread else min(CLOSE_S, self._period / (len(turns) + 1))
+        lead = min(CLOSE_S, gap) / 2
+        for period in count():
+            for k, v in enumerate((*turns, None)):
+                t = self._begin + period * self._period + k * gap
+                if v is not None or not self._job.spread:
+                    yield period, round(t, 3), None
+                if v is not None:
+                    yield period, round(t + lead, 3), v
+
+    def follow(self) -> Iterator[None]:
+        bench, result = self._bench, self._referee.result
+        branches, turn = [Branch(bench.save())], None
+        for period, t, v in self._moments():
+            if v is not None:
+                turn = t, v
+                firing = {"t": t, "do": "set-timer", "node": bench.ids[v], "in_s": 0}
+                self._firings += [{**firing, "timer": bench.timer_names[k]} for k in self._timers]
+                continue
+            following: dict[Hashable, Branch] = {}
+            for branch in branches:
+                try:
+                    for new in self._continuations(branch, turn, period, t):
+                        key = new.saved.key(), new.changed
+                        following[key] = max(following.get(key, new), new, key=self._last_change)
+                except Breakdown as error:
+                    yield from self._confirm(error)
+                yield
+            branches, turn = [], None
+            for branch in following.values():
+                try:
+                    if not self._has_settled(branch, period):
+                        branches.append(branch)
+                except Breakdown as error:
+                    yield from self._confirm(error)
+                yield
+            result.states += len(following)
+            if not branches or result.states > MOST_STATES:
+                result.cut_short = bool(branches)
+                return
+
+    def _continuations(
+        self, branch: Branch, turn: tuple[float, int] | None, period: int, t: float
+    ) -> Iterator[Branch]:
+        """The branch at time t: unchanged, and with each sequence of changes that it may still make."""
+        bench, self._events = self._bench, list(branch.changes)
+        bench.restore(branch.saved)
+        if turn is not None:
+            bench.advance(turn[0])
+            for k in self._timers:
+                bench.fire(turn[1], k)
+        bench.advance(t)
+        found = [branch._replace(saved=bench.save())]
+        for before in found:
+            if WARM_UP <= period < (SECOND if before.changed else FIRST):
+                for v in CHANGERS:
+                    if v not in before.changed:
+                        on = (v, 0) not in before.saved.subscriptions
+                        change = request(t, "subscribe" if on else "unsubscribe", bench.ids[v], X[0])
+                        self._events = [*before.changes, change]
+                        bench.restore(before.saved)
+                        bench.subscribe(v, 0, on=on)
+                        found.append(Branch(bench.save(), tuple(self._events), before.changed | {v}))
+        return iter(found)
+
+    def _last_change(self, branch: Branch) -> float:
+        return float(branch.changes[-1]["t"]) if branch.changes else self._begin
+
+    def _has_settled(self, branch: Branch, period: int) -> bool:
+        """Test publications, and return whether the branch needs no further moments. Raises Breakdown."""
+        bench, setting, saved = self._bench, self._referee.setting, branch.saved
+        subscribers = sorted(v for v, _ in saved.subscriptions)
+        waited = saved.now - self._last_change(branch)
+        is_due = waited >= setting.promised.settle_s or not branch.changes
+        owed = subscribers if is_due else [STABLE] if Promise.CHURN in setting.promises else []
+        may_end = is_due or waited >= AFTERMATH * self._period
+        may_end = may_end and (len(branch.changed) == len(CHANGERS) or period >= SECOND)
+        for v in PUBLISHERS:
+            self._referee.result.cases += 1
+            self._events = [*branch.changes, request(saved.now, "publish", bench.ids[v], X[0])]
+            bench.restore(saved)
+            if v == PUBLISHERS[0] and may_end and not bench.is_correct():
+                if is_due:
+                    raise Breakdown("a layer is wrong after the settling time")
+                may_end = False
+            if not bench.serves(v, owed, subscribers):
+                raise Breakdown(f"a publication of {bench.ids[v]} goes wrong")
+            may_end = may_end and all(bench.sim.trace.count((w, 1)) == 1 for w in subscribers if w != v)
+        return may_end
+
+    def _confirm(self, error: Breakdown) -> Iterator[None]:
+        events = sorted((*self._firings, *self._events), key=lambda event: event["t"])
+        yield from self._referee.confirm(extended(self._job.start, events), str(error))

@@ -1,0 +1,138 @@
+"""The only source of counterexamples: an ordinary simulation of a scenario, judged by the ordinary model."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from engine.check.case import SCHEDULING, Case, Event, InvalidCase
+from engine.check.counterexample import Counterexample
+from engine.check.exhaustive.job import Result
+from engine.check.failure import Kind
+from engine.check.guard import Guard, NotLocal, TimeStands
+from engine.check.model import Model
+from engine.check.search import Checker
+from engine.check.task import Task
+from engine.core.errors import ScenarioError
+from engine.core.promises import Assumption
+from engine.run.inputs import Inputs
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+MOST_EVENTS = 500_000
+GAP_S = 0.25  # between two publications that test the outcome of a schedule
+
+
+class Stop(Exception):
+    """The job has its result."""
+
+
+class Setting:
+    """A protocol and what it is checked for. `params` are added to those of the task. Raises ScenarioError."""
+
+    def __init__(self, name: str, task: Task, params: Mapping[str, Any] | None = None) -> None:
+        self.task = task
+        all_params = {**task.params, **(params or {})}
+        self.checker = Checker(name, task.promises, all_params, task.times, trees=task.trees)
+        self.spec, self.promises = self.checker.spec, self.checker.promises
+        self.promised = self.spec.promised
+        self.is_fifo = Assumption.FIFO in self.promised.assumptions
+        self.publishes = {"subscribe", "publish"} <= self.spec.services.keys()
+        self.unsubscribes = self.publishes and "unsubscribe" in self.spec.services
+
+    def network(self, links: Iterable[Sequence[str]], homes: Sequence[str] = ()) -> Case:
+        """A case without events."""
+        pairs = tuple((a, b) for a, b in links)
+        routers = tuple(sorted({end for pair in pairs for end in pair}))
+        return Case(self.task.seed, routers, pairs, tuple(homes))
+
+    def tested(self, case: Case, contents: Sequence[Event]) -> Case:
+        """The case, after which the protocol gets its settling time and every node publishes each content."""
+        model = Model(case)
+        only_clients = case.homes and Inputs(self.spec).only_peers
+        users = [node for node in (case.clients if only_clients else case.nodes) if node not in model.failed]
+        begin = max((event["t"] for event in case.events), default=0) + self.promised.settle_s
+        pairs = [(node, content) for content in contents for node in users] if self.publishes else []
+        tests = (request(begin + k * GAP_S, "publish", *pair) for k, pair in enumerate(pairs))
+        return extended(case, tests)
+
+
+def request(t: float, do: str, node: str, about: Event) -> Event:
+    """The event by which an application subscribes, unsubscribes or publishes."""
+    return {"t": t, "do": do, "node": node, **(about if about.keys() == {"channel"} else {"content": about})}
+
+
+def extended(case: Case, events: Iterable[Event]) -> Case:
+    """The case with further events."""
+    return replace(case, events=(*case.events, *events))
+
+
+class Referee:
+    """Keeps the result of a job. Its generators yield after each simulation, and raise Stop to end the job."""
+
+    def __init__(self, setting: Setting) -> None:
+        self.setting, self.result = setting, Result()
+
+    def examine(self, case: Case) -> Iterator[None]:
+        """Simulate a case. If it fails, the job ends with the smallest form of it."""
+        checker = self.setting.checker
+        failure, _ = checker.examine(case)
+        yield
+        if failure is not None:
+            self.result.found = Counterexample(checker.protocol, case, failure)
+            yield from self._minimise(self.result.found)
+            self.result.needs_reordering = _reorders(self.result.found)
+            raise Stop
+
+    def confirm(self, case: Case, suspicion: str) -> Iterator[None]:
+        """End the job with a case in which the search has seen a failure, whether or not its simulation fails too."""
+        yield from self.examine(replace(case, guarded=True))
+        network = ", ".join("–".join(link) for link in case.links)
+        self.result.unconfirmed = (
+            f"In the network {network}, the search saw that {suspicion}, but the simulation of that schedule does not "
+            "fail. The protocol may keep data outside its declared state."
+        )
+        raise Stop
+
+    def _minimise(self, found: Counterexample) -> Iterator[None]:
+        """Leave out events for as long as the case fails in the same way."""
+        kind, checker = found.failure.kind, self.setting.checker
+
+        def fails_with(events: Iterable[Event]) -> bool:
+            nonlocal found
+            # Only under the guard does a traceback show the rules as they are written.
+            case = replace(found.case, events=tuple(events), guarded=kind in (Kind.NOT_LOCAL, Kind.RAISES))
+            try:
+                failure, _ = checker.examine(case, kind)
+            except (InvalidCase, ScenarioError):
+                return False
+            if failure is None or failure.kind is not kind:
+                return False
+            self.result.found = found = Counterexample(checker.protocol, case, failure)
+            return True
+
+        fails_with(e for e in found.case.events if e["t"] <= found.failure.end_s)
+        yield
+        size = None
+        while size != len(found.case.events):
+            size = len(found.case.events)
+            if any(event["do"] in SCHEDULING for event in found.case.events):
+                fails_with(e for e in found.case.events if e["do"] not in SCHEDULING)
+            for k in reversed(range(len(found.case.events))):
+                events = found.case.events
+                # On FIFO links, a delivery is known to keep the order only after exactly these events.
+                if not (self.setting.is_fifo and any(e["do"] == "deliver-message" for e in events[k + 1 :])):
+                    fails_with(events[:k] + events[k + 1 :])
+                    yield
+
+
+def _reorders(found: Counterexample) -> bool:
+    """Whether the commands of a counterexample make a link deliver out of order."""
+    times = [event["t"] for event in found.case.events if event["do"] in ("deliver-message", "delay-message")]
+    if not times:
+        return False
+    run = Run(load_scenario(found.document()), trace="none", drawn=False, judged=False)
+    Guard(run.simulation.interpreted().sim)
+    with suppress(Exception, NotLocal, TimeStands):  # the failure itself may end the run
+        run.advance(min(times[-1] + run.round_s, found.failure.end_s), MOST_EVENTS)
+    return run.simulation.interventions.reordered_s is not None
