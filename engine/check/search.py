@@ -88,13 +88,19 @@ class Checker:
                 return Counterexample(self.protocol, case, failure)
             self.short_cases += 1
         for case in brief_cases(self.spec, self.promises, seed, number, trees=self._trees):
-            if failure := self._glance(case, case.events[-1]["t"] + AFTERMATH_S):
+            failure = self._glance(case, case.events[-1]["t"] + AFTERMATH_S)
+            if failure and not self._is_excused(case, failure):
                 return Counterexample(self.protocol, case, failure)
             self.short_cases += 1
         promise = self.promises[number % len(self.promises)]
         self.passed[promise] += 1
         self.deliveries[promise] += owed
         return None
+
+    def _is_excused(self, case: Case, failure: Failure) -> bool:
+        """An exercise allows a message storm right after corruption, which its given code and layers can cause."""
+        is_storm = failure.kind is Kind.STORM or "messages multiply" in failure.text
+        return is_storm and not self._is_judged and bool(Model(case).corruptions)
 
     def _glance(self, case: Case, until_s: float) -> Failure | None:
         """The gravest failure up to this time, without waiting for the network to settle and without the judges."""

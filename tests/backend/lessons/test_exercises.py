@@ -13,6 +13,7 @@ from engine.plugins import load
 
 FLOOD, ONCE, RULE, LEASES = NAMES = ["write-flooding", "stop-duplicates", "mend-the-rule", "add-leases"]
 NOTE = "st.flood.notes[v][m.publication % 256]"
+AT = "st.flood.at[v][m.publication % 256]"
 COUNT_DOWN = "            if st.routes.behind[v][c][j] > 0:\n                st.routes.behind[v][c][j] -= 1\n"
 LAST = "PROTOCOL = "
 
@@ -97,6 +98,15 @@ OTHER_SOLUTIONS = {
         f"{NOTE} = m.publication", "note(st.flood.notes[v], m.publication)",
         "FLOOD = ", "def note(row, number):\n    row[0] = row[0] % 255 + 1\n    row[row[0]] = number\n\nFLOOD = ",
     ),
+    "a table of 64 numbers": (ONCE, "solution", "256", "64"),
+    "numbers that expire": (
+        ONCE, "solution", "    notes: ", '    at: Annotated[Table[float], "256"]\n    notes: ',
+        f"{NOTE} == m.publication", f"{NOTE} == 1 and net.now() - {AT} < 10",
+        f"{NOTE} = m.publication", f"{NOTE}, {AT} = 1, net.now()",
+    ),
+    "a draft before the answer": (
+        FLOOD, "solution", LAST, 'DRAFT = ProtocolSpec("draft", layers=(SUBSCRIPTIONS, FLOOD))\n' + LAST,
+    ),
     "distances along the ring": (
         RULE, "solution",
         "not (cur in (ep, p) or in_open(p, cur, ep, length))", "(p - cur) % length > (ep - cur - 1) % length",
@@ -126,6 +136,13 @@ def test_another_solution_passes(answer):
     assert report.outcome == "passed", report.sentence
 
 
+def test_a_storm_right_after_corruption_does_not_fail_a_right_answer():
+    """In this case the given rule for publications floods a corrupt tree. Outside an exercise, that is a failure."""
+    task, name = lessons.exercise(LEASES).task, registered(code(LEASES, "solution"))
+    assert Checker(name, task.promises, task.params, task.times).search([6], 5) is None
+    assert Checker(name, task.promises).search([6], 5).failure.kind == "storm of messages"
+
+
 def test_the_start_of_the_rule_lets_a_right_answer_cross_a_deep_network():
     """This case needs more than ten hops."""
     right = "(p == cur or in_open(p, cur, ep, length)) and in_open(ns, p,"
@@ -140,8 +157,10 @@ def test_the_start_of_the_rule_makes_no_storm_in_its_scenario():
 
 
 OVER = "messages, and the budget is"
+ECHO = "at 10.0 s one publication has been sent 201 times"
+"""Two nodes return a publication of 8 s to each other, 100 times a second. The limit for two nodes is 180."""
 WRONG = {
-    "sends back": ("sent|multiply|die down|twice|times", FLOOD, "solution", "k != j", "True"),
+    "sends back": (ECHO, FLOOD, "solution", "k != j", "True"),
     "only subscribers pass on": (
         "does not get", FLOOD, "solution", "k != j", "k != j and is_subscribed(st, v, m.channel)",
     ),
@@ -149,10 +168,36 @@ WRONG = {
     "asks the neighbour": (
         "of another node", FLOOD, "solution", "k != j", "k != j and is_subscribed(st, st.hood.peer[v][k], 0) < 2",
     ),
-    "remembers one number": ("sent|multiply|die down|twice|times", ONCE, "solution", "m.publication % 256", "0"),
+    "remembers one number": (ECHO, ONCE, "solution", "m.publication % 256", "0"),
     "one message for each neighbour": (
         OVER, ONCE, "solution", "net.broadcast(v, m)",
         "for k in range(st.hood.degree[v]):\n        net.unicast(v, k, m)",
+    ),
+    "sends for the other nodes": (
+        "uses net.broadcast of another node", ONCE, "solution", "    net.broadcast(v, m)\n", "",
+        "net.broadcast(v, Pub", "for u in range(st.env.n):\n        net.broadcast(u, Pub",
+    ),
+    "forgets a publication too soon": (
+        "where a hop takes 0.4 s", ONCE, "solution", "    notes: ", '    at: Annotated[Table[float], "256"]\n    notes: ',
+        f"{NOTE} == m.publication", f"{NOTE} == m.publication and net.now() - {AT} < 0.5",
+        f"{NOTE} = m.publication", f"{NOTE}, {AT} = m.publication, net.now()",
+    ),
+    "never clears a flag": (
+        "257 publications start", ONCE, "solution", "] == m.publication", "] == 1", "] = m.publication", "] = 1",
+    ),
+    "shares its memory": (
+        "changes SEEN, which all nodes share", ONCE, "solution", f"{NOTE} == m.publication", "m.publication in seen(v)",
+        f"{NOTE} = m.publication", "seen(v).add(m.publication)",
+        "FLOOD = ", "SEEN = [set() for _ in range(99)]\ndef seen(v):\n    return SEEN[v]\nFLOOD = ",
+    ),
+    "never ends a loop": (
+        "this loop exceeded 200,000 iterations", FLOOD, "start", "if is_sub", "while is_sub",
+        "net.deliver(v, m.channel, m.publication)", "pass",
+    ),
+    "puts a wrong protocol last": (
+        "does not get", FLOOD, "solution", LAST,
+        'RIGHT = ProtocolSpec("my-flood", layers=(NEIGHBOURHOOD, SUBSCRIPTIONS, FLOOD))\n'
+        'FLOOD = Layer("flood", on={Publish: on_publish, Pub: lambda st, net, v, j, m: None})\n' + LAST,
     ),
     "a lower hop limit": ("does not get", RULE, "start", "m.hops < st.ring.length[v]", "m.hops < 2"),
     "only the position reached sends": (
@@ -231,7 +276,7 @@ def test_a_wrong_answer_is_told_why(answer):
     words, name, *rest = answer
     report = judged(name, code(name, *rest))
     assert report.outcome != "passed"
-    assert any(one in report.sentence for one in words.split("|")), report.sentence
+    assert words in report.sentence
 
 
 def test_a_judge_changes_no_verdict():

@@ -1,0 +1,51 @@
+"""The editor and the grader give the same report for every answer to an exercise."""
+
+import json
+
+import pytest
+
+from backend import lessons
+from backend.cli import main
+from backend.cli.checking_process import chosen
+from backend.lessons.exercise_file import ExerciseFile
+from engine.check.report import check, finished
+from tests.backend.lessons.test_exercises import NAMES, OTHER_SOLUTIONS, WRONG, code
+from tests.engine.support import slow_unless
+
+ANSWERS = {
+    **{f"{part} of {name}": (name, part) for name in NAMES for part in ("start", "solution")},
+    **OTHER_SOLUTIONS,
+    **{title: answer[1:] for title, answer in WRONG.items()},
+}
+QUICK = ("a draft before the answer", "puts a wrong protocol last", "never ends a loop")
+
+
+def in_editor(sandbox, exercise, text):
+    assert sandbox.load(text, "answer.py")["mistake"] is None
+    return sandbox.check(exercise=exercise.exercise.task.model_dump(mode="json"))[-1]["report"]
+
+
+@pytest.mark.parametrize("title", [slow_unless(title in QUICK, title) for title in ANSWERS])
+def test_the_reports_are_equal(sandbox, tmp_path, title):
+    """With four random cases for each answer. The tests of the exercises run all cases."""
+    name, text = ANSWERS[title][0], code(*ANSWERS[title])
+    (file,) = lessons.FOLDER.glob(f"exercises/*{name}.md")
+    exercise = ExerciseFile(file.name, file.read_text("utf-8").replace("Budget:", "Cases: 4\nBudget:"))
+    assert exercise.task.cases == 4
+    shown = in_editor(sandbox, exercise, text)
+    (tmp_path / "answer.py").write_text(text, "utf-8")
+    graded = finished(check(chosen(None, [tmp_path / "answer.py"]), exercise.task))
+    assert shown == graded.model_dump(mode="json")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "title", ["sends for the other nodes", "forgets a publication too soon", "never clears a flag"]
+)
+def test_the_command_and_the_editor_reject_a_plausible_answer(sandbox, tmp_path, title):
+    name, text = ANSWERS[title][0], code(*ANSWERS[title])
+    answer, report = tmp_path / "answer.py", tmp_path / "report.json"
+    answer.write_text(text, "utf-8")
+    words = ["check", "--exercise", name, "--plugin", answer, "--report", report, "--out", tmp_path]
+    assert main(list(map(str, words))) == 1
+    assert in_editor(sandbox, lessons.exercise(name), text) == json.loads(report.read_text("utf-8"))
