@@ -80,6 +80,7 @@ class _Targeted(Story):
     def __init__(self, dice: Dice, spec: ProtocolSpec, start: Case, *, may_divide: bool) -> None:
         super().__init__(dice, spec, start, may_divide=may_divide)
         self.start, self.is_busy = start, False
+        self.defaults = {p.name: p.default for p in spec.all_params()}
 
     def publish_after_faults(self, fault: Promise, turn: int) -> Case:
         """A single wrong variable in a consistent state does more harm than a random state, which drops most messages.
@@ -142,9 +143,8 @@ class _Targeted(Story):
 
     def overflow(self) -> Case:
         """Publish more than the protocol's largest table holds, at a rate that is not a burst."""
-        defaults = {p.name: p.default for p in self.spec.all_params()}
         axes = [axis for _, field in self._variables() for axis in field.axes]
-        sizes = [int(axis) if axis.isdigit() else defaults.get(axis, 0) for axis in axes]
+        sizes = [int(axis) if axis.isdigit() else self.defaults.get(axis, 0) for axis in axes]
         self._subscribe_all()
         self.t += self.spec.promised.settle_s
         self.publish(min(max([FEWEST, *sizes]), MOST) + 2 * BURST, gap_s=1 / BURST)
@@ -196,7 +196,11 @@ class _Targeted(Story):
     def _variables(self) -> list[tuple[str, Field]]:
         """The variables that may be given any value between their bounds, each with the name of its layer."""
         declared = [(layer.name, field) for layer in self.spec.layers for field in fields(layer.state)]
-        return [(layer, f) for layer, f in declared if type(f.kind) in PLAIN and not f.kind.needs]
+        return [
+            (layer, f)
+            for layer, f in declared
+            if type(f.kind) in PLAIN and self.defaults.get(f.kind.needs, True)
+        ]
 
     def _corrupt_variable(self, layer: str, field: Field) -> None:
         """Give one variable a value that is in use, or at the edge of its domain. The other variables stay consistent."""

@@ -325,6 +325,7 @@ PSVR = ProtocolSpec(
         },
         settle_s=120.0,
         subscribe_s=1.0,  # §4.4: O(n) rounds after the first SUB
+        single_leaver=True,  # §4.3: the candidate takes over
     ),
     profile=Profile(
         full_name="PSVR: publish/subscribe on a virtual ring",
