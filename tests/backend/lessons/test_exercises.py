@@ -214,6 +214,9 @@ WRONG = {
     ),
     "forgets the whole ring": ("does not get", RULE, "solution", "cur in (ep, p) or ", ""),
     "renews, but never forgets": (OVER, LEASES, "solution", COUNT_DOWN, ""),
+    "never forgets, and hides its routes from corruption": (
+        OVER, LEASES, "solution", COUNT_DOWN, "", '", 0, 3)', '", 0, 10**9)', "] > 0", "] == 3",
+    ),
     "forgets, but never renews": (
         "does not get", LEASES, "start", "            if is_tree(st, v, j) and is_w",
         COUNT_DOWN + "            if is_tree(st, v, j) and is_w",
