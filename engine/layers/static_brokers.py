@@ -12,6 +12,8 @@ A layer over the tables of `broker_routes` also declares these fields, and takes
     reported: Annotated[Column[int], REPORTED]
     since: Annotated[Column[float], SINCE]
     shared: Annotated[Table[int], "slot", SHARED]
+    repeats: Annotated[Table[int], "records", REPEATS]
+    repeat_s: Annotated[Table[float], "records", REPEAT_S]
 """
 
 from typing import Annotated, Any, NamedTuple
@@ -28,6 +30,10 @@ AT_ONCE = 8  # subscriptions that one rule sends
 REPORTED = Int("Its broker has been told everything", 0, MOST)
 SHARED = Int("Records sent to this broker", 0, MOST)
 SINCE = Seconds("When it got its parent", start=0.0)
+SUBJECT_BITS = 32  # of an entry in `repeats`; the subscriber has the bits above
+REPEATS = Int("Message that waits to be repeated", 0, 1 << 52)
+REPEAT_S = Seconds("When it is repeated")
+MOST_REPEATS = 4  # of one message that may wait at a broker
 WEAKNESSES = {
     Promise.LINK_FAILS: "It assumes a static tree, so routes still use the failed link (MFT §3.1, §5).",
     Promise.ONE_WAY: "It assumes a static tree, whose links work both ways (MFT §3, §3.1).",
@@ -154,6 +160,31 @@ def on_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
 
 
 # --- what nobody acknowledged
+
+
+def on_lost_sub(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:
+    if m.s == v or reserve_repeat(st, net, v, m.s, m.channel):
+        sub_back(st, net, v, j, m)
+
+
+def reserve_repeat(st: RoutesState, net: Net, v: int, s: int, subject: int) -> bool:
+    """Whether a lost message about subscriber s needs a further repeat. `subject` tells its messages apart.
+
+    A repeat goes to all neighbours in the tree. If each lost copy caused its own repeat, the copies would multiply as
+    soon as a broker loses more than one of them on average.
+    """
+    repeats, due, now = st.routes.repeats[v], st.routes.repeat_s[v], net.now()
+    key, waiting, free = s << SUBJECT_BITS | subject, 0, NONE
+    for k in range(len(repeats)):
+        if not now < due[k] <= now + st.par.heartbeat_s:
+            free = k
+        elif repeats[k] == key:
+            waiting += 1
+    if waiting >= (MOST_REPEATS if free != NONE else 1):
+        return False
+    if free != NONE:
+        repeats[free], due[free] = key, now + st.par.heartbeat_s
+    return True
 
 
 def sub_back(st: RoutesState, net: Net, v: int, j: int, m: Sub) -> None:

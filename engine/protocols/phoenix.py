@@ -44,7 +44,17 @@ from engine.layers.broker_tree import ASSUMES_BROKERS, BROKER_TREE, NewParent, i
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
 from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED
 from engine.layers.records import RECORDS
-from engine.layers.static_brokers import REPORTED, SHARED, SINCE, SUB, Sub, repeat
+from engine.layers.static_brokers import (
+    REPEAT_S,
+    REPEATS,
+    REPORTED,
+    SHARED,
+    SINCE,
+    SUB,
+    Sub,
+    repeat,
+    reserve_repeat,
+)
 from engine.layers.undelivered import AT_ONCE, FAILED, REP, WAITS, More, Rep, Resend, replay
 
 MOVED = Int("Time of its latest MIG (ms)", 0, LARGEST)
@@ -72,6 +82,8 @@ class Routes(NamedTuple):
     kept: Annotated[Table[int], "store", KEPT]
     topic: Annotated[Table[int], "store", EVENT]
     owed: Annotated[Table[int], "store", OWED]
+    repeats: Annotated[Table[int], "records", REPEATS]
+    repeat_s: Annotated[Table[float], "records", REPEAT_S]
 
 
 class Mig(NamedTuple):
@@ -96,6 +108,11 @@ def on_mig(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
         repeat(st, net, v, m)
     elif m.s not in (v, NONE) and is_broker(st, v):
         turn(st, net, v, j, m)
+
+
+def on_lost_mig(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
+    if reserve_repeat(st, net, v, m.s, LARGEST + 1 + m.moved):  # smaller subjects are the filters of SUBs
+        static_brokers.came_back(st, net, v, j, m)
 
 
 def turn(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
@@ -141,8 +158,8 @@ ROUTES = Layer(
         Resend: undelivered.on_resend,
     },
     back={
-        Sub: static_brokers.sub_back,
-        Mig: static_brokers.came_back,
+        Sub: static_brokers.on_lost_sub,
+        Mig: on_lost_mig,
         Pub: undelivered.pub_back,
         Rep: undelivered.rep_back,
     },

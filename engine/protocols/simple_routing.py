@@ -41,7 +41,7 @@ from engine.layers.broker_routes import (
 from engine.layers.broker_tree import ASSUMES_BROKERS, BROKER_TREE, NewParent
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
 from engine.layers.records import RECORDS
-from engine.layers.static_brokers import REPORTED, SHARED, SINCE, SUB, Sub
+from engine.layers.static_brokers import REPEAT_S, REPEATS, REPORTED, SHARED, SINCE, SUB, Sub
 
 
 class Routes(NamedTuple):
@@ -59,6 +59,8 @@ class Routes(NamedTuple):
     full: Annotated[Column[int], FULL]
     next: Annotated[Table[int], "node", NEXT]
     told: Annotated[Table[int], "slot", TOLD]
+    repeats: Annotated[Table[int], "records", REPEATS]
+    repeat_s: Annotated[Table[float], "records", REPEAT_S]
 
 
 def on_publish(st: RoutesState, net: Net, v: int, j: int, m: Publish) -> None:
@@ -91,7 +93,7 @@ ROUTES = Layer(
         Publish: on_publish,
         Pub: on_pub,
     },
-    back={Sub: static_brokers.sub_back},
+    back={Sub: static_brokers.on_lost_sub},
     messages=(SUB, PUB),
     judge=JUDGE,
     counts_routed=True,
