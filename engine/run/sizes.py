@@ -17,6 +17,7 @@ from engine.commands.move_node import MoveNode
 from engine.commands.note import Note
 from engine.commands.publish import Publish
 from engine.commands.request import Request
+from engine.commands.reschedule import DelayMessage
 from engine.commands.subscribe import Unsubscribe
 from engine.core.declare import Param, ProtocolSpec, Role
 from engine.core.demand import Size
@@ -93,7 +94,8 @@ class ScenarioDemand:
         radio, hops = self._scenario.radio, self.nodes + self.joins + ECHO_HOPS
         if radio.shares_medium:
             hops += ECHO_HOPS * self.publications_within(self.crossing_s)
-        return hops * radio.slow_hop_s
+        delays_s = sum(event.by_s for event in self._scenario.events if isinstance(event, DelayMessage))
+        return hops * radio.slow_hop_s + delays_s
 
     def publications_within(self, seconds: float) -> int:
         times = self._published

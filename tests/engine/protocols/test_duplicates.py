@@ -81,3 +81,14 @@ def test_too_short_a_memory_gets_a_warning():
     radio = {"kind": "ideal", "delay_s": 2}
     run = play(document_of("flooding", LINE, [], 1, radio=radio, params={"remember_s": 3.0}))
     assert any("remember_s = 3.0 is less than the 10" in warning for warning in run.sizes.warnings())
+
+
+def test_a_copy_that_a_command_delays_is_still_a_duplicate():
+    delay = {"t": 10, "do": "delay-message", "from": "0", "to": "2", "message": "PUB", "by_s": 100}
+    triangle = {
+        "kind": "explicit",
+        "nodes": [{"id": v} for v in "012"],
+        "links": [["0", "1"], ["1", "2"], ["0", "2"]],
+    }
+    run = play(document_of("flooding", triangle, [subscribe("2"), publish("0", 10), delay], 120))
+    assert (deliveries(run), run.counts["PUB"], run.warnings()) == ([(1, 0)], 3, [])
