@@ -30,13 +30,25 @@ STORE = Param(
 
 
 def keep(table: Any, v: int, channel: int, publication: int, s: int) -> None:
-    """Keep an event for subscriber s, in the place of the oldest."""
+    """Keep an event for subscriber s. Only if the store is full does it replace the oldest event."""
     size = len(table.owed[v])
     for k in range(size):
         if table.owed[v][k] == s and table.kept[v][k] == publication:
             return
     k = (table.latest[v] + 1) % size
+    make_room(table, v, k)
     table.latest[v], table.kept[v][k], table.topic[v][k], table.owed[v][k] = k, publication, channel, s
+
+
+def make_room(table: Any, v: int, k: int) -> None:
+    """Move the events from index k on towards the next free entry, if there is any. They keep their order."""
+    kept, topic, owed = table.kept[v], table.topic[v], table.owed[v]
+    size, distance = len(owed), 0
+    while distance < size and owed[(k + distance) % size] != NONE:
+        distance += 1
+    for i in range(k + distance % size, k, -1):
+        to, at = i % size, (i - 1) % size
+        kept[to], topic[to], owed[to] = kept[at], topic[at], owed[at]
 
 
 def oldest_for(table: Any, v: int, s: int) -> int:

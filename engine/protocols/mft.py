@@ -26,6 +26,7 @@ Deviations:
 - A subscriber with many filters gets a checksum in FILTERS, and answers a wrong checksum with a BSUB of all its filters.
 - Any change beyond a single migration marks the routes as doubtful, and subscribers then subscribe again: see
   `route_repair`. With `repair` = none they do not, as in the paper.
+- A BMIG can leave a route that leads back to its sender. Brokers keep the events for such a route: see `dead_ends`.
 
 Weakness, kept on purpose: while brokers keep moving they have old routes, and events wait for newer routes.
 """
@@ -53,7 +54,7 @@ from engine.core.declare import (
 from engine.core.demand import Size
 from engine.core.profile import Family, Profile
 from engine.core.promises import Assumption, Promise, Promises
-from engine.layers import by_content, undelivered
+from engine.layers import by_content, dead_ends, undelivered
 from engine.layers.broker_filters import FILTERS, FULL, HELD, WHO, set_filter
 from engine.layers.broker_routes import (
     CHANNELS,
@@ -83,6 +84,7 @@ from engine.layers.broker_tree import (
     is_recent,
 )
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
+from engine.layers.dead_ends import DEAD_END, TOLD_BEFORE, turn
 from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED
 from engine.layers.filter_sets import BITS, CHECKSUM, checksum, copy_own, list_filters, replace_filters
 from engine.layers.records import RECORDS, add_own, find_own, remove_own
@@ -134,6 +136,9 @@ class Routes(NamedTuple):
     has_routed: Annotated[Column[int], Input("has ever known a subscriber")]
     remembers: Annotated[Column[int], Flag("Has not started again since")]
     skipped: Annotated[Table[int], "slot", Flag("A BMIG ended at this link")]
+    dead_end: Annotated[Table[int], "node", DEAD_END]
+    told_before: Annotated[Table[int], "slot", TOLD_BEFORE]
+    was_child: Annotated[Table[int], "slot", Flag("Has migrated to this broker")]
 
 
 class Sub(NamedTuple):
@@ -225,7 +230,8 @@ def knows_better(st: MftState, v: int, s: int, t: int, h: int) -> bool:
 
 def learn(st: MftState, v: int, j: int, s: int, t: int, h: int) -> None:
     """Subscriber s is behind slot j."""
-    st.routes.next[v][s], st.routes.t[v][s], st.routes.h[v][s] = j, t, min(h, st.env.n)
+    turn(st, v, s, j)
+    st.routes.t[v][s], st.routes.h[v][s] = t, min(h, st.env.n)
 
 
 def flood(st: MftState, net: Net, v: int, but: int, m: Any) -> None:
@@ -365,8 +371,12 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
     """Tell the new parent whom v leads to, and whom not: the way to those is now by the parent."""
     routes = st.routes
     know_oneself(st, v)
-    size = 0
+    # A former child that leads has not migrated since, so its routes to everything beyond v still lead to v.
+    leads_back = routes.was_child[v][parent] == 1 and st.overlay.distance[v][parent] == 0
+    routes.was_child[v][parent], size = 0, 0
     for s in range(st.env.n):
+        if routes.dead_end[v][s] == parent:
+            routes.dead_end[v][s] = NONE
         if routes.t[v][s] > 0 and routes.next[v][s] != parent and has_way(st, v, s):
             size = note(st, v, size, s, routes.t[v][s], routes.h[v][s])
     own = size
@@ -374,7 +384,10 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
         if routes.t[v][s] > 0 and (routes.next[v][s] == parent or not has_way(st, v, s)):
             size = note(st, v, size, s, routes.t[v][s], routes.h[v][s])
             if routes.next[v][s] != parent:  # the hops were those of the old way
-                routes.next[v][s], routes.h[v][s] = parent, st.env.n
+                turn(st, v, s, parent)
+                routes.h[v][s] = st.env.n
+                if leads_back:
+                    routes.dead_end[v][s] = parent
             routes.waits[v][s] = 1
     net.unicast(v, parent, Bmig(0, own, size, routes.listed[v]))
     net.after(v, 0.0, Resend(0, 0))
@@ -431,9 +444,13 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
         return
     if has_doubt(st, v) or not is_plain(st, v, j, m):
         doubt(st, net, v)
+    if m.h == 0:
+        routes.was_child[v][j] = 1
     for s in range(st.env.n if m.h == 0 else 0):
         if routes.t[v][s] > 0 and not is_noted(m, s):
             tell(st, net, v, j, s)
+            if routes.next[v][s] == j:
+                routes.dead_end[v][s] = j
     for i in range(0, m.size - 2, 3):
         s, t, h = m.entries[i], min(m.entries[i + 1], MOST_T), min(m.entries[i + 2], st.env.n)
         if s >= st.env.n:
@@ -442,6 +459,8 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
         if i >= m.own:
             if routes.t[v][s] > t:
                 tell(st, net, v, j, s)
+            if s != v and (y == j or routes.t[v][s] < t):
+                routes.dead_end[v][s] = j
         elif y != j and knows_better(st, v, s, t, h):
             tell(st, net, v, j, s)
         else:
@@ -453,7 +472,7 @@ def on_bmig(st: MftState, net: Net, v: int, j: int, m: Bmig) -> None:
                 routes.affected[v][y] = 1
             elif y not in (j, NONE):
                 routes.skipped[v][y] = 1
-            routes.next[v][s] = j
+            turn(st, v, s, j)
             routes.waits[v][s] = 1
             size = note(st, v, size, s, t, h)
     net.after(v, 0.0, Resend(0, 0))
@@ -504,6 +523,8 @@ def ask(st: MftState, net: Net, v: int, but: int, m: Bquery) -> None:
 
 def on_bsub(st: MftState, net: Net, v: int, j: int, m: Bsub) -> None:
     s, h = m.s, m.far + m.h + 1
+    if s != NONE and st.routes.dead_end[v][s] == j:  # that broker has a route again
+        st.routes.dead_end[v][s] = NONE
     if not is_news(st, v, s, m.t, h):
         return
     learn(st, v, j, s, m.t, h)
@@ -535,7 +556,7 @@ ROUTES = Layer(
     on={
         Subscribe: on_subscribe,
         Unsubscribe: on_unsubscribe,
-        Publish: undelivered.on_publish,
+        Publish: dead_ends.on_publish,
         NewParent: on_new_parent,
         Resubscribe: on_resubscribe,
         More: undelivered.on_more,
@@ -543,14 +564,14 @@ ROUTES = Layer(
         Sub: on_sub,
         Mig: on_mig,
         Filters: on_filters,
-        Pub: undelivered.on_pub,
+        Pub: dead_ends.on_pub,
         Rep: undelivered.on_rep,
         Bmig: on_bmig,
         Bquery: on_bquery,
         Bsub: on_bsub,
     },
     back={
-        Pub: undelivered.pub_back,
+        Pub: dead_ends.pub_back,
         Rep: undelivered.rep_back,
         Sub: doubt_lost,
         Mig: doubt_lost,

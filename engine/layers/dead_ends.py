@@ -1,0 +1,65 @@
+"""Routes of MFT-PubSub that seem open but lead nowhere. Brokers keep the events that would be lost on such a route.
+
+MFT §2.3 and §6.1 promise that an undelivered event waits at a broker, but Algorithm 3 hands a lost subscriber over to the
+new parent, whatever that parent knows. The parent's route may lead back to the migrating broker, or the parent may not
+know the subscriber. A PUB does not name its subscribers and is never sent back, so nobody would notice the loss.
+These rules are ours. They only keep events, and change no route.
+
+A layer over `undelivered` declares these fields, calls `turn` to change a route, and takes the rules below:
+
+    dead_end: Annotated[Table[int], "node", DEAD_END]
+    told_before: Annotated[Table[int], "slot", TOLD_BEFORE]
+"""
+
+from engine.core.declare import NONE, Int, Net, Slot
+from engine.layers import undelivered
+from engine.layers.broker_routes import Pub, RoutesState, matched_subscriber, publish, receive
+from engine.layers.broker_tree import is_broker
+from engine.layers.by_content import Publish
+from engine.layers.event_store import LARGEST, keep
+from engine.layers.records import end_of_records
+
+DEAD_END = Slot("Neighbour whose route to it leads here")
+TOLD_BEFORE = Int("Latest event sent there before a route turned away", NONE, LARGEST, NONE)
+
+
+def turn(st: RoutesState, v: int, s: int, j: int) -> None:
+    """The route to subscriber s leads to slot j now. Events that were sent on the old route may still come back."""
+    routes, y = st.routes, st.routes.next[v][s]
+    if y not in (j, NONE):
+        routes.told_before[v][y] = routes.told[v][y]
+    routes.next[v][s], routes.dead_end[v][s] = j, NONE
+
+
+def on_publish(st: RoutesState, net: Net, v: int, j: int, m: Publish) -> None:
+    if publish(st, net, v, m):
+        route(st, net, v, NONE, Pub(m.event, m.publication))
+
+
+def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
+    if receive(st, net, v, m):
+        route(st, net, v, j, m)
+
+
+def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
+    """Forward an event that came from slot j, and keep it for the subscribers whose routes end here."""
+    routes = st.routes
+    undelivered.route(st, net, v, j, m)
+    for k in range(end_of_records(routes, v)):
+        s = matched_subscriber(st, v, k, m.channel)
+        if s != NONE and routes.next[v][s] == routes.dead_end[v][s] != NONE:
+            keep(routes, v, m.channel, m.publication, s)
+    for s in range(st.env.n if j != NONE else 0):
+        # Only the sender knows the latest filters of s. If the event does not match them, s will ignore it.
+        if routes.dead_end[v][s] == j and routes.next[v][s] != j:
+            keep(routes, v, m.channel, m.publication, s)
+
+
+def pub_back(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
+    """If routes have turned away from slot j since the event was sent, it may have been meant for any subscriber."""
+    undelivered.pub_back(st, net, v, j, m)
+    if is_broker(st, v) and m.publication <= st.routes.told_before[v][j]:
+        for k in range(end_of_records(st.routes, v)):
+            s = matched_subscriber(st, v, k, m.channel)
+            if s != NONE:
+                keep(st.routes, v, m.channel, m.publication, s)

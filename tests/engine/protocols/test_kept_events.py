@@ -1,0 +1,105 @@
+"""MFT §2.3 and §6.1: an event for a known subscriber waits at a broker, and arrives once the subscriber is reachable."""
+
+from itertools import permutations
+from types import SimpleNamespace
+
+import pytest
+
+from engine.core.declare import NONE
+from engine.layers.event_store import keep, oldest_for
+from tests.engine.support import document_of, play, publish, subscribe
+
+SHAPES = {
+    "line of 3": [(0, 1), (1, 2)],
+    "line of 4": [(0, 1), (1, 2), (2, 3)],
+    "star of 4": [(0, 1), (0, 2), (0, 3)],
+}
+
+
+def network(links):
+    nodes = sorted({node for link in links for node in link})
+    return {"kind": "explicit", "nodes": [{"id": v} for v in nodes], "links": [list(x) for x in links]}
+
+
+def outage(link, begin, end):
+    return [
+        {"t": begin, "do": "fail-link", "link": list(link)},
+        {"t": end, "do": "restore-link", "link": list(link)},
+    ]
+
+
+def run_of(links, events, duration, **more):
+    return play(document_of("mft", network(links), sorted(events, key=lambda e: e["t"]), duration, **more))
+
+
+def failures(run, subscribers):
+    """The publications that did not reach each other subscriber exactly once."""
+    wanted = set(map(run.network.index, subscribers))
+    return [p.t for p in run.publications if p.duplicates or set(p.delivered) != wanted - {p.node}]
+
+
+def test_an_event_waits_although_two_brokers_route_to_each_other():
+    events = [subscribe("A"), *outage("AC", 40, 60), publish("B", 52)]
+    run = run_of(["AC", "BC"], events, 70)
+    assert failures(run, "A") == []
+    assert 60 < run.publications[0].delivered[run.network.index("A")][0] < 63
+
+
+@pytest.mark.parametrize(
+    "shape", ["line of 3", *(pytest.param(x, marks=pytest.mark.slow) for x in ("line of 4", "star of 4"))]
+)
+def test_every_cut_link_publisher_and_time(shape):
+    """The order of the names decides which broker leads each partition, so every order is tried."""
+    pairs = SHAPES[shape]
+    names = "ABCD"[: len(pairs) + 1]
+    numberings = {tuple(sorted("".join(sorted(x[a] + x[b])) for a, b in pairs)) for x in permutations(names)}
+    requests = [publish(v, t / 2) for v in names for t in range(19, 48)]
+    for links in sorted(numberings):
+        for cut in links:
+            for subscribers in (*names, names):
+                events = [*map(subscribe, subscribers), *outage(cut, 10, 20), *requests]
+                assert failures(run_of(links, events, 45), subscribers) == [], (links, cut, subscribers)
+
+
+def test_an_event_waits_at_a_new_parent_that_has_never_heard_of_the_subscriber():
+    """C subscribes and is cut off before B meets A."""
+    events = [*outage("AB", 1, 30), subscribe("C", t=10), *outage("BC", 20, 50), publish("B", 40)]
+    assert failures(run_of(["AB", "BC"], events, 80), "C") == []
+
+
+def test_an_event_that_comes_back_after_its_route_has_turned_is_kept():
+    """On slow links, events return from the failed link while its brokers migrate."""
+    events = [subscribe("B"), subscribe("D"), *outage("CD", 20, 90)]
+    events += [publish(v, 20 + k / 10) for k in range(60) for v in "CD"]
+    run = run_of(["AB", "AC", "BD", "CD"], events, 60, radio={"kind": "ideal", "delay_s": 0.3}, seed=1)
+    assert failures(run, "BD") == []
+
+
+def store(size):
+    return SimpleNamespace(latest=[0], kept=[[NONE] * size], topic=[[0] * size], owed=[[NONE] * size])
+
+
+def take(table, s):
+    """Remove the events that are kept for s, oldest first."""
+    taken = []
+    while (k := oldest_for(table, 0, s)) != NONE:
+        table.owed[0][k] = NONE
+        taken.append((table.kept[0][k], table.topic[0][k]))
+    return taken
+
+
+def test_a_store_with_room_overwrites_no_event():
+    table = store(4)
+    for publication in (1, 2, 3):
+        keep(table, 0, 10 * publication, publication, 7)
+    for publication in range(4, 20):
+        keep(table, 0, 0, publication, 8)
+        assert take(table, 8) == [(publication, 0)]
+    assert take(table, 7) == [(1, 10), (2, 20), (3, 30)]
+
+
+def test_a_full_store_drops_its_oldest_event():
+    table = store(3)
+    for publication in range(1, 6):
+        keep(table, 0, 0, publication, 7)
+    assert take(table, 7) == [(3, 0), (4, 0), (5, 0)]
