@@ -8,7 +8,8 @@ These rules are ours. They only keep events, and change no route.
 A layer over `undelivered` declares these fields, calls `turn` to change a route, and takes the rules below:
 
     dead_end: Annotated[Table[int], "node", DEAD_END]
-    told_before: Annotated[Table[int], "slot", TOLD_BEFORE]
+    highest: Annotated[Column[int], HIGHEST]
+    turned_after: Annotated[Table[int], "slot", TURNED_AFTER]
 """
 
 from engine.core.declare import NONE, Int, Net, Slot
@@ -20,14 +21,15 @@ from engine.layers.event_store import LARGEST, keep
 from engine.layers.records import end_of_records
 
 DEAD_END = Slot("Neighbour whose route to it leads here")
-TOLD_BEFORE = Int("Latest event sent there before a route turned away", NONE, LARGEST, NONE)
+HIGHEST = Int("Highest event routed", NONE, LARGEST, NONE)
+TURNED_AFTER = Int("Highest event routed when a route turned away", NONE, LARGEST, NONE)
 
 
 def turn(st: RoutesState, v: int, s: int, j: int) -> None:
     """The route to subscriber s leads to slot j now. Events that were sent on the old route may still come back."""
     routes, y = st.routes, st.routes.next[v][s]
     if y not in (j, NONE):
-        routes.told_before[v][y] = routes.told[v][y]
+        routes.turned_after[v][y] = routes.highest[v]
     routes.next[v][s], routes.dead_end[v][s] = j, NONE
 
 
@@ -44,6 +46,7 @@ def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     """Forward an event that came from slot j, and keep it for the subscribers whose routes end here."""
     routes = st.routes
+    routes.highest[v] = max(routes.highest[v], m.publication)
     undelivered.route(st, net, v, j, m)
     for k in range(end_of_records(routes, v)):
         s = matched_subscriber(st, v, k, m.channel)
@@ -58,7 +61,7 @@ def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
 def pub_back(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     """If routes have turned away from slot j since the event was sent, it may have been meant for any subscriber."""
     undelivered.pub_back(st, net, v, j, m)
-    if is_broker(st, v) and m.publication <= st.routes.told_before[v][j]:
+    if is_broker(st, v) and m.publication <= st.routes.turned_after[v][j]:
         for k in range(end_of_records(st.routes, v)):
             s = matched_subscriber(st, v, k, m.channel)
             if s != NONE:

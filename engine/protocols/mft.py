@@ -84,7 +84,7 @@ from engine.layers.broker_tree import (
     is_recent,
 )
 from engine.layers.by_content import Publish, Subscribe, Unsubscribe
-from engine.layers.dead_ends import DEAD_END, TOLD_BEFORE, turn
+from engine.layers.dead_ends import DEAD_END, HIGHEST, TURNED_AFTER, turn
 from engine.layers.event_store import KEPT, LARGEST, LATEST, OWED
 from engine.layers.filter_sets import BITS, CHECKSUM, checksum, copy_own, list_filters, replace_filters
 from engine.layers.records import RECORDS, add_own, find_own, remove_own
@@ -137,7 +137,8 @@ class Routes(NamedTuple):
     remembers: Annotated[Column[int], Flag("Has not started again since")]
     skipped: Annotated[Table[int], "slot", Flag("A BMIG ended at this link")]
     dead_end: Annotated[Table[int], "node", DEAD_END]
-    told_before: Annotated[Table[int], "slot", TOLD_BEFORE]
+    highest: Annotated[Column[int], HIGHEST]
+    turned_after: Annotated[Table[int], "slot", TURNED_AFTER]
     was_child: Annotated[Table[int], "slot", Flag("Has migrated to this broker")]
 
 

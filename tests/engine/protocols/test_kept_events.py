@@ -67,12 +67,13 @@ def test_an_event_waits_at_a_new_parent_that_has_never_heard_of_the_subscriber()
     assert failures(run_of(["AB", "BC"], events, 80), "C") == []
 
 
-def test_an_event_that_comes_back_after_its_route_has_turned_is_kept():
-    """On slow links, events return from the failed link while its brokers migrate."""
-    events = [subscribe("B"), subscribe("D"), *outage("CD", 20, 90)]
-    events += [publish(v, 20 + k / 10) for k in range(60) for v in "CD"]
-    run = run_of(["AB", "AC", "BD", "CD"], events, 60, radio={"kind": "ideal", "delay_s": 0.3}, seed=1)
-    assert failures(run, "BD") == []
+@pytest.mark.parametrize("seed", [1, 2])
+def test_an_event_that_comes_back_after_its_route_has_turned_is_kept(seed):
+    """On slow links, events still return from the failed link after C has migrated to B."""
+    events = [*map(subscribe, "ABC"), *outage("AC", 10, 90)]
+    events += [publish(v, 10 + k / 5) for k in range(30) for v in "AC"]
+    run = run_of(["AB", "AC", "BC"], events, 50, radio={"kind": "ideal", "delay_s": 0.3}, seed=seed)
+    assert failures(run, "ABC") == []
 
 
 def store(size):
