@@ -63,6 +63,11 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
     'Subscribers come and go',
     '33 of at most 40 messages',
   ])
+  await check.getByRole('combobox', { name: 'Largest networks' }).selectOption('up to 3 nodes')
+  await check.getByRole('button', { name: 'Search exhaustively' }).click()
+  await expect(check).toContainText(/\d+ of \d+ parts searched/)
+  await check.getByText(/^All networks \(2 to 3 nodes\): [\d,]+ cases/).click({ timeout: START_MS })
+  await expect(check.getByText(/^Covered: Every tree of up to 3 nodes/)).toBeVisible()
   await panel.getByRole('button', { name: 'Run the scenario' }).click()
   await expect(page).toHaveTitle(/Exercise: write flooding/)
 

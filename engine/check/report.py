@@ -189,7 +189,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     if found is not None and isinstance(tally.last, exhaustive.Job):  # its counterexample is already minimal
         broken, report.failure = tally.last.promise, _failing_run(found)
         report.failure.search = tally.last.family
-        if getattr(tally.searched[-1], "needs_reordering", False):
+        if tally.searched[-1].needs_reordering:
             report.failure.advice = DECLARE_FIFO
     elif found is not None:
         progress = tally.progress("shrinking")
@@ -234,7 +234,7 @@ def _passes(report: CheckReport) -> str:
     if not report.exhaustive:
         return sentences[0]
     if complete := [search for search in report.searches if search.state == "complete"]:
-        bounds = "; ".join(f"{search.title.lower()}, {search.bounds}" for search in complete)
+        bounds = "; ".join(f"{search.title.lower()} ({search.bounds})" for search in complete)
         sentences.append(f"{report.title} passes the exhaustive search within these bounds: {bounds}.")
     sentences += [
         f"The search of {search.title.lower()} found no failure, but it was cut short after {search.states:,} states."

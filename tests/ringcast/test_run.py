@@ -210,3 +210,12 @@ def test_the_checker_passes_a_protocol_and_finds_a_broken_promise(tmp_path):
     for wrong in ({"cases": 0}, {"seed": 1.5}, {"promises": ["all"]}, {"params": {"no": 1}}):
         with pytest.raises(ringcast.ScenarioError):
             ringcast.check("flooding", **wrong)
+
+
+def test_the_exhaustive_check_gives_its_bounds_and_refuses_wrong_options():
+    result = ringcast.check("flooding", exhaustive=True, nodes=np.int64(2), promises="quiet")
+    (networks,) = (search for search in result.searches if search["family"] == "networks")
+    assert (result.ok, result.passed, networks["nodes"], networks["state"]) == (True, {}, 2, "complete")
+    for wrong in ({"nodes": 3}, {"exhaustive": 4}, {"exhaustive": True, "nodes": 2.5}, {"processes": 0}):
+        with pytest.raises(ringcast.ScenarioError, match=[*wrong][-1]):
+            ringcast.check("flooding", **wrong)

@@ -64,3 +64,16 @@ def test_unknown_promises_and_parameters_are_refused(sandbox):
     )
     sandbox.ask("POST", "workbench/check", {"params": {"rule": 1}})
     assert sandbox.ask("POST", "workbench/check/next", status=422)["error"]["path"] == "protocol.params.rule"
+
+
+def test_an_exhaustive_check_advances_in_steps_and_states_its_bounds(sandbox, monkeypatch):
+    monkeypatch.setattr(checking, "SLICE_S", 0.02)
+    sandbox.load(SOURCE)
+    states = sandbox.check(exhaustive=True, nodes=2, promises=["quiet"])
+    assert {state["progress"]["stage"] for state in states} == {"search"}
+    done = [state["progress"]["done"] for state in states]
+    assert (done, done[0], done[-1]) == (sorted(done), 0, states[0]["progress"]["total"])
+    report = states[-1]["report"]
+    assert (report["outcome"], "all networks (2 nodes)" in report["sentence"]) == ("passed", True)
+    for wrong in ({"nodes": 3}, {"exhaustive": True, "nodes": 0}, {"exhaustive": True, "nodes": 30}):
+        assert sandbox.ask("POST", "workbench/check", wrong, 422)["error"]["path"] == "nodes"

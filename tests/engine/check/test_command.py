@@ -61,9 +61,37 @@ def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
             "params: the checker cannot run a case with these parameters: too many channels",
         ),
         (["psvr", "--out", __file__], "this is a file"),
+        (["psvr", "--nodes", 4], "only an exhaustive check has a number of nodes"),
+        *((["psvr", "--exhaustive", "--nodes", n], "a whole number from 2 to 7") for n in (1, 30)),
+        (["psvr", "--processes", 1000], "a whole number from 1 to 256"),
     ],
 )
 def test_a_mistake_in_the_arguments_is_no_failure_of_the_protocol(words, problem):
     done = check(*words)
     assert (done.returncode, done.stdout) == (2, "")
     assert problem in done.stderr
+
+
+def test_an_exhaustive_check_states_its_bounds_and_assumptions(tmp_path):
+    words = ["--exhaustive", "--nodes", 3, "--promise", "quiet", "--report", tmp_path / "report.json"]
+    done = check("simple-routing", *words)
+    report, text = json.loads((tmp_path / "report.json").read_text("utf-8")), " ".join(done.stdout.split())
+    assert (done.returncode, report["outcome"], report["exhaustive"], report["cases"]) == (
+        0,
+        "passed",
+        True,
+        0,
+    )
+    assert [search["nodes"] for search in report["searches"] if search["family"] == "networks"] == [3]
+    for search in report["searches"]:
+        assert f"cases {search['cases']:,} states {search['states']:,} ({search['bounds']})" in text
+        assert f"covered {search['covered']} held fixed {search['fixed']}" in text
+    assert f"assumes fifo. {report['assumptions']['fifo']}" in text
+    assert "prove" not in text
+
+
+@pytest.mark.slow
+def test_an_exhaustive_check_that_runs_out_of_time_has_no_verdict():
+    done = check("psvr", "--exhaustive", "--nodes", 7, "--timeout", 0.5, "--report", "-")
+    report = json.loads(done.stdout)
+    assert (done.returncode, report["outcome"], report["searches"]) == (1, "timeout", [])

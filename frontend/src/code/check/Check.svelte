@@ -6,22 +6,31 @@
   import { draft } from '../edit/draft.svelte'
   import { isExercise } from '../edit/origins'
   import { checking } from './checking.svelte'
-  import { inWords } from './result'
+  import { NODES, inWords } from './result'
+
+  /** Python in a browser has one core, so this is fewer than on the command line. */
+  const DEFAULT_NODES = 4
 
   const isOurs = $derived(checking.code?.origin === draft.origin)
   const result = $derived(isOurs ? checking.result : null)
   const isStale = $derived(result !== null && checking.code?.text !== draft.text)
   const share = $derived.by(() => {
     const { progress } = checking
-    return progress?.stage === 'cases' ? progress.done / progress.total || 0 : null
+    return progress?.stage === 'cases' || progress?.stage === 'search'
+      ? progress.done / progress.total || 0
+      : null
   })
+  const isComplete = $derived(result?.searches.every((search) => search.complete))
   const verdict = $derived.by(() => {
     if (!result) return ''
-    if (result.passed) return isExercise(draft.origin) ? 'Solved' : 'No case fails'
+    if (result.passed && isExercise(draft.origin)) return 'Solved'
+    if (result.passed && !result.exhaustive) return 'No case fails'
+    if (result.passed) return isComplete ? 'No failure within the bounds' : 'No failure found, but cut short'
     if (result.failure) return `Broken promise: delivery when ${result.failure.promise}`
     return result.messages ? 'Too many messages' : 'The code cannot be checked'
   })
 
+  let nodes = $state(DEFAULT_NODES)
   let panel = $state.raw<HTMLElement>()
   $effect(() => {
     if (result) panel?.scrollIntoView({ block: 'nearest' })
@@ -33,6 +42,7 @@
   <div class="row">
     <button
       class="outline"
+      title={checking.busy ? undefined : 'Tests the code on many small networks.'}
       disabled={!draft.name}
       onclick={() => (checking.busy ? checking.cancel() : void checking.start())}
     >
@@ -42,7 +52,22 @@
       {#if share === null}<progress aria-label="Checking"></progress>
       {:else}<progress aria-label="Checking" value={share}></progress>{/if}
       <span class="help">{inWords(checking.progress)}</span>
-    {:else if !result}<span class="help">Tests the code on many small networks.</span>{/if}
+    {:else}
+      <button
+        class="outline"
+        title="Tries all schedules on the smallest networks, and all networks up to the chosen size. This can take minutes."
+        disabled={!draft.name}
+        onclick={() => void checking.start({ exhaustive: true, nodes })}
+      >
+        Search exhaustively
+      </button>
+      <label class="quiet">
+        <select aria-label="Largest networks of the exhaustive search" bind:value={nodes}>
+          {#each NODES as n (n)}<option value={n}>up to {n} nodes</option>{/each}
+        </select>
+        <Icon name="chevron" small />
+      </label>
+    {/if}
     <span role="status">
       {#if isStale}<span class="help">The code has changed since this check.</span>
       {:else if result}<b class={result.passed ? 'good' : 'bad'}>{verdict}</b>{/if}
@@ -53,6 +78,7 @@
     <div class={['result', isStale && 'stale']}>
       {#if !result.passed}<p>{result.sentence}</p>{/if}
       {#if result.failure}
+        {#if result.failure.advice}<p>{result.failure.advice}</p>{/if}
         <button class="link" onclick={() => void checking.openFailure()}>
           Open the smallest failing run
         </button>
@@ -64,6 +90,15 @@
             <li><Icon name="tick" small />{sent} of at most {budget} messages</li>
           {/if}
         </ul>
+        {#each result.searches as { summary, details }, i (i)}
+          <details>
+            <summary>{summary}</summary>
+            {#each details as sentences, k (k)}<p>{sentences}</p>{/each}
+          </details>
+        {/each}
+        {#each isExercise(draft.origin) ? [] : result.assumptions as sentences, i (i)}<p>
+            {sentences}
+          </p>{/each}
       {/if}
     </div>
   {/if}
@@ -78,8 +113,24 @@
   .row {
     justify-content: start;
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 10px;
+    gap: 4px 10px;
+  }
+  .quiet {
+    flex: none;
+    height: 30px;
+    border-radius: var(--r1);
+  }
+  summary {
+    cursor: pointer;
+  }
+  details p {
+    margin: 2px 0 4px 14px;
+    color: var(--ink-2);
+  }
+  ul:not(:has(li)) {
+    display: none;
   }
   .row button {
     flex: none;

@@ -25,14 +25,15 @@ class Checking {
   problem = $state.raw<Problem | null>(null)
   private attempts = 0
 
-  async start(): Promise<void> {
+  /** `search`: the options of an exhaustive check. Without them, this is the default check. */
+  async start(search?: { exhaustive: true; nodes: number }): Promise<void> {
     const attempt = ++this.attempts
     const code = draft.code()
     Object.assign(this, { code, busy: true, progress: null, result: null, problem: null })
     try {
       const exercise = await exerciseOf(code.origin)
       if (!(await load(code)) || attempt !== this.attempts) return
-      let state = await sandbox.request<CheckState>(CHECK, post({ exercise: exercise?.task }))
+      let state = await sandbox.request<CheckState>(CHECK, post({ exercise: exercise?.task, ...search }))
       while (attempt === this.attempts && !state.report) {
         this.progress = state.progress
         // oxlint-disable-next-line no-await-in-loop -- each step follows the one before

@@ -1,0 +1,56 @@
+"""What the report says about a search. A runner with prepared results stands in for the search itself."""
+
+from dataclasses import replace
+
+import pytest
+
+from backend.cli.checking_process import _advice
+from backend.demos.counterexamples import stored
+from engine.check import exhaustive
+from engine.check.report import CheckProgress, check, finished
+from engine.check.task import Task
+from engine.core.promises import Promise
+from engine.registry import BUILT_IN
+
+TASK = Task((Promise.QUIET,), cases=0, exhaustive=True, nodes=3)
+FINE = exhaustive.Result(cases=2, states=5)
+
+
+def report_with(first):
+    def runner(worker, jobs):
+        yield from (None, first, *[FINE] * (len(jobs) - 1))
+
+    return finished(check("sf", TASK, runner))
+
+
+def test_a_search_that_is_cut_short_is_not_called_exhaustive():
+    report = report_with(replace(FINE, cut_short=True))
+    (short,) = (search for search in report.searches if search.state != "complete")
+    passes, cut = report.sentence.split(". ")
+    assert (report.outcome, short.state) == ("passed", "cut short")
+    assert (short.title.lower() in passes, short.title.lower() in cut, "cut short" in cut) == (
+        False,
+        True,
+        True,
+    )
+    assert "cut short" not in report_with(FINE).sentence
+
+
+def test_a_failure_that_the_replay_does_not_show_is_no_pass():
+    report = report_with(replace(FINE, unconfirmed="The replay differs."))
+    assert (report.outcome, report.sentence) == ("error", "The replay differs.")
+
+
+@pytest.mark.parametrize("needs_reordering", [False, True])
+def test_a_failure_ends_the_search_and_names_the_missing_assumption(needs_reordering):
+    found = stored(BUILT_IN["sf"], Promise.LINK_FAILS)
+    report = report_with(replace(FINE, found=found, needs_reordering=needs_reordering))
+    assert (report.outcome, report.failure.scenario) == ("failed", found.document())
+    assert ("Assumption.FIFO" in report.failure.advice) == needs_reordering
+    states = {search.family: search.state for search in report.searches}
+    assert (states.pop(report.failure.search), set(states.values())) == ("failed", {"not finished"})
+
+
+def test_a_timeout_in_a_search_says_how_far_it_came():
+    progress = CheckProgress(stage="search", done=3, total=40, states=1200)
+    assert "cut short after 3 of 40 parts and 1,200 states" in _advice(TASK, progress)
