@@ -37,6 +37,8 @@ PARTS: dict[str, Callable[..., str]] = {
     "example": demo.example,
     "lessons": lessons.overview,
     "exercises": lessons.exercises,
+    "promise-bounds": promises.bounds,
+    "promise-deadlines": promises.deadlines,
     "promise-meanings": promises.meanings,
     "promises": promises.overview,
     "report": reference.report,

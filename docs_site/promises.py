@@ -1,22 +1,23 @@
-"""The table of protocols by promises, with a smallest failing run for each promise that is not made.
+"""The tables of promises: what each protocol declares, the smallest run beyond each limit, and the bounds it has passed.
 
-The search takes minutes, so its cases are stored in backend/demos. `python -m docs_site.promises` searches anew.
+The searches take minutes, so their results are stored. `python -m docs_site.promises` runs promise_records.py.
 """
 
+import sys
 from html import escape
 
-from backend.demos import counterexamples
+from backend.demos import counterexamples, passed_searches
+from backend.demos.counterexamples import Limit
+from backend.demos.passed_searches import PassedSearch
 from docs_site.markup import PROGRAM, blocks, plain, section, table
+from docs_site.promise_records import main, replayed
 from engine.check.counterexample import Counterexample
-from engine.check.failure import Kind
-from engine.check.search import Checker
 from engine.core.declare import ProtocolSpec
-from engine.core.promises import MEANINGS, Promise
-from engine.registry import PROTOCOLS
+from engine.core.promises import ASSUMED, MEANINGS, Promise
+from engine.registry import BUILT_IN
 
-SPECS = [spec for spec in PROTOCOLS.values() if spec.services]
-WRONG_DELIVERIES = (Kind.MISSED, Kind.TWICE, Kind.UNWANTED)
-SEARCHED, SHRUNK = 40, 3
+SPECS = [spec for spec in BUILT_IN.values() if spec.services]
+RECONSTRUCTED = "\\*"
 
 
 def meanings() -> str:
@@ -25,56 +26,95 @@ def meanings() -> str:
 
 
 def overview() -> str:
-    """The table. Each "no" opens its run."""
-    rows = [
-        [
-            f"[{plain(spec.title)}](systems/{spec.name}.md)",
-            f"{spec.promised.settle_s:g}",
-            *(_link("no", stored(spec, p)) if p in spec.promised.weaknesses else "yes" for p in Promise),
-        ]
-        for spec in SPECS
-    ]
-    columns = ["protocol", "settling time (s)", *(promise.replace("-", " ") for promise in Promise)]
+    """The table. Each "no" and each assumption opens its run."""
+    rows = [[_name(spec), _assumes(spec), *(_makes(spec, p) for p in Promise)] for spec in SPECS]
+    columns = ["protocol", "assumes", *(promise.replace("-", " ") for promise in Promise)]
     return f'<div class="promises" markdown>\n\n{table(columns, rows)}\n\n</div>'
 
 
+def deadlines() -> str:
+    """The times and the number of stored publications that each protocol declares."""
+    rows = []
+    for spec in SPECS:
+        promised = spec.promised
+        subscribe_s = promised.settle_s if promised.subscribe_s is None else promised.subscribe_s
+        numbers = (promised.settle_s, subscribe_s, promised.deliver_s, promised.stores)
+        rows.append([_name(spec), *(f"{number:g}" for number in numbers)])
+    columns = ("protocol", "settling time (s)", "new subscription (s)", "delivery (s)", "stored publications")
+    return table(columns, rows)
+
+
+def bounds() -> str:
+    """The searches of the exhaustive check that each protocol has passed."""
+    rows = []
+    for spec in BUILT_IN.values():
+        passed = passed_searches.stored(spec.name)
+        searches = list(map(_search, passed.searches)) if passed else [["not recorded", "", "", ""]]
+        rows += [[_name(spec) if k == 0 else "", *cells] for k, cells in enumerate(searches)]
+    return table(("protocol", "search", "bounds", "cases", "states"), rows)
+
+
 def weaknesses() -> str:
-    """For each protocol the promises that it does not make: the reason, and the run in words."""
-    return blocks(*(section(f"### {spec.title}", _weaknesses(spec)) for spec in SPECS))
+    """For each protocol its assumptions and the promises that it does not make: the reason, and the run in words."""
+    return blocks(
+        *(section(f"### {spec.title}", _assumptions(spec), _weaknesses(spec)) for spec in BUILT_IN.values())
+    )
 
 
-def stored(spec: ProtocolSpec, promise: Promise) -> Counterexample:
-    """The stored case, played again. Raises LookupError if there is none, or if it does not fail as stored."""
-    found = counterexamples.stored(spec, promise)
-    if found and Checker(spec.name, [promise]).examine(found.case)[0] == found.failure:
+def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample:
+    """The stored case, simulated again. Raises LookupError if there is none, or if it does not fail as stored."""
+    found = replayed(spec, limit)
+    if found and found == counterexamples.stored(spec, limit):
         return found
-    raise LookupError(f"no stored run of {spec.name} breaks {promise}; run `python -m docs_site.promises`")
+    command = f"python -m docs_site.promises {spec.name} --only runs"
+    raise LookupError(f"no stored run of {spec.name} shows its limit {limit}; run `{command}`")
 
 
-def search(spec: ProtocolSpec, promise: Promise) -> Counterexample:
-    """The smallest of several shrunk cases. A wrong delivery shows more than a judge's verdict, so it comes first."""
-    checker, failing = Checker(spec.name, [promise]), []
-    for number in range(SEARCHED):
-        if found := checker.search([number]):
-            failing.append(found)
-        if sum(found.failure.kind in WRONG_DELIVERIES for found in failing) == SHRUNK:
-            break
-    if not failing:
-        raise LookupError(f"{spec.name} passes {SEARCHED} cases of {promise}, which it does not promise")
-    failing.sort(key=_rank)
-    return min(map(checker.shrink, failing[:SHRUNK]), key=_rank)
+def _name(spec: ProtocolSpec) -> str:
+    return f"[{plain(spec.title)}](systems/{spec.name}.md)"
 
 
-def _rank(found: Counterexample) -> tuple[bool, int, int]:
-    return found.failure.kind not in WRONG_DELIVERIES, len(found.case.nodes), len(found.case.events)
+def _assumes(spec: ProtocolSpec) -> str:
+    return " ".join(_link(a.upper(), stored(spec, a)) for a in spec.promised.assumptions) or "–"
+
+
+def _makes(spec: ProtocolSpec, promise: Promise) -> str:
+    if promise not in spec.promised.weaknesses:
+        return "yes"
+    return _link("no" + RECONSTRUCTED * (promise in spec.promised.reconstructed), stored(spec, promise))
+
+
+def _search(search: PassedSearch) -> list[str]:
+    bounds = plain(search.bounds) + ("" if search.complete else "; **cut short**")
+    return [plain(search.title.lower()), bounds, f"{search.cases:,}", f"{search.states:,}"]
+
+
+def _assumptions(spec: ProtocolSpec) -> str:
+    rows = [
+        (plain(ASSUMED[a]), plain(reason), _run(spec, a)) for a, reason in spec.promised.assumptions.items()
+    ]
+    return table(("assumption", "reason", "counterexample without it"), rows)
 
 
 def _weaknesses(spec: ProtocolSpec) -> str:
-    rows = []
-    for promise, reason in spec.promised.weaknesses.items():
-        found = stored(spec, promise)
-        rows.append((f"`{promise}`", plain(reason), f"{plain(found.sentence())} {_link('Open', found)}"))
-    return table(("promise that is not made", "reason", "counterexample"), rows)
+    rows = [
+        (
+            f"`{promise}`",
+            "Ringcast's reconstruction"
+            if promise in spec.promised.reconstructed
+            else "the published protocol",
+            plain(reason),
+            _run(spec, promise),
+        )
+        for promise, reason in spec.promised.weaknesses.items()
+        if spec.services
+    ]
+    return table(("promise that is not made", "comes from", "reason", "counterexample"), rows)
+
+
+def _run(spec: ProtocolSpec, limit: Limit) -> str:
+    found = stored(spec, limit)
+    return f"{plain(found.sentence())} {_link('Open', found)}"
 
 
 def _link(text: str, found: Counterexample) -> str:
@@ -82,6 +122,4 @@ def _link(text: str, found: Counterexample) -> str:
 
 
 if __name__ == "__main__":
-    counterexamples.store(
-        {(spec.name, p): search(spec, p) for spec in SPECS for p in spec.promised.weaknesses}
-    )
+    sys.exit(main())

@@ -10,6 +10,7 @@ from docs_site.families import FROM_S, NOTES, document, heading
 from docs_site.markup import SITE, blocks, card, cards, plain, section, table
 from engine.core.declare import Field, Layer, Message, Param, ProtocolSpec, fields
 from engine.core.profile import SUMMARIES
+from engine.core.promises import ASSUMED
 from engine.registry import PROTOCOLS, families, profile_of
 
 AXES = {
@@ -61,6 +62,8 @@ def page(spec: ProtocolSpec) -> str:
         "Name in scenarios": f"`{spec.name}`",
         "Code": f"[{plain(file)}](../../{file})",
     }
+    declared = spec.promised.assumptions.items()
+    assumes = [*profile.assumes, *(f"{ASSUMED[a]} {reason}" for a, reason in declared)]
     layers = spec.layers[::-1]
     stack = table(("layer", "what it does"), [(plain(layer.title), plain(layer.summary)) for layer in layers])
     messages = [_message(m) for m in spec.messages if m.shape != "local"]
@@ -70,7 +73,7 @@ def page(spec: ProtocolSpec) -> str:
         played(spec.name).figure(),
         *(f"{term}\n: {value}" for term, value in facts.items()),
         section("## How it works", plain(profile.how), stack, *description.algorithm),
-        section("## What it assumes", "\n".join(f"- {plain(sentence)}" for sentence in profile.assumes)),
+        section("## What it assumes", "\n".join(f"- {plain(sentence)}" for sentence in assumes)),
         section("## Errata and deviations", *description.deviations),
         section("## Weaknesses", *description.weaknesses),
         section("## Examples", _examples(spec)),

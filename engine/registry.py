@@ -71,7 +71,7 @@ _TOKEN_RING_PROFILE = Profile(
     "the value of the previous position, and position 0 adds one when its own value is back. "
     "From any initial values, this leads to exactly one token, which is what "
     "self-stabilising means.",
-    assumes=(ASSUMES_ROOT, "Messages over a link keep their order."),
+    assumes=(ASSUMES_ROOT,),
 )
 """It stands here because docs/your-own-protocol.md prints the protocol's whole file, which must stay short."""
 IN_ENV = (Role.ROOT, Role.LEADER, Role.CHANNELS)  # rules find these in `st.env`, all others in `st.par`

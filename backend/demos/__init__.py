@@ -2,12 +2,13 @@
 
 from pydantic import BaseModel, Field
 
-from backend.demos import counterexamples
+from backend.demos import counterexamples, passed_searches
 from backend.demos.break_it import BREAK_IT
 from backend.demos.demo import Demo
+from backend.demos.passed_searches import PassedSearch
 from backend.demos.show import SHOW
 from engine.core.declare import ProtocolSpec
-from engine.core.promises import MEANINGS, TITLES, Promise
+from engine.core.promises import ASSUMED, MEANINGS, TITLES, Promise
 
 
 class PromiseCase(BaseModel):
@@ -17,6 +18,18 @@ class PromiseCase(BaseModel):
     title: str = Field(description='ends the sentence "It delivers when"')
     meaning: str
     counterexample: Demo | None = Field(description="the checker's smallest run that breaks it")
+    reconstructed: bool = Field(
+        description="whether it is a weakness that comes from Ringcast's reconstruction"
+    )
+
+
+class AssumptionCase(BaseModel):
+    """A property of the network without which the protocol promises nothing."""
+
+    assumption: str
+    meaning: str
+    reason: str
+    counterexample: Demo | None = Field(description="the checker's smallest run that fails without it")
 
 
 class Demos(BaseModel):
@@ -28,17 +41,38 @@ class Demos(BaseModel):
     )
     promises: list[PromiseCase]
     settle_s: float = Field(description="from a fault until the promises hold, with up to 24 nodes")
+    subscribe_s: float | None = Field(description="the same from a new subscription; null: `settle_s`")
+    stores: int = Field(description="the publications that are kept for a disconnected subscriber")
+    assumptions: list[AssumptionCase]
+    searches: list[PassedSearch] = Field(description="the exhaustive searches that the protocol has passed")
 
 
 def of(spec: ProtocolSpec) -> Demos:
     """Those of a protocol."""
+    promised, passed = spec.promised, passed_searches.stored(spec.name)
     promises = [
         PromiseCase(
-            promise=p, title=TITLES[p], meaning=MEANINGS[p], counterexample=counterexamples.demo(spec, p)
+            promise=p,
+            title=TITLES[p],
+            meaning=MEANINGS[p],
+            counterexample=counterexamples.demo(spec, p),
+            reconstructed=p in promised.reconstructed,
         )
         for p in Promise
     ]
-    break_it = next((p.counterexample for p in promises if p.counterexample), BREAK_IT.get(spec.name))
+    assumptions = [
+        AssumptionCase(
+            assumption=a, meaning=ASSUMED[a], reason=reason, counterexample=counterexamples.demo(spec, a)
+        )
+        for a, reason in promised.assumptions.items()
+    ]
     return Demos(
-        show=SHOW.get(spec.name), break_it=break_it, promises=promises, settle_s=spec.promised.settle_s
+        show=SHOW.get(spec.name),
+        break_it=next((p.counterexample for p in promises if p.counterexample), BREAK_IT.get(spec.name)),
+        promises=promises,
+        settle_s=promised.settle_s,
+        subscribe_s=promised.subscribe_s,
+        stores=promised.stores,
+        assumptions=assumptions,
+        searches=passed.searches if passed else [],
     )

@@ -1,6 +1,6 @@
-"""The checker's smallest run for each promise that a built-in protocol does not make.
+"""The checker's smallest run for each promise that a built-in protocol does not make, and for each of its assumptions.
 
-The search takes minutes, so the cases are stored with their failures. `python -m docs_site.promises` searches anew.
+The search takes minutes, so the cases are stored with their failures. `python -m docs_site.promises` updates them.
 """
 
 import json
@@ -8,18 +8,21 @@ from collections.abc import Mapping
 from dataclasses import asdict
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeAlias
 
 from backend.demos.demo import Demo
 from engine.check.case import Case
 from engine.check.counterexample import LEAD_S, Counterexample
 from engine.check.failure import Failure, Kind
 from engine.core.declare import ProtocolSpec
-from engine.core.promises import Promise
+from engine.core.promises import Assumption, Promise
+from engine.registry import BUILT_IN
 
 FILE = Path(__file__).with_suffix(".json")
 AFTER_S = 20.0
 """A demo goes on after its failure, to show that the publication is not just late."""
+Limit: TypeAlias = Promise | Assumption
+"""A promise that a protocol does not make, or an assumption that it needs."""
 
 
 @cache
@@ -28,34 +31,39 @@ def _all() -> dict[str, dict[str, Any]]:
     return found
 
 
-def stored(spec: ProtocolSpec, promise: Promise) -> Counterexample | None:
+def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
     """The stored case, if there is one."""
-    data = _all().get(f"{spec.name} {promise}")
+    data = _all().get(f"{spec.name} {limit}")
     if data is None:
         return None
-    links = tuple((a, b) for a, b in data["links"])
-    case = Case(data["seed"], tuple(data["routers"]), links, tuple(data["homes"]), tuple(data["events"]))
-    failure = Failure(**data["failure"] | {"kind": Kind(data["failure"]["kind"])})
-    return Counterexample({"name": spec.name}, case, failure)
+    fields: dict[str, Any] = {name: tuple(x) if isinstance(x, list) else x for name, x in data.items()}
+    fields["links"] = tuple(map(tuple, data["links"]))
+    failure = Failure(**fields.pop("failure") | {"kind": Kind(data["failure"]["kind"])})
+    return Counterexample({"name": spec.name}, Case(**fields), failure)
 
 
-def demo(spec: ProtocolSpec, promise: Promise) -> Demo | None:
-    """The stored case as a demo, if there is one."""
-    found = stored(spec, promise)
-    if found is None:
+def demo(spec: ProtocolSpec, limit: Limit) -> Demo | None:
+    """The stored case as a demo, if the protocol declares this limit and there is such a case."""
+    promised = spec.promised
+    reason = promised.weaknesses.get(limit) if isinstance(limit, Promise) else promised.assumptions.get(limit)
+    found = stored(spec, limit)
+    if found is None or reason is None:
         return None
     scenario = found.case.document(found.protocol, found.failure.end_s + AFTER_S)
     return Demo(
-        look_for=f"{found.sentence()} {spec.promised.weaknesses[promise]}",
+        look_for=f"{found.sentence()} {reason}",
         from_s=max(0.0, found.failure.t - LEAD_S),
         scenario={"name": f"{spec.title} breaks", **scenario},
     )
 
 
-def store(found: Mapping[tuple[str, Promise], Counterexample]) -> None:
-    """Replace all cases. The keys are the protocol's name and the promise."""
-    lines = [
-        f' "{name} {promise}": {json.dumps(asdict(one.case) | {"failure": asdict(one.failure)})}'
-        for (name, promise), one in found.items()
-    ]
+def store(spec: ProtocolSpec, found: Mapping[Limit, Counterexample]) -> None:
+    """Replace all cases of one protocol."""
+    _all.cache_clear()
+    cases = {key: data for key, data in _all().items() if key.split()[0] != spec.name}
+    for limit, one in found.items():
+        cases[f"{spec.name} {limit}"] = asdict(one.case) | {"failure": asdict(one.failure)}
+    keys = [key for name in BUILT_IN for key in cases if key.split()[0] == name]
+    lines = [f' "{key}": {json.dumps(cases[key])}' for key in keys]
     FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
+    _all.cache_clear()

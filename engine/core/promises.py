@@ -63,6 +63,9 @@ class Assumption(StrEnum):
     """Each link delivers messages in the order in which they were sent."""
 
 
+ASSUMED = {Assumption.FIFO: "Each link delivers messages in the order in which they were sent (FIFO)."}
+
+
 @dataclass(frozen=True)
 class Promises:
     """A protocol makes every promise but those in `weaknesses`, where a sentence gives the reason and its source.

@@ -102,6 +102,16 @@ def test_each_weakness_has_a_run_that_goes_wrong(name, promise):
     assert BUILT_IN[name].promised.weaknesses[promise] in demo.look_for
 
 
+@pytest.mark.parametrize("name", [name for name, spec in BUILT_IN.items() if spec.promised.assumptions])
+def test_each_fifo_assumption_has_a_run_in_which_a_message_is_overtaken(name):
+    (case,) = demos.of(BUILT_IN[name]).assumptions
+    run = Run(load_scenario(case.counterexample.scenario), trace="none", engine="interpreted")
+    run.advance(run.scenario.duration_s)
+    assert run.simulation.interventions.reordered_s is not None
+    if name in PUB_SUB:
+        assert any(map(went_wrong, run_report(run)["publications"]))
+
+
 def test_the_token_ring_shows_one_token_and_breaks_into_several():
     def tokens(demo):
         run, counts = opened(demo), []

@@ -2,6 +2,8 @@
 
 import pytest
 
+from backend.demos import passed_searches
+from docs_site.promise_records import passed_check
 from engine.registry import PROTOCOLS
 from tests.engine.check.promises import check_choices, check_defaults
 
@@ -14,3 +16,13 @@ def test_in_1000_cases_with_its_defaults(name):
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_in_90_cases_with_other_choices(name):
     check_choices(name, range(90))
+
+
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("name", PROTOCOLS)
+def test_it_passes_the_exhaustive_check_within_the_recorded_bounds(name, monkeypatch):
+    monkeypatch.delenv("RINGCAST_CHECK_PROCESSES")
+    recorded = passed_searches.stored(name)
+    assert recorded, f"run `python -m docs_site.promises {name}`"
+    assert recorded.searches
+    assert passed_check(name, recorded.nodes) == recorded

@@ -7,16 +7,31 @@
   import DocsLink from '../ui/DocsLink.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
+  import { count } from '../util/format'
 
   let { protocol }: { protocol: Protocol } = $props()
   const demos = $derived(api.demos(protocol.name))
   const play = (demo: Demo) => (): void => void playDemo(demo)
 </script>
 
+{#snippet seeIt(demo: Demo | null, title: string)}
+  {#if demo}
+    <button
+      type="button"
+      class="link"
+      aria-label="See it: {title}"
+      disabled={opening.busy}
+      onclick={play(demo)}
+    >
+      See it
+    </button>
+  {/if}
+{/snippet}
+
 <section>
   <h2 class="heading">{protocol.full_name}</h2>
   <p>{protocol.how}</p>
-  {#await demos then { show, break_it, promises, settle_s }}
+  {#await demos then { show, break_it, promises, settle_s, subscribe_s, stores, assumptions, searches }}
     {const made = $derived(promises.filter(({ promise }) => !(promise in protocol.weaknesses)))}
     {const broken = $derived(promises.filter(({ promise }) => promise in protocol.weaknesses))}
     {#if show && break_it}
@@ -29,10 +44,13 @@
         </button>
       </div>
     {/if}
-    {#if protocol.assumes.length}
+    {#if protocol.assumes.length || assumptions.length}
       <h3>It assumes</h3>
       <ul>
         {#each protocol.assumes as sentence, k (k)}<li>{sentence}</li>{/each}
+        {#each assumptions as { assumption, meaning, reason, counterexample } (assumption)}
+          <li>{meaning} {reason} {@render seeIt(counterexample, 'without this assumption')}</li>
+        {/each}
       </ul>
     {/if}
     <h3>It promises</h3>
@@ -49,6 +67,9 @@
               : ' or '
             : ''}<span title={meaning}>{title}</span>{/each}. In a small network it may need up to {settle_s} s
         to settle first.
+        {#if subscribe_s === 0}A new subscription is served at once.
+        {:else if subscribe_s !== null}A new subscription is served within {subscribe_s} s.{/if}
+        {#if stores}It keeps up to {stores} publications until a disconnected subscriber returns.{/if}
       </p>
       {#if !broken.length && break_it}
         <p>The checker has found no lasting weakness. <i>Break it</i> shows what can still go wrong.</p>
@@ -60,21 +81,25 @@
           It does not promise this in {broken.length === 1 ? 'one case' : `${broken.length} cases`}
         </summary>
         <ul>
-          {#each broken as { promise, title, counterexample } (promise)}
+          {#each broken as { promise, title, counterexample, reconstructed } (promise)}
             <li>
               <b>When {title}.</b>
               {protocol.weaknesses[promise]}
-              {#if counterexample}
-                <button
-                  type="button"
-                  class="link"
-                  aria-label="See it: {title}"
-                  disabled={opening.busy}
-                  onclick={play(counterexample)}
-                >
-                  See it
-                </button>
-              {/if}
+              {#if reconstructed}<i>This weakness comes from Ringcast’s reconstruction.</i>{/if}
+              {@render seeIt(counterexample, title)}
+            </li>
+          {/each}
+        </ul>
+      </details>
+    {/if}
+    {#if searches.length}
+      <details>
+        <summary>What the exhaustive check covered</summary>
+        <ul>
+          {#each searches as { family, title, bounds, cases, states, complete } (family)}
+            <li>
+              <b>{title}</b> ({bounds}): no failure in {count(cases)} cases and
+              {count(states)} states.{complete ? '' : ' This search was cut short.'}
             </li>
           {/each}
         </ul>

@@ -10,6 +10,15 @@ export interface Ask {
   options?: string[];
 }
 
+/** A property of the network without which the protocol promises nothing. */
+export interface AssumptionCase {
+  assumption: string;
+  meaning: string;
+  reason: string;
+  /** the checker's smallest run that fails without it */
+  counterexample: Demo | null;
+}
+
 /** Since when nodes have been with which broker, in the order of time; empty where nobody needs one. */
 export interface Attached {
   t: number[];
@@ -337,6 +346,13 @@ export interface Demos {
   promises: PromiseCase[];
   /** from a fault until the promises hold, with up to 24 nodes */
   settle_s: number;
+  /** the same from a new subscription; null: `settle_s` */
+  subscribe_s: number | null;
+  /** the publications that are kept for a disconnected subscriber */
+  stores: number;
+  assumptions: AssumptionCase[];
+  /** the exhaustive searches that the protocol has passed */
+  searches: PassedSearch[];
 }
 
 /** The first commands that one of two documents has, and how many more follow. */
@@ -992,6 +1008,17 @@ export interface Param {
   choices: Choice[];
 }
 
+/** One search of an exhaustive check that found no failure. */
+export interface PassedSearch {
+  family: string;
+  title: string;
+  /** false: the search was cut short at its limit of states */
+  complete: boolean;
+  bounds: string;
+  cases: number;
+  states: number;
+}
+
 /** Hold virtual time. */
 export interface Pause {
   type: 'pause';
@@ -1083,6 +1110,8 @@ export interface PromiseCase {
   meaning: string;
   /** the checker's smallest run that breaks it */
   counterexample: Demo | null;
+  /** whether it is a weakness that comes from Ringcast's reconstruction */
+  reconstructed: boolean;
 }
 
 /** One promise. It is ok only if all its cases were run. */

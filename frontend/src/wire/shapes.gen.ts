@@ -4,6 +4,8 @@
 export const SHAPES = {
   Ask: {"type": {"is": ["ask"]}, "question": "string", "about": {"is": ["link", "node", "option"]}, "options": {"list": "string"}},
 
+  AssumptionCase: {"assumption": "string", "meaning": "string", "reason": "string", "counterexample": {"any": ["Demo", "null"]}},
+
   Attached: {"t": {"list": "number"}, "node": {"list": "number"}, "broker": {"list": "number"}},
 
   Branch: {"id": "number", "name": "string", "leaves": "number", "t": "number", "only_there": "Difference", "only_here": "Difference", "expected": "number", "reached": "number"},
@@ -68,7 +70,7 @@ export const SHAPES = {
 
   Demo: {"look_for": "string", "from_s": "number", "scenario": {"map": "unknown"}},
 
-  Demos: {"show": {"any": ["Demo", "null"]}, "break_it": {"any": ["Demo", "null"]}, "promises": {"list": "PromiseCase"}, "settle_s": "number"},
+  Demos: {"show": {"any": ["Demo", "null"]}, "break_it": {"any": ["Demo", "null"]}, "promises": {"list": "PromiseCase"}, "settle_s": "number", "subscribe_s": {"any": ["number", "null"]}, "stores": "number", "assumptions": {"list": "AssumptionCase"}, "searches": {"list": "PassedSearch"}},
 
   Difference: {"events": {"list": {"map": "unknown"}}, "more": "number"},
 
@@ -184,6 +186,8 @@ export const SHAPES = {
 
   Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}},
 
+  PassedSearch: {"family": "string", "title": "string", "complete": "boolean", "bounds": "string", "cases": "number", "states": "number"},
+
   Pause: {"type": {"is": ["pause"]}},
 
   Ping: {"type": {"is": ["ping"]}, "ref": "number"},
@@ -208,7 +212,7 @@ export const SHAPES = {
 
   Promise: {},
 
-  PromiseCase: {"promise": "string", "title": "string", "meaning": "string", "counterexample": {"any": ["Demo", "null"]}},
+  PromiseCase: {"promise": "string", "title": "string", "meaning": "string", "counterexample": {"any": ["Demo", "null"]}, "reconstructed": "boolean"},
 
   PromiseResult: {"promise": "string", "title": "string", "state": {"is": ["ok", "failed", "not promised", "not tested"]}, "cases": "number", "deliveries": "number", "reason": "string", "reconstructed": "boolean"},
 
