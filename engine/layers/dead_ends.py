@@ -13,12 +13,12 @@ A layer over `undelivered` declares these fields, calls `turn` to change a route
 """
 
 from engine.core.declare import NONE, Int, Net, Slot
-from engine.layers import undelivered
 from engine.layers.broker_routes import Pub, RoutesState, matched_subscriber, publish, receive
 from engine.layers.broker_tree import is_broker
 from engine.layers.by_content import Publish
 from engine.layers.event_store import LARGEST, keep
 from engine.layers.records import end_of_records
+from engine.layers.undelivered import pub_back, route
 
 DEAD_END = Slot("Neighbour whose route to it leads here")
 HIGHEST = Int("Highest event routed", NONE, LARGEST, NONE)
@@ -35,19 +35,19 @@ def turn(st: RoutesState, v: int, s: int, j: int) -> None:
 
 def on_publish(st: RoutesState, net: Net, v: int, j: int, m: Publish) -> None:
     if publish(st, net, v, m):
-        route(st, net, v, NONE, Pub(m.event, m.publication))
+        route_or_keep(st, net, v, NONE, Pub(m.event, m.publication))
 
 
 def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     if receive(st, net, v, m):
-        route(st, net, v, j, m)
+        route_or_keep(st, net, v, j, m)
 
 
-def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
+def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     """Forward an event that came from slot j, and keep it for the subscribers whose routes end here."""
     routes = st.routes
     routes.highest[v] = max(routes.highest[v], m.publication)
-    undelivered.route(st, net, v, j, m)
+    route(st, net, v, j, m)
     for k in range(end_of_records(routes, v)):
         s = matched_subscriber(st, v, k, m.channel)
         if s != NONE and routes.next[v][s] == routes.dead_end[v][s] != NONE:
@@ -58,9 +58,9 @@ def route(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
             keep(routes, v, m.channel, m.publication, s)
 
 
-def pub_back(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
+def on_lost_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
     """If routes have turned away from slot j since the event was sent, it may have been meant for any subscriber."""
-    undelivered.pub_back(st, net, v, j, m)
+    pub_back(st, net, v, j, m)
     if is_broker(st, v) and m.publication <= st.routes.turned_after[v][j]:
         for k in range(end_of_records(st.routes, v)):
             s = matched_subscriber(st, v, k, m.channel)

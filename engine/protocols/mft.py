@@ -572,7 +572,7 @@ ROUTES = Layer(
         Bsub: on_bsub,
     },
     back={
-        Pub: dead_ends.pub_back,
+        Pub: dead_ends.on_lost_pub,
         Rep: undelivered.rep_back,
         Sub: doubt_lost,
         Mig: doubt_lost,

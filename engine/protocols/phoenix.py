@@ -52,6 +52,7 @@ from engine.layers.static_brokers import (
     SINCE,
     SUB,
     Sub,
+    came_back,
     repeat,
     reserve_repeat,
 )
@@ -112,7 +113,7 @@ def on_mig(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
 
 def on_lost_mig(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
     if reserve_repeat(st, net, v, m.s, LARGEST + 1 + m.moved):  # smaller subjects are the filters of SUBs
-        static_brokers.came_back(st, net, v, j, m)
+        came_back(st, net, v, j, m)
 
 
 def turn(st: RoutesState, net: Net, v: int, j: int, m: Mig) -> None:
