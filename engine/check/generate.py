@@ -97,12 +97,16 @@ class Story:
 
     def _subscribe_late(self, subscribe_s: float) -> None:
         """In the settled network, others publish as soon as a new subscription has to be served."""
+        filters, contents = (CHANNELS, CHANNELS) if self.filters[0] in CHANNELS else (FILTERS, CONTENTS)
         for _ in range(2):
-            wanted = self.dice.one(self.filters)
+            in_use = [s.wanted for s in self.model.active()]
+            wanted = min(self.dice.shuffled(filters), key=in_use.count)  # existing routes would hide a delay
+            self.request("subscribe", self.users(), self.dice.one(self.filters))
+            self.t += 0.25
             self.request("subscribe", self.users(), wanted)
             self.t += subscribe_s
             for node in self.dice.shuffled(self.users())[:3]:
-                self.request("publish", [node], next(c for c in self.contents if matches(wanted, c)))
+                self.request("publish", [node], next(c for c in contents if matches(wanted, c)))
             self.t += max(1, self.spec.promised.deliver_s)
 
     def add(self, do: str, **fields: Any) -> None:

@@ -3,13 +3,14 @@
 A brief case publishes immediately after each of several faults, and ends before the network has settled. No delivery is
 owed in it, but a message storm, an exception and a delivery without a subscription are failures.
 
-A settled case is examined like any other case. It corrupts variables to plausible values, publishes more than a table
-holds, lets a single subscriber leave, or publishes for a subscriber that is disconnected.
+A settled case is examined like any other case. It has a single fault, corrupts variables to plausible values, publishes
+more than a table holds, lets a single subscriber leave, or publishes for a disconnected subscriber.
 """
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import combinations
+from math import ceil
 
 from engine.check.case import Case
 from engine.check.generate import NEED_CYCLES, Story
@@ -22,6 +23,7 @@ NO_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
 PLAIN = (Kind, Slot, Seconds, Stopwatch)
 WIDE = 255  # a variable that holds at least this value may hold the number of a publication
 FEWEST, MOST = 256, 4096  # entries of a table that a case overflows
+SHORT_S = 40  # a protocol that takes longer to settle gets fewer cases with a single fault
 MOST_STORED = 40  # publications during an outage
 
 
@@ -52,11 +54,20 @@ def settled_cases(
     """The settled cases of case `number`."""
     dice = Dice(seed, "settled", number)
 
-    def begin(n: int, *, clients: bool) -> _Targeted:
-        cycles = dice.chance(0.3) and not set(promises).isdisjoint(NEED_CYCLES)
+    def begin(n: int, *, clients: bool, fault: Promise = Promise.QUIET) -> _Targeted:
+        cycles = fault in NEED_CYCLES or dice.chance(0.3)
         start = tree(dice, n) if trees else network(dice, n, cycles=cycles, clients=clients)
         return _Targeted(dice, spec, start, may_divide=False)
 
+    faults = [
+        promise for promise in promises[: number + 1] if promise not in (*NO_FAULTS, Promise.CORRUPTION)
+    ]
+    if faults and number % max(1, ceil(spec.promised.settle_s / SHORT_S)) == 0:
+        fault = dice.one(faults)
+        n = dice.between(3, min(size_of(number) + 1, 6))
+        yield begin(n, clients=fault is Promise.CLIENT_MOVES or dice.chance(0.2), fault=fault).single_fault(
+            fault
+        )
     turn = number - promises.index(Promise.CORRUPTION) if Promise.CORRUPTION in promises else -1
     if turn >= 0 and turn % 4 == 0:
         story = begin(dice.between(2, min(size_of(number), 4)), clients=dice.chance(0.2))
@@ -100,10 +111,18 @@ class _Targeted(Story):
             return self._case()
         top = [layer.name for layer in self.spec.layers[-2:]]
         upper = [variable for variable in variables if variable[0] in top] or variables
-        for layer, field in [*[upper[turn % len(upper)]] * 3, dice.one(variables)]:
+        layer, field = upper[turn % len(upper)]
+        for _ in range(3):
             self.add("corrupt", node="*", layer=layer, field=field.name)
             self._publish_at_once()
-        self._corrupt_variable(*dice.one(variables))
+        self._corrupt_uniformly(dice.one(variables)[0])
+        self.request("subscribe", self.users(), self.filters[-1])
+        self._publish_at_once()
+        layer, field = dice.one(variables)
+        if dice.chance(0.5):
+            self.add("corrupt", node="*", layer=layer, field=field.name)
+        else:
+            self._corrupt_variable(layer, field)
         self._publish_at_once()
         self.add("corrupt", node="*", layer=dice.one([*top, "*"]))
         self._publish_at_once()
@@ -113,6 +132,18 @@ class _Targeted(Story):
         self.t += 1 / 64
         self.publish(4, gap_s=0)
         self.t += 15 / 64
+
+    def single_fault(self, fault: Promise) -> Case:
+        """Every node depends on the routes, and no later change repairs them by chance."""
+        settle_s = self.spec.promised.settle_s
+        self.t += self.dice.one((0, 12))
+        for node in self.users():
+            self.request("subscribe", [node], self.dice.one(self.filters))
+        self.t += min(settle_s, 30)
+        self.step(fault)
+        self.t += settle_s
+        self.publish(12)
+        return self._case()
 
     def corrupt_plausibly(self, *, numbers: bool) -> Case:
         """`numbers`: nodes seem to have seen the first publication that will be owed. Otherwise a few variables change."""
@@ -201,6 +232,14 @@ class _Targeted(Story):
             for layer, f in declared
             if type(f.kind) in PLAIN and self.defaults.get(f.kind.needs, True)
         ]
+
+    def _corrupt_uniformly(self, layer: str) -> None:
+        """Give each number of a layer the value 0 or 1 at all nodes. Neighbours then often agree on something wrong."""
+        for name, field in self._variables():
+            if name == layer and type(field.kind) is Kind:
+                value = min(self.dice.below(2), field.kind.top(Env(2, NONE, 1)))
+                if value >= field.kind.lo:
+                    self.add("corrupt", node="*", layer=layer, field=field.name, value=value)
 
     def _corrupt_variable(self, layer: str, field: Field) -> None:
         """Give one variable a value that is in use, or at the edge of its domain. The other variables stay consistent."""
