@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { clearFlights, createFlights, pushFlight, pushLoss, type MessageKind } from '../run/model'
+import { clearFlights, createFlights, pushFlight, pushLoss, reschedule, type MessageKind } from '../run/model'
 import { Paths, visitFlights, visitLosses } from './paths'
 
 const KINDS: MessageKind[] = [
@@ -20,6 +20,18 @@ const ends = (hops: readonly { from: number; to: number }[]): string =>
   hops.map((h) => `${h.from}${h.to}`).join(' ')
 
 describe('paths', () => {
+  it('follow a message that a command has delayed', () => {
+    const { f, paths, send, read } = setUp()
+    send(1, 3, 4, 1)
+    read(1)
+    reschedule(f, { from: 3, to: 4, publication: 1, kind: PUB }, 1.1, 9)
+    read(5)
+    expect([paths.path[0]?.end, paths.lastArrival]).toEqual([9, 9])
+    const progress: number[] = []
+    visitFlights(f, 5, 1, paths.longest, KINDS, (_, u) => progress.push(u))
+    expect(progress).toEqual([0.5])
+  })
+
   it('collect the hops of the latest publication and leave subscriptions out', () => {
     const { paths, send, read } = setUp()
     send(1, 3, 4, 1)

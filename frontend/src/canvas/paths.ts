@@ -67,7 +67,7 @@ export class Paths {
     }
     this.head = f.head
     this.size = f.size
-    this.noticeLosses(f)
+    this.noticeChanges(f)
     let latest: number | null = null
     for (const [p, list] of this.hops) if (list[0] && list[0].start <= now) latest = p
     for (const { number, t } of this.published) if (t <= now && number > (latest ?? -1)) latest = number
@@ -92,21 +92,19 @@ export class Paths {
     this.version++
   }
 
-  /** Losses are reported after the send, so check the latest hops again. */
-  private noticeLosses(f: Flights): void {
+  /** Losses and changed times of arrival are reported after the send, so check the latest hops again. */
+  private noticeChanges(f: Flights): void {
+    this.longest = Math.max(this.longest, f.longestDelayed)
     const list = this.hops.get(this.current ?? -1)
     if (!list) return
     for (let i = list.length - 1; i >= Math.max(0, list.length - 200); i--) {
       const hop = list[i]!
-      if (
-        !hop.lost &&
-        f.lost[hop.slot] === 1 &&
-        f.start[hop.slot] === hop.start &&
-        f.to[hop.slot] === hop.to
-      ) {
-        hop.lost = true
-        this.version++
-      }
+      if (f.start[hop.slot] !== hop.start || f.to[hop.slot] !== hop.to) continue
+      const [lost, end] = [hop.lost || f.lost[hop.slot] === 1, hop.start + f.flight[hop.slot]!]
+      if (lost === hop.lost && end === hop.end) continue
+      Object.assign(hop, { lost, end })
+      this.lastArrival = Math.max(this.lastArrival, end)
+      this.version++
     }
   }
 
