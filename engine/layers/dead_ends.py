@@ -3,7 +3,7 @@
 MFT §2.3 and §6.1 promise that an undelivered event waits at a broker, but Algorithm 3 hands a lost subscriber over to the
 new parent, whatever that parent knows. The parent's route may lead back to the migrating broker, or the parent may not
 know the subscriber. A PUB does not name its subscribers and is never sent back, so nobody would notice the loss.
-These rules are ours. They only keep events, and change no route.
+These rules are ours. They change no route.
 
 A layer over `undelivered` declares these fields, calls `turn` to change a route, and takes the rules below:
 
@@ -36,6 +36,21 @@ def turn(st: RoutesState, v: int, s: int, j: int) -> None:
 def on_publish(st: RoutesState, net: Net, v: int, j: int, m: Publish) -> None:
     if publish(st, net, v, m):
         route_or_keep(st, net, v, NONE, Pub(m.event, m.publication))
+    elif st.overlay.parent[v] == NONE and silent_broker(st, net, v) != NONE:
+        net.unicast(v, silent_broker(st, net, v), Pub(m.event, m.publication))
+
+
+def silent_broker(st: RoutesState, net: Net, v: int) -> int:
+    """The slot of the broker that client v heard last, if that broker may only be waiting for its leader; else NONE.
+
+    A broker that is cut off from its leader sends no heartbeat until it leads itself. Its clients give it up meanwhile.
+    """
+    heard, found = st.overlay.heard[v], NONE
+    latest = net.now() - st.par.silence_s - 2.0 * st.par.heartbeat_s
+    for j in range(len(heard)):
+        if heard[j] > latest:
+            found, latest = j, heard[j]
+    return found
 
 
 def on_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:

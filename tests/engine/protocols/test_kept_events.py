@@ -76,6 +76,12 @@ def test_an_event_that_comes_back_after_its_route_has_turned_is_kept(seed):
     assert failures(run, "ABC") == []
 
 
+@pytest.mark.parametrize("seed", range(4))
+def test_a_client_publishes_while_its_broker_waits_for_the_leader(seed):
+    events = [subscribe("A"), *outage("AB", 10, 20), *(publish("c0", 10 + k / 10) for k in range(60))]
+    assert failures(run_of(["AB"], events, 45, clients={"count": 1, "at": ["B"]}, seed=seed), "A") == []
+
+
 def store(size):
     return SimpleNamespace(latest=[0], kept=[[NONE] * size], topic=[[0] * size], owed=[[NONE] * size])
 
