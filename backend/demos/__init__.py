@@ -36,9 +36,7 @@ class Demos(BaseModel):
     """The runs that explain a protocol. A plug-in has none."""
 
     show: Demo | None
-    break_it: Demo | None = Field(
-        description="the first counterexample; without one, a fault and its recovery"
-    )
+    break_it: Demo | None = Field(description="a fault and its recovery, or else the first counterexample")
     promises: list[PromiseCase]
     settle_s: float = Field(description="from a fault until the promises hold, with up to 24 nodes")
     subscribe_s: float | None = Field(description="the same from a new subscription; null: `settle_s`")
@@ -68,7 +66,8 @@ def of(spec: ProtocolSpec) -> Demos:
     ]
     return Demos(
         show=SHOW.get(spec.name),
-        break_it=next((p.counterexample for p in promises if p.counterexample), BREAK_IT.get(spec.name)),
+        break_it=BREAK_IT.get(spec.name)
+        or next((p.counterexample for p in promises if p.counterexample), None),
         promises=promises,
         settle_s=promised.settle_s,
         subscribe_s=promised.subscribe_s,

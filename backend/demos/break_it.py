@@ -1,4 +1,4 @@
-"""Break it, for the protocols in which the checker finds no weakness: what goes wrong before they have recovered."""
+"""Break it, for the protocols that recover from every fault: what goes wrong before they have recovered."""
 
 from backend.demos.demo import Part, cut, publish, restart, subscribe, written
 from backend.demos.networks import FIG_5, LATTICE, LOOP

@@ -2,7 +2,7 @@
 
 Source: PSVR §4, Alg. 1 (subscribing), Alg. 2 (publications), Alg. 3 (unsubscriptions). Stabilises: yes.
 Symbols: C_S = wants; RS[c, p] = (ns, heard, spare), printed as (ns, t_s, nstmp); δ_S = lease_s; T_wb = forget_s.
-Deviations; the first four are errata of the printed paper:
+Deviations, of which the first four correct errata of the printed paper:
   1. Alg. 1 updates RS for the channels a node subscribes to; it must be for the message's channels, as all nodes route. As
      printed: `update = own-channels`.
   2. Alg. 2 forwards from every own position; it must be from the positions between the position reached and the end point.
@@ -19,9 +19,8 @@ The lease is constant, or follows from the length of the ring (§4.3). The paper
 T_wb grows by the same factor. Each node uses the length that the ring layer has told it.
 
 Weaknesses: with very few subscribers a publication takes more messages than on a tree. After a fault, entries for old ring
-positions stay until they expire. Two claims of §4.3 do not hold: subscribers that leave one after the other can cause
-another subscriber to be skipped, and RS can take longer than T_wb to become consistent. `psvr2` has only the first of these
-four weaknesses.
+positions stay until they expire; `psvr2` fixes that. Two claims of §4.3 hold only for `psvr2`: if subscribers leave one
+after the other, PSVR can skip another subscriber, and RS can take longer than T_wb to become consistent.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol

@@ -341,7 +341,7 @@ export interface Demo {
 /** The runs that explain a protocol. A plug-in has none. */
 export interface Demos {
   show: Demo | null;
-  /** the first counterexample; without one, a fault and its recovery */
+  /** a fault and its recovery, or else the first counterexample */
   break_it: Demo | null;
   promises: PromiseCase[];
   /** from a fault until the promises hold, with up to 24 nodes */

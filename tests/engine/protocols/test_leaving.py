@@ -1,0 +1,87 @@
+"""Subscribers that leave: two claims of PSVR §4.3 do not hold for PSVR, and both hold for PSVR 2.
+
+The claims are that no subscriber is skipped, and that the tables are consistent again within T_wb.
+"""
+
+import json
+from itertools import product
+from pathlib import Path
+
+from engine.core.promises import Promise
+from engine.registry import protocol
+from tests.engine.support import converge, document_of, legitimate, play, reached, subscribe
+
+SCHEDULES = Path(__file__).with_name("schedules")
+T_WB = 25.0
+
+
+def schedule(name, as_protocol):
+    return json.loads((SCHEDULES / f"{name}.json").read_text("utf-8")) | {"protocol": {"name": as_protocol}}
+
+
+def test_psvr_skips_a_subscriber_and_says_so():
+    assert reached(play(schedule("psvr-skips-a-subscriber", "psvr"))) == [[]]
+    assert "§4.3" in protocol("psvr").promised.weaknesses[Promise.CHURN]
+
+
+def test_psvr2_does_not_skip_that_subscriber():
+    assert reached(play(schedule("psvr-skips-a-subscriber", "psvr2"))) == [["D"]]
+    assert Promise.CHURN in protocol("psvr2").promised.made
+
+
+def time_to_consistency(name):
+    document = schedule("psvr-outlasts-t-wb", name)
+    left = document["events"][-1]["t"]
+    run = play(document)
+    assert legitimate(run)
+    return max((t for t, wrong in run.samples if any(wrong) and t >= left), default=left) - left
+
+
+def test_psvr_takes_longer_than_t_wb_to_become_consistent():
+    """A takes C as its candidate, and gives it a full T_wb although C has left by then."""
+    assert time_to_consistency("psvr") > T_WB + 5
+
+
+def test_psvr2_is_consistent_within_a_second_in_that_run():
+    assert time_to_consistency("psvr2") <= 1
+
+
+def leave(run, nodes, leavers, gap_s, phases):
+    """All nodes but A subscribe, and two of them leave. Meanwhile every node publishes again and again."""
+    for node in leavers:
+        run.command({"do": "subscribe", "node": node, "channel": "c"})
+    run.advance(run.now + 1.5)
+    for node, in_s in phases:
+        run.command({"do": "set-timer", "node": node, "timer": "tell_and_check", "in_s": in_s})
+    first = len(run.publications)
+    for node, wait_s in zip(leavers, (gap_s, 1.2), strict=True):
+        run.command({"do": "unsubscribe", "node": node, "channel": "c"})
+        end, turn = run.now + wait_s, 0
+        while run.now < end:
+            publisher = "A" if turn % 2 == 0 else nodes[turn // 2 % len(nodes)]
+            run.command({"do": "publish", "node": publisher, "channel": "c"})
+            run.advance(min(end, run.now + (0.05 if turn < 24 else 0.5)))
+            turn += 1
+    run.advance(run.now + 0.6)
+    assert legitimate(run), (leavers, gap_s, phases)
+    staying = {run.network.index(node) for node in nodes[1:] if node not in leavers}
+    for p in run.publications[first:]:
+        assert staying - {p.node} <= p.delivered.keys(), (leavers, gap_s, phases)
+        assert p.duplicates == 0
+
+
+def check_leavers(links, leavers):
+    """The gaps between the two leavers cover a hop, a period, a CHECK and the gap at which PSVR fails."""
+    nodes = sorted(set("".join(links)))
+    topology = {"kind": "explicit", "nodes": [{"id": x} for x in nodes], "links": [list(x) for x in links]}
+    run = play(document_of("psvr2", topology, [subscribe(x) for x in nodes[1:]], 10_000), 1.0)
+    converge(run, 30)
+    for gap_s, early in product((0.0, 0.005, 0.015, 0.13, 0.26, 0.6, 4.1, 8.0), product((0, 1), repeat=2)):
+        # The timers of the two leavers fire at once or a period later, and the timers of the others in between.
+        in_s = dict(zip(leavers, (0.0 if is_early else 0.25 for is_early in early), strict=True))
+        leave(run, nodes, leavers, gap_s, [(node, in_s.get(node, 0.12)) for node in nodes])
+
+
+def test_psvr2_skips_nobody_and_is_consistent_within_two_seconds():
+    """tests/long/test_leaving_pairs.py has more networks, and every pair of leavers."""
+    check_leavers(["AB", "BC", "CD"], "BC")
