@@ -12,8 +12,10 @@ export interface Fault {
   events: ScenarioEvent[]
   /** "A – B fails" */
   title: string
-  /** Whether it is a fault of the run. */
-  own: boolean
+  /** The end of the question. Only a fault that is repeated as it was is called "this fault". */
+  after: string
+  /** When it takes place in the run; NaN if it is no fault of the run. */
+  at: number
   notes: string[]
 }
 
@@ -21,7 +23,8 @@ export const RANDOM_FAILURE: Fault = {
   before: [],
   events: [{ do: 'fail-node', nodes: { role: 'router', count: 1 } }],
   title: 'a random node fails',
-  own: false,
+  after: 'a node fails',
+  at: NaN,
   notes: [],
 }
 
@@ -71,15 +74,15 @@ export function faultOf({ scenario, now, network }: Situation, protocols: readon
     const note = `The fault of this run can cause a message storm in ${atRisk.title}, so the sweep switches off a random node.`
     return { ...RANDOM_FAILURE, notes: [note] }
   }
+  const widened = together.some(specific)
   const more = general.length > 1 ? `, with ${plural(general.length - 1, 'other fault')}` : ''
   return {
     before: before.map((event) => ({ ...event, t: 0 })),
     events: general,
-    title: eventTitle(general[0] ?? last, network.nameOf) + more,
-    own: true,
-    notes: together.some(specific)
-      ? ['All variables are corrupted, because each protocol has different variables.']
-      : [],
+    title: eventTitle(general[0] ?? last, network.nameOf) + (widened ? ' in all variables' : '') + more,
+    after: widened ? 'a corruption of all variables' : 'this fault',
+    at: time(last),
+    notes: widened ? ['All variables are corrupted, because each protocol has different variables.'] : [],
   }
 }
 

@@ -125,6 +125,45 @@ describe('the ready questions', () => {
   it('keep the subscribers of a workload', () =>
     expect(ask(start('a small workload'))[0]!.document.base['workload']).toMatchObject({ subscribers: 2 }))
 
+  it('keep the subscriptions and the publications of every example', () => {
+    const requests = (events: Scenario['events'] = [], command: string, until = Infinity): string[] =>
+      events
+        .filter((e) => e.do === command && (e.t ?? 0) <= until)
+        .map((e) => JSON.stringify([e.node, e.channel, e.content]))
+    for (const one of starts.filter(({ group }) => group === 'example'))
+      for (const { document, notes } of ask(one).filter((q) => /loss|fastest/.test(q.document.name))) {
+        const [own, asked] = [one.scenario.events, document.base.events]
+        expect(notes.join(), one.title).not.toContain('nothing to deliver')
+        expect(requests(asked, 'subscribe'), one.title).toEqual(
+          expect.arrayContaining(requests(own, 'subscribe', 24)),
+        )
+        expect(new Set(requests(asked, 'publish')), one.title).toEqual(new Set(requests(own, 'publish')))
+      }
+  })
+
+  it('repeat the subscriptions of the moment of the fault, and name changed traffic', () => {
+    const one = start('only a subscriber')
+    const events: Scenario['events'] = [
+      ...['1', '2'].map((node) => ({ t: 1, do: 'subscribe' as const, node, channel: 'a' })),
+      { t: 5, do: 'unsubscribe', node: '1', channel: 'a' },
+      { t: 9, do: 'fail-node', node: '7' },
+      { t: 20, do: 'subscribe', node: '3', channel: 'a' },
+    ]
+    const { base } = healing({ ...one, scenario: { ...one.scenario, events } }).document
+    expect(base.events?.filter((e) => e.do === 'subscribe')).toMatchObject([{ node: '2', channel: 'a' }])
+    expect(base.name).toBe('7 fails, with changed traffic')
+  })
+
+  it('give Hash the time to heal that it needs when the broker of its topic fails', () => {
+    const { document } = healing(start('hash-brokers'))
+    const axis = document.axes[0] as ListAxis
+    const own = { ...axis, values: axis.values.slice(0, 1), labels: ['Hash'] }
+    const alone = { ...document, axes: [own], repetitions: 1, method: 'interpreted' as const }
+    const [result] = engine<{ rows: Row[] }[]>('simulate', [alone])
+    // The example heals in 25 s. The failure of a router that is no broker heals in 4 s.
+    expect(result?.rows[0]?.['healed_s']).toBeGreaterThan(15)
+  }, 60_000)
+
   it('are small and interpreted for a plug-in without services, judges and compiled code', () => {
     const one = { ...start('token-ring'), judged: false }
     const plugIn = { ...protocols.find(({ name }) => name === 'token-ring')!, compiled: false }
@@ -144,6 +183,11 @@ describe('the ready questions', () => {
     expect(base.duration_s).toBeLessThan(120)
     expect(healing(twice, 100).document.base.events).toMatchObject([{ node: '0' }])
   })
+
+  it.each(['shen-loss', 'leases', 'old-candidate'])(
+    'do not call a wider corruption than that of %s "this fault"',
+    (title) => expect(healing(start(title)).document.name).toMatch(/after a corruption of all variables\?$/),
+  )
 
   it('compare the protocols of a comparison', () =>
     expect(healing(start('a comparison')).document.axes).toMatchObject([

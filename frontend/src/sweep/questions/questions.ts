@@ -15,7 +15,7 @@ import { axisOfOptions } from '../proposals'
 import { RANDOM_FAILURE, faultOf, scheduled } from './fault'
 import type { Fault } from './fault'
 import { contendersOf } from './rivals'
-import { GENERATED_ROLES, TRAFFIC_S, USUAL_SUBSCRIBERS, rolesOf, workloadOf } from './roles'
+import { GENERATED_ROLES, TRAFFIC_S, USUAL_SUBSCRIBERS, rolesOf, trafficOf } from './roles'
 import type { Roles } from './roles'
 import { USUAL_NODES, generated, isMobile, publishes, radioNeeds, risksMessageStorm } from './setting'
 import { randomExtent, randomNetwork, settingOf, withoutLoss } from './setting'
@@ -75,7 +75,7 @@ function delivery(situation: Situation, name: string, varies: string, axis: List
   const { protocol } = situation
   const setting = settingOf(situation)
   // A ratio over one or two routes says little about a network. Mobile subscribers are the point of their run.
-  const roles = rolesOf(situation, setting, isMobile(setting.scenario) ? 1 : USUAL_SUBSCRIBERS)
+  const roles = rolesOf(situation, setting, { fewest: isMobile(setting.scenario) ? 1 : USUAL_SUBSCRIBERS })
   const base = withTraffic(setting, protocol, roles)
   const work = axis.values.length * workOf(setting, base.duration_s)
   const faulty = situation.scenario.events?.some((event) => !ROUTINE.has(event.do))
@@ -103,9 +103,9 @@ function healingByProtocol(situation: Situation): Question | null {
   if (contenders.length < 2) return null
   const protocols = contenders.map((contender) => contender.protocol)
   const fault = setting.own ? faultOf(situation, protocols) : RANDOM_FAILURE
-  const roles = rolesOf(situation, setting)
+  const roles = rolesOf(situation, setting, { at: fault.at })
   const { base, healing } = withFault(setting, protocols, roles, fault)
-  const name = `Which protocol heals fastest after ${fault.own ? 'this fault' : 'a node fails'}?`
+  const name = `Which protocol heals fastest after ${fault.after}?`
   const work = contenders.length * workOf(setting, base.duration_s)
   const axis = axisOfOptions('protocol', contenders)
   return {
@@ -201,10 +201,17 @@ const widest = (settings: readonly Setting[]): Setting =>
 
 type Timed = Scenario & { duration_s: number }
 
+/** The result page shows only this name, so it says whether the traffic differs from that of the run. */
+function nameOf({ scenario }: Setting, { note }: Roles, fault = ''): string {
+  const name = [scenario.name, fault].filter(Boolean).join(': ').slice(0, 170)
+  return [name, note && 'with changed traffic'].filter(Boolean).join(', ')
+}
+
 function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed {
   const { built, ready, arrival } = timingOf(setting, [protocol])
-  const workload = publishes(protocol) ? { workload: workloadOf(roles, built, ready) } : {}
-  return { ...setting.scenario, ...workload, duration_s: ready + TRAFFIC_S + arrival }
+  const traffic = publishes(protocol) ? trafficOf(roles, built, ready) : {}
+  const name = roles.note ? { name: nameOf(setting, roles) } : {}
+  return { ...setting.scenario, ...name, ...traffic, duration_s: ready + TRAFFIC_S + arrival }
 }
 
 /** The publications begin with the fault, so that the delivery ratio shows what the fault costs. */
@@ -216,9 +223,10 @@ function withFault(
 ): { base: Timed; healing: number } {
   const { built, ready, healing } = timingOf(setting, protocols)
   const { events, over } = scheduled(fault, ready)
-  const workload = protocols.every(publishes) ? { workload: workloadOf(roles, built, ready) } : {}
-  const name = [setting.scenario.name, fault.title].filter(Boolean).join(': ').slice(0, 200)
-  return { base: { ...setting.scenario, name, ...workload, events, duration_s: over + healing }, healing }
+  const traffic = protocols.every(publishes) ? trafficOf(roles, built, ready) : { events: [] }
+  const all = [...events, ...traffic.events].toSorted((a, b) => (a.t ?? 0) - (b.t ?? 0))
+  const name = nameOf(setting, roles, fault.title)
+  return { base: { ...setting.scenario, name, ...traffic, events: all, duration_s: over + healing }, healing }
 }
 
 /** `work`: that of one seed at all points. */

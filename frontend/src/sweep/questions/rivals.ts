@@ -2,6 +2,7 @@
 import type { Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import { isSameValue } from '../compositeAxes'
+import { usesContent } from './roles'
 import { publishes } from './setting'
 import type { Situation } from './situation'
 
@@ -17,13 +18,14 @@ const CONTENDERS = 3
 
 /**
  * The run's own protocol first. In a comparison the compared protocols follow; otherwise a relative and a protocol of
- * another kind do, with their default parameters and the same root.
+ * another kind do, with their default parameters and the same root. All of them can carry the traffic of the run.
  */
 export function contendersOf(
   { scenario, protocol, protocols }: Situation,
   own: Scenario['protocol'],
 ): Contender[] {
-  const named = (name: string): Protocol[] => protocols.filter((p) => p.name === name && publishes(p))
+  const able = protocols.filter((p) => publishes(p) && (p.by_content || !usesContent(scenario)))
+  const named = (name: string): Protocol[] => able.filter((p) => p.name === name)
   const root = ({ params }: Protocol): string => params.find(({ role }) => role === 'root')?.name ?? ''
   const ownRoot = own.params?.[root(protocol)]
   const chosen = [{ protocol, value: own }]
@@ -31,10 +33,9 @@ export function contendersOf(
     if (value && !isSameValue(value, scenario.protocol) && !chosen.some((c) => isSameValue(c.value, value)))
       chosen.push(...named(value.name).map((other) => ({ protocol: other, value })))
   const compares = chosen.length > 1 && chosen.some((c) => c.protocol.stabilises)
-  const relative = protocols.find(
-    (p) => p.family === protocol.family && p.stabilises && p.name !== protocol.name,
-  )
-  for (const other of compares ? [] : [relative?.name ?? '', ...USUAL].flatMap(named)) {
+  const relative = able.find((p) => p.family === protocol.family && p.stabilises && p.name !== protocol.name)
+  const preferred = [relative?.name ?? '', ...USUAL].flatMap(named)
+  for (const other of compares ? [] : [...preferred, ...able.filter((p) => p.stabilises)]) {
     const enough = chosen.length >= CONTENDERS && chosen.some((c) => c.protocol.stabilises)
     if (enough || chosen.some((c) => c.protocol.name === other.name)) continue
     const params = ownRoot && root(other) ? { [root(other)]: ownRoot } : {}
