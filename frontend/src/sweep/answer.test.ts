@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { blocksOf } from './columns'
 import type { Dimension } from './dimensions'
-import { findingOf } from './finding'
+import { coverage, findingOf } from './finding'
 import type { Progress, Shown } from './finding'
 import { measureOf } from './measures'
 import type { Cell } from './results'
@@ -125,6 +125,17 @@ describe('which is best?', () => {
     const clear = shown([[[1, 0]], [[9, 0]]], 'messages')
     expect(findingOf(clear).headline).toBe('P is best in messages')
     expect(findingOf({ ...clear, progress: { ...FINAL, ...change } }).headline).toBe(headline)
+  })
+
+  it('says which runs it covers while the summary lags behind', () => {
+    const progress: Progress = { ...FINAL, state: 'pending', done: 18, covered: 4 }
+    const { details } = findingOf({ ...shown([[[1, 0]], [[9, 0]]], 'messages'), progress })
+    expect(details).toEqual(['So far, from 4 of these runs: P is best in messages.'])
+    expect([coverage(progress, 4), coverage(progress, 18), coverage(FINAL, 48)]).toEqual([
+      'The statistics and the table cover 4 runs.',
+      'The statistics and the table cover 4 runs, but the dots cover 18 runs.',
+      '',
+    ])
   })
 })
 

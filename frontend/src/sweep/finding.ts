@@ -20,6 +20,8 @@ export interface Progress {
   /** With the failed ones. */
   done: number
   failed: number
+  /** How many of the finished runs the summary covers; default: all. The server renews it only now and then. */
+  covered?: number
   /** The summary has only the first points. */
   truncated: boolean
 }
@@ -43,15 +45,16 @@ export const unhealedRuns = (cells: readonly Cell[]): number =>
 /** The finding of the chart. Only all runs give a verdict; what a part of them says stands below the headline. */
 export function findingOf(shown: Shown): Answer {
   const found = answerOf(shown)
-  const { state, runs, done, failed, truncated } = shown.progress
+  const { state, runs, done, failed, truncated, covered = done } = shown.progress
   const instead = (headline: string, lead: string): Answer => ({
     headline,
     details: [`${lead}: ${found.headline}.`],
     open: false,
   })
   const of = `of ${plural(runs, 'run')}`
-  if (state === 'pending') return instead(`No answer yet, after ${count(done)} ${of}`, 'So far')
-  if (state === 'stopped') return instead(`No answer: stopped after ${count(done)} ${of}`, 'So far')
+  const soFar = covered < done ? `So far, from ${count(covered)} of these runs` : 'So far'
+  if (state === 'pending') return instead(`No answer yet, after ${count(done)} ${of}`, soFar)
+  if (state === 'stopped') return instead(`No answer: stopped after ${count(done)} ${of}`, soFar)
   if (failed) return instead(`No final answer: ${count(failed)} ${of} failed`, 'Without them')
   const points = [shown.x, shown.series, shown.facet].reduce((n, dim) => n * (dim?.values.length ?? 1), 1)
   if (truncated && shown.cells.length < points)
@@ -130,6 +133,13 @@ function spreadOf(cell: Cell, measure: Measure): Answer {
     ...answer(`${name}: from ${low} to ${high} in ${plural(n, 'run')}`),
     details: [`The mean is ${value} ± ${half}${unit.name && ` ${unit.name}`}.`],
   }
+}
+
+/** Says which runs the chart and the table show, unless they show all finished runs. `dots`: null if none are drawn. */
+export function coverage({ done, covered = done }: Progress, dots: number | null): string {
+  const means = `The statistics and the table cover ${plural(covered, 'run')}`
+  if (dots !== null && dots !== covered) return `${means}, but the dots cover ${plural(dots, 'run')}.`
+  return covered < done ? `${means}.` : ''
 }
 
 /** The text under the finding: what does not vary, and how to read the chart. */

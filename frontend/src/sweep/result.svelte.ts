@@ -107,7 +107,9 @@ export class Result {
     const complete = state === 'done' && this.summaryVersion === this.job?.summary_version
     const stopped = state === 'failed' || state === 'cancelled'
     const truncated = this.summary?.truncated ?? false
-    return { state: complete ? 'final' : stopped ? 'stopped' : 'pending', runs, done, failed, truncated }
+    const covered = this.shownSummary?.runs_done ?? 0
+    const stage = complete ? 'final' : stopped ? 'stopped' : 'pending'
+    return { state: stage, runs, done: Math.max(done, covered), failed, truncated, covered }
   })
   /** Twice the seeds, or a higher multiple: a handful gives intervals that tell little. */
   readonly moreSeeds = $derived.by(() => {

@@ -4,7 +4,7 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import type { Problem } from '../../wire/messages.gen'
   import { specOf } from '../charts/spec'
-  import { caption, findingOf, unhealedRuns } from '../finding'
+  import { caption, coverage, findingOf, unhealedRuns } from '../finding'
   import { valueName } from '../dimensions'
   import { withoutBreaks } from '../measures'
   import { fixedAxes } from '../results'
@@ -74,6 +74,7 @@
       return ` ${plural(dots.run.length, 'dot')} of ${plural(dots.of, 'run')}.`
     return ` ${plural(dots.of - dots.run.length, 'run')} without a value.`
   })
+  const covers = $derived(coverage(result.progress, shown ? (result.dots?.of ?? null) : null))
   let adding = $state(false)
   let refused = $state.raw<Problem | null>(null)
 
@@ -139,8 +140,8 @@
     {#if refused}<ErrorMessage problem={refused} />{/if}
   {/if}
   <p class="caption">
-    {under}{thinned}{#if result.summary?.truncated}{' '}Only the first points are drawn; the export has them
-      all.{/if}
+    {under}{thinned}
+    {covers}{#if result.summary?.truncated}{' '}Only the first points are drawn; the export has them all.{/if}
   </p>
   <ChartControls {result} {view} />
   <Chart {result} {spec} title={finding.headline} caption="{under} Engine {result.job?.engine}." />

@@ -41,7 +41,9 @@
   const labels_px = $derived(Math.min(160, Math.round(width / 3)))
   const column_px = $derived.by(() => {
     const texts = rows.flatMap((row) => columns.flatMap((xi) => figures(row, xi) ?? []))
-    return Math.max(72, CHARACTER_PX * (3 + texts.reduce((most, text) => Math.max(most, text.length), 0)))
+    const words = columns.flatMap((xi) => x?.names[xi]?.split(' ') ?? [])
+    const longest = (all: string[]): number => all.reduce((most, text) => Math.max(most, text.length), 0)
+    return Math.max(72, CHARACTER_PX * Math.max(3 + longest(texts), longest(words)))
   })
   const blocks = $derived(width ? blocksOf(columns, width - labels_px, column_px) : [columns])
 
