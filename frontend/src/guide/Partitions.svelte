@@ -5,17 +5,20 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
   let { parts }: { parts: Part[] } = $props()
+
+  function stateOf({ size, wrong, since }: Part): string {
+    if (wrong) return `${count(wrong)} wrong`
+    if (size === 1) return 'isolated'
+    return since === null ? 'correct' : `correct since ${clock(since, 1)}`
+  }
 </script>
 
 <ul class="parts" aria-label="Partitions of the network">
   {#each parts.slice(0, 3) as part, p (p)}
     <li>
-      <GlyphIcon name={part.since === null ? 'bad' : part.size > 1 ? 'ok' : 'dead'} size={12} />
+      <GlyphIcon name={part.wrong ? 'bad' : part.size > 1 ? 'ok' : 'dead'} size={12} />
       <b>{plural(part.size, 'node')}</b>
-      {#if part.since === null}{count(part.wrong)} wrong{:else if part.size === 1}isolated{:else}correct since {clock(
-          part.since,
-          1,
-        )}{/if}
+      {stateOf(part)}
     </li>
   {/each}
 </ul>

@@ -388,7 +388,6 @@ export class Run {
     this.model.state.healing.since = NaN // who has learned what before is not known
     clearFlights(this.model.flights)
     this.publications = []
-    this.measures.jumped()
     this.cleared = true
     for (const viewer of this.viewers) viewer.forget?.()
   }
@@ -418,11 +417,11 @@ export class Run {
   }
 
   private frame(frame: Frame): void {
-    const { samples, deliveries } = frame
+    const { deliveries } = frame
     // In the past, the curves have the samples already.
     apply(this.looksBack ? { ...frame, samples: null } : frame, this.model)
     if (this.builds('brokers')) this.attachments.follow(this.model.state)
-    this.measures.addFrame(samples)
+    this.measures.addFrame(frame)
     if (this.cleared && frame.full) this.restoreDeliveries()
     deliveries?.node.forEach((node, i) => this.notifyDelivery(node, deliveries.publication[i] ?? -1))
   }

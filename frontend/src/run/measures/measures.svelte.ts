@@ -62,7 +62,6 @@ export class Measures {
     curves.size = 0
     this.latestEvent = 0
     curves.since = curves.layers.map(() => null)
-    this.partsSince = []
     const wrong = new Int32Array(curves.layers.length)
     message.t.forEach((t, i) => {
       for (let layer = 0; layer < wrong.length; layer++) wrong[layer] = message.wrong[layer]?.[i] ?? 0
@@ -82,11 +81,6 @@ export class Measures {
     this.summaryStale = true
   }
 
-  /** Another moment is shown. */
-  jumped(): void {
-    this.partsSince = []
-  }
-
   addLines(lines: LogLine[]): void {
     this.newLines.push(...lines)
     this.summaryStale = true
@@ -103,8 +97,10 @@ export class Measures {
     this.marksStale = this.summaryStale = true
   }
 
-  /** A frame with these samples was applied to the model. */
-  addFrame(samples: Frame['samples']): void {
+  /** This frame was applied to the model. */
+  addFrame({ samples, full }: Frame): void {
+    // The state before a full frame was a placeholder, or that of another moment.
+    if (full) this.partsSince = []
     if (samples) {
       const { layers, t, wrong } = samples
       const wrongAt = (i: number): number[] =>

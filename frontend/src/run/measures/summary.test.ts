@@ -32,7 +32,7 @@ describe('a summary', () => {
     const s = summarise(model(), [{ name: 'tree', title: 'Tree' }], since, new Stopwatch().read())
     expect(s).toMatchObject({ alive: 3, joined: 3, subscribers: 1, wrong: 1, ringLength: 2 })
     expect(s.parts).toEqual([
-      { size: 2, wrong: 0, since: 1 },
+      { size: 2, wrong: 0, since: null },
       { size: 1, wrong: 1, since: null },
     ])
     expect(s.layers).toEqual([
@@ -52,11 +52,28 @@ describe('a summary', () => {
     const m = model()
     const since: (number | null)[] = []
     const stopwatch = new Stopwatch().read()
+    m.state.flags[0]! ^= FLAG.wrong(0)
+    summarise(m, [], since, stopwatch)
+    m.state.flags[0]! ^= FLAG.wrong(0)
     summarise(m, [], since, stopwatch)
     m.state.t = 7
     expect(summarise(m, [], since, stopwatch).parts[0]?.since).toBe(1)
     m.state.part.fill(0)
     expect(summarise(m, [], since, stopwatch).parts).toEqual([{ size: 3, wrong: 1, since: null }])
     expect(since).toEqual([null])
+  })
+
+  it.each([
+    [[0, 0, 0, 1], 83.2],
+    [[0, 0, 1, 1], null],
+  ])('gives a late joiner the time at which a part of %j became correct, or no time', (part, time) => {
+    const [m, since] = [model(), []]
+    m.curves.since = [75.5, 83.2]
+    m.state = createState(4, 0) // the history arrives before the first frame
+    const first = (): unknown => summarise(m, [], since, new Stopwatch().read()).parts[0]?.since
+    expect(first()).toBeNull()
+    m.state.t = 108
+    m.state.part.set(part)
+    expect([first(), first()]).toEqual([time, time])
   })
 })

@@ -7,7 +7,7 @@ import type { Reading } from './stopwatch'
 export interface Part {
   size: number
   wrong: number
-  /** Since when nothing in this part is wrong; null: something is. */
+  /** Since when nothing in this part is wrong; null: something is, or the time is not known. */
   since: number | null
 }
 
@@ -53,8 +53,8 @@ export interface Summary {
 }
 
 /**
- * Summarises the model. Updates `since`: for each part, since when nothing in it is wrong. `layers`: if not as of the
- * latest sample.
+ * Summarises the model. Updates `since`: for each part, when it was seen to become correct; null: it is wrong; NaN: it was
+ * already correct when it was first seen. `layers`: if not as of the latest sample.
  */
 export function summarise(
   { state, curves, world }: Model,
@@ -86,14 +86,21 @@ export function summarise(
     under.set(root, (under.get(root) ?? 0) + 1)
     part.wrong += is
   }
-  // Who joins late, or looks at the past, has not seen it happen.
-  const healed = layers.map((layer) => layer.since ?? Infinity)
-  const rightSince = healed.length ? Math.min(state.t, Math.max(...healed)) : state.t
+  // With another number of parts, their indices mean other parts.
+  if (since.length !== parts.length) since.length = 0
+  const allSince = layers.length ? Math.max(...layers.map((layer) => layer.since ?? Infinity)) : Infinity
+  // The layers tell when the last part became correct, but not which part that was.
+  const known = allSince <= state.t && parts.filter(({ size }) => size > 1).length < 2
   for (let p = 0; p < parts.length; p++) {
     const part = (parts[p] ??= { size: 0, wrong: 0, since: null })
-    part.since = since[p] = part.wrong ? null : (since[p] ?? rightSince)
+    const before = since[p]
+    const seen = (since[p] = part.wrong
+      ? null
+      : before === null
+        ? Math.min(state.t, allSince)
+        : (before ?? NaN))
+    part.since = Number.isNaN(seen) ? (known ? allSince : null) : seen
   }
-  since.length = parts.length
   const joined = roots.reduce((sum, under) => sum + agreeing(under, world.root), 0)
   const wrongIn = (layer: number): number => layers[layer]?.wrong ?? 0
   const titles = new Map(declared.map(({ name, title }) => [name, title]))
