@@ -195,10 +195,8 @@ describe.each(Object.entries(PICTURES))('in the %s', (_, picture) => {
 it('a trail from before the ring was renumbered is not drawn on the links that now have its positions', () => {
   const made = example(6)
   const paths = trailOver({ ...made, walk: [made.walk.at(-1)!, ...made.walk] }, 0)
-  const strokes = (trail: Paths): number[] =>
-    paint(PICTURES.ring, light, made, trail, NO_FOCUS).ctx.strokes.flatMap(
-      ({ points }) => points.length || [],
-    )
+  const strokes = (trail: Paths): unknown[] =>
+    paint(PICTURES.ring, light, made, trail, NO_FOCUS).ctx.strokes.map(({ points }) => points)
   expect(paths.path).toMatchObject([{ from: 0, fromPos: 1 }])
-  expect(strokes(paths)).toEqual(strokes(new Paths()))
+  expect(strokes(paths)).toEqual(strokes(trailOver(made, 0)))
 })

@@ -63,6 +63,12 @@ export function glyph(name: Glyph, r: number): Part[] {
         },
         { d: shape.circle(r * 0.62), fill: 'ink' },
       ]
+    case 'root-delivered':
+    case 'root-publisher':
+      return [
+        { ...glyph('root', r)[0]!, stroke: 'pub' },
+        { d: name === 'root-publisher' ? shape.arrow(r) : shape.circle(r), fill: 'pub' },
+      ]
     case 'wrong-root':
       return [
         {
@@ -153,6 +159,8 @@ export function glyph(name: Glyph, r: number): Part[] {
       return [{ d: shape.line(r), stroke: 'tree', width: 2.8 }]
     case 'shortcut':
       return [{ d: shape.line(r), stroke: 'chord', width: 1.2 }]
+    case 'earlier':
+      return [{ d: shape.line(r), stroke: 'pub', width: 0.7 }]
     case 'excluded':
       return [{ d: shape.line(r), stroke: 'excl', width: 1.4, dash: [1, 4] }]
     case 'dead':

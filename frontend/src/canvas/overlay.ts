@@ -3,6 +3,7 @@ import { Attachments } from '../run/attachments'
 import { FLAG, type State, type World } from '../run/model'
 import { Camera, zoomed, type Frame } from './camera'
 import { neighbourInDirection } from './direction'
+import type { DrawnLink } from './failures'
 import { Layer } from './layer'
 import { pressKey } from './map/keyboard'
 import { MessageSprites } from './messageSprites'
@@ -31,6 +32,7 @@ export class OverlayView extends Picture {
   figure: Figure | null = null
   /** The other components of a partitioned network. */
   private others: OtherPart[] = []
+  private hops: DrawnLink[] = []
   private pieces: PlacedPiece[] = []
   protected readonly stage: Surface
   private readonly sprites = new MessageSprites(300)
@@ -60,7 +62,7 @@ export class OverlayView extends Picture {
         pan: (dx, dy) => this.pan(dx, dy),
         zoomAt: (x, y, factor) => this.zoomAt(x, y, factor),
         click: (at, via) => {
-          this.seat = this.figure?.pick(at, via)?.seat ?? -1
+          this.seat = this.figure?.pick(at, via, this.hops)?.seat ?? -1
           options.onPick?.(this.pick(at.x, at.y, via), at, via)
         },
         doubleClick: ({ x, y }) => !this.pick(x, y) && this.zoomAt(x, y, 2),
@@ -77,6 +79,7 @@ export class OverlayView extends Picture {
   override setWorld(world: World): void {
     super.setWorld(world)
     this.figure = null
+    this.hops = []
     this.seen.state = -1
   }
 
@@ -146,7 +149,7 @@ export class OverlayView extends Picture {
   pick(x: number, y: number, via: Via = 'mouse'): Hit | null {
     const inRow = y > this.size.height - ROW
     const part = inRow && this.pieces.find((p) => p.root >= 0 && x > p.left - 4 && x < p.right + 4)
-    return part ? { node: part.root } : (this.figure?.pick({ x, y }, via)?.hit ?? null)
+    return part ? { node: part.root } : (this.figure?.pick({ x, y }, via, this.hops)?.hit ?? null)
   }
 
   frame(now: number, speed = 1): void {
@@ -241,7 +244,7 @@ export class OverlayView extends Picture {
 
   private drawLive(ctx: CanvasRenderingContext2D, figure: Figure): void {
     const { paths, flights, sprites, moment, focus } = this
-    paintLive(ctx, figure, paths, focus, moment)
+    this.hops = paintLive(ctx, figure, paths, focus, moment)
     if (!flights || !figure.ends) return
     paintMessages(ctx, figure, sprites, flights, this.kinds, paths.longest, moment)
     sprites.highlight(ctx, this.theme, focus.message ?? -1)

@@ -1,5 +1,5 @@
 /** Which nodes are named: the selected and hovered one, the root, the publisher, and those that failed. */
-import { LOOK, showsAllNames, type Scene } from './scene'
+import { isRoot, LOOK, showsAllNames, type Scene } from './scene'
 
 export interface Name {
   node: number
@@ -55,11 +55,9 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
   return [...names.values()]
 }
 
-const isRoot = (look: number): boolean => look === LOOK.root || look === LOOK.wrongRoot
-
 function captionOf({ look }: Scene, node: number, focus: Focus): string {
   if (look[node] === LOOK.failed) return 'failed'
-  if (isRoot(look[node]!)) return 'root'
+  if (isRoot(look[node]!)) return node === focus.publisher ? 'root, publishes' : 'root'
   return node === focus.publisher ? 'publishes' : ''
 }
 

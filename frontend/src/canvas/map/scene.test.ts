@@ -18,6 +18,8 @@ describe('how a node looks', () => {
     ['failed beats all', 0, { ...plain, publisher: true }, LOOK.failed],
     ['a corrupted root', alive | FLAG.corrupted | FLAG.wrong(0), { ...plain, root: true }, LOOK.corrupted],
     ['the root', alive, { ...plain, root: true }, LOOK.root],
+    ['a root that publishes', alive, { ...plain, root: true, publisher: true }, LOOK.rootPublisher],
+    ['a root that was reached', alive, { ...plain, root: true, delivered: true }, LOOK.rootDelivered],
     ['a wrong root', alive | FLAG.wrong(1), { ...plain, root: true }, LOOK.wrongRoot],
     ['a wrong subscriber', alive | FLAG.subscriber | FLAG.wrong(3), plain, LOOK.wrongSubscriber],
     ['a wrong node', alive | FLAG.wrong(22), plain, LOOK.wrong],

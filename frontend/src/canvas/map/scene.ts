@@ -107,6 +107,8 @@ export const LOOKS: readonly Look[] = [
   { glyph: 'wrong-delivered', size: 1 },
   { glyph: 'root', size: 1 },
   { glyph: 'wrong-root', size: 1 },
+  { glyph: 'root-delivered', size: 1 },
+  { glyph: 'root-publisher', size: 1 },
   { glyph: 'publisher', size: 1 },
   { glyph: 'failed', size: 1 },
 ]
@@ -125,9 +127,13 @@ export const LOOK = {
   wrongDelivered: 10,
   root: 11,
   wrongRoot: 12,
-  publisher: 13,
-  failed: 14,
+  rootDelivered: 13,
+  rootPublisher: 14,
+  publisher: 15,
+  failed: 16,
 } as const
+
+export const isRoot = (look: number): boolean => look >= LOOK.root && look <= LOOK.rootPublisher
 
 /** The role of a node, besides its flags. */
 export interface Standing {
@@ -146,7 +152,8 @@ export function lookOf(flags: number, { root, publisher, delivered, inner, broke
   if (!(flags & FLAG.alive)) return LOOK.failed
   if (flags & FLAG.corrupted) return LOOK.corrupted
   const wrong = (flags & FLAG.anyWrong) !== 0
-  if (root) return wrong ? LOOK.wrongRoot : LOOK.root
+  if (root && wrong) return LOOK.wrongRoot
+  if (root) return publisher ? LOOK.rootPublisher : delivered ? LOOK.rootDelivered : LOOK.root
   if (publisher) return LOOK.publisher
   if (delivered) return wrong ? LOOK.wrongDelivered : LOOK.delivered
   if (wrong) return flags & FLAG.subscriber ? LOOK.wrongSubscriber : LOOK.wrong
@@ -185,6 +192,8 @@ export function reach(look: number, r: number): number {
       return r * l.size * 2.1 + 4
     case 'root':
     case 'wrong-root':
+    case 'root-delivered':
+    case 'root-publisher':
       return (r + 4) * 1.42
     case 'forwards':
       return r * sizeOf(look, r) + 2

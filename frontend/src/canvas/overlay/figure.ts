@@ -95,20 +95,28 @@ export class Figure {
     return best
   }
 
-  /** What is at a point, and the seat if that is a node. Signs and marks come first, then lines, then the nearest seat. */
-  pick(at: Point, via: Via): { hit: Hit; seat: number } | null {
+  /**
+   * What is at a point, and the seat if that is a node. Signs and marks come first, then lines, then the nearest seat.
+   * `hops`: the lines of the routes, which may join other positions than the line of their link does.
+   */
+  pick(at: Point, via: Via, hops: readonly DrawnLink[] = []): { hit: Hit; seat: number } | null {
     const { seats, drawing, scene, marks } = this
     const [seatReach, linkReach] = REACH[via]
     const toSeat = (seat: Seat | undefined): number => (seat ? marks.distance(seat, at) : Infinity)
     const toSign = (way: SeatLink): number =>
       isCut(scene, way.link) ? apart(along(this.curve(way.from, way.to), 0.5), at) : Infinity
-    const link = (ways: SeatLink[], distance: (way: SeatLink) => number, reach: number): number =>
-      ways[nearest(ways, distance, reach)]?.link ?? -1
+    const link = <T extends { link: number }>(
+      ways: T[],
+      distance: (way: T) => number,
+      reach: number,
+    ): number => ways[nearest(ways, distance, reach)]?.link ?? -1
     let seat = nearest(seats, (s) => (s && !isAlive(scene.state, s.node) ? toSeat(s) : Infinity), 8)
     let k = seat < 0 ? link(this.failed, toSign, this.sign + 2) : -1
     if (k < 0 && seat < 0) seat = nearest(seats, toSeat, marks.radius + linkReach / 2)
-    if (k < 0 && seat < 0)
-      k = link([...this.links, ...this.failed], (way) => toCurve(this.curve(way.from, way.to), at), linkReach)
+    if (k < 0 && seat < 0) {
+      const lines = [...this.links, ...this.failed].map((way) => this.drawn(way))
+      k = link([...hops, ...lines], ({ curve }) => toCurve(curve, at), linkReach)
+    }
     if (k >= 0) return { hit: { link: k }, seat: -1 }
     if (seat < 0) seat = drawing.seatAt?.(at) ?? nearest(seats, toSeat, marks.radius + seatReach)
     const found = seats[seat]

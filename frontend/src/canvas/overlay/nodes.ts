@@ -1,12 +1,12 @@
 /** Paints the nodes of a structure: with their names where there is room, else with the symbols of the network. */
-import { apart } from './apart'
 import { FLAG } from '../../run/model'
 import { isAlive } from '../failures'
 import { glyph } from '../glyphs'
-import { LOOK, lookOf, partsOf } from '../map/scene'
+import { isRoot, LOOK, lookOf, partsOf } from '../map/scene'
 import { paint } from '../paint'
 import type { Ink } from '../theme'
 import type { Point } from '../types'
+import { apart } from './apart'
 import type { Drawing, Focus, Label, Scene, Seat } from './drawing'
 
 /** The height of a mark with a name, and the width of one of its letters, px. */
@@ -192,7 +192,7 @@ export class Marks {
 
   private paintSymbol(ctx: CanvasRenderingContext2D, { x, y }: Seat, look: number, r: number): void {
     const { theme } = this.scene
-    if (r >= SMALL || look === LOOK.root) return paint(ctx, partsOf(look, Math.max(SMALL, r)), theme, x, y)
+    if (r >= SMALL || isRoot(look)) return paint(ctx, partsOf(look, Math.max(SMALL, r)), theme, x, y)
     const ink = DOTS[look]
     if (!ink) return
     ctx.fillStyle = theme.color[ink]

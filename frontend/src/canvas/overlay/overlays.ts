@@ -20,7 +20,7 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
   ring: {
     title: 'Virtual ring',
     caption:
-      'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. Amber: not correct yet.',
+      'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. Amber: wrong position.',
     size({ ringLength, parts }) {
       // A tree of n nodes makes a ring of 2(n − 1) positions.
       const due = Math.max(0, 2 * ((parts[0]?.size ?? 0) - 1))
@@ -51,7 +51,7 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
   },
   tree: {
     title: 'Tree',
-    caption: 'The tree that messages follow. The square is its root. Amber: not correct yet.',
+    caption: 'The tree that messages follow. The square is its root. Amber: wrong place in the tree.',
     load: async () => (await import('./tree')).TREE,
   },
 }

@@ -1,11 +1,12 @@
 /** Paints a structure: its ground, which changes with the state, and above it the paths, nodes and highlights. */
-import { isAlive, paintBand, paintFailedLines, paintFailureSigns } from '../failures'
+import { isAlive, paintBand, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
 import type { Focus } from '../map/names'
 import type { Paths } from '../paths'
-import type { Label } from './drawing'
+import { apart } from './apart'
+import { along } from './curve'
 import type { Figure } from './figure'
 import { thinLine, writeLabel } from './nodes'
-import { paintPaths, type Moment } from './traffic'
+import { paintRoutes, routesOf, type Moment } from './traffic'
 
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
   figure.drawing.paintGround(ctx)
@@ -13,25 +14,41 @@ export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void
   paintFailedLines(ctx, figure.scene.theme, failed, thinLine(figure.scene))
 }
 
+/** Returns the hops of the routes that it has drawn, so that they can be picked. */
 export function paintLive(
   ctx: CanvasRenderingContext2D,
   figure: Figure,
   paths: Paths,
   focus: Focus,
   moment: Moment,
-): void {
+): DrawnLink[] {
   const { node, link, hoveredNode, hoveredLink, pointed = [] } = focus
   const { publisher, delivered } = paths
   const marked = { node: hoveredNode >= 0 ? hoveredNode : node, publisher, delivered }
   figure.drawing.paintFocus?.(ctx, marked)
-  for (const k of new Set([hoveredLink, link]))
-    for (const way of figure.waysOf(k)) paintBand(ctx, figure.scene, figure.drawn(way), k === link)
-  if (figure.ends) paintPaths(ctx, figure, paths, moment)
+  const routes = routesOf(figure, paths, moment)
+  const hops = routes.flat().filter((hop) => hop.link >= 0)
+  for (const k of new Set([hoveredLink, link])) {
+    const lines = [
+      ...figure.waysOf(k).map((way) => figure.drawn(way)),
+      ...hops.filter((hop) => hop.link === k),
+    ]
+    // A route may follow a line that is drawn anyway, which must not get a second band.
+    const byMiddle = new Map(lines.map((line) => [middleOf(line), line]))
+    for (const line of byMiddle.values()) paintBand(ctx, figure.scene, line, k === link)
+  }
+  paintRoutes(ctx, figure, routes)
   figure.marks.paint(ctx, marked)
   const failed = figure.failed.map((way) => figure.drawn(way))
   paintFailureSigns(ctx, figure.scene, failed, figure.sign, focus)
   for (const v of new Set([hoveredNode, ...pointed, node]))
     paintOutlines(ctx, figure, v, v === node ? 2.6 : 1.6)
+  return hops
+}
+
+function middleOf({ curve }: DrawnLink): string {
+  const { x, y } = along(curve, 0.5)
+  return `${x.toFixed(1)},${y.toFixed(1)}`
 }
 
 /** Rings around the seats of a node, and what is written there. On a crowded ring, pale lines connect the seats. */
@@ -62,14 +79,8 @@ function paintOutlines(ctx: CanvasRenderingContext2D, figure: Figure, node: numb
   if (marks.named || !alive || own[0]! >= drawing.seats.length) return
   ctx.font = `700 ${12 * scale}px ${sans}`
   const widthOf = (text: string): number => ctx.measureText(text).width
-  const taken: (Label & { half: number })[] = []
   const name = scene.world.names[node] ?? ''
-  for (const label of drawing.labels?.(own, widthOf) ?? [marks.beside(first, name)]) {
-    const half = widthOf(label.text) / 2
-    const overlaps = (t: (typeof taken)[number]): boolean =>
-      Math.abs(t.x - label.x) < t.half + half + 4 && Math.abs(t.y - label.y) < 15 * scale
-    if (taken.some(overlaps)) continue
-    taken.push({ ...label, half })
-    writeLabel(ctx, scene, label)
-  }
+  const labels = drawing.labels?.(own, widthOf) ?? [marks.beside(first, name)]
+  const wanted = labels.map((label) => ({ ...label, otherY: label.y, width: widthOf(label.text) }))
+  for (const label of apart(wanted, 15 * scale)) writeLabel(ctx, scene, label)
 }

@@ -1,7 +1,7 @@
 /** Messages and the paths of publications: one line from seat to seat, however many hops there are in the network. */
 import type { Flights, MessageKind, World } from '../../run/model'
 import { LOSSES } from '../../run/symbols'
-import { isBlocked } from '../failures'
+import { isBlocked, linkBetween, type DrawnLink } from '../failures'
 import type { MessageSprites } from '../messageSprites'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { along, straight, trace, type Curve } from './curve'
@@ -12,6 +12,7 @@ export interface Picture {
   ends: Overlay['ends']
   scene: Scene
   drawing: Pick<Drawing, 'seats' | 'curve' | 'seatsOf'>
+  seatsOf(node: number): readonly number[]
 }
 
 /** When it is, and how to show it. */
@@ -21,8 +22,8 @@ export interface Moment {
   reducedMotion: boolean
 }
 
-interface Way {
-  curve: Curve
+/** `link` is -1 if the nodes at its ends are no neighbours. */
+interface Way extends DrawnLink {
   /** How much of it the message has made, 0 … 1. */
   u: number
   /** The same for all hops between the same seats. */
@@ -31,12 +32,33 @@ interface Way {
 
 type Ends = Pick<Hop, 'from' | 'to' | 'fromPos' | 'toPos'>
 
+/**
+ * The positions between which a hop is drawn. After a renumbering, the positions in its message may belong to other nodes.
+ * The hop then follows its link as the ring shows it now: as a step around the ring, or else as a shortcut.
+ */
+function positionsOf(picture: Picture, { from, to, fromPos, toPos }: Ends): [number, number] {
+  const { seats } = picture.drawing
+  if (fromPos < 0 || toPos < 0 || (seats[fromPos]?.node === from && seats[toPos]?.node === to))
+    return [fromPos, toPos]
+  const own = picture.seatsOf(from)
+  const step = own.find((p) => seats[(p + 1) % seats.length]?.node === to)
+  return step === undefined ? [own[0] ?? -1, picture.seatsOf(to)[0] ?? -1] : [step, (step + 1) % seats.length]
+}
+
 /** The way of a message that has made `u` of its present hop; null: it is not between seats. */
-function wayOf({ ends, scene, drawing }: Picture, hop: Ends, u: number): Way | null {
-  const [from, to] = ends === 'neighbours' ? [hop.from, hop.to] : [hop.fromPos, hop.toPos]
+function wayOf(picture: Picture, hop: Ends, u: number): Way | null {
+  const { ends, scene, drawing } = picture
+  const [from, to] =
+    ends === 'positions'
+      ? positionsOf(picture, hop)
+      : ends === 'peers'
+        ? [hop.fromPos, hop.toPos]
+        : [hop.from, hop.to]
   const [a, b] = [drawing.seats[from], drawing.seats[to]]
   if (!a || !b || from === to || scene.state.part[hop.to] !== scene.part) return null
   return {
+    link: linkBetween(scene.world, a.node, b.node),
+    from: a.node,
     curve: drawing.curve?.(from, to) ?? straight(a, b),
     u: ends === 'peers' ? progress(scene.world, from, to, { from: hop.from, to: hop.to, u }) : u,
     key: `${from},${to}`,
@@ -61,16 +83,15 @@ export function progress(
 const FEW = 40
 const SHORT = 24
 
-export function paintPaths(
-  ctx: CanvasRenderingContext2D,
-  picture: Picture,
-  paths: Paths,
-  moment: Moment,
-): void {
+/** The routes of the earlier publications, followed by the route of the current publication. */
+export const routesOf = (picture: Picture, paths: Paths, moment: Moment): Way[][] =>
+  picture.ends ? [...paths.older, paths.path].map((hops) => waysOf(picture, hops, moment)) : []
+
+export function paintRoutes(ctx: CanvasRenderingContext2D, picture: Picture, routes: readonly Way[][]): void {
   const { color } = picture.scene.theme
   ctx.lineCap = 'round'
-  for (const hops of paths.older) strokePath(ctx, waysOf(picture, hops, moment), color.path, 1.1)
-  const ways = waysOf(picture, paths.path, moment)
+  for (const older of routes.slice(0, -1)) strokePath(ctx, older, color.path, 1.1)
+  const ways = routes.at(-1) ?? []
   strokePath(ctx, ways, color.pub, 1.4 + scaleOf(picture.scene))
   if (ways.length > FEW) return
   ctx.fillStyle = color.pub
@@ -79,17 +100,11 @@ export function paintPaths(
       paintHead(ctx, curve, 2.5 + 2.5 * scaleOf(picture.scene))
 }
 
-/** Whether the ring was renumbered after a hop, so that its positions would put the trail on another link. */
-function isOutdated({ ends, scene, drawing }: Picture, hop: Ends): boolean {
-  const [a, b] = [drawing.seats[hop.fromPos], drawing.seats[hop.toPos]]
-  return ends === 'positions' && !!a && !!b && (a.node !== hop.from || isBlocked(scene, a.node, b.node))
-}
-
 /** The ways that a publication has taken so far, each once. */
 function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: Moment): Way[] {
   const ways = new Map<string, Way>()
   for (const hop of hops) {
-    if (hop.start > now || isBlocked(picture.scene, hop.from, hop.to) || isOutdated(picture, hop)) continue
+    if (hop.start > now || isBlocked(picture.scene, hop.from, hop.to)) continue
     let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
     if (reducedMotion && u < 1) u = 0.5
     if (hop.lost) u = Math.min(u, LOST_AT)
@@ -157,9 +172,8 @@ export function paintMessages(
     const node = losses.node[k]!
     if (of === 'structure' || scene.state.part[node] !== scene.part) return
     // At the intended position, else wherever the node stands.
-    const at =
-      (ends === 'positions' ? drawing.seats[losses.pos[k]!] : undefined) ??
-      drawing.seats.find((seat) => seat?.node === node)
+    const intended = ends === 'positions' ? drawing.seats[losses.pos[k]!] : undefined
+    const at = intended?.node === node ? intended : drawing.seats[picture.seatsOf(node)[0] ?? -1]
     if (at) sprites.burst(of, LOSSES[losses.reason[k]!] ?? 'loss', at.x, at.y - 14, 0, u)
   })
   const scale = scaleOf(scene)

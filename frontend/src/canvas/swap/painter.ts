@@ -12,7 +12,7 @@ import type { SeatLink } from '../overlay/drawing'
 import type { Figure } from '../overlay/figure'
 import { thinLine } from '../overlay/nodes'
 import { MOST_POSITIONS, ringLine } from '../overlay/ring'
-import { paintMessages, paintPaths, type Moment } from '../overlay/traffic'
+import { paintMessages, paintRoutes, routesOf, type Moment } from '../overlay/traffic'
 import { mix as mixColours } from '../theme'
 import type { Point } from '../types'
 import { clamp, mix, morph, PHASES, type Morph } from './morph'
@@ -84,8 +84,13 @@ export function paintFrame(ctx: CanvasRenderingContext2D, frame: Frame, moment: 
     curve: shape.curve,
     ...(seatsOf && { seatsOf }),
   }
-  const picture = { ends: figure.ends, scene: figure.scene, drawing }
-  paintPaths(ctx, picture, paths, moment)
+  const picture = {
+    ends: figure.ends,
+    scene: figure.scene,
+    drawing,
+    seatsOf: (v: number) => figure.seatsOf(v),
+  }
+  paintRoutes(ctx, picture, routesOf(picture, paths, moment))
   paintPositions(ctx, frame)
   if (flights) paintMessages(ctx, picture, sprites, flights, kinds, paths.longest, moment)
   paintCaption(ctx, frame)

@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest'
+import { createFlights, pushFlight, pushLoss, type MessageKind } from '../../run/model'
+import type { MessageSprites } from '../messageSprites'
+import { Paths } from '../paths'
+import type { Point } from '../types'
+import { along } from './curve'
+import { Figure } from './figure'
+import { RING } from './ring'
+import { DAMAGES, example, sceneOf } from './ringFixture'
+import { paintMessages, routesOf } from './traffic'
+
+const KINDS: MessageKind[] = [{ name: 'PUB', shape: 'publication' }]
+const at = (now: number) => ({ now, speed: 1, reducedMotion: false })
+
+/** Every hop over a link of a ring of six nodes, with every pair of positions that its message could name. */
+function* everyHop(damage: string) {
+  const made = example(6)
+  DAMAGES[damage]!(made)
+  const { world } = made
+  const figure = new Figure(RING, sceneOf(made, 1100, 560))
+  for (let link = 0; link < world.m; link++)
+    for (const [from, to] of [
+      [world.from[link]!, world.to[link]!],
+      [world.to[link]!, world.from[link]!],
+    ] as const)
+      for (let pair = 0; pair < 144; pair++) {
+        const [flights, paths] = [createFlights(4), new Paths()]
+        pushFlight(flights, 1, 1, from, to, pair % 12, Math.floor(pair / 12), 1, 0)
+        paths.read(flights, KINDS, 9)
+        yield { figure, flights, link, from, to, hops: routesOf(figure, paths, at(9)).flat() }
+      }
+}
+
+const nodeAt = ({ seats }: Figure, { x, y }: Point): number | undefined =>
+  seats.find((seat) => seat && Math.hypot(seat.x - x, seat.y - y) < 0.01)?.node
+
+describe('a hop on the ring', () => {
+  it.each(Object.keys(DAMAGES))('joins only positions of its sender and its receiver (%s)', (damage) => {
+    for (const { figure, from, to, hops } of everyHop(damage)) {
+      if (damage === 'correct') expect(hops).toHaveLength(1)
+      for (const { curve } of hops)
+        expect([nodeAt(figure, curve.a), nodeAt(figure, curve.b)]).toEqual([from, to])
+    }
+  })
+
+  it('starts at its sender, and arrives or is lost at its receiver', () => {
+    for (const { figure, flights, from, to } of everyHop('correct')) {
+      const seen: (number | undefined)[] = []
+      const sprites = {
+        clear: () => undefined,
+        paint: () => undefined,
+        add: (_: string, x: number, y: number) => seen.push(nodeAt(figure, { x, y })),
+        burst: (_: string, _loss: string, x: number, y: number) =>
+          seen.push(nodeAt(figure, { x, y: y + 14 })),
+      } as unknown as MessageSprites
+      pushLoss(flights, 2, from, to, 0, 0)
+      for (const now of [1, 2]) paintMessages(null as never, figure, sprites, flights, KINDS, 1, at(now))
+      expect(seen).toEqual([from, to, to])
+    }
+  })
+
+  it('selects its link when it is clicked', () => {
+    for (const { figure, link, hops } of everyHop('correct'))
+      expect(figure.pick(along(hops[0]!.curve, 0.4), 'mouse', hops)?.hit).toEqual({ link })
+  })
+})
