@@ -63,12 +63,14 @@ class Trial {
   /** Loads code and opens a run of it. false: `mistake` or `problem` tells why not. */
   async play(code: ChangedCode, ask: (protocol: Protocol) => NewSession): Promise<boolean> {
     const attempt = ++this.attempts
-    this.played = { name: draft.name, protocol: draft.protocol }
+    const source = { name: draft.name, protocol: draft.protocol }
     this.busy = true
     notices.clearErrors()
     try {
       const protocol = await this.load(code)
-      return protocol !== null && (await sandbox.play(ask(protocol)))
+      if (protocol === null) return false
+      this.played = source
+      return await sandbox.play(ask(protocol))
     } catch (error) {
       await this.readOutput()
       // The sandbox says itself why it was stopped.
