@@ -173,3 +173,16 @@ test('a link tells how good it is both ways, where that is known @slow', async (
     })
   }).toPass({ timeout: 60_000 })
 })
+
+test('a radio that is chosen but not started is not dropped silently @slow', async ({ page }) => {
+  await page.goto('/')
+  await live(page)
+  const panel = await openCondition(page, 'Radio')
+  await panel.getByRole('button', { name: 'Traffic', exact: true }).click()
+  await expect(panel.getByRole('heading', { name: 'Automatic traffic' })).toBeVisible()
+  await expect(panel).not.toContainText('was not applied')
+  await panel.getByRole('button', { name: 'Radio', exact: true }).click()
+  await panel.getByRole('list', { name: 'Presets' }).getByRole('button').nth(1).click()
+  await panel.getByRole('button', { name: 'Traffic', exact: true }).click()
+  await expect(panel).toContainText('Your choice under Radio was not applied.')
+})

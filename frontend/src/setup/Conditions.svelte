@@ -18,7 +18,7 @@
     ['mobility', 'Movement'],
     ['seed', 'Seed'],
   ] as const
-  const shown = $derived(PARTS.find(([part]) => part === ui.setup)?.[0] ?? null)
+  const [shown = null, shownTitle = ''] = $derived(PARTS.find(([part]) => part === ui.setup) ?? [])
   const radio = $derived(radioLabel(radioOf(run.scenario), radioModels(schema)))
   const rest = $derived(
     [
@@ -57,7 +57,7 @@
     {/each}
   </div>
   {#await import('./ConditionForms.svelte') then { default: ConditionForms }}
-    <WhenOpen><ConditionForms {shown} /></WhenOpen>
+    <WhenOpen><ConditionForms {shown} title={shownTitle} /></WhenOpen>
   {/await}
 </Popover>
 

@@ -22,9 +22,10 @@ class Notices {
     this.add({ title, problem, text: '', action: null })
   }
 
-  show(title: string, text = '', action: Notice['action'] = null): void {
+  /** A notice hides the status sentences on small screens. It is `brief` unless its button is the only way to the action. */
+  show(title: string, text = '', action: Notice['action'] = null, brief = !action): void {
     const id = this.add({ title, problem: null, text, action })
-    setTimeout(() => this.dismiss(id), action ? OFFER_MS : SHOWN_MS)
+    setTimeout(() => this.dismiss(id), brief ? SHOWN_MS : OFFER_MS)
   }
 
   /** Shows a text about the present run, until it is dismissed or another run opens. */

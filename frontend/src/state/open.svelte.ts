@@ -266,7 +266,12 @@ class Opening {
    */
   async begin(scenario: Scenario, notice: { title: string; text: string } | null = null): Promise<void> {
     if ((await this.replace({ scenario: { ...scenario } })) && notice && this.previousRuns.length)
-      notices.show(notice.title, notice.text, { label: 'Back to the previous run', run: () => this.goBack() })
+      notices.show(
+        notice.title,
+        notice.text,
+        { label: 'Back to the previous run', run: () => this.goBack() },
+        true,
+      )
   }
 
   /** Leaves a sweep for one of its runs, plays it to `from_s` and compares its digest. Raises ApiError. */

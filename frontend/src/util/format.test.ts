@@ -6,7 +6,8 @@ it('writes times without ever rounding up to 60', () => {
   expect(clock(59.9996)).toBe('01:00.000')
   expect(clock(3725, 0)).toBe('1:02:05')
   expect(elapsedTime(3.421)).toEqual({ value: '3.4', unit: 's' })
-  expect(elapsedTime(119.96)).toEqual({ value: '2:00.0', unit: 'min' })
+  expect(elapsedTime(119.96)).toEqual({ value: '120', unit: 's' })
+  expect(elapsedTime(720)).toEqual({ value: '12', unit: 'min' })
   expect(elapsedTime(-1).value).toBe('0.0')
   expect([durationText(3.44), durationText(85.4), durationText(720), durationText(10800)]).toEqual([
     '3.4 s',

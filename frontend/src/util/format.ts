@@ -14,16 +14,10 @@ export function clock(t: number, decimals = 3): string {
 /** 1:24, as people say it. */
 export const momentText = (t: number): string => clock(Math.floor(t), 0).replace(/^0/, '')
 
-/** Value and unit for the stopwatch: 3.4 s, 1:24.6 min, 2:05:10 h. */
+/** Value and unit for the stopwatch: 3.4 s, 84.6 s, 171 s, 12 min, 3.1 h. */
 export function elapsedTime(s: number): { value: string; unit: string } {
-  const t = Math.max(0, s)
-  if (t < 99.95) return { value: t.toFixed(1), unit: 's' }
-  if (t < 3600) {
-    const tenths = Math.round(t * 10)
-    const minutes = Math.floor(tenths / 600)
-    return { value: `${minutes}:${((tenths % 600) / 10).toFixed(1).padStart(4, '0')}`, unit: 'min' }
-  }
-  return { value: clock(t, 0), unit: 'h' }
+  const [value = '', unit = 's'] = s < 99.95 ? [Math.max(0, s).toFixed(1)] : durationText(s).split(' ')
+  return { value, unit }
 }
 
 /** 3.4 s, 85 s, 12 min, 3.1 h */

@@ -72,7 +72,7 @@ describe('the share reached', () => {
     expect(r.why(22)).toBe('on its way')
     r.note(publication(2, 20, ['b'], [], [], ['b']))
     expect(r.why(22)).toBe('kept')
-    expect(r.why(81)).toBe('no publication')
+    expect(r.why(81)).toBe('none in 60 s')
   })
 
   it('goes on from what the server tells, gaps and all', () => {

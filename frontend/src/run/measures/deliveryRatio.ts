@@ -119,7 +119,7 @@ export class DeliveryRatio {
   /** Says why there is no ratio. */
   why(now: number): string {
     const from = this.t.findIndex((t) => t > now - WINDOW_S)
-    if (from < 0) return 'no publication'
+    if (from < 0) return this.t.length ? `none in ${WINDOW_S} s` : 'no publication'
     const recent = this.outcomes.slice(from)
     if (recent.some((o) => o.onItsWay)) return 'on its way'
     return recent.some((o) => o.kept) ? 'kept' : 'no subscribers'
