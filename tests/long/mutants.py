@@ -34,11 +34,11 @@ GROUPS = {
     "psvr2": (["engine.protocols.psvr2"], ["psvr2"]),
     "shen": (["engine.protocols.shen"], ["shen"]),
     "mft": (["engine.protocols.mft"], ["mft"]),
-    "tree": (["engine.layers.spanning_tree", "engine.layers.on_tree"], ["psvr", "psvr2"]),
+    "tree": (["engine.layers.spanning_tree", "engine.layers.on_tree"], ["psvr", "shen", "psvr2"]),
     "ring": (["engine.layers.virtual_ring", "engine.layers.on_ring"], ["psvr", "psvr2"]),
 }
 """The modules that are mutated, and the protocols that are checked with them."""
-FURTHER_CASES = 24  # of a second protocol, which uses the same layer with other parameters
+FURTHER_CASES = 24  # of each further protocol, which uses the same layer in another way
 BY_JUDGES = (Kind.MISJUDGED, Kind.UNSETTLED)
 ENDLESS_S = 30  # of processor time in one case
 OPERATORS = {
