@@ -14,7 +14,7 @@ from math import ceil
 
 from engine.check.case import Case
 from engine.check.generate import NEED_CYCLES, Story
-from engine.check.model import BURST, matches
+from engine.check.model import BURST, is_connected, matches
 from engine.check.networks import ROUND, Dice, network, size_of, tree
 from engine.core.declare import NONE, Env, Field, Kind, ProtocolSpec, Seconds, Slot, Stopwatch, fields
 from engine.core.promises import Promise
@@ -23,7 +23,7 @@ NO_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
 PLAIN = (Kind, Slot, Seconds, Stopwatch)
 WIDE = 255  # a variable that holds at least this value may hold the number of a publication
 FEWEST, MOST = 256, 4096  # entries of a table that a case overflows
-SHORT_S = 40  # a protocol that takes longer to settle gets fewer cases with a single fault
+SHORT_S = 30  # a protocol that takes longer to settle gets fewer cases with a single fault
 MOST_STORED = 40  # publications during an outage
 
 
@@ -45,7 +45,7 @@ def brief_cases(
             start = replace(start, links=tuple(sorted({*start.links, *more})))
         story = _Targeted(dice, spec, start, may_divide=Promise.PARTITION in promises)
         earlier = 2 * number + k - (number + 2) // 3  # the brief cases that have corrupted so far
-        yield story.publish_after_faults(fault, earlier)
+        yield story.publish_after_faults(fault, earlier, may_fail=Promise.NODE_FAILS in faults)
 
 
 def settled_cases(
@@ -93,7 +93,7 @@ class _Targeted(Story):
         self.start, self.is_busy = start, False
         self.defaults = {p.name: p.default for p in spec.all_params()}
 
-    def publish_after_faults(self, fault: Promise, turn: int) -> Case:
+    def publish_after_faults(self, fault: Promise, turn: int, *, may_fail: bool) -> Case:
         """A single wrong variable in a consistent state does more harm than a random state, which drops most messages.
 
         turn: selects that variable from the two top layers, so that each variable gets its share of the cases.
@@ -115,6 +115,12 @@ class _Targeted(Story):
         for _ in range(3):
             self.add("corrupt", node="*", layer=layer, field=field.name)
             self._publish_at_once()
+        if may_fail and dice.chance(
+            0.4
+        ):  # publications come back to nodes that have been corrupted meanwhile
+            self.add("fail-node", node=self.victim(self.model.routers))
+            self.publish(4, gap_s=0)
+            self.t += 1 / 128
         self._corrupt_uniformly(dice.one(variables)[0])
         self.request("subscribe", self.users(), self.filters[-1])
         self._publish_at_once()
@@ -139,11 +145,24 @@ class _Targeted(Story):
         self.t += self.dice.one((0, 12))
         for node in self.users():
             self.request("subscribe", [node], self.dice.one(self.filters))
-        self.t += min(settle_s, 30)
-        self.step(fault)
-        self.t += settle_s
+        self.t += min(settle_s, SHORT_S)
+        if fault is Promise.LINK_FAILS and self.dice.chance(0.6):
+            self._flap()
+        else:
+            self.step(fault)
+        self.wait(min(settle_s, SHORT_S))
+        self.t += max(0, settle_s - SHORT_S)
         self.publish(12)
         return self._case()
+
+    def _flap(self) -> None:
+        """A link keeps failing and returning, and nodes publish from then on."""
+        links, routers = self.model.links, self.model.routers
+        spare = [x for x in links if is_connected(routers, set(links) - {x})]
+        link, self.is_busy = list(self.dice.one(spare or links)), True
+        for do in ("fail-link", "restore-link") * 3:
+            self.wait(5)
+            self.add(do, link=link)
 
     def corrupt_plausibly(self, *, numbers: bool) -> Case:
         """`numbers`: nodes seem to have seen the first publication that will be owed. Otherwise a few variables change."""

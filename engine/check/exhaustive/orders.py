@@ -43,7 +43,9 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
     for shape in shapes:
         start, everyone = subscribed(shape, "C"), shape.routers
         parts.append(_part(Script(start, everyone, 2, firings=1, filters=X, contents=X)))
-        parts.append(_part(Script(subscribed(shape, everyone), publishers=everyone, publications=1, contents=X)))
+        parts.append(
+            _part(Script(subscribed(shape, everyone), publishers=everyone, publications=1, contents=X))
+        )
         if Promise.BURST in setting.promises:
             parts.append(_part(Script(start, publishers=everyone, publications=2, contents=X), Promise.BURST))
         if Promise.CHURN in setting.promises:
