@@ -28,8 +28,8 @@ CLAUSES = {
     "attach": ("{node} moves to {to}", "clients move"),
     "corrupt": ("{node} is corrupted", "nodes are corrupted"),
     "corrupt-messages": ("the messages in flight are corrupted", "corruptions of messages happen"),
-    "deliver-message": ("{which} from {from} to {to} arrives", "messages arrive in a chosen order"),
-    "delay-message": ("{which} from {from} to {to} is delayed", "messages are delayed"),
+    "deliver-message": ("{which} from {from} to {to} arrives first", "messages arrive in a chosen order"),
+    "delay-message": ("{which} from {from} to {to} is delayed by {by_s:g} s", "messages are delayed"),
     "set-timer": ("the timer {timer} of {node} fires", "timers fire early"),
 }
 """For one event, and for many in a row."""
@@ -68,15 +68,17 @@ class Counterexample:
         events = [event for event in case.events if event["t"] <= failure.end_s]
         if not failure.ends_run and [e["t"] for e in events if e["do"] == "publish"] == [failure.t]:
             events = [event for event in events if event["do"] != "publish"]  # the failure names it
+        if any(event["do"] == "delay-message" for event in events):
+            events = [event for event in events if event["do"] != "deliver-message"]  # it only ends the delay
         clauses: list[str] = []
         for do, group in groupby(events, lambda event: event["do"]):
             alike = list(group)
             many = f"{len(alike)} {CLAUSES[do][1]} from {alike[0]['t']:g} s on"
-            clauses += [many] if len(alike) > 3 else [_clause(event, events) for event in alike]
+            clauses += [many] if len(alike) > 3 else map(_clause, alike)
         return f"In the network {network}: {', '.join(clauses)}{', and ' if clauses else ''}{failure.text}."
 
 
-def _clause(event: Event, events: list[Event]) -> str:
+def _clause(event: Event) -> str:
     words = {
         **event,
         "link": ("→" if event.get("oneway") else "–").join(event.get("link", ())),
@@ -92,6 +94,5 @@ def _clause(event: Event, events: list[Event]) -> str:
     if "channel" in event or "content" in event:
         words["subject"] = in_words(subject(event))
     clause = CLAUSES[event["do"]][0].format(**words)
-    if event["do"] == "deliver-message" and not any(e["do"] == "delay-message" for e in events):
-        return f"{clause} first"  # it belongs to the moment of the event before it
-    return f"{clause} at {event['t']:g} s"
+    # A delivery belongs to the moment of the event before it.
+    return clause if event["do"] == "deliver-message" else f"{clause} at {event['t']:g} s"

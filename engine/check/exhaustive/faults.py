@@ -8,7 +8,7 @@ from engine.check.case import Case, Event
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import LINE, MOST_CASES, PAIR, TRIANGLE, order_of_messages, subscribed
-from engine.check.exhaustive.referee import Referee, Setting, extended
+from engine.check.exhaustive.referee import Referee, Setting, extended, request
 from engine.check.generate import NEED_CYCLES
 from engine.core.promises import Promise
 from engine.documents.wording import listed
@@ -85,13 +85,14 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """What the faults cover."""
     kinds = [str(part.promise) for part in parts]
     step = "one change of a subscription" if setting.publishes else "one firing of a timer"
+    traffic = ", or followed by publications" if setting.publishes else ""
     corruption = " Each corruption draws one set of random values." if Promise.CORRUPTION in kinds else ""
     return Scope(
         "Faults at every moment",
         f"up to {max(part.nodes for part in parts)} nodes, 1 fault",
         f"Every single fault of the promise{'s' * (len(kinds) > 1)} {listed(kinds)}, at every point of every interleaving "
-        f"of {step} with its messages, and {LATER_S} s before that step. The networks have 3 routers, or 2 routers with "
-        f"a client each. {order_of_messages(setting)}",
+        f"of {step} with its messages, and {LATER_S} s before that step{traffic}. The networks have 3 routers, or 2 "
+        f"routers with a client each. {order_of_messages(setting)}",
         "The network is settled before. After the fault, messages and timers follow the engine's ordinary schedule. "
         f"An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s.{corruption}",
     )
@@ -105,6 +106,16 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
     steps = [step for step in space.steps(space.states[0]) if step.do != "deliver-message"]
     moments: list[tuple[Case, Fault]] = [(space.case(state), ()) for state in space.states[:MOST_CASES]]
     moments[1:1] = [(job.script.start, ({**space.event(step, []), "t": LATER_S},)) for step in steps]
+    if setting.publishes:
+        ends = [
+            event["node"] for event in job.script.start.events
+        ]  # each has one channel, on which the other publishes
+        traffic = (
+            request(t, "publish", *pair)
+            for t in (0, LATER_S)
+            for pair in zip(ends[::-1], CHANNELS, strict=True)
+        )
+        moments.insert(1, (job.script.start, tuple(traffic)))
     for case, later in moments:
         for fault in job.faults:
             if result.cases == MOST_CASES:

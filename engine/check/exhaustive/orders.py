@@ -7,7 +7,6 @@ from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Scrip
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.referee import Referee, Setting, extended, request
 from engine.core.promises import Promise
-from engine.documents.wording import listed
 
 MOST_CASES = 600
 PAIR, LINE, TRIANGLE = ("AB",), ("AB", "BC"), ("AB", "AC", "BC")
@@ -36,13 +35,17 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
     clients = subscribed(setting.network(PAIR, "AB"), ["c1"])
     parts[1:] = [
         _part(Script(subscribed(pair, "B"), ("A", "B"), 2, firings=1)),
-        _part(Script(clients, ("c1",), 2, firings=1)),
+        _part(Script(subscribed(line, "C"), line.routers, 2, firings=1, filters=X, contents=X)),
+        _part(Script(clients, ("c1",), 2)),
+        _part(Script(clients, ("c1",), 1, firings=1)),
     ]
     if setting.spec.by_content:
         parts.append(_part(Script(line, ("C",), 3, filters=FILTERS, contents=CONTENTS)))
     for shape in shapes:
         start, everyone = subscribed(shape, "C"), shape.routers
-        parts.append(_part(Script(start, everyone, 2, firings=1, filters=X, contents=X)))
+        if shape is not line:  # where subscriptions are flooded, a cycle multiplies the states
+            parts.append(_part(Script(start, everyone, 2, filters=X, contents=X)))
+            parts.append(_part(Script(start, everyone, 1, firings=1, filters=X, contents=X)))
         parts.append(
             _part(Script(subscribed(shape, everyone), publishers=everyone, publications=1, contents=X))
         )
@@ -70,14 +73,16 @@ def order_of_messages(setting: Setting) -> str:
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """What the scripts cover."""
     scripts: list[Script] = [part.plan for part in parts]
-    networks = dict.fromkeys(_in_words(script.start) for script in scripts)
-    steps = dict.fromkeys(_steps_in_words(script) for script in scripts)
+    steps: dict[str, list[str]] = {}
+    for script in scripts:
+        steps.setdefault(_in_words(script.start), []).append(_steps_in_words(script))
+    each = " ".join(f"On {network}: {'; '.join(dict.fromkeys(words))}." for network, words in steps.items())
     return Scope(
         "All orders of messages",
         f"up to {max(part.nodes for part in parts)} nodes, {'FIFO links' if setting.is_fifo else 'any order'}",
-        f"Every interleaving of a few steps with the deliveries of all messages that they cause, on "
-        f"{listed(list(networks))}. The steps of a script are at most: {'; '.join(steps)}. {order_of_messages(setting)} "
-        "Each distinct outcome is simulated for the settling time, and is then tested.",
+        "Every interleaving of up to the following numbers of steps, by chosen nodes, with the deliveries of all "
+        f"messages that they cause. {each} {order_of_messages(setting)} Each distinct outcome is simulated for the "
+        "settling time, and is then tested.",
         "The steps happen at one instant in a settled network, and nothing fails. Only the timers of the highest layer "
         "that has timers are interleaved. The root, the random numbers and the schedule after the interleaving are fixed.",
     )
@@ -90,9 +95,9 @@ def _in_words(case: Case) -> str:
 
 def _steps_in_words(script: Script) -> str:
     counts = {
-        "change{} of subscriptions": script.requests,
+        "subscription change{}": script.requests,
         "publication{}": script.publications,
-        "firing{} of a timer": script.firings,
+        "timer firing{}": script.firings,
     }
     return " and ".join(f"{n} {noun.format('s' * (n > 1))}" for noun, n in counts.items() if n)
 

@@ -1,7 +1,7 @@
 """The family `phases`: every order of the nodes' timers, and two changes of subscriptions between any two firings.
 
 Theory of operation. Leases fail when renewals, expiry and changes fall in an unlucky order over several periods. So time
-runs here, on a line of four nodes. Three of them take turns: in a turn, the timers of the highest layer that has timers
+runs here, on four nodes. Three of them take turns: in a turn, the timers of the highest layer that has timers
 fire at that node. The turns repeat after 0.9 of the longest period of these timers. That is the shortest period that the
 engine's jitter allows, so a timer only ever fires early, and no subset of the commands can skip a renewal.
 
@@ -10,7 +10,7 @@ At each moment it tests publications on a copy of each branch. The first failure
 """
 
 from collections.abc import Hashable, Iterator, Sequence
-from itertools import count, permutations
+from itertools import combinations, count, permutations
 from typing import NamedTuple
 
 from engine.check.case import Case, Event
@@ -23,7 +23,7 @@ from engine.core.simulator import JITTER
 
 MOST_STATES = 20_000
 LINKS = ("AB", "BC", "CD")
-CHANGERS, STABLE, PUBLISHERS = (1, 2), 3, (0, 3)
+CHANGERS, PUBLISHERS = (1, 2), (0, 3)
 WARM_UP, FIRST, SECOND, AFTERMATH = 1, 2, 4, 3
 """In periods: when changes begin, by when the first and the second must come, and how long the last one is followed."""
 CLOSE_S = 0.1  # between turns that are close together
@@ -46,37 +46,44 @@ class Branch(NamedTuple):
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """A job for each order of the turns, in which B and C leave. In two further jobs they join."""
+    """A job for each order of the turns, in which B and C leave. Further jobs have other changes or links."""
     churns = Promise.CHURN in setting.promises
-    if not (setting.unsubscribes and top_timers(setting)) or (short and not churns):
+    if not (setting.unsubscribes and top_timers(setting)) or (
+        short and not (churns or setting.promised.single_leaver)
+    ):
         return []
     network = setting.network(LINKS)
     leaving, joining = subscribed(network, "BCD"), subscribed(network, "D")
     plans = [Plan(leaving, turns, spread=False) for turns in permutations((3, 2, 1))]
-    plans += [
-        Plan(start, turns, spread=True) for start in (leaving, joining) for turns in ((3, 2, 1), (1, 2, 3))
-    ]
-    return [
-        Part(4, Promise.CHURN if churns else Promise.QUIET, job) for job in (plans[:1] if short else plans)
-    ]
+    starts = [leaving, joining]
+    if (
+        not setting.task.trees
+    ):  # with shortcuts, a wrong entry can skip a subscriber that a line would pass anyway
+        starts.append(subscribed(setting.network(combinations("ABCD", 2)), "BCD"))
+    plans += [Plan(start, turns, spread=True) for start in starts for turns in ((3, 2, 1), (1, 2, 3))]
+    promise = Promise.CHURN if churns else Promise.QUIET
+    return [Part(4, promise, job) for job in (plans[:1] if short else plans)]
 
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """What the phases cover."""
-    turns = (
-        "in every order in quick succession, and in both cyclic orders evenly spread over the period. B and C each "
-        "unsubscribe (with spread timers, also subscribe)"
-        if len(parts) > 1
-        else "in one order in quick succession. B and C each unsubscribe"
+    covered = (
+        f"On the line A–B–C–D, the timers of B, C and D fire in {'every' if len(parts) > 1 else 'one'} order in quick "
+        f"succession, and B and C unsubscribe between any two firings within {SECOND - WARM_UP} periods. A and D publish "
+        "between all firings."
     )
-    owed = "at every moment" if Promise.CHURN in setting.promises else "once the network has settled"
+    if len(parts) > 1:
+        complete = "" if setting.task.trees else ", and on the complete graph of 4 nodes"
+        covered += (
+            f" The same is done with the timers spread evenly over the period, in both cyclic orders: on the line, on "
+            f"the line with B and C subscribing instead{complete}."
+        )
     return Scope(
         "Timer phases",
         "4 nodes, 2 changes",
-        f"On the line A–B–C–D, the timers of B, C and D fire {turns} between any two firings, up to "
-        f"{SECOND - WARM_UP} periods apart. A and D publish between all firings, and D must be served {owed}.",
-        "Messages keep their order, nothing fails, and the other timers keep their ordinary schedule. A branch ends "
-        f"when it is correct {AFTERMATH} periods after its last change, or else after the settling time.",
+        covered,
+        "Messages keep their order, nothing fails, and the timers of lower layers keep their ordinary schedule. A branch "
+        f"ends when it is correct {AFTERMATH} periods after its last change, or else after the settling time.",
     )
 
 
@@ -178,7 +185,7 @@ class _Timeline:
         subscribers = sorted(v for v, _ in saved.subscriptions)
         waited = saved.now - self._last_change(branch)
         is_due = waited >= setting.promised.settle_s or not branch.changes
-        owed = subscribers if is_due else [STABLE] if Promise.CHURN in setting.promises else []
+        owed = subscribers if is_due else self._owed_early(branch, subscribers)
         may_end = is_due or waited >= AFTERMATH * self._period
         may_end = may_end and (len(branch.changed) == len(CHANGERS) or period >= SECOND)
         for v in PUBLISHERS:
@@ -193,6 +200,16 @@ class _Timeline:
                 raise Breakdown(f"a publication of {bench.ids[v]} goes wrong")
             may_end = may_end and all(bench.sim.trace.count((w, 1)) == 1 for w in subscribers if w != v)
         return may_end
+
+    def _owed_early(self, branch: Branch, subscribers: list[int]) -> list[int]:
+        """The subscribers that must be served although the settling time has not passed since the last change."""
+        setting, actions = self._referee.setting, [change["do"] for change in branch.changes]
+        quick_s, waited = setting.promised.subscribe_s, branch.saved.now - self._last_change(branch)
+        if quick_s is not None and "unsubscribe" not in actions and waited > quick_s:
+            return subscribers
+        is_alone = setting.promised.single_leaver and actions == ["unsubscribe"]
+        stable = [v for v in subscribers if v not in branch.changed]
+        return stable if is_alone or Promise.CHURN in setting.promises else []
 
     def _confirm(self, error: Breakdown) -> Iterator[None]:
         events = sorted((*self._firings, *self._events), key=lambda event: event["t"])
