@@ -1,0 +1,329 @@
+"""The exhaustive search covers what it says, and its counterexamples are ordinary scenarios."""
+
+import marshal
+from dataclasses import replace
+from math import comb, factorial
+
+import networkx as nx
+import pytest
+
+from engine.check import exhaustive
+from engine.check.exhaustive import graphs, interleavings
+from engine.check.exhaustive.interleavings import Interleavings, Script
+from engine.check.exhaustive.orders import LINE, PAIR, TRIANGLE, subscribed
+from engine.check.exhaustive.referee import Referee, Setting
+from engine.check.failure import Kind
+from engine.check.search import Checker
+from engine.check.task import Task
+from engine.core import storage
+from engine.core.errors import ScenarioError
+from engine.core.promises import Promise
+from engine.plugins.load import load_answer
+from engine.registry import BUILT_IN, PROTOCOLS, add
+from engine.run.run import Run
+from engine.scenario.scenario import as_document, load_scenario
+from engine.scenario.share_link import decode
+from tests.engine.check.exhaustive import finish, forget_assumptions, search
+
+TELLING = '''
+"""Subscribers tell their neighbours, which pass it on. Publications are flooded if anybody else subscribes."""
+from ringcast.declare import NONE, SUBSCRIPTIONS, Annotated, Assumption, Layer, NamedTuple, Promise, Promises
+from ringcast.declare import ProtocolSpec, Publish, Table, is_subscribed
+from engine.layers.application import CHANNELS, REQUESTS, Subscribe, Unsubscribe
+
+
+class Known(NamedTuple):
+    version: Annotated[Table[int], "node"]
+    wants: Annotated[Table[int], "node"]
+    seen: Annotated[Table[int], "64"]
+
+
+class Wants(NamedTuple):
+    who: int
+    version: int
+    channels: int
+
+
+class Pub(NamedTuple):
+    channel: int
+    publication: int
+    hops: int
+
+
+def on_subscribe(st, net, v, j, m):
+    on_wants(st, net, v, NONE, Wants(v, st.known.version[v][v] + 1, st.known.wants[v][v] | 1 << m.channel))
+
+
+def on_unsubscribe(st, net, v, j, m):
+    on_wants(st, net, v, NONE, Wants(v, st.known.version[v][v] + 1, st.known.wants[v][v] & ~(1 << m.channel)))
+
+
+def on_wants(st, net, v, j, m):
+    if m.version > st.known.version[v][m.who]:
+        st.known.version[v][m.who], st.known.wants[v][m.who] = m.version, m.channels
+        net.broadcast(v, m)
+
+
+def on_publish(st, net, v, j, m):
+    for w in range(st.env.n):
+        if w != v and st.known.wants[v][w] >> m.channel & 1:
+            on_pub(st, net, v, NONE, Pub(m.channel, m.publication, 0))
+
+
+def on_pub(st, net, v, j, m):
+    if st.known.seen[v][m.publication % 64] != m.publication:
+        st.known.seen[v][m.publication % 64] = m.publication
+        if j != NONE and st.known.wants[v][v] >> m.channel & 1:
+            net.deliver(v, m.channel, m.publication)
+        net.broadcast(v, Pub(m.channel, m.publication, m.hops + 1))
+
+
+RULES = {Subscribe: on_subscribe, Unsubscribe: on_unsubscribe, Publish: on_publish, Wants: on_wants, Pub: on_pub}
+LAYER = Layer("known", state=Known, on=RULES, params=(CHANNELS,), requests=REQUESTS)
+MADE = (Promise.QUIET,)
+PROMISES = Promises({p: "No." for p in Promise if p not in MADE}, settle_s=5.0, assumptions={})
+PROTOCOL = ProtocolSpec("telling", layers=(LAYER,), promises=PROMISES)
+'''
+NEWER = "if m.version > st.known.version[v][m.who]:"
+FORWARD = "net.broadcast(v, Pub(m.channel, m.publication, m.hops + 1))"
+FIFO = ("assumptions={}", "assumptions={Assumption.FIFO: 'It must.'}")
+ANY_NEW = (NEWER, "if j == NONE or (m.who != v and m.version != st.known.version[v][m.who]):")
+ONE_HOP = ("        net.broadcast(v, m)\n", "        if j == NONE:\n            net.broadcast(v, m)\n")
+
+
+def telling(*changes):
+    """Register the plug-in above with some changes."""
+    text = TELLING
+    for right, wrong in changes:
+        assert text.count(right) == 1
+        text = text.replace(right, wrong)
+    return add(load_answer("telling.py", text, BUILT_IN.values()))[-1].name
+
+
+def on_two_nodes(name):
+    """The result of the first script, in which B makes three requests."""
+    return finish(exhaustive.jobs(name, Task(), short=True)[0])
+
+
+def actions(found):
+    return [event["do"] for event in found.case.events]
+
+
+def explored(name, script):
+    setting = Setting(name, Task())
+    space = Interleavings(Referee(setting), script(setting))
+    list(space.explore())
+    return space
+
+
+# --- graphs
+
+
+def test_the_numbers_of_connected_graphs_are_those_of_the_oeis():
+    assert [len(graphs.connected(n)) for n in range(1, 8)] == [1, 1, 2, 6, 21, 112, 853]  # A001349
+    assert [len(graphs.numbered(n)) for n in range(1, 6)] == [1, 1, 4, 38, 728]  # A001187
+
+
+@pytest.mark.parametrize("n", [4, 5])
+def test_each_connected_graph_of_the_atlas_is_there_once(n):
+    ours = [nx.Graph(list(graph)) for graph in graphs.connected(n)]
+    for known in nx.graph_atlas_g():
+        if len(known) == n and nx.is_connected(known):
+            assert sum(nx.is_isomorphic(known, graph) for graph in ours) == 1
+
+
+# --- coverage
+
+
+def test_all_networks_counts_every_numbering_root_set_and_publisher():
+    _, coverage = search("psvr", "networks", nodes=3)
+    entry = coverage["networks"]
+    assert (entry.state, entry.bounds) == ("complete", "2 to 3 nodes")
+    assert entry.cases == sum(count * n * 2**n * n for n, count in ((2, 1), (3, 4)))
+
+
+@pytest.mark.parametrize("is_fifo", [False, True])
+def test_the_interleavings_of_three_messages_are_all_there(is_fifo):
+    """A stores the versions in the order of their arrival, so each order of each subset is a state of its own."""
+    log = (
+        NEWER,
+        "if j != NONE:\n        st.known.seen[v][0] = 10 * st.known.seen[v][0] + m.version\n    else:",
+    )
+    name = telling(log, *[FIFO] * is_fifo)
+    space = explored(
+        name, lambda setting: Script(setting.network(PAIR), ("B",), 3, filters=({"channel": "x"},))
+    )
+    orders = [1 if is_fifo else comb(sent, k) * factorial(k) for sent in range(4) for k in range(sent + 1)]
+    assert len(space.states) == sum(orders)
+
+
+@pytest.mark.parametrize(
+    ("name", "links", "homes", "actor"),
+    [
+        ("psvr", TRIANGLE, "", "B"),
+        ("mft", LINE, "", "A"),
+        ("hash", PAIR, "AB", "c0"),
+        ("aodv", LINE, "", "B"),
+    ],
+)
+def test_the_scenario_of_a_state_leads_the_ordinary_engine_to_that_state(name, links, homes, actor):
+    def script(setting):
+        start = setting.network(links, homes)
+        return Script(subscribed(start, start.nodes[-1:]), (actor,), 1, (actor,), 1, firings=1)
+
+    space = explored(name, script)
+    assert len(space.states) > 30
+    for state in space.states[:: -len(space.states) // 4]:
+        run = Run(load_scenario(space.case(state).document({"name": name}, 500)), drawn=False, judged=False)
+        run.advance(space.bench.sim.now)
+        assert run.simulation.interventions.without_effect == []
+        columns = storage.plain(run.simulation.sim.st)
+        for v, node in enumerate(state.nodes):
+            searched = dict(zip(columns, marshal.loads(space._nodes.values[node][0]), strict=True))
+            # The search brings this input up to date only when the node takes a step.
+            assert all(searched[path] == columns[path][v] for path in columns if "all_wants" not in path)
+
+
+def test_a_search_that_reaches_its_limit_says_so(monkeypatch):
+    monkeypatch.setattr(interleavings, "MOST_STATES", 5)
+    last, coverage = search(telling(), "orders", short=True)
+    assert (last.found, last.cut_short, coverage["orders"].state) == (None, True, "cut short")
+
+
+def test_jobs_that_were_not_run_do_not_count_as_complete():
+    jobs = exhaustive.jobs(telling(), Task(), nodes=3)
+    assert {entry.state for entry in exhaustive.summarise(jobs, [finish(jobs[0])])} == {"not finished"}
+
+
+@pytest.mark.parametrize("nodes", [1, 8])
+def test_a_number_of_nodes_outside_the_range_is_refused(nodes):
+    with pytest.raises(ScenarioError, match="2 to 7"):
+        exhaustive.jobs("psvr", Task(), nodes=nodes)
+
+
+def test_a_failure_that_its_replay_does_not_show_is_neither_reported_nor_passed(monkeypatch):
+    name = telling((FORWARD, "pass"))
+    monkeypatch.setattr(Checker, "examine", lambda *arguments: (None, 0))
+    last, coverage = search(name, "networks", nodes=2)
+    assert (last.found, coverage["networks"].state) == (None, "unconfirmed")
+    assert "does not fail" in coverage["networks"].note
+
+
+# --- faults of built-in protocols
+
+
+@pytest.mark.parametrize("name", ["mft", "sf", "phoenix", "simple-routing", "token-ring"])
+def test_the_short_search_finds_that_a_protocol_needs_fifo_links(name):
+    forget_assumptions(name)
+    last, _ = search(name, short=True)
+    assert last.needs_reordering
+    assert len(last.found.case.events) <= 4
+    assert Checker(name).examine(last.found.case)[0] == last.found.failure
+
+
+def test_the_counterexample_of_mft_reads_as_a_sentence():
+    forget_assumptions("mft")
+    assert on_two_nodes("mft").found.sentence() == (
+        "In the network A–B: B subscribes to x at 25 s, B subscribes to y at 25 s, the second SUB from B to A arrives "
+        "first, and B does not get what A publishes on x at 50 s."
+    )
+
+
+def test_without_its_judges_sf_is_caught_by_a_subscription_that_overtakes_an_unsubscription():
+    times = replace(PROTOCOLS["sf"].promised, assumptions={})
+    found = search("sf", "orders", task=Task(times=times), short=True)[0].found
+    assert found.failure.kind is Kind.MISSED
+    assert {"unsubscribe", "deliver-message"} <= set(actions(found))
+
+
+@pytest.mark.parametrize(
+    ("name", "leavers"), [("psvr", 2), pytest.param("ringps", 1, marks=pytest.mark.slow)]
+)
+def test_timer_phases_show_that_leavers_make_a_protocol_skip_a_subscriber(name, leavers):
+    found = search(name, "phases", task=Task(promises=(Promise.CHURN,)))[0].found
+    assert found.failure.kind is Kind.MISSED
+    assert actions(found).count("unsubscribe") == leavers
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "promises"), [("mft", ()), ("token-ring", ()), ("psvr", (Promise.CHURN,))])
+def test_a_counterexample_opens_from_its_link_and_has_the_same_digest_in_both_engines(name, promises):
+    forget_assumptions(name)
+    found = search(name, task=Task(promises=promises), short=True)[0].found
+    scenario = load_scenario(found.document())
+    opened = decode(found.link()).scenario
+    assert as_document(opened) == as_document(scenario)
+    runs = [Run(opened, engine=engine) for engine in ("interpreted", "compiled")]
+    for run in runs:
+        run.advance(scenario.duration_s)
+        assert run.simulation.interventions.without_effect == []
+    assert runs[0].digest == runs[1].digest
+
+
+# --- faults of plug-ins
+
+
+def test_a_correct_plugin_passes_every_search():
+    _, coverage = search(telling(), nodes=3)
+    assert {entry.state for entry in coverage.values()} == {"complete"}
+
+
+def test_a_plugin_that_forwards_after_a_random_delay_passes():
+    later = (FORWARD, "net.after(v, 0.1 * net.uniform(v), Later(m.channel, m.publication))")
+    rule = (
+        "RULES = {",
+        "class Later(NamedTuple):\n    channel: int\n    publication: int\n\n\n"
+        "def on_later(st, net, v, j, m):\n    net.broadcast(v, Pub(m.channel, m.publication, 0))\n\n\n"
+        "RULES = {Later: on_later, ",
+    )
+    _, coverage = search(telling(later, rule), nodes=3)
+    assert {entry.state for entry in coverage.values()} == {"complete"}
+
+
+def test_a_plugin_that_takes_old_news_fails_unless_it_assumes_fifo_links():
+    result = on_two_nodes(telling(ANY_NEW, ONE_HOP))
+    assert (result.found.failure.kind, result.needs_reordering) == (Kind.MISSED, True)
+    assert actions(result.found) == ["subscribe", "subscribe", "deliver-message", "publish"]
+    assert on_two_nodes(telling(ANY_NEW, ONE_HOP, FIFO)).found is None
+
+
+def test_an_exception_that_needs_one_order_is_found_with_its_line():
+    gap = (NEWER, f"1 // (m.version - st.known.version[v][m.who] - 3)\n    {NEWER}")
+    found = on_two_nodes(telling(gap)).found
+    assert found.failure.kind is Kind.RAISES
+    assert "telling.py:35: ZeroDivisionError" in found.sentence()
+    assert "the third WANTS from B to A arrives first" in found.sentence()
+
+
+@pytest.mark.parametrize("copies", [1, 2])
+def test_a_storm_that_needs_one_order_is_found(copies):
+    """Two nodes keep answering each other once a version has been skipped."""
+    skipped = "m.version == st.known.version[v][m.who] + 2 or m.version < 0"
+    answer = "; ".join(["net.broadcast(v, Wants(v, -1, 0))"] * copies)
+    name = telling(
+        (NEWER, f"if {skipped}:\n        {answer}\n    {NEWER}"), ("settle_s=5.0", "settle_s=25.0")
+    )
+    result = on_two_nodes(name)
+    assert (result.found.failure.kind, result.needs_reordering) == (Kind.STORM, True)
+
+
+def test_a_rule_that_reads_another_node_is_found():
+    found = on_two_nodes(
+        telling((NEWER, "if m.version > st.known.version[v][m.who] + 0 * st.known.seen[0][0]:"))
+    )
+    assert found.found.failure.kind is Kind.NOT_LOCAL
+
+
+def test_a_hop_limit_shows_only_on_the_line_that_is_long_enough():
+    name = telling((FORWARD, f"if m.hops < 3:\n            {FORWARD}"))
+    assert search(name, "networks", nodes=4)[1]["networks"].state == "complete"
+    found = search(name, "networks", nodes=5)[0].found
+    assert nx.is_isomorphic(nx.Graph(list(found.case.links)), nx.path_graph(5))
+    assert actions(found) == ["subscribe", "publish"]
+
+
+def test_a_fault_is_tried_while_a_subscription_is_in_flight():
+    """The plug-in never repeats a subscription, so it is lost if the link fails at just that moment."""
+    last, _ = search(telling(), "faults", task=Task(promises=(Promise.MERGE,)))
+    assert last.found.failure.kind is Kind.MISSED
+    assert sorted(actions(last.found)) == ["fail-link", "publish", "restore-link", "subscribe"]
