@@ -58,6 +58,11 @@ def run(job: Job) -> Generator[None, None, Result]:
         yield from _FAMILIES[job.family].search(referee, job.plan)
     except Stop:
         return referee.result
+    except ScenarioError as error:
+        if not error.path.startswith("events"):
+            raise
+        problem = f"the exhaustive search cannot run with these parameters: {error.problem}"
+        raise ScenarioError("params", dict(job.task.params), error.allowed, problem) from error
     return referee.result
 
 

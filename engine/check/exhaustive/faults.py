@@ -11,7 +11,6 @@ from engine.check.exhaustive.orders import LINE, MOST_CASES, PAIR, TRIANGLE, ord
 from engine.check.exhaustive.referee import Referee, Setting, extended, request
 from engine.check.generate import NEED_CYCLES
 from engine.core.promises import Promise
-from engine.documents.wording import listed
 
 OUTAGES_S = (0.5, 10)  # too short for a neighbour to notice, and long enough
 LATER_S = 5  # from a fault to a request that follows it
@@ -89,10 +88,10 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     corruption = " Each corruption draws one set of random values." if Promise.CORRUPTION in kinds else ""
     return Scope(
         "Faults at every moment",
-        f"up to {max(part.nodes for part in parts)} nodes, 1 fault",
-        f"Every single fault of the promise{'s' * (len(kinds) > 1)} {listed(kinds)}, at every point of every interleaving "
-        f"of {step} with its messages, and {LATER_S} s before that step{traffic}. The networks have 3 routers, or 2 "
-        f"routers with a client each. {order_of_messages(setting)}",
+        f"up to {max(len(part.plan.script.start.routers) for part in parts)} routers, 1 fault",
+        f"Every single fault of the promise{'s' * (len(kinds) > 1)} {', '.join(kinds)}, at every point of every "
+        f"interleaving of {step} with its messages, and {LATER_S} s before that step{traffic}. The networks have "
+        f"3 routers, or 2 routers with a client each. {order_of_messages(setting)}",
         "The network is settled before. After the fault, messages and timers follow the engine's ordinary schedule. "
         f"An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s.{corruption}",
     )

@@ -73,13 +73,14 @@ def order_of_messages(setting: Setting) -> str:
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """What the scripts cover."""
     scripts: list[Script] = [part.plan for part in parts]
+    routers = max(len(script.start.routers) for script in scripts)
     steps: dict[str, list[str]] = {}
     for script in scripts:
         steps.setdefault(_in_words(script.start), []).append(_steps_in_words(script))
     each = " ".join(f"On {network}: {'; '.join(dict.fromkeys(words))}." for network, words in steps.items())
     return Scope(
         "All orders of messages",
-        f"up to {max(part.nodes for part in parts)} nodes, {'FIFO links' if setting.is_fifo else 'any order'}",
+        f"up to {routers} routers, {'FIFO links' if setting.is_fifo else 'any order'}",
         "Every interleaving of up to the following numbers of steps, by chosen nodes, with the deliveries of all "
         f"messages that they cause. {each} {order_of_messages(setting)} Each distinct outcome is simulated for the "
         "settling time, and is then tested.",

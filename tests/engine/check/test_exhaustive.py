@@ -173,15 +173,18 @@ def test_the_scenario_of_a_state_leads_the_ordinary_engine_to_that_state(name, l
 
     space = explored(name, script)
     assert len(space.states) > 30
+    # An automatic table size follows from the scenario, so the scenario gets the size of the search.
+    records = getattr(space.bench.sim.st.par, "records", None)
+    protocol = {"name": name, "params": {"records": records} if records else {}}
     for state in space.states[:: -len(space.states) // 4]:
-        run = Run(load_scenario(space.case(state).document({"name": name}, 500)), drawn=False, judged=False)
+        run = Run(load_scenario(space.case(state).document(protocol, 500)), drawn=False, judged=False)
         run.advance(space.bench.sim.now)
         assert run.simulation.interventions.without_effect == []
         columns = storage.plain(run.simulation.sim.st)
         for v, node in enumerate(state.nodes):
             searched = dict(zip(columns, marshal.loads(space._nodes.values[node][0]), strict=True))
             # The search brings this input up to date only when the node takes a step.
-            assert all(searched[path] == columns[path][v] for path in columns if "all_wants" not in path)
+            assert [p for p in columns if searched[p] != columns[p][v] and "all_wants" not in p] == []
 
 
 def test_a_search_that_reaches_its_limit_says_so(monkeypatch):
@@ -199,6 +202,11 @@ def test_jobs_that_were_not_run_do_not_count_as_complete():
 def test_a_number_of_nodes_outside_the_range_is_refused(nodes):
     with pytest.raises(ScenarioError, match="2 to 7"):
         exhaustive.jobs("psvr", Task(), nodes=nodes)
+
+
+def test_parameters_that_leave_no_room_for_the_scripts_are_refused():
+    with pytest.raises(ScenarioError, match="cannot run with these parameters"):
+        search("shen", "orders", task=Task(params={"channels": 1}), short=True)
 
 
 def test_a_failure_that_its_replay_does_not_show_is_neither_reported_nor_passed(monkeypatch):
