@@ -151,6 +151,8 @@
     display: grid;
     justify-items: start;
     gap: 4px;
+    max-height: 25dvh; /* leaves room for the code on a phone */
+    overflow-y: auto;
     padding: 6px 0 2px;
     overflow-wrap: anywhere;
   }
