@@ -13,6 +13,7 @@ A layer over `undelivered` declares these fields, calls `turn` to change a route
 """
 
 from engine.core.declare import NONE, Int, Net, Slot
+from engine.layers.broker_filters import places_of
 from engine.layers.broker_routes import Pub, RoutesState, matched_subscriber, publish, receive
 from engine.layers.broker_tree import is_broker
 from engine.layers.by_content import Publish
@@ -28,7 +29,7 @@ TURNED_AFTER = Int("Highest event routed when a route turned away", NONE, LARGES
 def turn(st: RoutesState, v: int, s: int, j: int) -> None:
     """The route to subscriber s leads to slot j now. Events that were sent on the old route may still come back."""
     routes, y = st.routes, st.routes.next[v][s]
-    if y not in (j, NONE):
+    if y not in (j, NONE) and st.overlay.peer[v][y] != s:  # `pub_back` keeps the events for that neighbour
         routes.turned_after[v][y] = routes.highest[v]
     routes.next[v][s], routes.dead_end[v][s] = j, NONE
 
@@ -69,8 +70,16 @@ def route_or_keep(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:
             keep(routes, v, m.channel, m.publication, s)
     for s in range(st.env.n if j != NONE else 0):
         # Only the sender knows the latest filters of s. If the event does not match them, s will ignore it.
-        if routes.dead_end[v][s] == j and routes.next[v][s] != j:
+        if routes.dead_end[v][s] == j and routes.next[v][s] != j and not is_matched(st, v, s, m.channel):
             keep(routes, v, m.channel, m.publication, s)
+
+
+def is_matched(st: RoutesState, v: int, s: int, event: int) -> bool:
+    """Whether v knows a filter of subscriber s that matches the event."""
+    for k in places_of(st.routes, v, s):
+        if matched_subscriber(st, v, k, event) == s:
+            return True
+    return False
 
 
 def on_lost_pub(st: RoutesState, net: Net, v: int, j: int, m: Pub) -> None:

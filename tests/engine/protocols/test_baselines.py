@@ -35,6 +35,7 @@ def test_a_memory_full_of_publications_to_come_is_overwritten_by_as_many() -> No
     for number in range(1, 5):
         place = {"node": "1", "layer": "flooding", "field": "seen", "value": number}
         run.command({"do": "corrupt", **place})
+        run.command({"do": "corrupt", **place, "field": "seen_at", "value": run.now})
         run.command({"do": "publish", "node": "0", "channel": "c"})
         run.advance(run.now + 1.0)
         assert not run.publications[-1].delivered  # node 1 takes it for an old one
