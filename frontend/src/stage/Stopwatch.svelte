@@ -6,14 +6,13 @@
   import { session } from '../run/session.svelte'
   import { onTick } from '../state/animationLoop'
   import { notices } from '../state/notices.svelte'
-  import { ui } from '../state/openPanels.svelte'
+  import { remediesFor } from '../guide/remedy'
   import Term from '../guide/Term.svelte'
 
   const watch = $derived(run.summary?.stopwatch)
   const headline = $derived(run.headline)
-  const warnings = $derived(
-    (run.state?.warnings ?? []).map((text) => warningText(text, run.protocol?.params ?? [])),
-  )
+  const warnings = $derived(run.state?.warnings ?? [])
+  const worded = (text: string): string => warningText(text, run.protocol?.params ?? [])
 
   // Show each warning once per run. Some appear only when the network is known.
   let said = new Set<string>()
@@ -25,8 +24,10 @@
     const fresh = warnings.filter((text) => !said.has(text))
     if (!fresh.length) return
     for (const text of fresh) said.add(text)
-    const parameters = { label: 'Parameters', run: () => (ui.setup = 'protocol') }
-    untrack(() => notices.show('Check these settings', fresh.join(' '), session.owner ? parameters : null))
+    untrack(() => {
+      const [remedy] = session.owner ? remediesFor(fresh) : []
+      notices.warn('Check these settings', fresh.map(worded).join(' '), remedy)
+    })
   })
 
   /** The stopwatch runs in every animation frame, like the pictures. */
@@ -64,7 +65,10 @@
       <span class="sub">{headline.detail}</span>
     </div>
     {#if warnings.length}
-      {#await import('../guide/Warnings.svelte') then { default: Warnings }}<Warnings {warnings} />{/await}
+      {#await import('../guide/Warnings.svelte') then { default: Warnings }}<Warnings
+          {warnings}
+          {worded}
+        />{/await}
     {/if}
   {/if}
   <span class="aloud" role="status" aria-live="polite">{aloud}</span>

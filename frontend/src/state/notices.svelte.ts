@@ -7,6 +7,8 @@ export interface Notice {
   problem: Problem | null
   text: string
   action: { label: string; run: () => void } | null
+  /** Whether it ends with the present run even if it has no button. */
+  ofRun?: boolean
 }
 
 const MAX_NOTICES = 3
@@ -28,6 +30,12 @@ class Notices {
     setTimeout(() => this.dismiss(id), brief ? SHOWN_MS : OFFER_MS)
   }
 
+  /** Shows a warning about the present run for a while, or until another run opens. */
+  warn(title: string, text: string, action: Notice['action'] = null): void {
+    const id = this.add({ title, problem: null, text, action, ofRun: true })
+    setTimeout(() => this.dismiss(id), OFFER_MS)
+  }
+
   /** Shows a text about the present run, until it is dismissed or another run opens. */
   showWithRun(title: string, text: string, action: NonNullable<Notice['action']>): void {
     this.add({ title, problem: null, text, action })
@@ -38,9 +46,10 @@ class Notices {
     if (this.list.some((notice) => notice.problem)) this.list = this.list.filter((notice) => !notice.problem)
   }
 
-  /** Removes notices with a button, which are about another run. */
+  /** Removes warnings and notices with a button, which are about another run. */
   clearOffers(): void {
-    if (this.list.some((notice) => notice.action)) this.list = this.list.filter((notice) => !notice.action)
+    const kept = this.list.filter((notice) => !notice.action && !notice.ofRun)
+    if (kept.length < this.list.length) this.list = kept
   }
 
   dismiss(id: number): void {

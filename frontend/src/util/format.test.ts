@@ -1,5 +1,15 @@
 import { expect, it } from 'vitest'
-import { durationText, clock, plural, nameList, elapsedTime, times, percentOf, warningText } from './format'
+import {
+  causeOf,
+  durationText,
+  clock,
+  plural,
+  nameList,
+  elapsedTime,
+  times,
+  percentOf,
+  warningText,
+} from './format'
 
 it('writes times without ever rounding up to 60', () => {
   expect(clock(84.62)).toBe('01:24.620')
@@ -41,4 +51,16 @@ it('calls parameters in warnings as the page does', () => {
     'Hello period = 2 s is long for hello_said.',
   )
   expect(warningText('Stays a sentence.', [])).toBe('Stays a sentence.')
+})
+
+const NEEDS = 'MFT-PubSub needs links that keep the order of messages'
+
+it.each([
+  [`${NEEDS}, but this radio reorders them. The paper assumes FIFO channels (MFT §3).`, 'radio'],
+  [`${NEEDS}, but a command has reordered them. The paper assumes FIFO channels (MFT §3).`, null],
+  ['events[4]: drop-message had no effect, because no PUB was in flight from B to C at 10.25 s', null],
+  ['max_neighbours = 3 cuts the network into 2 partitions; without this limit there would be 1', 'protocol'],
+])('finds the cause of the warning "%s"', (warning, cause) => {
+  expect(causeOf(warning)).toBe(cause)
+  expect(warningText(warning, [{ name: 'channels', title: 'Channels' }])).not.toContain('Channels')
 })

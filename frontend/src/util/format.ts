@@ -61,7 +61,15 @@ export function nameList(names: readonly string[], most = 2): string {
 
 /** A warning of the server's as a sentence, with parameters called as on the page: "Hello timeout = 2.1 s leaves …" */
 export function warningText(text: string, params: readonly { name: string; title: string }[]): string {
-  const titles = new Map(params.map(({ name, title }) => [name, title]))
+  // Other warnings may use the name of a parameter as an ordinary word, as in "FIFO channels".
+  const meant = causeOf(text) === 'protocol' ? params : []
+  const titles = new Map(meant.map(({ name, title }) => [name, title]))
   const named = text.replace(/\w+/g, (word) => titles.get(word) ?? word)
   return capitalise(named) + (/[.!?…]$/.test(named) ? '' : '.')
+}
+
+/** The settings that a warning of the server's is about; null: it is about a command or the workload. */
+export function causeOf(warning: string): 'protocol' | 'radio' | null {
+  if (warning.includes('this radio reorders')) return 'radio'
+  return /events\[\d+\]|workload\.\w|a command has reordered/.test(warning) ? null : 'protocol'
 }

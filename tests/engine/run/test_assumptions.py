@@ -69,6 +69,7 @@ def test_nothing_is_promised_on_a_radio_that_reorders(document):
         state, reason = outlook(run)
         assert state == "unpromised"
         assert NEEDS_ORDER in reason
+        assert "this radio reorders" in reason  # the web UI recognises the cause by these words
         assert reason.endswith(run.protocol.promised.assumptions[Assumption.FIFO])
         assert run_report(run)["warnings"] == [reason]
 
@@ -113,6 +114,7 @@ def test_a_command_voids_the_promises_only_if_it_reorders(commands, reorders):
         state, reason = outlook(run)
         assert (state, NEEDS_ORDER in reason) == ("unpromised" if reorders else "promised", reorders)
         assert run.warnings() == [reason] * reorders
+        assert ("a command has reordered" in reason) == reorders  # the web UI relies on these words
     assert bool(run.publications[0].missing()) == reorders
 
 
