@@ -40,6 +40,11 @@ class Legitimacy:
         """A node or link failed, came back or is new: the truth must be worked out again."""
         self.truth = None
 
+    def restore_bits(self, bits: list[int]) -> None:
+        """Show the result of an earlier sample until the next sample, which then judges all nodes again."""
+        if bits != self.bits:
+            self.bits, self.truth = bits, None
+
     def look(self, st: Any, peers: list[list[int]], works: list[list[bool]], alive: list[bool]) -> Any:
         """The truth for the present network."""
         if self.truth is None:

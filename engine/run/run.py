@@ -23,7 +23,7 @@ from engine.core.deprecation import keep_constants, renamed_argument
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import COMMAND, Record
 from engine.registry import digest_of, protocol
-from engine.run import setup, snapshot
+from engine.run import setup, snapshot, views
 from engine.run.checks import check_channels, check_later_events
 from engine.run.checks import checked as checked
 from engine.run.deprecated import DeprecatedMembers
@@ -347,6 +347,7 @@ class Run(DeprecatedMembers):
             "depth_limit": self.params.get(self._setup.automatic_depth),
             "walked": None if movement is None else [movement.steps, movement.stands],
             "samples": [[t, list(wrong)] for t, wrong in self.samples],
+            "wrong_bits": views.wrong_bits(simulation) if self.samples else None,
             "since": list(self.since),
             "last_send": [list(pair) for pair in simulation.last_send.items()],
             "applied": list(self.applied),
@@ -382,6 +383,8 @@ class Run(DeprecatedMembers):
         snapshot.load(self.simulation, saved["simulation"])
         if self.sample_s < inf:
             self.simulation.judged()
+            if (bits := saved.get("wrong_bits")) is not None:
+                self.simulation.legitimacy.restore_bits(bits)
         self._ticks = saved["ticks"]
         self._next_check = saved.get("next_check", (self.now // CHECK_S + 1) * CHECK_S) or inf
         self.samples = [(t, tuple(wrong)) for t, wrong in saved["samples"]]

@@ -89,6 +89,19 @@ def test_a_snapshot_goes_on_exactly(whole: Run, at: float) -> None:
     assert run_report(again) == run_report(whole)
 
 
+def test_a_resumed_run_shows_the_wrong_nodes_of_the_latest_sample() -> None:
+    run, seen = Run(load_scenario(DOCUMENT)), set()
+    for tick in range(10, 30):
+        run.advance((tick + 0.99) * run.sample_s)
+        again = Run.resume(run.snapshot())
+        for _ in range(2):  # before and after the next sample
+            assert views.wrong_bits(again.simulation) == views.wrong_bits(run.simulation)
+            seen.add(tuple(views.wrong_bits(run.simulation)))
+            for each in (run, again):
+                each.advance((tick + 1.01) * run.sample_s)
+    assert len(seen) > 3
+
+
 def test_a_snapshot_amid_a_broadcast_goes_on_exactly(whole: Run) -> None:
     run = Run(load_scenario(DOCUMENT))
     while run.simulation.sim.pending_receivers is None:
