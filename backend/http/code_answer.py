@@ -13,19 +13,20 @@ class SourceFile(BaseModel):
     layers: list[str] = Field(description="titles of the layers whose rules begin here")
 
 
-class ProtocolSource(BaseModel):
-    """The code that a protocol runs."""
-
-    files: list[SourceFile] = Field(description="the protocol's own first, then its layers from the top down")
-    note: str = Field(description="why the protocol's own file is missing; empty if the file is present")
-
-
 class CodePlace(BaseModel):
     """A line in a file of the protocol's source; the first is 1."""
 
     file: str
     function: str
     line: int
+
+
+class ProtocolSource(BaseModel):
+    """The code that a protocol runs."""
+
+    files: list[SourceFile] = Field(description="the protocol's own first, then its layers from the top down")
+    note: str = Field(description="why the protocol's own file is missing; empty if the file is present")
+    start: CodePlace | None = Field(description="the rule that handles a publication; null: none is shown")
 
 
 class FileLines(BaseModel):
@@ -67,6 +68,37 @@ class VariableChange(BaseModel):
     new: str
 
 
+class StateCell(BaseModel):
+    """An entry of a variable."""
+
+    value: str
+    old: str | None = Field(description="the value before the rule ran; null: it has not changed")
+
+
+class StateRow(BaseModel):
+    """The entries that have the same indices."""
+
+    label: str = Field(description="the indices, with the neighbour, node or channel that each stands for")
+    cells: list[StateCell]
+
+
+class StateColumn(BaseModel):
+    """A variable."""
+
+    name: str = Field(description="as in the code")
+    label: str = Field(description="in words")
+
+
+class StateTable(BaseModel):
+    """The variables of one layer that have the same axes."""
+
+    title: str = Field(description="of the layer")
+    index: str = Field(description="what the rows stand for, such as `slot`; empty: there is only one row")
+    columns: list[StateColumn]
+    rows: list[StateRow]
+    has_more: bool = Field(description="whether rows are left out")
+
+
 class RuleCall(BaseModel):
     """One node has handled one event."""
 
@@ -84,6 +116,11 @@ class RuleCall(BaseModel):
     more_outputs: int = Field(description="how many are left out")
     changes: list[VariableChange]
     more_changes: int
+    slot: int | None = Field(description="the rule's argument `j`, if it is a neighbour's slot")
+    neighbours: list[str] = Field(description="the ids of the node's neighbours, by slot")
+    tables: list[StateTable] = Field(
+        description="the node's variables after the rule; changed tables come first"
+    )
 
 
 class StepTrace(BaseModel):
@@ -94,3 +131,19 @@ class StepTrace(BaseModel):
     commands: list[str] = Field(description="`do` of the commands that took effect")
     calls: list[RuleCall] = Field(description="in order; empty: no rule ran, as when a message is lost")
     more_calls: int = Field(description="how many are left out")
+
+
+class Verdict(BaseModel):
+    """Whether the protocol does what the scenario expects."""
+
+    fails: bool
+    t: float = Field(description="the moment that shows the outcome; for an error, the moment just before it")
+    node: str | None = Field(description="the id of the node concerned")
+    should: str = Field(description="what should happen, as a sentence")
+    happened: str = Field(description="what happens, as a sentence")
+
+
+class VerdictAnswer(BaseModel):
+    """The result of testing a counterexample."""
+
+    verdict: Verdict | None = Field(description="null: the scenario expects nothing, or is too large to test")

@@ -3,6 +3,7 @@
 from typing import Any
 
 from backend.live import edits, limits, time_controls
+from backend.live.find import find
 from backend.live.messages import (
     WATCHERS_MAY,
     Ask,
@@ -12,6 +13,7 @@ from backend.live.messages import (
     Delete,
     Done,
     ErrorMessage,
+    Find,
     Follow,
     Fork,
     Lead,
@@ -38,7 +40,7 @@ from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import load_event, load_variants
 
-ABOUT_MOMENT = (Command, Fork, Redo, Reset, Step, Switch, Undo, Until)
+ABOUT_MOMENT = (Command, Find, Fork, Redo, Reset, Step, Switch, Undo, Until)
 """These are about the moment shown, so they wait until a replay has led there."""
 
 
@@ -91,6 +93,9 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                     time_controls.play(session)
             case Step(what=what, back=back):
                 await time_controls.step(session, what, back)
+            case Find():
+                await find(session, message)
+                done(len(session.main.present.scenario.events))
             case Command(event=event):
                 _check_limits(session, event)
                 done(await edits.command(session, event))

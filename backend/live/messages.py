@@ -95,6 +95,27 @@ class Step(Strict):
     back: bool = Field(default=False, description="towards the past")
 
 
+class Find(Strict):
+    """Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message."""
+
+    type: Literal["find"]
+    ref: Ref
+    lines: dict[Annotated[str, Field(max_length=300)], Annotated[list[int], Field(max_length=2000)]] = Field(
+        default={}, max_length=50, description="line numbers by file; an empty list means any line"
+    )
+    sends: Short | None = Field(default=None, description="the name of a message")
+    node: Short | None = Field(
+        default=None, description="the id of the node that runs the rule; null: any node"
+    )
+    back: bool = Field(default=False, description="towards the past")
+    from_s: Annotated[float, Field(ge=0)] | None = Field(
+        default=None, description="the virtual time at which the search begins; null: the moment shown"
+    )
+    run: Annotated[int, Field(ge=0)] = Field(
+        default=0, description="0: the session's run; 1 and up: a compared run"
+    )
+
+
 class Command(Strict):
     """A scenario event without `t`: takes effect now and is appended to the document."""
 
@@ -251,6 +272,7 @@ ClientMessage: TypeAlias = Annotated[
     | Until
     | Speed
     | Step
+    | Find
     | Command
     | Fork
     | Undo

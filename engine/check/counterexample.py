@@ -6,7 +6,7 @@ from itertools import groupby
 from typing import Any
 
 from engine.check.case import Case, Event
-from engine.check.failure import Failure
+from engine.check.failure import EXPECTED, Failure
 from engine.check.findings import in_words
 from engine.check.model import subject
 from engine.documents.wording import listed
@@ -46,8 +46,14 @@ class Counterexample:
 
     def document(self) -> dict[str, Any]:
         """The scenario, which ends when the failure has shown."""
-        name = f"Counterexample: {self.failure.kind}"  # the headline of the web UI recognises this name
-        return {"name": name, **self.case.document(self.protocol, self.failure.end_s)}
+        failure = self.failure
+        about = {} if failure.ends_run else {"node": failure.node, "publication": failure.publication}
+        expect = {"what": EXPECTED[failure.kind], "by_s": failure.end_s}
+        return {
+            "name": f"Counterexample: {failure.kind}",
+            **self.case.document(self.protocol, failure.end_s),
+            "expect": expect | {key: value for key, value in about.items() if value is not None},
+        }
 
     def link(self) -> str:
         """The fragment of a share link, which opens shortly before the failure."""

@@ -1,7 +1,9 @@
 """The ways in which a case can fail."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
+
+from engine.scenario.expectation import Expected
 
 
 class Kind(StrEnum):
@@ -22,6 +24,20 @@ class Kind(StrEnum):
         return list(Kind).index(self)
 
 
+EXPECTED: dict[Kind, Expected] = {
+    Kind.NOT_LOCAL: "locality",
+    Kind.RAISES: "no-error",
+    Kind.STOPS: "no-error",
+    Kind.STORM: "no-error",
+    Kind.MISSED: "delivery",
+    Kind.TWICE: "delivery",
+    Kind.UNWANTED: "no-delivery",
+    Kind.MISJUDGED: "judged-delivery",
+    Kind.UNSETTLED: "correct",
+}
+"""What a counterexample of each kind expects of a correct protocol."""
+
+
 @dataclass(frozen=True)
 class Failure:
     """What went wrong, as a clause. It begins at `t`, and a run up to `end_s` shows it."""
@@ -30,6 +46,8 @@ class Failure:
     text: str
     t: float
     end_s: float
+    node: str | None = field(default=None, compare=False)
+    publication: int | None = field(default=None, compare=False)
 
     @property
     def ends_run(self) -> bool:

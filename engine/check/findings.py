@@ -81,10 +81,12 @@ class Findings:
         times = [t for t in self._arrivals[number, node] if t < next_fault]
         if not times or times[0] > deadline:
             late = f" within {deadline - p.t:g} s" if times else ""
-            yield Failure(kind, f"{node} does not get {_named(p)}{late}{though}", p.t, deadline)
+            yield Failure(kind, f"{node} does not get {_named(p)}{late}{though}", p.t, deadline, node, number)
         elif len(times) > 1:
             often = "twice" if len(times) == 2 else f"{len(times)} times"
-            yield Failure(Kind.TWICE, f"{node} gets {_named(p)} {often}", p.t, int(times[-1]) + 1)
+            yield Failure(
+                Kind.TWICE, f"{node} gets {_named(p)} {often}", p.t, int(times[-1]) + 1, node, number
+            )
 
     def _is_served(self, last: float, t: float, deadline: float) -> bool:
         """Whether the network is settled at time t but for new subscriptions, and the `last` of them has had its time."""
@@ -127,13 +129,13 @@ class Findings:
             t, node, number = delivery
             if not 1 <= number <= len(model.publications):
                 text = f"at {t:.1f} s {node} gets something that nobody has published"
-                yield Failure(Kind.UNWANTED, text, t, int(t) + 1)
+                yield Failure(Kind.UNWANTED, text, t, int(t) + 1, node)
                 continue
             p = model.publications[number - 1]
             own = (s for s in model.subscriptions if s.node == node and s.begin <= t and s.end >= p.t)
             if not any(matches(s.wanted, p.content) for s in own):
                 text = f"{node} gets {_named(p)} without a subscription"
-                yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1)
+                yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1, node, number)
 
     def _may_be_corrupt(self, delivery: Delivery) -> bool:
         """Whether a recent corruption can have invented or changed a delivery. It cannot change a later publication."""

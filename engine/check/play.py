@@ -20,6 +20,10 @@ LASTING_S = 20  # heavy traffic for so long is a storm
 NO_RULES = [Path(__file__).parents[1] / name for name in ("check", "core", "run")]
 
 
+class GivenUp(Exception):
+    """Raised by `on_second` to end a run without a result."""
+
+
 class Delivery(NamedTuple):
     """`publication` counts from 1."""
 
@@ -55,10 +59,12 @@ def play(
     interim: Interim | None = None,
     domains: bool = False,
     judged: bool = True,
+    on_second: Callable[[Run], None] | None = None,
 ) -> Observed:
     """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused.
 
     domains: whether to look for values outside their domains, once a second.
+    on_second: called before each second of the run.
     """
     run = Run(load_scenario(document), drawn=False, judged=judged)
     if judged:
@@ -68,7 +74,9 @@ def play(
     if guarded:
         guard.watch_state()
     try:
-        kind, text = Kind.STORM, _advance(run, seen, interim, domains=domains)
+        kind, text = Kind.STORM, _advance(run, seen, interim, on_second, domains=domains)
+    except GivenUp:
+        raise
     except TimeStands:
         kind, text = (
             Kind.STORM,
@@ -85,7 +93,11 @@ def play(
     except Exception as error:  # a rule may raise anything
         kind, text = Kind.RAISES, f"{_place(error)} raises {type(error).__name__}: {error}"
     if text:
-        seen.failure = Failure(kind, f"at {run.now:.1f} s {text}", run.now, round(run.now + 0.01, 2))
+        v = guard.acting
+        if v < 0 and kind is Kind.STORM:
+            v = sim.sent_by.index(max(sim.sent_by))
+        node = run.network.ids[v] if v >= 0 else None
+        seen.failure = Failure(kind, f"at {run.now:.1f} s {text}", run.now, round(run.now + 0.01, 2), node)
     return _with_verdicts(seen, run)
 
 
@@ -96,7 +108,14 @@ def _with_verdicts(seen: Observed, run: Run) -> Observed:
     return seen
 
 
-def _advance(run: Run, seen: Observed, interim: Interim | None, *, domains: bool) -> str:
+def _advance(
+    run: Run,
+    seen: Observed,
+    interim: Interim | None,
+    on_second: Callable[[Run], None] | None,
+    *,
+    domains: bool,
+) -> str:
     """Play second by second. Returns what kind of storm ended the run; empty: none did.
 
     The limits grow with n², which is what it costs if every node floods the network.
@@ -104,6 +123,8 @@ def _advance(run: Run, seen: Observed, interim: Interim | None, *, domains: bool
     copies: Counter[int] = Counter()
     heavy_s = 0
     while run.now < run.scenario.duration_s:
+        if on_second is not None:
+            on_second(run)
         if interim is not None and run.now > interim.t:
             if not interim.is_worth(_with_verdicts(seen, run)):
                 break

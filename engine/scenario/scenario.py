@@ -25,6 +25,7 @@ from engine.networks.network import Network
 from engine.networks.topology import Topology
 from engine.radios.ideal import IdealRadio
 from engine.radios.registry import AnyRadio
+from engine.scenario.expectation import Expectation
 from engine.scenario.spelling import respelt
 from engine.scenario.workload import Workload
 
@@ -83,6 +84,9 @@ class Scenario(Part):
         default=(),
         max_length=3,
         description="runs that a session simulates alongside its own, for comparison",
+    )
+    expect: Expectation | None = Field(
+        default=None, description="what should happen; the web UI tests it and explains a failure"
     )
 
     def network(self, *, drawn: bool = True) -> Network:

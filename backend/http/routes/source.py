@@ -1,12 +1,13 @@
-"""The source of a protocol, and what its rules did in a step of a session."""
+"""The source of a protocol, what its rules did in a step of a session, and whether they fail in a counterexample."""
 
-from backend.http.code_answer import ProtocolSource, SourceFile, StepTrace
+from backend.http.code_answer import CodePlace, ProtocolSource, SourceFile, StepTrace, VerdictAnswer
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.routes.catalogue import Name, known_protocol
 from backend.http.routes.sessions import Id
 from backend.http.services import Server
 from backend.live.steps import step_question
+from backend.live.verdicts import verdict_question
 from engine.core.declare import Layer, ProtocolSpec
 from engine.run.code.files import Files
 
@@ -25,7 +26,16 @@ async def source(server: Server, name: Name) -> ProtocolSource:
             for file, text in files.texts.items()
         ],
         note=_note(spec, show_plugins),
+        start=_start(spec, files),
     )
+
+
+def _start(spec: ProtocolSpec, files: Files) -> CodePlace | None:
+    """The first handler of a publication, preferably in the protocol's own file."""
+    kinds = [k for k, message in enumerate(spec.messages) if message.shape == "publication"]
+    places = [place for k in kinds if (place := files.place_of_rule(spec.handler(k)))]
+    first = min(places, key=lambda place: list(files.texts).index(place.file), default=None)
+    return None if first is None else CodePlace(**first._asdict())
 
 
 def _files_of(layer: Layer, files: Files) -> set[str]:
@@ -54,3 +64,11 @@ async def step(server: Server, id: Id) -> StepTrace:
     if isinstance(question.answer, dict):
         return StepTrace.model_validate(question.answer)
     return StepTrace.model_validate(await server.sessions.answers.find(question.find))
+
+
+# Free, because each session is tested only once.
+@router.get("/sessions/{id}/verdict", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
+async def verdict(server: Server, id: Id) -> VerdictAnswer:
+    """Whether the protocol does what the scenario's `expect` says. The owner's commands are left out."""
+    question = await server.sessions.on(id, verdict_question)
+    return VerdictAnswer.model_validate(question.answer or await server.sessions.answers.find(question.find))

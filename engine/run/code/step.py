@@ -18,6 +18,7 @@ from engine.run.code import words
 from engine.run.code.files import Files, Place
 from engine.run.code.lines import recorded, unfused, whole_statements
 from engine.run.code.outputs import Output, watch_outputs
+from engine.run.code.tables import tables
 from engine.run.code.variables import NodeState
 from engine.run.run import Progress, Run
 
@@ -104,7 +105,8 @@ class _Calls:
                 self.more += counts
                 handler(st, net, v, *received)
                 return
-            call = {"node": self._id(v), "cause": cause, "sender": None, "message": None}
+            call = {"node": self._id(v), "cause": cause, "sender": None, "message": None, "slot": None}
+            call["neighbours"] = [self._id(w) for w in self.sim.peers[v]]
             call |= self._received(v, cause, *received) if received else {}
             state = NodeState(self.sim, v)
             with recorded(self._files.of_frame) as lines:
@@ -119,7 +121,8 @@ class _Calls:
         sender = sim.peers[v][j] if j >= 0 else self._access_senders.get(sim.cause, NONE)
         if sender == NONE and cause == "message":
             cause = "own-message"
-        return {"cause": cause, "sender": self._id(sender), "message": words.message(self.simulation, v, m)}
+        message = words.message(self.simulation, v, m)
+        return {"cause": cause, "sender": self._id(sender), "slot": j if j >= 0 else None, "message": message}
 
     def _effects(self, v: int, lines: dict[str, set[int]], state: NodeState) -> dict[str, Any]:
         texts, outputs, changes = self._files.texts, self._outputs, list(state.changes())
@@ -139,6 +142,7 @@ class _Calls:
             "more_outputs": len(outputs[MOST_LISTED:]),
             "changes": [words.change(self.simulation, v, change) for change in changes[:MOST_LISTED]],
             "more_changes": len(changes[MOST_LISTED:]),
+            "tables": tables(self.simulation, v, changes),
         }
 
     def _id(self, v: int) -> str | None:

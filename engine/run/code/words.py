@@ -3,7 +3,7 @@
 from numbers import Integral
 from typing import Any
 
-from engine.core.declare import NONE, Kind, fields
+from engine.core.declare import NONE, Field, Kind, fields
 from engine.run.code.variables import Change
 from engine.run.simulation import Simulation
 
@@ -36,6 +36,17 @@ def change(simulation: Simulation, v: int, found: Change) -> dict[str, str]:
         "old": _value(simulation, v, "", field.kind, found.old),
         "new": _value(simulation, v, "", field.kind, found.new),
     }
+
+
+def entry(simulation: Simulation, v: int, field: Field, value: Any) -> str:
+    """An entry of a variable of node v, for a table. Times are rounded to milliseconds."""
+    return _value(simulation, v, "", field.kind, round(value, 3) if isinstance(value, float) else value)
+
+
+def index(simulation: Simulation, v: int, axis: str, k: int) -> str:
+    """An index into a variable of node v, with the neighbour, node or channel that it stands for."""
+    meaning = _meaning(simulation, v, axis, k)
+    return str(k) if meaning in ("", str(k)) and axis != "slot" else f"{k} ({meaning})"
 
 
 def _value(simulation: Simulation, v: int, name: str, kind: Kind, value: Any) -> str:

@@ -552,6 +552,25 @@ export interface FilePreview {
   candidates: string[];
 }
 
+/** Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message. */
+export interface Find {
+  type: 'find';
+  /** chosen by the browser, repeated in the answer */
+  ref: number;
+  /** line numbers by file; an empty list means any line */
+  lines?: Record<string, number[]>;
+  /** the name of a message */
+  sends?: string | null;
+  /** the id of the node that runs the rule; null: any node */
+  node?: string | null;
+  /** towards the past */
+  back?: boolean;
+  /** the virtual time at which the search begins; null: the moment shown */
+  from_s?: number | null;
+  /** 0: the session's run; 1 and up: a compared run */
+  run?: number;
+}
+
 /** The protocol has fallen back on flooding for the latest publication. */
 export interface Flooded {
   /** its number */
@@ -1191,6 +1210,8 @@ export interface ProtocolSource {
   files: SourceFile[];
   /** why the protocol's own file is missing; empty if the file is present */
   note: string;
+  /** the rule that handles a publication; null: none is shown */
+  start: CodePlace | null;
 }
 
 /** A publication; sent when published and whenever it changed. */
@@ -1356,6 +1377,12 @@ export interface RuleCall {
   more_outputs: number;
   changes: VariableChange[];
   more_changes: number;
+  /** the rule's argument `j`, if it is a neighbour's slot */
+  slot: number | null;
+  /** the ids of the node's neighbours, by slot */
+  neighbours: string[];
+  /** the node's variables after the rule; changed tables come first */
+  tables: StateTable[];
 }
 
 /** A call of `net` by a rule. */
@@ -1563,6 +1590,40 @@ export interface Speed {
   type: 'speed';
   /** virtual seconds a second */
   value: number;
+}
+
+/** An entry of a variable. */
+export interface StateCell {
+  value: string;
+  /** the value before the rule ran; null: it has not changed */
+  old: string | null;
+}
+
+/** A variable. */
+export interface StateColumn {
+  /** as in the code */
+  name: string;
+  /** in words */
+  label: string;
+}
+
+/** The entries that have the same indices. */
+export interface StateRow {
+  /** the indices, with the neighbour, node or channel that each stands for */
+  label: string;
+  cells: StateCell[];
+}
+
+/** The variables of one layer that have the same axes. */
+export interface StateTable {
+  /** of the layer */
+  title: string;
+  /** what the rows stand for, such as `slot`; empty: there is only one row */
+  index: string;
+  columns: StateColumn[];
+  rows: StateRow[];
+  /** whether rows are left out */
+  has_more: boolean;
 }
 
 /** One engine event, or until every live node has ticked once more, or a second; pauses first. */
@@ -1862,6 +1923,25 @@ export interface VariableChange {
   new: string;
 }
 
+/** Whether the protocol does what the scenario expects. */
+export interface Verdict {
+  fails: boolean;
+  /** the moment that shows the outcome; for an error, the moment just before it */
+  t: number;
+  /** the id of the node concerned */
+  node: string | null;
+  /** what should happen, as a sentence */
+  should: string;
+  /** what happens, as a sentence */
+  happened: string;
+}
+
+/** The result of testing a counterexample. */
+export interface VerdictAnswer {
+  /** null: the scenario expects nothing, or is too large to test */
+  verdict: Verdict | null;
+}
+
 /** Answer the question, in place of an earlier answer of the same voter. */
 export interface Vote {
   type: 'vote';
@@ -2022,6 +2102,7 @@ export type ClientMessage =
   | Until
   | Speed
   | Step
+  | Find
   | Command
   | Fork
   | Undo

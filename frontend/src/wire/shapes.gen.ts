@@ -106,6 +106,8 @@ export const SHAPES = {
 
   FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}},
 
+  Find: {"type": {"is": ["find"]}, "ref": "number", "lines": {"map": {"list": "number"}}, "sends": {"any": ["string", "null"]}, "node": {"any": ["string", "null"]}, "back": "boolean", "from_s": {"any": ["number", "null"]}, "run": "number"},
+
   Flooded: {"publication": "number", "reason": "string"},
 
   Follow: {"type": {"is": ["follow"]}, "value": "boolean"},
@@ -222,7 +224,7 @@ export const SHAPES = {
 
   ProtocolAsked: {"params": {"map": "unknown"}},
 
-  ProtocolSource: {"files": {"list": "SourceFile"}, "note": "string"},
+  ProtocolSource: {"files": {"list": "SourceFile"}, "note": "string", "start": {"any": ["CodePlace", "null"]}},
 
   Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean"},
 
@@ -250,7 +252,7 @@ export const SHAPES = {
 
   Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number"},
 
-  RuleCall: {"node": "string", "cause": {"is": ["message", "timer", "command", "own-message", "returned"]}, "sender": {"any": ["string", "null"]}, "message": {"any": ["MessageValue", "null"]}, "rule": {"any": ["CodePlace", "null"]}, "lines": {"list": "FileLines"}, "outputs": {"list": "RuleOutput"}, "more_outputs": "number", "changes": {"list": "VariableChange"}, "more_changes": "number"},
+  RuleCall: {"node": "string", "cause": {"is": ["message", "timer", "command", "own-message", "returned"]}, "sender": {"any": ["string", "null"]}, "message": {"any": ["MessageValue", "null"]}, "rule": {"any": ["CodePlace", "null"]}, "lines": {"list": "FileLines"}, "outputs": {"list": "RuleOutput"}, "more_outputs": "number", "changes": {"list": "VariableChange"}, "more_changes": "number", "slot": {"any": ["number", "null"]}, "neighbours": {"list": "string"}, "tables": {"list": "StateTable"}},
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
@@ -281,6 +283,14 @@ export const SHAPES = {
   SourceLine: {"text": "string", "ran": "boolean"},
 
   Speed: {"type": {"is": ["speed"]}, "value": "number"},
+
+  StateCell: {"value": "string", "old": {"any": ["string", "null"]}},
+
+  StateColumn: {"name": "string", "label": "string"},
+
+  StateRow: {"label": "string", "cells": {"list": "StateCell"}},
+
+  StateTable: {"title": "string", "index": "string", "columns": {"list": "StateColumn"}, "rows": {"list": "StateRow"}, "has_more": "boolean"},
 
   Step: {"type": {"is": ["step"]}, "what": {"is": ["event", "round", "second"]}, "back": "boolean"},
 
@@ -335,6 +345,10 @@ export const SHAPES = {
   Usage: {"bytes": "number", "publication_bytes": "number", "upkeep_bytes": "number", "air_time_s": "number", "receiving_s": "number", "listening_s": "number", "energy_j": "number", "listening_j": "number"},
 
   VariableChange: {"name": "string", "label": "string", "old": "string", "new": "string"},
+
+  Verdict: {"fails": "boolean", "t": "number", "node": {"any": ["string", "null"]}, "should": "string", "happened": "string"},
+
+  VerdictAnswer: {"verdict": {"any": ["Verdict", "null"]}},
 
   Vote: {"type": {"is": ["vote"]}, "poll": "string", "voter": "string", "answer": {"list": "string"}},
 

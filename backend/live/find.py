@@ -1,0 +1,107 @@
+"""The debugger's Step and Continue: search a copy of a track, then move the session to the step that was found."""
+
+import asyncio
+from math import inf, nextafter
+
+from backend.live import time_controls
+from backend.live.clock import cpu_time
+from backend.live.messages import Find
+from backend.live.session import Session
+from backend.live.state_machine import State, Trigger
+from backend.live.track import EVENTS_AT_ONCE, Track
+from backend.live.why import ANSWERING, Past, shown_files
+from engine.core.errors import ScenarioError
+from engine.run.code.search import Outcome, Position, Search, Target
+
+AHEAD_S = 300.0
+"""The virtual time that a forward search covers at most."""
+CPU_S = 3.0
+"""The CPU time after which a search gives up."""
+
+
+async def find(session: Session, asked: Find) -> None:
+    """Pause, and go to the step that matches. Raises ScenarioError if there is none; the run then stays where it is."""
+    if asked.run >= len(session.tracks):
+        raise ScenarioError("find.run", asked.run, f"0 to {len(session.tracks) - 1}", "there is no such run")
+    track = session.tracks[asked.run]
+    files, target = shown_files(track), _target(track, asked)
+    if session.playback.state is not State.ENDED or not asked.back:
+        session.playback.check(Trigger.STEP)
+    time_controls.play(session, playing=False)
+    here, past = _origin(track, asked), Past(track.present.scenario, track.snapshots)
+    until, events_per_s = min(here.t + AHEAD_S, session.playback.end_s), track.run.events_per_s
+
+    def search() -> Outcome:
+        deadline = cpu_time() + CPU_S
+        made = Search(past.start, files, target, lambda: cpu_time() > deadline)
+        return made.backwards(here, events_per_s) if asked.back else made.forwards(here, until)
+
+    token = ANSWERING.set(True)
+    try:
+        found = await session.load.build(search)
+    finally:
+        ANSWERING.reset(token)
+    if found.hit is None:
+        raise _not_found(here.t, found)
+    await _go(session, found.hit.t, found.hit.events if track is session.main else None)
+
+
+def _target(track: Track, asked: Find) -> Target:
+    run, texts = track.present, shown_files(track).texts
+    for file in asked.lines:
+        if file not in texts:
+            raise ScenarioError("find.lines", file, ", ".join(texts), "the protocol has no such file")
+    names = [message.name for message in run.protocol.messages]
+    if asked.sends is not None and asked.sends not in names:
+        raise ScenarioError("find.sends", asked.sends, ", ".join(names), "there is no such message")
+    if asked.node is not None and asked.node not in run.network:
+        raise ScenarioError("find.node", asked.node, "a node of this network", "there is no such node")
+    if not asked.lines and asked.sends is None:
+        raise ScenarioError("find.lines", {}, "at least one file, or `sends`", "there is nothing to look for")
+    return Target(dict(asked.lines), asked.sends, asked.node)
+
+
+def _origin(track: Track, asked: Find) -> Position:
+    """Where the search begins. The step that is shown is not found again."""
+    run = track.run
+    if asked.from_s is not None:
+        return Position(min(asked.from_s, track.present.now), track.present.events if asked.back else -1)
+    if not asked.back:
+        return Position(run.now, run.events)
+    if run.before_step is not None:
+        return Position(run.now, run.before_step.events)
+    return Position(nextafter(run.now, -inf) if run.now else 0.0, run.events if run.now else -1)
+
+
+def _not_found(t: float, found: Outcome) -> ScenarioError:
+    first, last = sorted((t, found.reached))
+    problem = f"no event matches between {first:.1f} s and {last:.1f} s"
+    if found.cut_short:
+        problem += ", where the search reached its time limit"
+    return ScenarioError("find", t, "another line or node, or a search from another moment", problem)
+
+
+async def _go(session: Session, t: float, events: int | None) -> None:
+    """Show the step that ends with this number of events. None: show the end of the instant t."""
+    main, present = session.main, session.main.present
+    is_past = t < present.now or (events is not None and events < present.events)
+    if is_past and events is None:
+        await time_controls.seek(session, t)
+    elif is_past and events is not None:
+        session.playback.look_back(t, present.now)
+        await main.seek_event(t, events)
+        session.playback.reached(t)
+        session.arrive()
+    else:
+        session.look_up()
+        session.playback.fire(Trigger.PAUSE)
+        goal = t if events is None else nextafter(t, -inf)
+        while main.run.now < goal and not main.advance(goal):
+            main.take_snapshot()
+            await asyncio.sleep(0)
+        while events is not None and main.run.events < events and main.run.step_event():
+            if main.run.events % EVENTS_AT_ONCE == 0:
+                await asyncio.sleep(0)
+        session.playback.reached(main.run.now)
+        main.changed = True
+        session.emit(at_once=True)

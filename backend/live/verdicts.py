@@ -1,0 +1,53 @@
+"""Whether a session's protocol fails in a counterexample. Each session is tested once, however many viewers ask."""
+
+from dataclasses import asdict, dataclass
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from backend.live.clock import cpu_time
+from backend.live.track import Track
+from engine.check.play import GivenUp
+from engine.check.verdict import verdict
+from engine.core.errors import ScenarioError
+from engine.scenario.scenario import Scenario
+
+MOST_NODES = 64
+CPU_S = 8.0
+
+
+@dataclass
+class VerdictQuestion:
+    """`scenario`: the document without the owner's commands; None: its network is too large to be a counterexample."""
+
+    scenario: Scenario | None
+    answer: dict[str, Any] | None = None
+
+    def find(self) -> dict[str, Any]:
+        """The answer as plain data; for one worker thread at a time."""
+        deadline = cpu_time() + CPU_S
+
+        def check_time() -> None:
+            if cpu_time() > deadline:
+                raise GivenUp
+
+        if self.answer is None:
+            try:
+                found = None if self.scenario is None else verdict(self.scenario, check_time)
+            except (GivenUp, ScenarioError):
+                found = None
+            self.answer = {"verdict": None if found is None else asdict(found)}
+        return self.answer
+
+
+_asked: WeakKeyDictionary[Track, VerdictQuestion] = WeakKeyDictionary()
+
+
+def verdict_question(track: Track) -> VerdictQuestion:
+    """To be asked in the session's turn."""
+    if track not in _asked:
+        run = track.present
+        scenario = run.scenario.model_copy(
+            update={"events": run.scenario.events[: track.shared.first_command]}
+        )
+        _asked[track] = VerdictQuestion(scenario if len(run.network.ids) <= MOST_NODES else None)
+    return _asked[track]

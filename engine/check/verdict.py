@@ -1,0 +1,144 @@
+"""Test whether a scenario's protocol meets the scenario's expectation, and explain the result.
+
+The scenario is simulated again each time, so the verdict is about the code that is loaded now. The code that the checker
+once found at fault may have been corrected since.
+"""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+
+from engine.check.failure import EXPECTED, Kind
+from engine.check.findings import CALM_S
+from engine.check.play import Observed, play
+from engine.run.deliveries import Publication
+from engine.run.run import Run
+from engine.scenario.expectation import Expectation
+from engine.scenario.scenario import Scenario, as_document
+
+NAME = "Counterexample: "
+BEFORE_S = 0.001
+"""A run cannot continue past an error, so it is shown this long before the error."""
+SHOULD = {
+    Kind.NOT_LOCAL: "A rule should use only the state of its own node.",
+    Kind.RAISES: "Every rule should finish without an error.",
+    Kind.STOPS: "The run should continue to its end.",
+    Kind.STORM: "The messages should die down.",
+}
+
+
+@dataclass(frozen=True)
+class Verdict:
+    """`t`: the moment that shows the outcome. `node`: the id of the node concerned. The texts are sentences."""
+
+    fails: bool
+    t: float
+    node: str | None
+    should: str
+    happened: str
+
+
+def expectation_of(scenario: Scenario) -> Expectation | None:
+    """Counterexamples of version 2.1.0 have no `expect`, and state only the kind of failure in their name."""
+    kind = scenario.name.removeprefix(NAME)
+    if scenario.expect is None and scenario.name.startswith(NAME) and kind in EXPECTED:
+        return Expectation(what=EXPECTED[Kind(kind)], by_s=scenario.duration_s)
+    return scenario.expect
+
+
+def verdict(scenario: Scenario, on_second: Callable[[], None] = lambda: None) -> Verdict | None:
+    """None if the scenario expects nothing. `on_second` may raise GivenUp. Raises ScenarioError."""
+    expect = expectation_of(scenario)
+    if expect is None:
+        return None
+    runs: list[Run] = []
+
+    def look(run: Run) -> None:
+        runs[:] = [run]
+        on_second()
+
+    document = as_document(scenario) | {"duration_s": max(expect.by_s, BEFORE_S)}
+    seen = play(document, guarded=expect.what == "locality", on_second=look)
+    if (failure := seen.failure) is not None:
+        t = max(0.0, failure.t - BEFORE_S)
+        return Verdict(True, t, failure.node, SHOULD[failure.kind], f"A{failure.text[1:].rstrip('.')}.")
+    found = list(_verdicts(expect, runs[0], seen))
+    failed = min((one for one in found if one.fails), key=lambda one: one.t, default=None)
+    if failed is not None:
+        return failed
+    passed = found[0] if len(found) == 1 else Verdict(False, 0.0, None, _in_general(expect), "")
+    return replace(passed, t=expect.by_s, happened="This code does not fail here.")
+
+
+def _in_general(expect: Expectation) -> str:
+    return {
+        "delivery": "Every subscriber should get each publication exactly once.",
+        "judged-delivery": "Publications should arrive while the judges call every layer correct.",
+        "no-delivery": "Only subscribers should get a publication, and only a real publication.",
+        "correct": f"Every layer should be correct at {expect.by_s:g} s.",
+        "locality": SHOULD[Kind.NOT_LOCAL],
+        "no-error": "The run should have no error and no message storm.",
+    }[expect.what]
+
+
+def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
+    if expect.what == "correct":
+        yield from _wrong_layers(expect, run, seen)
+    elif expect.what == "no-delivery":
+        yield from _unwanted(expect, run, seen)
+    elif expect.what in ("delivery", "judged-delivery"):
+        for p in run.publications:
+            if expect.publication in (None, p.number):
+                nodes = [expect.node] if expect.node else [run.network.ids[v] for v in sorted(p.expected)]
+                yield from (_delivery(expect, run, seen, p, node) for node in nodes)
+
+
+def _delivery(expect: Expectation, run: Run, seen: Observed, p: Publication, node: str) -> Verdict:
+    times = [d.t for d in seen.deliveries if (d.node, d.publication) == (node, p.number)]
+    name = _name(run, node)
+    should = f"Node {name} should get {_named(run, p)} exactly once."
+    if len(times) > 1:
+        return Verdict(True, times[1], node, should, f"Node {name} gets a second copy at {times[1]:.2f} s.")
+    happened = f"Node {name} has not received it by {expect.by_s:g} s"
+    if expect.what == "delivery":
+        return Verdict(not times, expect.by_s, node, should, f"{happened}.")
+    is_judged = run.protocol.layers[-1].judge is not None
+    is_correct = is_judged and not any(wrong for t, wrong in seen.verdicts if t >= p.t - CALM_S)
+    happened += ", although the judges call every layer correct."
+    return Verdict(is_correct and not times, expect.by_s, node, should, happened)
+
+
+def _unwanted(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
+    for t, node, number in seen.deliveries:
+        if expect.node not in (None, node):
+            continue
+        name = _name(run, node)
+        if not 1 <= number <= len(run.publications) or run.publications[number - 1].t > t:
+            if expect.publication is None:
+                should = f"Node {name} should get only what has been published."
+                yield Verdict(True, t, node, should, f"At {t:.2f} s it gets a publication that nobody made.")
+            continue
+        p = run.publications[number - 1]
+        is_stranger = run.network.index(node) not in {p.node, *p.expected, *p.out_of_reach}
+        if expect.publication == number or (expect.node is None and is_stranger):
+            should = f"Node {name} has no subscription, so it should not get {_named(run, p)}."
+            yield Verdict(True, t, node, should, f"Node {name} gets it at {t:.2f} s.")
+
+
+def _wrong_layers(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict]:
+    for layer in [name for _, wrong in seen.verdicts[-1:] for name in wrong][:1]:
+        title = next(x.title for x in run.protocol.layers if x.name == layer)
+        node = next(
+            (id for v, id in enumerate(run.network.ids) if run.simulation.wrong_at(v).get(layer)), None
+        )
+        where = "" if node is None else f" at node {_name(run, node)}"
+        yield Verdict(
+            True, expect.by_s, node, _in_general(expect), f"The layer {title} is still wrong{where}."
+        )
+
+
+def _name(run: Run, node: str) -> str:
+    return run.network.names[run.network.index(node)] if node in run.network else node
+
+
+def _named(run: Run, p: Publication) -> str:
+    return f"what {run.network.names[p.node]} publishes at {p.t:g} s"

@@ -1,0 +1,140 @@
+"""Find the next or the previous step of a run in which a rule reaches a breakpoint.
+
+As in `step.py`, the run itself is never watched: a copy is replayed with traced rules. A simulation cannot run backwards,
+so a backward search replays ever longer windows of the past until a window contains a hit.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from math import inf, nextafter
+from typing import Any, NamedTuple
+
+from engine.run.code.files import Files
+from engine.run.code.lines import recorded, unfused, whole_statements
+from engine.run.run import Run
+
+WINDOW_EVENTS = 500
+"""The approximate size of the first window of a backward search."""
+SLICE_EVENTS = 5_000
+
+
+@dataclass(frozen=True)
+class Target:
+    """What to stop at. `lines`: by file; an empty set means any line. `sends`: a message's name. `node`: an id."""
+
+    lines: dict[str, Sequence[int]]
+    sends: str | None = None
+    node: str | None = None
+
+
+class Position(NamedTuple):
+    """A run at time t, after this number of engine events."""
+
+    t: float
+    events: int
+
+
+class Outcome(NamedTuple):
+    """`hit`: the end of the step that was found. Otherwise `reached` is the time up to which the search has looked."""
+
+    hit: Position | None
+    reached: float
+    cut_short: bool = False
+
+
+class _OutOfTime(Exception):
+    pass
+
+
+@dataclass
+class Search:
+    """`start` returns a copy of the run at or before a time. The search ends early once `is_over` returns True."""
+
+    start: Callable[[float], Run]
+    files: Files
+    target: Target
+    is_over: Callable[[], bool]
+
+    def forwards(self, here: Position, until: float) -> Outcome:
+        """The first hit after `here`, up to the time `until`. Raises ScenarioError."""
+        reached = here.t
+        try:
+            for step, is_hit in self._steps(here.t, until):
+                reached = step.t
+                if is_hit and step.events > here.events:
+                    return Outcome(step, reached)
+        except _OutOfTime:
+            return Outcome(None, reached, cut_short=True)
+        return Outcome(None, until)
+
+    def backwards(self, here: Position, events_per_s: float) -> Outcome:
+        """The last hit that ends at or before `here`. Raises ScenarioError."""
+        end, window_s = here.t, WINDOW_EVENTS / max(1.0, events_per_s)
+        while True:
+            begin = max(0.0, end - window_s)
+            try:
+                hits = [step for step, hit in self._steps(begin, end) if hit and step.events <= here.events]
+            except _OutOfTime:
+                return Outcome(None, end, cut_short=True)
+            if hits or begin == 0.0:
+                return Outcome(hits[-1] if hits else None, begin)
+            end, window_s = begin, 2 * window_s
+
+    def _steps(self, begin: float, end: float) -> Iterator[tuple[Position, bool]]:
+        """Each step from `begin` to `end`, both included, and whether it is a hit."""
+        before = nextafter(begin, -inf)
+        run = self.start(before)
+        while run.now < before and not run.advance(before, SLICE_EVENTS):
+            self._check_time()
+        run.leave_compiled(judged=False)
+        watch = _Watch(run, self.files, self.target)
+        with unfused(watch.sim):
+            while _next_time(run) <= end:
+                self._check_time()
+                watch.is_hit = False
+                run.step_event()
+                if run.now <= end:
+                    yield Position(run.now, run.events), watch.is_hit
+
+    def _check_time(self) -> None:
+        if self.is_over():
+            raise _OutOfTime
+
+
+def _next_time(run: Run) -> float:
+    times = run.simulation.sim.next_time(), run.schedule.due, run.simulation.next_release
+    return min((t for t in times if t is not None), default=inf)
+
+
+class _Watch:
+    """Wraps the rules of a run, and sets `is_hit` when a rule reaches the target."""
+
+    def __init__(self, run: Run, files: Files, target: Target) -> None:
+        self.is_hit = False
+        self.sim = sim = run.simulation.interpreted().sim
+        self._run, self._files, self._node = run, files, target.node
+        self._lines = {
+            file: set(whole_statements(files.texts[file], lines)) for file, lines in target.lines.items()
+        }
+        self._kinds = [k for k, message in enumerate(run.protocol.messages) if message.name == target.sends]
+        sim.timers[:] = map(self._watched, sim.timers)
+        sim.handlers[:] = map(self._watched, sim.handlers)
+        sim.fused.update(dict.fromkeys(sim.handlers))
+
+    def _sent(self) -> int:
+        return sum(self.sim.counts[kind] for kind in self._kinds)
+
+    def _watched(self, rule: Callable[..., None]) -> Callable[..., None]:
+        def call(st: Any, net: Any, v: int, *received: Any) -> None:
+            if self._node is not None and self._run.network.ids[v] != self._node:
+                rule(st, net, v, *received)
+                return
+            sent = self._sent()
+            with recorded(self._files.of_frame) as ran:
+                rule(st, net, v, *received)
+            self.is_hit |= self._sent() > sent or any(
+                file in ran and (not lines or not lines.isdisjoint(ran[file]))
+                for file, lines in self._lines.items()
+            )
+
+        return call

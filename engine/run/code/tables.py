@@ -1,0 +1,102 @@
+"""A node's variables as tables, with the entries that a rule has changed.
+
+Variables of one layer that have the same axes share a table: a column for each variable, and a row for each index.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from typing import Any
+
+from engine.core.declare import Field, fields
+from engine.run.code import words
+from engine.run.code.variables import Change
+from engine.run.simulation import Simulation
+
+MOST_ROWS = 12
+Indices = tuple[int, ...]
+HEADINGS = {"pos": "own position k", "near": "position of the neighbour"}
+
+
+def tables(simulation: Simulation, v: int, changes: Sequence[Change]) -> list[dict[str, Any]]:
+    """The tables of node v as plain data: those with a change first, then the layers from the top down."""
+    found = []
+    for layer in reversed(simulation.spec.layers):
+        groups: defaultdict[tuple[str, ...], list[Field]] = defaultdict(list)
+        for field in fields(layer.state):
+            groups[tuple(axis for axis in field.axes if axis != "1")].append(field)
+        own = [change for change in changes if change.key == layer.key]
+        for axes, group in groups.items():
+            table = _table(simulation, v, layer.key, axes, group, own)
+            if table["rows"]:
+                found.append({"title": layer.title, **table})
+    return sorted(found, key=lambda t: all(cell["old"] is None for row in t["rows"] for cell in row["cells"]))
+
+
+def _table(
+    simulation: Simulation, v: int, key: str, axes: tuple[str, ...], group: list[Field], changes: list[Change]
+) -> dict[str, Any]:
+    state = getattr(simulation.sim.st, key)
+    values = {field.name: getattr(state, field.name)[v] for field in group}
+    group = [field for field in group if not field.axes or values[field.name] != []]
+    old = {(c.field.name, _row_of(c.field, c.indices)): c.old for c in changes if c.field in group}
+    entries = (
+        _row_of(field, at)
+        for field in group[:1]
+        for at in _indices(simulation, v, field.axes, values[field.name])
+    )
+    changed = (at for _, at in old if len(at) == len(axes))
+    rows = list(dict.fromkeys([*islice(changed, MOST_ROWS), *islice(entries, MOST_ROWS + 1)]))
+
+    def cell(field: Field, at: Indices) -> dict[str, str | None]:
+        was = words.entry(simulation, v, field, old[field.name, at]) if (field.name, at) in old else None
+        return {"value": words.entry(simulation, v, field, _read(field, values[field.name], at)), "old": was}
+
+    return {
+        "index": ", ".join(
+            HEADINGS.get(axis, axis if axis in ("slot", "channel", "node") else "entry") for axis in axes
+        ),
+        "columns": [{"name": field.name, "label": field.kind.label} for field in group],
+        "rows": [
+            {
+                "label": ", ".join(
+                    words.index(simulation, v, axis, k) for axis, k in zip(axes, at, strict=True)
+                ),
+                "cells": [cell(field, at) for field in group],
+            }
+            for at in sorted(rows[:MOST_ROWS])
+        ],
+        "has_more": len(rows) > MOST_ROWS,
+    }
+
+
+def _row_of(field: Field, indices: Indices) -> Indices:
+    """An axis of length 1 needs no rows."""
+    return tuple(k for axis, k in zip(field.axes, indices, strict=False) if axis != "1")
+
+
+def _indices(simulation: Simulation, v: int, axes: tuple[str, ...], value: Any) -> Iterator[Indices]:
+    """The indices of a variable's entries, without channels that the run does not use."""
+    if not axes:
+        yield ()
+        return
+    size = len(value) if hasattr(value, "__len__") else 0
+    if axes[0] == "channel" and not simulation.spec.by_content:
+        size = min(size, max(1, len(simulation.topics.names)))
+    for k in range(size):
+        yield from ((k, *rest) for rest in _indices(simulation, v, axes[1:], _entry(value, k)))
+
+
+def _read(field: Field, value: Any, row: Indices) -> Any:
+    indices = iter(row)
+    for axis in field.axes:
+        value = _entry(value, 0 if axis == "1" else next(indices))
+    return value
+
+
+def _entry(value: Any, k: int) -> Any:
+    """A plug-in may have replaced a row with any value."""
+    try:
+        return value[k]
+    except (LookupError, TypeError):
+        return None

@@ -1,0 +1,24 @@
+"""What should happen in a scenario. The checker writes this into its counterexamples."""
+
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from engine.documents.field_types import NodeId, Part, Time, WholeNumber
+
+Expected = Literal["delivery", "judged-delivery", "no-delivery", "correct", "locality", "no-error"]
+
+
+class Expectation(Part):
+    """What a correct protocol does in this scenario. It does not affect the run."""
+
+    what: Expected = Field(
+        description="`delivery`: the publication arrives exactly once; `judged-delivery`: it arrives if the judges call "
+        "every layer correct; `no-delivery`: only subscribers get it; `correct`: every layer is correct; `locality`: "
+        "rules use only their own node's state; `no-error`: no rule fails, and there is no message storm"
+    )
+    by_s: Time = Field(description="the virtual time by which the outcome is known")
+    node: NodeId | None = Field(default=None, description="the receiver's id; default: every receiver")
+    publication: Annotated[int, WholeNumber(1, 10**9)] | None = Field(
+        default=None, description="its number, counted from 1 in order of time; default: every publication"
+    )

@@ -1,0 +1,92 @@
+"""The message `find`, and the verdict on a counterexample, as a client uses them."""
+
+import pytest
+
+from backend.live import find as finding
+from tests.backend.http.test_source import latest
+from tests.backend.live.test_past import play_to
+from tests.backend.support import kind
+from tests.engine.run.test_code import FLOODING, LINE
+from tests.engine.run.test_code_search import line_of
+
+
+def find(viewer, **fields):
+    viewer.send(type="find", ref=1, **fields)
+    return viewer.until(lambda m: kind(m) in ("done", "error") and m["ref"] == 1)
+
+
+def at(server, id):
+    trace = latest(server, id)
+    return round(trace["t"], 6), [call["node"] for call in trace["calls"]]
+
+
+@pytest.mark.hosts("local", "processes")
+def test_find_moves_through_the_past_and_the_present_without_changing_the_run(server):
+    session, plain = (server.create({"scenario": LINE, "play": False}) for _ in range(2))
+    deliver = {FLOODING: [line_of("net.deliver(")]}
+    with server.viewer(session) as viewer, server.viewer(plain) as other:
+        for fields, expected in [
+            ({"sends": "PUB"}, (10, ["0"])),
+            ({"sends": "PUB"}, (10.001, ["1"])),
+            ({"sends": "PUB", "back": True}, (10, ["0"])),
+            ({"lines": deliver}, (10.002, ["2"])),
+            ({"lines": {FLOODING: []}, "back": True}, (10.002, ["0"])),
+            ({"lines": {FLOODING: []}}, (10.002, ["2"])),
+            ({"sends": "PUB", "node": "1", "from_s": 0}, (10.001, ["1"])),
+        ]:
+            assert kind(find(viewer, **fields)) == "done"
+            assert at(server, session["id"]) == expected
+        refused = find(viewer, lines=deliver, node="0")
+        assert "no event matches between 10.0 s and 310.0 s" in refused["message"]
+        assert at(server, session["id"]) == (10.001, ["1"])
+        viewer.send(type="seek", t=None)
+        assert play_to(viewer, 12)["digest"] == play_to(other, 12)["digest"]
+        assert kind(find(viewer, lines=deliver, back=True)) == "done"
+        assert at(server, session["id"]) == (10.002, ["2"])
+
+
+def test_find_in_a_compared_run(server):
+    session = server.create(
+        {"scenario": {**LINE, "compare": [{"protocol": {"name": "psvr"}}]}, "play": False}
+    )
+    with server.viewer(session) as viewer:
+        assert kind(find(viewer, sends="SUB", run=1)) == "done"
+        calls = latest(server, f"{session['id']}.1")["calls"]
+        assert [output["message"]["name"] for call in calls for output in call["outputs"]] == ["SUB"]
+
+
+@pytest.mark.hosts("local")
+def test_find_refuses_what_it_cannot_answer(server, monkeypatch):
+    with server.viewer(server.create({"scenario": LINE, "play": False})) as viewer:
+        for fields, path in [
+            ({}, "find.lines"),
+            ({"lines": {"../settings.py": []}}, "find.lines"),
+            ({"sends": "NOTHING"}, "find.sends"),
+            ({"sends": "PUB", "node": "z"}, "find.node"),
+            ({"sends": "PUB", "run": 1}, "find.run"),
+            ({"sends": "PUB", "back": True}, "find"),
+        ]:
+            assert find(viewer, **fields)["path"] == path
+        monkeypatch.setattr(finding, "CPU_S", -1.0)
+        assert "time limit" in find(viewer, sends="PUB")["message"]
+
+
+@pytest.mark.hosts("local", "processes")
+def test_the_verdict_is_about_the_scenario_without_the_owners_commands(server):
+    def verdict(scenario, *commands):
+        session = server.create({"scenario": scenario, "play": False})
+        with server.viewer(session) as viewer:
+            for command in commands:
+                viewer.command(1, **command)
+        return server.http.get(f"/api/sessions/{session['id']}/verdict").raise_for_status().json()["verdict"]
+
+    expect = {"what": "delivery", "by_s": 11, "node": "2", "publication": 1}
+    assert verdict(LINE) is None
+    assert not verdict(LINE | {"expect": expect}, {"do": "fail-node", "node": "1"})["fails"]
+    assert verdict(LINE | {"expect": expect | {"node": "1"}}) == {
+        "fails": True,
+        "t": 11,
+        "node": "1",
+        "should": "Node 1 should get what 0 publishes at 10 s exactly once.",
+        "happened": "Node 1 has not received it by 11 s.",
+    }

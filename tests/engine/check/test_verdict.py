@@ -1,0 +1,91 @@
+"""A counterexample blames the code that fails in it, and no other code."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from engine.check.case import Case
+from engine.check.counterexample import Counterexample
+from engine.check.failure import EXPECTED, Failure, Kind
+from engine.check.search import Checker
+from engine.check.verdict import expectation_of, verdict
+from engine.scenario.scenario import load_scenario
+from engine.scenario.share_link import decode
+
+DELIVER = "net.deliver(v, m.channel, m.publication)"
+EVENTS = (
+    {"t": 0, "do": "subscribe", "node": "C", "channel": "a"},
+    {"t": 130, "do": "publish", "node": "A", "channel": "a"},
+)
+CASE = Case(1, ("A", "B", "C"), (("A", "B"), ("B", "C")), events=EVENTS, guarded=True)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "kind", "node", "words"),
+    [
+        (DELIVER, "pass", Kind.MISSED, "C", "C has not received it"),
+        (DELIVER, f"{DELIVER}; {DELIVER}", Kind.TWICE, "C", "second copy at 130.02 s"),
+        (DELIVER, "net.deliver(v, 0, 9999)", Kind.MISSED, "C", "C has not received it"),
+        (DELIVER, f"{DELIVER}; net.deliver(v, 0, 9999)", Kind.UNWANTED, "C", "that nobody made"),
+        ("st.flood.wants[v] >> m.channel & 1", "v > 0", Kind.UNWANTED, "B", "B gets it at 130.01 s"),
+        (DELIVER, "1 // 0", Kind.RAISES, "C", "ZeroDivisionError"),
+        (DELIVER, f"{DELIVER}; max(st.flood.wants)", Kind.NOT_LOCAL, "C", "st.flood.wants"),
+    ],
+)
+def test_the_mutant_is_blamed_and_the_original_is_not(old, new, kind, node, words, mutate, monkeypatch):
+    mutate("flooding", old, new)
+    failure, _ = Checker("flooding").examine(CASE)
+    assert failure.kind is kind
+    scenario = decode(Counterexample({"name": "flooding"}, CASE, failure).link()).scenario
+    as_released = scenario.model_copy(update={"expect": None})
+    renamed = scenario.model_copy(update={"name": ""})
+    for found in map(verdict, (renamed, as_released)):
+        assert (found.fails, found.node) == (True, node)
+        assert words in found.happened
+        assert 130 <= found.t <= failure.end_s
+    monkeypatch.undo()
+    assert [verdict(one).fails for one in (renamed, as_released)] == [False, False]
+
+
+def expecting(what, by_s, protocol, events=()):
+    document = Case(1, CASE.routers, CASE.links, events=events).document(protocol, by_s)
+    return load_scenario(document | {"expect": {"what": what, "by_s": by_s}})
+
+
+def test_a_wrong_layer_is_named_with_a_node():
+    early, late = (verdict(expecting("correct", t, {"name": "psvr"})) for t in (1, 40))
+    assert (early.fails, early.node in CASE.routers, late.fails) == (True, True, False)
+    assert "Neighbourhood is still wrong at node" in early.happened
+
+
+def test_a_miss_is_no_misjudgement_while_a_layer_is_called_wrong():
+    events = (EVENTS[0], {**EVENTS[1], "t": 0.5})
+    found = [
+        verdict(expecting(what, 3, {"name": "psvr"}, events)) for what in ("delivery", "judged-delivery")
+    ]
+    assert [one.fails for one in found] == [True, False]
+
+
+def test_a_storm_is_blamed(mutate):
+    mutate("flooding", "if is_known(", "if net.broadcast(v, m) or is_known(")
+    triangle = Case(1, CASE.routers, (*CASE.links, ("A", "C")), events=EVENTS)
+    failure, _ = Checker("flooding").examine(triangle)
+    found = verdict(load_scenario(Counterexample({"name": "flooding"}, triangle, failure).document()))
+    assert (failure.kind, found.fails, found.node in CASE.routers) == (Kind.STORM, True, True)
+    assert found.should == "The messages should die down."
+
+
+@pytest.mark.parametrize("kind", Kind)
+def test_every_kind_of_failure_has_an_expectation(kind):
+    document = Counterexample({"name": "flooding"}, CASE, Failure(kind, "", 1.0, 2.0)).document()
+    assert load_scenario(document).expect.what == EXPECTED[kind]
+
+
+def test_a_released_counterexample_keeps_its_meaning_and_other_scenarios_expect_nothing():
+    report = json.loads(
+        (Path(__file__).parents[2] / "released/2.1.0/check-report-failed.json").read_text("utf-8")
+    )
+    scenario = decode(report["failure"]["link"]).scenario
+    assert expectation_of(scenario).what == "delivery"
+    assert verdict(scenario.model_copy(update={"name": "Counterexample: of my own"})) is None

@@ -1,0 +1,97 @@
+"""The search for breakpoints, compared with a trace of every single step."""
+
+import pytest
+
+from engine.run.code.files import Files
+from engine.run.code.search import Position, Search, Target
+from engine.run.run import Run
+from tests.engine.run.test_code import FLOODING, LINE, ROOT, next_call, played, traced
+
+SHORT = LINE | {
+    "events": [
+        {"t": 0, "do": "subscribe", "node": "2", "channel": "news"},
+        {"t": 4, "do": "publish", "node": "0", "channel": "news"},
+        {"t": 4, "do": "publish", "node": "1", "channel": "news"},
+    ]
+}
+END_S = 5.0
+HOOD = "engine/layers/neighbourhood.py"
+
+
+def line_of(words):
+    return next(
+        k for k, line in enumerate((ROOT / FLOODING).read_text("utf-8").split("\n"), 1) if words in line
+    )
+
+
+@pytest.fixture(scope="module")
+def steps():
+    run, found = Run(played(SHORT, 0).scenario, judged=False), []
+    while run.step_event() and run.now <= END_S:
+        found.append((Position(run.now, run.events), traced(run)["calls"]))
+    return found
+
+
+def search(target, is_over=lambda: False):
+    run = played(SHORT, 0)
+    return Search(lambda _: Run(run.scenario, judged=False), Files(run.protocol), target, is_over)
+
+
+def matches(call, target):
+    ran = {(one["file"], line) for one in call["lines"] for line in one["lines"]}
+    return target.node in (None, call["node"]) and (
+        any(file in target.lines and line in (target.lines[file] or [line]) for file, line in ran)
+        or any(output["message"]["name"] == target.sends for output in call["outputs"])
+    )
+
+
+@pytest.mark.parametrize(
+    "target",
+    [
+        Target({FLOODING: []}),
+        Target({HOOD: []}, node="2"),
+        Target({FLOODING: [line_of("net.deliver(")]}),
+        Target({}, sends="PUB"),
+        Target({}, sends="PUB", node="1"),
+    ],
+)
+def test_both_directions_visit_exactly_the_steps_that_match(steps, target):
+    expected = [at for at, calls in steps if any(matches(call, target) for call in calls)]
+    assert 0 < len(expected) < len(steps)
+    forward, here = [], Position(0.0, 0)
+    while here := search(target).forwards(here, END_S).hit:
+        forward.append(here)
+    assert forward == expected
+    backward, here = [], steps[-1][0]
+    while hit := search(target).backwards(here, events_per_s=2000).hit:
+        backward.append(hit)
+        here = Position(hit.t, hit.events - 1)
+    assert backward == expected[::-1]
+
+
+def test_a_search_without_a_hit_says_how_far_it_looked():
+    never = Target({FLOODING: [line_of("net.deliver(")]}, node="0")
+    assert search(never).forwards(Position(0.0, 0), 9.0) == (None, 9.0, False)
+    assert search(never).backwards(Position(9.0, 999), 100) == (None, 0.0, False)
+    calls = iter(range(1000))
+    hit, reached, cut_short = search(never, lambda: next(calls) > 10).forwards(Position(0.0, 0), 1e6)
+    assert (hit, cut_short) == (None, True)
+    assert 0 < reached < 9
+
+
+def test_a_call_names_its_slot_and_marks_its_changes_in_the_tables():
+    run = played(LINE, 9.9999)
+    next_call(run)
+    call = next_call(run)
+    assert (call["node"], call["slot"], call["neighbours"]) == ("1", 0, ["0", "2"])
+    marked = [
+        (column["name"], cell["old"], cell["value"])
+        for table in call["tables"]
+        for row in table["rows"]
+        for column, cell in zip(table["columns"], row["cells"], strict=True)
+        if cell["old"] is not None
+    ]
+    assert ("next", "0", "1") in marked
+    assert len(marked) == len(call["changes"])
+    (by_slot,) = (table for table in call["tables"] if table["index"] == "slot")
+    assert [row["label"] for row in by_slot["rows"]] == ["0 (0)", "1 (2)"]
