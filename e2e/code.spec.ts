@@ -81,6 +81,7 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
 
   await view.getByLabel('File').selectOption('engine/layers/neighbourhood.py')
   await expect(view.getByRole('textbox', { name: 'engine/layers/neighbourhood.py' })).toBeVisible()
+  await view.getByLabel('File').selectOption('engine/protocols/flooding.py')
   await view.getByRole('textbox').focus()
 
   // The middle node does not subscribe, and has not seen the publication.
@@ -93,12 +94,18 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await expect(view.getByTestId('sent')).toContainText(/PUB to all neighbours .*hops = 2/)
   const next = view.getByTestId('changed').filter({ hasText: 'st.flood.next[v]' })
   await expect(next).toContainText(/from 0\s+→\s+to 1/)
+  await expect(
+    view
+      .getByTestId('changed-cell')
+      .filter({ hasText: /from 0\s+→\s+1$/ })
+      .first(),
+  ).toBeVisible()
   await expect(page.locator('i', { hasText: /^m$/ })).toHaveCount(0)
   await checkInBothThemes(page, 'the Code view')
 
   await page.keyboard.press('.')
   await expect(view.getByTestId('step').getByRole('status')).toHaveText(/^Node (?!<i>m<\/i> got PUB from a)/)
-  await view.getByRole('button', { name: 'One event back' }).click()
+  await view.getByRole('button', { name: 'Step back' }).click()
   await expect(view.getByTestId('step').getByRole('status')).toHaveText(`Node ${MIDDLE} got PUB from a.`)
   await expect(next).toHaveCount(1)
 
@@ -138,6 +145,8 @@ test('the code is that of the compared run that is inspected @slow', async ({ pa
   await expect(view.getByLabel('File')).toHaveValue('engine/protocols/flooding.py')
   await view.getByRole('group', { name: 'In which run' }).getByRole('button').last().click()
   await expect(view.getByLabel('File').getByRole('option').first()).toHaveText(/^psvr\.py/)
+  await expect(view.getByRole('textbox')).toContainText('def route(')
+  await view.locator('.cm-scroller').evaluate((element) => (element.scrollTop = 0))
   await expect(view.getByRole('textbox')).toContainText('PSVR: self-stabilising publish/subscribe')
 })
 

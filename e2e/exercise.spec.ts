@@ -27,7 +27,12 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await expect(check).toContainText(/In the network .–., .–.: .* does not get what . publishes on . at 8 s\./)
   await check.getByRole('button', { name: 'Open the smallest failing run' }).click()
   await expect(page).toHaveTitle(/Counterexample: missed/)
-  await expect(page.getByTestId('stopwatch')).toContainText(/Counterexample.*missed/)
+  await expect(page.getByTestId('verdict')).toContainText(
+    /Node . should get what . publishes at 8 s exactly once\.\s+Node . has not received it/,
+  )
+  await expect(page.getByTestId('failing-node')).toBeVisible()
+  await expect(page.getByTestId('stopwatch')).toContainText('Delivery missed')
+  await page.getByTestId('verdict').getByRole('button', { name: 'Dismiss' }).click()
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(stage).toContainText(/reached \d of \d/, { timeout: START_MS })

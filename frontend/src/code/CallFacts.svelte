@@ -4,25 +4,45 @@
   import type { RuleCall } from '../wire/messages.gen'
   import { fieldsText, outputText } from './calls'
   import { reading } from './reading.svelte'
+  import StateTables from './StateTables.svelte'
   import { baseName, byRule, linesText, rulesOf } from './rules'
 
-  let { call, name }: { call: RuleCall | undefined; name: (id: string) => string } = $props()
+  let { call, name }: { call: RuleCall; name: (id: string) => string } = $props()
 
   const ran = $derived(
-    (call?.lines ?? []).flatMap(({ file, lines }) => {
+    call.lines.flatMap(({ file, lines }) => {
       const text = reading.files.find((one) => one.file === file)?.text ?? ''
       return byRule(rulesOf(text), lines).map((rule) => ({ file, name: rule.name, lines: rule.lines }))
     }),
   )
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
-<div class="facts scroll" tabindex="0" role="group" aria-label="What the event did">
-  {#if call}
+<div class="facts">
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+  <div class="event scroll" tabindex="0" role="group" aria-label="What the event did">
     <dl>
       {#if call.message?.fields.length}
         <dt>Received</dt>
-        <dd data-testid="got">{call.message.name} <code>{fieldsText(call.message)}</code></dd>
+        <dd data-testid="got">{call.message.name} <code class="fields">{fieldsText(call.message)}</code></dd>
+      {/if}
+      <dt><code>v</code></dt>
+      <dd>node {name(call.node)}</dd>
+      {#if call.neighbours.length}
+        <dt><code>j</code></dt>
+        <dd data-testid="slots">
+          {#if call.slot === null}a neighbour's slot:
+          {:else}<b>{call.slot}, the slot of neighbour {name(call.neighbours[call.slot] ?? '')}.</b> All slots:{/if}
+          <span class="mute">{call.neighbours.map((id, j) => `${j} is ${name(id)}`).join(', ')}</span>
+        </dd>
+      {/if}
+      {#if call.outputs.length}
+        <dt>Sent</dt>
+        {#each call.outputs as output, k (k)}
+          <dd data-testid="sent">
+            {outputText(output, name)} <code class="fields">{fieldsText(output.message)}</code>
+          </dd>
+        {/each}
+        {#if call.more_outputs}<dd class="mute">and {call.more_outputs} more</dd>{/if}
       {/if}
       <dt>Changed</dt>
       {#each call.changes as change, k (k)}
@@ -37,13 +57,6 @@
         <dd class="mute">nothing</dd>
       {/each}
       {#if call.more_changes}<dd class="mute">and {call.more_changes} more</dd>{/if}
-      {#if call.outputs.length}
-        <dt>Sent</dt>
-        {#each call.outputs as output, k (k)}
-          <dd data-testid="sent">{outputText(output, name)} <code>{fieldsText(output.message)}</code></dd>
-        {/each}
-        {#if call.more_outputs}<dd class="mute">and {call.more_outputs} more</dd>{/if}
-      {/if}
       {#if ran.length}
         <dt>Ran</dt>
         <dd class="ran">
@@ -61,19 +74,30 @@
         </dd>
       {/if}
     </dl>
-  {/if}
+  </div>
+  {#if call.tables.length}{#key call}<StateTables tables={call.tables} node={name(call.node)} />{/key}{/if}
 </div>
 
 <style>
   /* One height for all events: the code above does not jump. */
   .facts {
-    position: relative;
-    flex: 0 1 9.6em;
+    flex: 0 1 clamp(9.6em, 22dvh, 17em);
+    display: flex;
     min-height: 0;
-    padding: 6px 12px;
     font-size: var(--code-size);
     background: var(--paper);
     border-bottom: 1px solid var(--line);
+  }
+  .facts > :global(*) {
+    flex: 1;
+    min-width: 0;
+  }
+  .facts > :global(.tables) {
+    border-left: 1px solid var(--line);
+  }
+  .event {
+    position: relative;
+    padding: 6px 12px;
     outline-offset: -2px;
   }
   dl {
@@ -94,6 +118,10 @@
   .link {
     font-family: var(--mono);
     font-variant-ligatures: none;
+  }
+  .fields {
+    margin-left: 4px;
+    color: var(--ink-2);
   }
   .old {
     margin-left: 6px;

@@ -6,20 +6,34 @@
   import Icon from '../ui/Icon.svelte'
   import Reader from './Reader.svelte'
   import { reading } from './reading.svelte'
-  import { baseName, rulesOf } from './rules'
+  import { comparison } from '../state/comparison.svelte'
+  import { sentByLine } from './calls'
+  import { startLine } from './outline'
+  import RuleChoice from './RuleChoice.svelte'
+  import { baseName } from './rules'
+  import { stepping } from './stepping.svelte'
 
   /** `buttons` end the row above the text. They get the line that was turned to in the protocol's own file, or 0. */
   let { buttons }: { buttons: Snippet<[line: number]> } = $props()
 
-  let place = $state.raw({ file: '', line: 1 })
+  let chosen = $state.raw({ file: '', line: 1 })
   const { files, source, marks } = $derived(reading)
+  const place = $derived(files.some(({ file }) => file === chosen.file) ? chosen : (reading.start ?? chosen))
   const shown = $derived(files.find(({ file }) => file === place.file) ?? files[0])
-  const rules = $derived(rulesOf(shown?.text ?? ''))
   const TOP = { line: 1 }
 
   function turnTo(file: string, line: number): void {
-    if (files.some((one) => one.file === file)) place = { file, line }
+    if (files.some((one) => one.file === file)) chosen = { file, line }
   }
+
+  function open(file: string): void {
+    const text = files.find((one) => one.file === file)?.text ?? ''
+    turnTo(file, startLine(text, reading.start?.function))
+  }
+
+  $effect(() => {
+    stepping.openFile = shown?.file ?? ''
+  })
 
   const loaded = $derived(files.length > 0)
   $effect(() => {
@@ -36,24 +50,14 @@
   {#if shown}
     <label class="quiet file">
       <span class="aloud">File</span>
-      <select value={shown.file} onchange={(e) => (place = { file: e.currentTarget.value, line: 1 })}>
+      <select value={shown.file} onchange={(e) => open(e.currentTarget.value)}>
         {#each files as { file, layers }, k (k)}
           <option value={file}>{baseName(file)}{layers.length ? `: ${layers.join(', ')}` : ''}</option>
         {/each}
       </select>
       <Icon name="chevron" small />
     </label>
-    <label class="quiet rule">
-      <span class="aloud">Go to a rule</span>
-      <select
-        onchange={(e) => (place = { file: shown.file, line: Number(e.currentTarget.value) })}
-        value={shown.file === place.file && rules.some(({ line }) => line === place.line) ? place.line : 1}
-      >
-        <option value={1}>Go to a rule</option>
-        {#each rules as { name, line } (line)}<option value={line}>{name}</option>{/each}
-      </select>
-      <Icon name="chevron" small />
-    </label>
+    <RuleChoice text={shown.text} onchoose={(line) => (chosen = { file: shown.file, line })} />
   {/if}
   <span class="grow"></span>
   {@render buttons(shown === files[0] && place.line > 1 ? place.line : 0)}
@@ -64,6 +68,7 @@
     file={shown.file}
     text={shown.text}
     marked={marks.find(({ file }) => file === shown.file)?.lines ?? []}
+    sent={sentByLine(reading.call, shown.file, (id) => comparison.inspected.name(id))}
     place={shown.file === place.file ? place : TOP}
   />
 {:else if typeof source === 'string'}
@@ -96,11 +101,6 @@
   .file {
     font-weight: 600;
     max-width: 300px;
-  }
-  .rule {
-    flex: none;
-    max-width: min(200px, 32%);
-    color: var(--ink-2);
   }
   .note {
     padding: 8px 16px;

@@ -1,4 +1,4 @@
-<!-- Buttons to step by event, and what the event did at its node. -->
+<!-- The debugger's buttons, and what the event did at its node. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -11,18 +11,21 @@
   import { callText } from './calls'
   import { trial } from './edit/trial.svelte'
   import { reading } from './reading.svelte'
+  import StepButtons from './StepButtons.svelte'
+  import { stepping } from './stepping.svelte'
 
   const { call, calls, trace, pointed } = $derived(reading)
   const name = (id: string): string => comparison.inspected.name(id)
-  const disabled = $derived(!run.live || run.state === null)
   const more = $derived(typeof trace === 'object' ? (trace?.more_calls ?? 0) : 0)
 
   const sentence = $derived.by(() => {
+    if (stepping.message) return stepping.message
     if (pointed) return pointed.caption
     if (call) return callText(call, name)
     if (typeof trace === 'string' && run.edited && trial.mistake?.line)
       return `The run stopped at an error in line ${trial.mistake.line}.`
     if (typeof trace === 'string') return `The lines that ran cannot be shown: ${trace}.`
+    if (stepping.busy) return 'Searching…'
     if (trace) return 'No rule ran at this moment.'
     if (!run.state?.playing) return ''
     return session.owner ? 'Step to see which lines run.' : 'Lines are marked when the presenter steps.'
@@ -38,27 +41,9 @@
 </script>
 
 <div class="steps" data-testid="step">
+  {#if session.owner && ui.why === null}<StepButtons />{/if}
   <div class="line">
-    {#if session.owner && ui.why === null}
-      <button
-        class="outline back"
-        aria-label="One event back"
-        title="One event back (Shift .)"
-        {disabled}
-        onclick={() => session.step('event', true)}
-      >
-        <Icon name="chevron" />
-      </button>
-      <button
-        class="outline on"
-        title="One event forward (.)"
-        disabled={disabled || run.state?.ended}
-        onclick={() => session.step('event')}
-      >
-        Step<Icon name="chevron" />
-      </button>
-    {/if}
-    <p class={[call && 'called']} role="status">{sentence}</p>
+    <p class={[call && 'called', stepping.message && 'nothing']} role="status">{sentence}</p>
     {#if call && calls.length > 1}
       <label class="quiet">
         <span class="aloud">Event of this moment</span>
@@ -72,10 +57,7 @@
       </label>
     {/if}
   </div>
-  {#if !pointed && run.state && !run.state.playing && (call || !ui.source?.editing)}<CallFacts
-      {call}
-      {name}
-    />{/if}
+  {#if !pointed && run.state && !run.state.playing && call}<CallFacts {call} {name} />{/if}
 </div>
 
 <style>
@@ -92,27 +74,12 @@
     display: flex;
     align-items: center;
     gap: 6px;
-    min-height: 44px;
-    padding: 4px 8px 4px 12px;
-  }
-  button {
-    flex: none;
-    padding: 0 8px;
-  }
-  .on {
-    gap: 2px;
-    padding-left: 12px;
-  }
-  .back :global(.ic) {
-    rotate: 90deg;
-  }
-  .on :global(.ic) {
-    rotate: -90deg;
+    min-height: 28px;
+    padding: 2px 8px 2px 12px;
   }
   p {
     flex: 1;
     min-width: 0;
-    padding-left: 4px;
     overflow-wrap: anywhere;
     color: var(--ink-2);
   }
@@ -120,8 +87,11 @@
     color: var(--ink);
     font-weight: 600;
   }
+  .nothing {
+    color: var(--wrong-ink);
+  }
   label {
-    height: 32px;
+    height: 24px;
     max-width: 28%;
   }
 </style>

@@ -24,6 +24,21 @@ export function callText({ node, cause, sender, message, rule }: RuleCall, name:
 export const fieldsText = ({ fields }: MessageValue): string =>
   fields.map(({ name, value }) => `${name} = ${value}`).join(', ')
 
+/** What the call sent from each line of a file, such as "PUB to b". */
+export function sentByLine(
+  call: RuleCall | undefined,
+  file: string | undefined,
+  name: NameOf,
+): Map<number, string> {
+  const found = new Map<number, string>()
+  for (const output of call?.outputs ?? []) {
+    const { place } = output
+    if (!place || place.file !== file) continue
+    found.set(place.line, [found.get(place.line) ?? [], outputText(output, name)].flat().join(', '))
+  }
+  return found
+}
+
 /** "PUB to b" */
 export function outputText({ how, to, message }: RuleOutput, name: NameOf): string {
   if (how === 'deliver') return 'to its application'

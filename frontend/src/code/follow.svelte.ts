@@ -1,5 +1,7 @@
 /** Shows in the editor which of its unchanged lines ran. */
 import type { EditorView } from '@codemirror/view'
+import { run } from '../run/run.svelte'
+import { sentByLine } from './calls'
 import { markLines, scrollToLine, unchangedLines } from './lineMarks'
 import { reading } from './reading.svelte'
 
@@ -12,7 +14,10 @@ export function followMarks(editor: () => EditorView | null | undefined, isCopy:
     const ran = isCopy() ? reading.marks.find(({ file }) => file === own?.file) : undefined
     const text = view.state.doc.toString()
     const lines = own && ran ? unchangedLines(own.text, text, ran.lines) : []
-    markLines(view, lines)
+    const sent = [...sentByLine(reading.call, own?.file, (id) => run.name(id))].flatMap(([at, note]) =>
+      unchangedLines(own?.text ?? '', text, [at]).map((moved) => [moved, note] as const),
+    )
+    markLines(view, lines, new Map(sent))
     // The text does not move away from somebody who types.
     if (!own || !ran || view.hasFocus) return
     const { file, line } = reading.entry ?? {}

@@ -2,6 +2,7 @@
 import { diff } from '@codemirror/merge'
 import { EditorSelection, StateEffect, StateField, Text } from '@codemirror/state'
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view'
+import { unfold } from './folding'
 import { ruleAt, rulesOf } from './rules'
 
 /** Where lines of `before` are in `after`. Those that were changed or removed are left out. */
@@ -20,18 +21,21 @@ export function unchangedLines(before: string, after: string, lines: readonly nu
   })
 }
 
-const RAN = Decoration.line({ class: 'cm-ran' })
-const setLines = StateEffect.define<readonly number[]>()
+type Notes = ReadonlyMap<number, string>
+
+const ran = (note?: string): Decoration =>
+  Decoration.line({ class: 'cm-ran', attributes: note ? { 'data-sent': note } : {} })
+const setLines = StateEffect.define<[lines: readonly number[], notes?: Notes | undefined]>()
 
 const marked = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(marks, { effects, changes, docChanged, startState, state }) {
-    const at = (lines: readonly number[]): DecorationSet =>
+    const at = (lines: readonly number[], notes?: Notes): DecorationSet =>
       Decoration.set(
-        lines.map((line) => RAN.range(state.doc.line(line).from)),
+        lines.map((line) => ran(notes?.get(line)).range(state.doc.line(line).from)),
         true,
       )
-    for (const effect of effects) if (effect.is(setLines)) return at(effect.value)
+    for (const effect of effects) if (effect.is(setLines)) return at(...effect.value)
     if (!docChanged) return marks
     const kept: number[] = []
     for (const mark = marks.iter(); mark.value; mark.next()) {
@@ -52,21 +56,40 @@ const marked = StateField.define<DecorationSet>({
     }),
     EditorView.theme({
       '.cm-line.cm-ran': { backgroundColor: 'var(--ran)', boxShadow: 'inset 3px 0 var(--pub)' },
+      '.cm-line[data-sent]::after': {
+        content: '"→ " attr(data-sent)',
+        display: 'inline-block',
+        marginLeft: '2ch',
+        padding: '0 6px',
+        textIndent: '0',
+        borderRadius: '4px',
+        background: 'var(--ink)',
+        color: 'var(--panel)',
+        fontFamily: 'var(--sans)',
+        fontWeight: '600',
+      },
     }),
   ],
 })
 
-/** Marks these lines and no others. */
-export function markLines(view: EditorView, lines: readonly number[]): void {
+function install(view: EditorView): void {
   if (!view.state.field(marked, false)) view.dispatch({ effects: StateEffect.appendConfig.of(marked) })
-  view.dispatch({ effects: setLines.of(lines) })
+}
+
+/** Marks these lines and no others. `notes`: what a line has sent. */
+export function markLines(view: EditorView, lines: readonly number[], notes?: Notes): void {
+  install(view)
+  view.dispatch({ effects: setLines.of([lines, notes]) })
 }
 
 /** Scrolls the head of a line's rule to the top, or as near to it as leaves the line in sight. */
-export function scrollToLine(view: EditorView, wanted: number): void {
+export function scrollToLine(view: EditorView, wanted: number, movesCursor = false): void {
+  install(view)
   const { doc } = view.state
   const line = Math.max(1, Math.min(doc.lines, Math.round(wanted) || 1))
   const head = ruleAt(rulesOf(doc.toString()), line)?.line ?? line
   const range = EditorSelection.range(doc.line(head).from, doc.line(line).from)
+  if (line > 1) unfold(view, range.to, range.to)
+  if (movesCursor) view.dispatch({ selection: { anchor: range.to } })
   view.dispatch({ effects: EditorView.scrollIntoView(range, { y: 'start' }) })
 }

@@ -7,6 +7,7 @@ import { comparison } from '../state/comparison.svelte'
 import { run, type Run } from '../run/run.svelte'
 import { asProblem, json, part, patiently } from '../wire/api'
 import type { FileLines, ProtocolSource, StepTrace } from '../wire/messages.gen'
+import { entryOf, soughtIn, type Sought } from './sought'
 
 /** Lines that a lesson or a hop of Why? points at, instead of those of the latest event. */
 export interface Pointed extends FileLines {
@@ -27,6 +28,8 @@ const stepOf = ({ session }: Run): Promise<StepTrace> =>
 
 class Reading {
   pointed = $state.raw<Pointed | null>(null)
+  /** What Step or Continue has looked for last. */
+  sought = $state.raw<Sought>({})
   private sources = $state.raw<Record<string, ProtocolSource | string>>({})
   private answer = $state.raw<{ moment: string; trace: StepTrace | string; call: number } | null>(null)
   private asking = $state(false)
@@ -42,6 +45,8 @@ class Reading {
   /** A string says why there is none; undefined: it is on its way. */
   readonly source = $derived(this.sources[this.track.session])
   readonly files = $derived(typeof this.source === 'object' ? this.source.files : [])
+  /** The rule that handles a publication. */
+  readonly start = $derived(typeof this.source === 'object' ? this.source.start : null)
 
   private readonly moment = $derived.by(() => {
     const moments = [momentOf(run), momentOf(comparison.inspected)]
@@ -52,13 +57,15 @@ class Reading {
   readonly calls = $derived(typeof this.trace === 'string' ? [] : (this.trace?.calls ?? []))
   readonly call = $derived(this.calls[this.answer?.call ?? 0])
   readonly marks = $derived<readonly FileLines[]>(this.pointed ? [this.pointed] : (this.call?.lines ?? []))
-  /** Where to begin reading: in the rule that the event called, not in a helper above it. */
-  readonly entry = $derived.by<{ file: string; line: number } | undefined>(() => {
-    if (this.pointed) return this.pointed
-    const { file, line = 0 } = this.call?.rule ?? { file: this.marks[0]?.file }
-    const first = this.marks.find((one) => one.file === file)?.lines.find((one) => one >= line)
-    return file && first ? { file, line: first } : undefined
-  })
+  /** Where to begin reading. */
+  readonly entry = $derived(
+    this.pointed ??
+      (this.call &&
+        entryOf(
+          this.call,
+          untrack(() => this.sought),
+        )),
+  )
 
   /** Shows another of the calls of this moment. */
   choose(call: number): void {
@@ -106,10 +113,8 @@ class Reading {
       const trace = await stepOf(shown)
       // A compared track plays all events of a moment at once. Its call at the node of the first track comes first.
       const node = shown !== run && trace.calls.length > 1 ? (await stepOf(run)).calls[0]?.node : undefined
-      const call = Math.max(
-        0,
-        trace.calls.findIndex((one) => one.node === node),
-      )
+      const sought = trace.calls.findIndex((one) => soughtIn(one, this.sought))
+      const call = Math.max(0, sought >= 0 ? sought : trace.calls.findIndex((one) => one.node === node))
       this.answer = { moment, call, trace: trace.events === events ? trace : 'the run has moved on' }
     } catch (error) {
       this.answer = { moment, call: 0, trace: asProblem(error).message }

@@ -10,6 +10,7 @@
   import { introduction } from '../state/introduction.svelte'
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { isCounterexample } from '../run/counterexample'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
@@ -57,8 +58,10 @@
         <button
           class="outline"
           onclick={() => {
+            // Once the notice is dismissed, `run` can no longer be derived from it.
+            const act = run
             notices.dismiss(notice.id)
-            run()
+            act()
           }}
         >
           {label}
@@ -73,7 +76,8 @@
 {#if !ui.placing && !notice}
   {#if introduction.chapter}<Introduction />
   {:else if sheet}{@render sheet()}
-  {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />
+  {:else if session.moment && !isCounterexample(run.scenario) && (!embedding || session.moment.question)}<SharedMoment
+    />
   {:else}
     {#if ui.lesson === null}<NobodyListens />{/if}
     {@render children()}

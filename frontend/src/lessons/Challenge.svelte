@@ -117,7 +117,7 @@
     {#if !hasEnded && !run.state?.playing}<button
         class="solid"
         disabled={!lesson.ready}
-        onclick={() => session.play()}
+        onclick={() => session.start()}
       >
         <Icon name="play" />Run it
       </button>{/if}

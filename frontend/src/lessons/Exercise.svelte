@@ -62,7 +62,7 @@
   <!-- A small screen has no time line beside a lesson. -->
   {#if media.compact && run.edited}
     {const playing = $derived(run.state?.playing)}
-    <button class="outline" onclick={() => (playing ? session.pause() : session.play())}>
+    <button class="outline" onclick={() => (playing ? session.pause() : session.start())}>
       {playing ? 'Pause' : 'Continue'}
     </button>
   {/if}

@@ -125,6 +125,8 @@ export class OpenLesson {
   /** Plays to the end of the step, at a speed at which one can follow. */
   play(): void {
     const { end } = this.step
+    // The lesson's text is about the original code, so a draft must not stand beside its run.
+    if (session.otherCode) ui.source = {}
     // The past ends where the run is, so a step that goes on beyond it continues there.
     if (run.looksBack && end > run.present + NEAR_S) session.seek(null)
     const speed = (end - (run.state?.t ?? 0)) / WATCH_S

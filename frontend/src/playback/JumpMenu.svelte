@@ -38,7 +38,7 @@
             class="item"
             onclick={() => {
               open = false
-              session.playUntil(choice.what, choice.name)
+              session.withShownCode(() => session.playUntil(choice.what, choice.name))
             }}
           >
             <span>{untilText(choice)}</span>

@@ -21,11 +21,13 @@ import type {
   RunState,
   ServerMessage,
   Show,
+  Verdict,
   Welcome,
   World as WorldMessage,
 } from '../wire/messages.gen'
 import { Socket, type Link } from '../wire/socket'
 import { Attachments } from './attachments'
+import { hasShown } from './counterexample'
 import { divideLayers } from './measures/healing'
 import { factsOf, headlineOf, type Headline } from './measures/headline'
 import { previewEvent } from './measures/history'
@@ -103,7 +105,17 @@ export class Run {
   lossesShown = $state(false)
   /** Set while the connection is missing, also during a new try. `reason` is what the server said, if anything. */
   outage = $state.raw<{ reason: string } | null>(null)
+  /** Whether the protocol fails in this counterexample; undefined: not known yet; null: it cannot be tested. */
+  verdict = $state.raw<Verdict | null>()
+  /** The user has given commands in a counterexample, so its verdict no longer applies. */
+  changed = $state(false)
 
+  /** The id of the node at which a counterexample has failed by now; null: none. */
+  readonly failedAt = $derived(
+    this.verdict?.fails && !this.changed && hasShown(this.verdict, this.state?.t ?? 0)
+      ? this.verdict.node
+      : null,
+  )
   /** It plays edited code, in the sandbox. */
   readonly edited = $derived(isEdited(this.session))
   /** The session shows a moment of the past. */
@@ -117,8 +129,8 @@ export class Run {
   readonly headline = $derived.by((): Headline | null => {
     const isCut = this.outage !== null || this.link.state === 'closed'
     const stopped = isCut ? { stopped: 'the connection is lost' } : {}
-    // A compared run shares the scenario's name, but the checker's verdict is about the main run.
-    const compared = this === run ? {} : { failure: '' }
+    // A compared run shares the scenario, but the checker's verdict is about the main run.
+    const compared = this === run && !this.changed ? {} : { failure: '' }
     return this.facts && headlineOf({ ...this.facts, ...stopped, ...compared })
   })
   /** A hidden fault has yet to be found, so nothing says which nodes are wrong. */
@@ -171,6 +183,8 @@ export class Run {
     this.selection = this.hovered = this.inspect = this.radioUse = this.outage = null
     this.channel = this.shownPublication = null
     this.shownMessages = []
+    this.verdict = undefined
+    this.changed = false
   }
 
   /** It has a socket, live or not. */

@@ -7,6 +7,7 @@ import type {
   Branches,
   ClientMessage,
   ComparedInfo,
+  Find,
   Poll,
   Problem,
   RunState,
@@ -63,6 +64,11 @@ class Session {
   poll = $state.raw<Poll | null>(null)
   /** The run was changed, so it is no longer the one of its link. */
   diverged = $state(false)
+  /**
+   * Set while the editor shows other code than the run executes. `run` starts the scenario again with that code. `load`
+   * repeats the run with it up to the moment shown, and returns false if that fails.
+   */
+  otherCode = $state.raw<{ run(): void; load(): Promise<boolean> } | null>(null)
 
   /** Called with errors that answer no command. */
   onError: (problem: Problem) => void = () => undefined
@@ -99,14 +105,28 @@ class Session {
   }
   toggle(): void {
     if (run.state?.playing) this.pause()
+    else this.start()
+  }
+  /** What every play button does: it runs the code that the user sees. */
+  start(): void {
+    if (this.otherCode) this.otherCode.run()
     else this.play()
+  }
+  /** Lets time pass by this action, with the code that the user sees. */
+  withShownCode(action: () => void): void {
+    if (this.otherCode) void this.otherCode.load().then((isLoaded) => isLoaded && action())
+    else action()
   }
   /** Plays until this happens: see docs/wire.md. `name`: of the layer, or the id of the node; `t`: the virtual time. */
   playUntil(what: Until['what'], name = '', t = 0): void {
     run.send({ type: 'until', what, name, t })
   }
   step(what: Step['what'], back = false): void {
-    run.send({ type: 'step', what, back })
+    this.withShownCode(() => run.send({ type: 'step', what, back }))
+  }
+  /** Goes to the next or previous event that executes certain lines: see docs/wire.md. */
+  find(query: Omit<Find, 'type' | 'ref'>): Promise<Outcome> {
+    return this.ask((ref) => ({ type: 'find', ref, ...query }))
   }
   /** Shows another moment to everybody; null: the present. */
   seek(t: number | null): void {

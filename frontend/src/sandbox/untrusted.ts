@@ -35,6 +35,7 @@ const BODIES: [RegExp, Model | Exclude<Shape, string>][] = [
   [/^\/sessions\/.*\/origin$/, 'Origin'],
   [/^\/sessions\/.*\/(report|scenario)$/, { map: 'unknown' }],
   [/^\/sessions\/.*\/step$/, 'StepTrace'],
+  [/^\/sessions\/.*\/verdict$/, 'VerdictAnswer'],
   [/^\/sessions\/.*\/why$/, 'Why'],
   [/^\/protocols\/.*\/check$/, { list: 'Caution' }],
   [/^\/protocols\/.*\/demos$/, 'Demos'],

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, tick } from 'svelte'
+  import { onMount, tick, untrack } from 'svelte'
   import { comparison } from '../state/comparison.svelte'
   import EmbedBar from './EmbedBar.svelte'
   import { embedding, showsPanel } from '../util/embedding'
@@ -14,6 +14,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { sweepPage } from '../state/sweepPage.svelte'
+  import { takeEditedRun } from '../state/editedRun'
   import { keepRun } from '../state/keptRun'
   import { inPage } from '../wire/connection'
   import { ui, WATCH_CODE } from '../state/openPanels.svelte'
@@ -50,6 +51,22 @@
     for (const input of ['pointermove', 'pointerdown', 'keydown'])
       addEventListener(input, preloadActions, { once: true })
     return inPage && !embedding ? keepRun(() => opening.shown) : undefined
+  })
+
+  // A reload runs no code by itself.
+  let editedRun = embedding ? null : takeEditedRun()
+  $effect(() => {
+    const kept = run.welcomed && editedRun
+    if (!kept) return
+    editedRun = null
+    const resume = async (): Promise<void> => (await import('../code/edit/trial.svelte')).trial.resume(kept)
+    if (!run.edited)
+      untrack(() =>
+        notices.showWithRun('The reload has ended the run of your code', 'This run uses the original code.', {
+          label: 'Run my code again',
+          run: () => void resume(),
+        }),
+      )
   })
 
   // Why? would cover a poll, or the reason why there is no run.

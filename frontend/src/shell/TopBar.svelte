@@ -8,6 +8,7 @@
   import { media } from '../util/media.svelte'
   import { opening } from '../state/open.svelte'
   import { showPublishedPsvr } from '../state/demos'
+  import { diversion } from '../wire/diversion.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Schema } from '../wire/schema'
@@ -119,7 +120,8 @@
       >
         {#snippet button()}
           <span class="nm">{run.protocol?.title ?? 'Protocol'}</span>
-          {#if variant && !media.narrow}<small>{variant}</small>{/if}
+          {#if run.edited && run.protocol?.name === diversion.protocols()[0]?.name}<small>your code</small>
+          {:else if variant && !media.narrow}<small>{variant}</small>{/if}
           <Icon name="chevron" small />
         {/snippet}
         {#await import('../setup/ProtocolPicker.svelte') then { default: ProtocolPicker }}

@@ -1,6 +1,7 @@
 <!-- What a presenter, a lesson or a poll marks above the picture that has the main stage. -->
 <script lang="ts">
   import type { Picture } from '../canvas/picture'
+  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { ui } from '../state/openPanels.svelte'
 
@@ -10,8 +11,9 @@
 {#if ui.presenting || session.spotlight}
   {#await import('./Spotlight.svelte') then { default: Spotlight }}<Spotlight {view} />{/await}
 {/if}
-{#if ui.pointed.length}
+{#if ui.pointed.length || run.failedAt}
   {#await import('./NodeRing.svelte') then { default: NodeRing }}
     {#each ui.pointed as id (id)}<NodeRing {id} find={(node) => view.screenOf(node)} />{/each}
+    {#if run.failedAt}<NodeRing id={run.failedAt} fails find={(node) => view.screenOf(node)} />{/if}
   {/await}
 {/if}

@@ -8,6 +8,8 @@
   import type { Snippet } from 'svelte'
   import Advice from '../guide/Advice.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { isCounterexample } from '../run/counterexample'
+  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { keepHeight } from './keepHeight'
@@ -30,6 +32,11 @@
 <div class="captions" {@attach keepHeight(layout)}>
   <Reconnecting />
   <OnDisk />
+  {#if run.welcomed && isCounterexample(run.scenario)}
+    {#await import('../guide/Counterexample.svelte') then { default: Counterexample }}
+      {#key run.session}<Counterexample />{/key}
+    {/await}
+  {/if}
   <Advice sheet={selects ? sheet : null}><div class="usual">{@render children()}</div></Advice>
 </div>
 

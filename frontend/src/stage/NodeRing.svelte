@@ -1,11 +1,15 @@
-<!-- A ring around a node that a lesson is about. -->
+<!-- A ring around a node that a lesson is about, or at which a counterexample fails. -->
 <script lang="ts">
   import { onTick } from '../state/animationLoop'
   import type { Point } from '../canvas/types'
   import { run } from '../run/run.svelte'
 
   /** `find`: where a node is in the picture, px; null: nowhere. */
-  let { id, find }: { id: string; find: (node: number) => Point | null } = $props()
+  let {
+    id,
+    find,
+    fails = false,
+  }: { id: string; fails?: boolean; find: (node: number) => Point | null } = $props()
 
   let at = $state.raw<Point | null>(null)
   $effect(() =>
@@ -17,7 +21,12 @@
   )
 </script>
 
-{#if at}<i style:translate="{at.x}px {at.y}px" data-testid="pointed" aria-hidden="true"></i>{/if}
+{#if at}<i
+    style:translate="{at.x}px {at.y}px"
+    class={{ fails }}
+    data-testid={fails ? 'failing-node' : 'pointed'}
+    aria-hidden="true"
+  ></i>{/if}
 
 <style>
   i {
@@ -29,6 +38,11 @@
     border: 3px solid var(--sub);
     border-radius: 50%;
     pointer-events: none;
+  }
+  .fails {
+    border-color: var(--wrong-ink);
+    border-style: dashed;
+    scale: 1.15;
   }
   @media (max-width: 1099px) {
     i {

@@ -64,6 +64,8 @@ function restore(loads: boolean): void {
   if (JSON.stringify(lesson) !== JSON.stringify(currentPlace().lesson))
     ui.lesson = isLesson ? { ...lesson, returns: stored !== null } : lesson
   if (place.introduction) ui.source = null
+  // Back from an edited run shows the code of the original's run, and not the draft.
+  else if (opening.edited && place.editing && !place.edited && !isLesson) ui.source = {}
   else if (!loads && place.editing !== (ui.source?.editing ?? false))
     ui.source = place.editing ? { editing: true } : null
   // As 'new', the editor shows the unfinished drawing instead of replacing it with the run's network.

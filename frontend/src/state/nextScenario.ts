@@ -1,7 +1,7 @@
 /** The scenario of the next run, derived from the run that is shown. */
 import { fits } from '../run/commands'
+import { withoutExpectation } from '../run/counterexample'
 import { lastingUntil } from '../run/lastingUntil'
-import { COUNTEREXAMPLE } from '../run/measures/headline'
 import { run } from '../run/run.svelte'
 import { withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent, Topology } from '../run/scenario'
@@ -34,8 +34,6 @@ export function withChange(
 ): Scenario | null {
   if (!run.scenario) return null
   const events: ScenarioEvent[] = keepEvents ? (run.scenario.events ?? []) : []
-  // The checker's verdict does not hold for a changed scenario.
-  const name = COUNTEREXAMPLE.test(run.scenario.name ?? '') ? { name: 'Changed counterexample' } : {}
   const kept = events.filter((event) => fits(event, protocol))
-  return lastingUntil({ ...run.scenario, ...name, ...change, events: kept }, run.present)
+  return lastingUntil({ ...withoutExpectation(run.scenario), ...change, events: kept }, run.present)
 }

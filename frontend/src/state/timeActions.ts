@@ -55,14 +55,18 @@ export const redo = (): Promise<void> => go('redo', 'Nothing was redone')
 export const fork = (): Promise<void> => go('fork', 'The run cannot continue from here')
 
 export function replaySlowly(): void {
-  session.speed(SLOW)
-  session.play()
+  session.withShownCode(() => {
+    session.speed(SLOW)
+    session.play()
+  })
 }
 
 /** Shows an earlier moment, and what followed. */
 export function replayFrom(t: number): void {
-  session.seek(t)
-  session.play()
+  session.withShownCode(() => {
+    session.seek(t)
+    session.play()
+  })
 }
 
 export const TIME_ACTIONS: readonly TimeAction[] = [

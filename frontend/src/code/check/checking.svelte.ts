@@ -1,5 +1,6 @@
 /** Checks the draft in the sandbox. The page asks for each few cases, so cancelling is asking no more. */
 import { exerciseOf, solvedExercises } from '../../state/exercises.svelte'
+import { withoutExpectation } from '../../run/counterexample'
 import { run } from '../../run/run.svelte'
 import { session } from '../../run/session.svelte'
 import { sandbox } from '../../sandbox/sandbox.svelte'
@@ -56,7 +57,7 @@ class Checking {
     this.busy = false
   }
 
-  /** Opens the smallest failing run with the code as it is now, paused just before it went wrong. */
+  /** Opens the smallest failing run with the code as it is now, and runs it to the failure. */
   async openFailure(): Promise<void> {
     const failure = this.result?.failure
     if (!failure) return
@@ -64,7 +65,7 @@ class Checking {
     await trial.play(draft.code(), ({ name }) => ({
       scenario: { ...scenario, protocol: { ...(scenario.protocol as object), name } },
       from_s,
-      play: false,
+      play: true,
     }))
   }
 }
@@ -74,7 +75,10 @@ async function load(code: ChangedCode): Promise<boolean> {
   const { scenario, protocol: before } = run
   if (run.edited && scenario && sandbox.code?.text !== code.text)
     return trial.play(code, (protocol) => ({
-      scenario: { ...under(scenario, before, protocol), compare: [] },
+      scenario: {
+        ...under(session.diverged ? withoutExpectation(scenario) : scenario, before, protocol),
+        compare: [],
+      },
       play: false,
     }))
   if (run.edited && run.state?.playing) session.pause()

@@ -7,6 +7,14 @@
   import { comparison } from '../../state/comparison.svelte'
   import { ui } from '../../state/openPanels.svelte'
   import { sandbox } from '../../sandbox/sandbox.svelte'
+  import { showBreakpoints } from '../breakpointGutter'
+  import { breakpoints, ownKey } from '../breakpoints.svelte'
+  import { foldAround, folding, unfold } from '../folding'
+  import { scrollToLine } from '../lineMarks'
+  import { startLine } from '../outline'
+  import { reading } from '../reading.svelte'
+  import { stepping } from '../stepping.svelte'
+  import { isExercise } from './origins'
   import { python } from '../codemirror'
   import { followMarks } from '../follow.svelte'
   import { draft } from './draft.svelte'
@@ -16,6 +24,7 @@
   let { showsDifference }: { showsDifference: boolean } = $props()
 
   let view = $state.raw<EditorView>()
+  const key = ownKey(draft.origin)
   const differenceSlot = new Compartment()
   const mistake = $derived(trial.code?.origin === draft.origin ? trial.mistake : null)
 
@@ -27,12 +36,16 @@
         python('Your code'),
         EditorView.contentAttributes.of({ 'aria-describedby': 'editor-keys', tabindex: '0' }),
         editing,
+        folding,
+        stepping.gutter(() => key),
         differenceSlot.of([]),
         EditorView.updateListener.of(
           (update) => update.docChanged && draft.write(update.state.doc.toString()),
         ),
       ],
     })
+    // An exercise may ask for changes to its declarations.
+    foldAround(made, untrack(() => isExercise(draft.origin)) ? 'declarations' : undefined)
     view = made
     return () => made.destroy()
   }
@@ -42,10 +55,14 @@
     const shown = view?.state.doc.toString()
     if (shown === undefined || shown === draft.text) return
     const changes = changesBetween(shown, draft.text)
-    untrack(() => view?.dispatch({ changes, annotations: isolateHistory.of('full') }))
+    untrack(() => {
+      changes.iterChangedRanges((from, to) => view && unfold(view, from, to))
+      view?.dispatch({ changes, annotations: isolateHistory.of('full') })
+    })
   })
   $effect(() => {
     if (!view) return
+    if (showsDifference) unfold(view)
     const atCursor = showsDifference
       ? []
       : [EditorView.scrollIntoView(view.state.selection.main.head, { y: 'center' })]
@@ -55,10 +72,10 @@
   })
   $effect(() => {
     const line = ui.source?.line
-    if (!view || !line || line > view.state.doc.lines) return
-    const { from } = view.state.doc.line(line)
-    view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from, { y: 'center' }) })
+    if (!view) return
+    untrack(() => showsDifference || goTo(line || startLine(draft.text, reading.start?.function)))
   })
+  $effect(() => view && showBreakpoints(view, breakpoints.linesIn(key, view.state.doc.toString())))
   followMarks(
     () => view,
     () => {
@@ -67,6 +84,10 @@
     },
   )
   $effect(goToMistake)
+
+  export function goTo(line: number): void {
+    if (view) scrollToLine(view, line, true)
+  }
 
   export function goToMistake(): void {
     if (view) showMistake(view, mistake, trial.code?.text ?? '')

@@ -4,6 +4,7 @@
   import { media } from '../../util/media.svelte'
   import { ui } from '../../state/openPanels.svelte'
   import { run } from '../../run/run.svelte'
+  import { session } from '../../run/session.svelte'
   import { sandbox } from '../../sandbox/sandbox.svelte'
   import { download } from '../../state/files'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
@@ -12,6 +13,7 @@
   import { api, asProblem } from '../../wire/api'
   import type { Protocol } from '../../wire/messages.gen'
   import Check from '../check/Check.svelte'
+  import RuleChoice from '../RuleChoice.svelte'
   import CodeField from './CodeField.svelte'
   import { draft } from './draft.svelte'
   import { sentence } from './extensions'
@@ -51,6 +53,13 @@
     else if (run.edited && !inLesson) untrack(() => trial.reopenDraft().catch(report))
   })
 
+  const isOther = $derived(canRun && run.welcomed && session.owner && !trial.runsDraft)
+  $effect(() => {
+    if (!isOther) return
+    session.otherCode = { run: () => void trial.run(), load: () => trial.catchUp() }
+    return () => (session.otherCode = null)
+  })
+
   function choose(name: string): void {
     trial.problem = null
     draft.choose(name).catch(report)
@@ -75,6 +84,8 @@
 <div class="editor" data-testid="editor" onkeydown={keepKey}>
   <div class="bar">
     <StartFrom {protocols} onchoose={choose} />
+    <RuleChoice text={draft.text} onchoose={(line) => field?.goTo(line)} />
+    <span class="grow"></span>
     <button class="chip" aria-pressed={showsDifference} onclick={() => (showsDifference = !showsDifference)}>
       Difference
     </button>
@@ -109,6 +120,12 @@
 
   <div class="notes scroll">
     {#if showsDifference && !draft.changed}<p class="help">The code is the same as the original.</p>{/if}
+    {#if isOther && !trial.busy && !mistake}
+      <p class="help" data-testid="other-code">
+        The map shows {run.edited ? 'an earlier run' : `the built-in ${run.protocol?.title}`}. Run, Play and
+        Step use this code.
+      </p>
+    {/if}
     {#if !draft.saved}
       <div role="alert">
         <Warning

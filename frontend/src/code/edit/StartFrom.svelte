@@ -39,7 +39,6 @@
   .quiet {
     max-width: 100%;
     height: 30px;
-    margin-right: auto;
     border-radius: var(--r1);
     font-weight: 600;
   }

@@ -1,10 +1,11 @@
 /** What CodeMirror needs beyond reading: keys for editing, a mistake at its line, and the difference to an original. */
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands'
-import { bracketMatching, indentOnInput } from '@codemirror/language'
+import { bracketMatching, foldKeymap, indentOnInput } from '@codemirror/language'
 import { diff, unifiedMergeView } from '@codemirror/merge'
 import { search, searchKeymap } from '@codemirror/search'
 import { ChangeSet, StateEffect, StateField, type Extension } from '@codemirror/state'
 import { Decoration, EditorView, WidgetType, keymap, type DecorationSet } from '@codemirror/view'
+import { unfold } from '../folding'
 import { capitalise } from '../../util/format'
 import type { Mistake } from '../../wire/messages.gen'
 
@@ -49,6 +50,7 @@ export function showMistake(view: EditorView, mistake: Mistake | null, text: str
   const { doc } = view.state
   const end = text.split('\n').slice(0, mistake.line).join('\n').length
   const line = doc.lineAt(changesBetween(text, doc.toString()).mapPos(end))
+  unfold(view, line.from, line.to)
   const marks = Decoration.set([
     Decoration.line({ class: 'cm-mistakeLine' }).range(line.from),
     Decoration.widget({ widget: new MistakeNote(mistake), block: true, side: 1 }).range(line.to),
@@ -106,6 +108,7 @@ export const editing: Extension = [
     ...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter'),
     ...historyKeymap,
     ...searchKeymap,
+    ...foldKeymap,
     indentWithTab,
   ]),
 ]

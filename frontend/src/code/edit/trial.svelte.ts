@@ -1,5 +1,9 @@
 /** Plays edited code in the sandbox, and keeps what it has raised and printed. */
 import { plural } from '../../util/format'
+import { whenTrue } from '../../util/whenTrue.svelte'
+import { keepEditedRun, type EditedRun } from '../../state/editedRun'
+import { ui } from '../../state/openPanels.svelte'
+import { withoutExpectation } from '../../run/counterexample'
 import { notices } from '../../state/notices.svelte'
 import { lastingUntil } from '../../run/lastingUntil'
 import { run } from '../../run/run.svelte'
@@ -29,6 +33,49 @@ class Trial {
   /** The sandbox has `code`, so its output is about that. */
   private isLoaded = false
 
+  /** Whether the run that is shown executes the code in the editor. */
+  readonly runsDraft = $derived(
+    run.edited && run.protocol?.name === sandbox.protocol?.name
+      ? sandbox.code?.text === draft.text
+      : !draft.changed && draft.origin === run.protocol?.name,
+  )
+
+  constructor() {
+    globalThis.addEventListener?.('pagehide', () => {
+      const { scenario, state } = run
+      const name = this.code?.origin === draft.origin ? draft.name : this.played?.name
+      const isEdited = run.edited && scenario?.protocol.name === sandbox.protocol?.name
+      keepEditedRun(isEdited && scenario && name ? { draft: name, scenario, t: state?.t ?? 0 } : null)
+    })
+  }
+
+  /** Repeats the edited run that a reload has ended, up to the moment that was shown. */
+  async resume({ draft: name, scenario, t }: EditedRun): Promise<void> {
+    try {
+      await draft.open(name)
+    } catch (error) {
+      return notices.showError('Your code could not be opened', asProblem(error))
+    }
+    draft.protocol = ''
+    ui.source = { editing: true }
+    await this.play(draft.code(), (protocol) => ({
+      scenario: { ...lastingUntil(scenario, t), protocol: { ...scenario.protocol, name: protocol.name } },
+      from_s: t,
+      play: false,
+    }))
+  }
+
+  /** Repeats the present run with the draft, and pauses at the moment shown. false: that has failed. */
+  async catchUp(): Promise<boolean> {
+    const selected = run.selection
+    if (!(await this.run(null, run.state?.t ?? 0))) return false
+    const id = run.session
+    await whenTrue(() => run.session !== id || run.link.state === 'closed' || (run.live && run.welcomed))
+    if (run.session !== id || !run.live) return false
+    if (selected) run.select(selected)
+    return true
+  }
+
   /** Loads code into the sandbox. null: it has a mistake, or later code has overtaken it. Raises ApiError. */
   async load(code = draft.code()): Promise<Protocol | null> {
     Object.assign(this, { code, mistake: null, printed: [], problem: null, isLoaded: false })
@@ -38,9 +85,10 @@ class Trial {
     return protocol
   }
 
-  /** Plays the present scenario with the draft; with `beside`, next to that protocol. */
-  run(beside: Protocol | null = null): Promise<boolean> {
-    const { scenario, protocol: before, present } = run
+  /** Plays the present scenario with the draft; with `beside`, next to that protocol. With `pauseAt`, it pauses there. */
+  run(beside: Protocol | null = null, pauseAt?: number): Promise<boolean> {
+    const { protocol: before, present } = run
+    const scenario = run.scenario && session.diverged ? withoutExpectation(run.scenario) : run.scenario
     if (!scenario) return Promise.resolve(false)
     const published = run.publications.map(({ t }) => t)
     const wasEdited = sandbox.protocol?.name
@@ -56,7 +104,11 @@ class Trial {
           )
       const left = (scenario.events?.length ?? 0) - (next.events?.length ?? 0)
       if (left) notices.show(`Left out: ${plural(left, 'action')} that ${protocol.title} does not support`)
-      return { scenario: { ...next }, from_s: startOf(next, published), play: true }
+      return {
+        scenario: { ...next },
+        from_s: pauseAt ?? startOf(next, published),
+        play: pauseAt === undefined,
+      }
     })
   }
 

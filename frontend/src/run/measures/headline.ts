@@ -3,7 +3,8 @@
  * marks of a comparison all show its result, so they cannot contradict each other.
  */
 import { clock, count, durationText, plural } from '../../util/format'
-import type { Outlook, Publication, RunState } from '../../wire/messages.gen'
+import type { Outlook, Publication, RunState, Verdict } from '../../wire/messages.gen'
+import { failureText } from '../counterexample'
 import { stopsOrStarts } from '../mobility'
 import type { Scenario } from '../scenario'
 import type { Glyph } from '../symbols'
@@ -31,7 +32,7 @@ export interface Facts {
   /** Missed and duplicate deliveries of the latest publication. Its sentence stays on the screen at any age. */
   missedLatest: number
   duplicates: number
-  /** The failure that the checker found in this scenario, as long as no other fact can show it; empty: none. */
+  /** When the protocol fails in this counterexample; empty: it does not, or the scenario is no counterexample. */
   failure: string
   hunting: boolean
   ended: boolean
@@ -220,9 +221,6 @@ function progress({ layers, joined, alive, parts }: Summary): string {
   return `${count(joined)} of ${plural(alive, 'node')} in ${trees}`
 }
 
-/** The name that the checker gives a scenario, with the kind of failure. */
-export const COUNTEREXAMPLE = /^Counterexample: (.+)/
-
 /** Flooding sends a publication at most twice over each link. A storm has sent it many times as often, and goes on. */
 const STORM_SENDS_PER_LINK = 20
 
@@ -232,12 +230,14 @@ interface Observed {
     'outlook' | 'replaying' | 'stopped' | 'measuring' | 'measured_at' | 'ended' | 'hunt'
   > | null
   scenario: Scenario | null
+  verdict?: Verdict | null | undefined
   publications: readonly Publication[]
   measures: { deliveryRatio: DeliveryRatio; delivery: DeliveryCounts | string }
 }
 
 /** Collects the facts from their sources. */
-export function factsOf(summary: Summary, { state, scenario, publications, measures }: Observed): Facts {
+export function factsOf(summary: Summary, observed: Observed): Facts {
+  const { state, scenario, verdict, publications, measures } = observed
   const latest = publications.at(-1)
   const most = STORM_SENDS_PER_LINK * (summary.links + summary.alive)
   return {
@@ -254,21 +254,8 @@ export function factsOf(summary: Summary, { state, scenario, publications, measu
     missed: measures.deliveryRatio.missedAt(summary.t),
     missedLatest: latest ? outcomeOf(latest).missed : 0,
     duplicates: latest?.duplicates ?? 0,
-    failure: failureOf(scenario, summary.t),
+    failure: failureText(scenario, verdict, summary.t),
     hunting: state?.hunt?.state === 'open',
     ended: state?.ended ?? false,
   }
-}
-
-/**
- * The checker names its scenarios after the failure, and ends them when the failure has shown. From then on the
- * deliveries show a miss or a duplicate themselves, so that corrected code is no longer blamed for it.
- */
-function failureOf(scenario: Scenario | null, t: number): string {
-  const kind = COUNTEREXAMPLE.exec(scenario?.name ?? '')?.[1]
-  const end = scenario?.duration_s ?? 0
-  if (!kind) return ''
-  const found = `the checker reported “${kind}” for this scenario`
-  if (t < end) return `${found}; play on to ${durationText(end)}`
-  return /missed|twice/.test(kind) ? '' : found
 }

@@ -1,0 +1,130 @@
+/** The Code view as a debugger, the play buttons beside the editor, and counterexamples. */
+import type { Locator, Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { clickNode, expect, live, newRun, openSession, until } from './page.ts'
+
+const PYTHON_MS = 120_000
+const SEND = 'net.unicast(v, j, Pub(p, goal, new_ep'
+const LINE = {
+  version: 1,
+  topology: { kind: 'line', n: 3 },
+  protocol: { name: 'flooding' },
+  events: [
+    { t: 1, do: 'subscribe', node: '2', channel: 'c' },
+    { t: 5, do: 'publish', node: '0', channel: 'c' },
+  ],
+  duration_s: 600,
+}
+
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true })
+const said = (page: Page): Locator => page.getByTestId('step').getByRole('status')
+const line = (page: Page, hasText: string): Locator => page.locator('.cm-line', { hasText })
+
+async function clickLineNumber(page: Page, text: string): Promise<void> {
+  await expect(line(page, text)).toBeInViewport()
+  const [row, gutter] = [
+    await line(page, text).boundingBox(),
+    await page.locator('.cm-lineNumbers').boundingBox(),
+  ]
+  await page.mouse.click((gutter?.x ?? 0) + 24, (row?.y ?? 0) + 8)
+}
+
+test('the line that sends the first PUB is two clicks from See PSVR, and breakpoints work both ways', async ({
+  page,
+}) => {
+  await page.goto('/')
+  await live(page)
+  await newRun(page, () => button(page, 'See PSVR').click())
+  await button(page, 'Code').click()
+  await expect(line(page, 'def on_pub(')).toBeInViewport()
+  await button(page, 'First PUB').click()
+  await expect(said(page)).toHaveText(/^Node d got the command/)
+  await expect(line(page, SEND)).toBeInViewport()
+  await expect(line(page, SEND)).toHaveAttribute('data-sent', /^PUB to /)
+  for (const picture of await page.locator('[data-picture]').all()) await expect(picture).toBeInViewport()
+  await expect(page.locator('[data-picture]')).toHaveCount(2)
+  await expect(page.getByRole('group', { name: 'Variables of node d' })).toBeInViewport()
+
+  await button(page, 'Continue').click()
+  await expect(said(page)).toContainText('Set a breakpoint first')
+  await page.getByLabel('Go to a rule').selectOption({ label: 'on_pub' })
+  await clickLineNumber(page, 'net.deliver(')
+  await button(page, 'Continue').click()
+  await expect(said(page)).toHaveText(/^Node [ab] got PUB from/)
+  const first = (await said(page).textContent()) ?? ''
+  await expect(page.getByTestId('slots')).toContainText(/\d, the slot of neighbour [cd]\./)
+  await button(page, 'Continue').click()
+  await expect(said(page)).toHaveText(first.includes('Node a') ? /^Node b got PUB/ : /^Node a got PUB/)
+  await button(page, 'Continue backwards').click()
+  await expect(said(page)).toHaveText(first)
+  await button(page, 'Continue backwards').click()
+  await expect(said(page)).toHaveText(/^No breakpoint is reached between 0\.0 s and/)
+
+  // By keyboard, and for one node.
+  await button(page, 'Clear breakpoints').click()
+  await page.getByLabel('Go to a rule').selectOption({ label: 'on_sub' })
+  await page.getByRole('textbox').focus()
+  await page.keyboard.press('ArrowDown')
+  await page.keyboard.press('F9')
+  await expect(page.locator('.cm-lineNumbers .cm-breakpoint')).toHaveCount(1)
+  await clickNode(page, 'e')
+  await page.getByLabel('Stop at').selectOption({ label: 'Only e' })
+  await button(page, 'Continue backwards').click()
+  await expect(said(page)).toHaveText(/^Node e got SUB from/)
+})
+
+test('a counterexample runs to its failure and explains it @slow', async ({ page }) => {
+  const events = [...LINE.events, { t: 4, do: 'fail-node', node: '1' }]
+  const expected = { what: 'delivery', by_s: 8, node: '2', publication: 1 }
+  await openSession(page, { ...LINE, events, expect: expected })
+  await expect(page.getByTestId('verdict')).toContainText('Node 2 should get what 0 publishes at 5 s')
+  await button(page, 'Show me').click()
+  await expect(page.getByTestId('verdict')).toContainText('Node 2 has not received it by 8 s.')
+  await expect(page.getByTestId('failing-node')).toBeVisible()
+  await expect(page.getByTestId('stopwatch')).not.toContainText('All correct')
+  await until(page, () => !window.ringcast.playing && window.ringcast.t === 8)
+})
+
+test('Play and Step run the code in the editor, and a reload offers it again @slow', async ({
+  page,
+  context,
+}) => {
+  test.setTimeout(300_000)
+  const sent: string[] = []
+  context.on('request', (request) => sent.push(`${request.url()} ${request.postData()}`))
+  await openSession(page, LINE)
+  await page.keyboard.press('v')
+  await button(page, 'Edit').click()
+  await expect(line(page, 'def on_pub(')).toBeInViewport()
+  await expect(page.getByTestId('python')).toHaveAttribute('data-state', 'ready', { timeout: PYTHON_MS })
+  const append = async (text: string): Promise<void> => {
+    await line(page, 'net.deliver(').click()
+    await page.keyboard.press('End')
+    await page.keyboard.insertText(text)
+    await expect(page.getByTestId('other-code')).toBeVisible()
+  }
+  await append('; print("my secret")')
+  await clickLineNumber(page, 'net.deliver(')
+  await button(page, 'Continue').click()
+  await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
+  await expect(page.locator('.cm-ran', { hasText: 'my secret' })).toBeInViewport()
+  await expect(page.getByRole('banner')).toContainText('your code')
+
+  await append('; print("second")')
+  await button(page, 'Run').focus()
+  await page.evaluate(() => (document.activeElement as HTMLElement).blur())
+  await newRun(page, () => page.keyboard.press('Space'))
+  await expect(page.getByLabel('Printed by the code')).toContainText('second')
+
+  await page.reload()
+  await expect(button(page, 'Run my code again')).toBeVisible()
+  expect(page.frames()).toHaveLength(1)
+  await button(page, 'Run my code again').click()
+  await until(page, () => window.ringcast.protocol === 'my-flooding' && window.ringcast.t > 5, PYTHON_MS)
+  await expect(page.getByTestId('other-code')).toBeHidden()
+
+  await page.goBack()
+  await until(page, () => window.ringcast.protocol === 'flooding')
+  await expect(page.getByRole('textbox', { name: 'engine/protocols/flooding.py' })).toBeVisible()
+  expect(sent.filter((request) => request.startsWith('http') && request.includes('my secret'))).toEqual([])
+})

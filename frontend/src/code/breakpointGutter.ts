@@ -1,0 +1,83 @@
+/** Breakpoints in CodeMirror: a click on a line number or F9 toggles one, and it moves with its line. */
+import { RangeSet, StateEffect, StateField, type EditorState, type Extension } from '@codemirror/state'
+import { EditorView, GutterMarker, gutterLineClass, keymap, lineNumbers } from '@codemirror/view'
+import { stopLines } from './outline'
+
+const MARKER = new (class extends GutterMarker {
+  override elementClass = 'cm-breakpoint'
+})()
+
+const setLines = StateEffect.define<readonly number[]>()
+
+const field = StateField.define<readonly number[]>({
+  create: () => [],
+  update(lines, { effects, changes, docChanged, startState, state }) {
+    for (const effect of effects) if (effect.is(setLines)) return effect.value
+    if (!docChanged) return lines
+    const moved = lines.flatMap((number) => {
+      const { from, to, text } = startState.doc.line(number)
+      if (changes.touchesRange(from, to) === 'cover') return []
+      return state.doc.lineAt(changes.mapPos(to - text.trimStart().length, 1)).number
+    })
+    return [...new Set(moved)]
+  },
+})
+
+const markers = (state: EditorState): RangeSet<GutterMarker> =>
+  RangeSet.of(
+    state.field(field).map((line) => MARKER.range(state.doc.line(line).from)),
+    true,
+  )
+
+const look = EditorView.theme({
+  '.cm-lineNumbers .cm-gutterElement': { position: 'relative', paddingLeft: '18px', cursor: 'pointer' },
+  '.cm-lineNumbers .cm-gutterElement:is(:hover, .cm-breakpoint)::before': {
+    content: '""',
+    position: 'absolute',
+    left: '5px',
+    top: 'calc(0.8em - 5px)',
+    width: '10px',
+    height: '10px',
+    borderRadius: '50%',
+    background: 'var(--line-2)',
+  },
+  '.cm-lineNumbers .cm-gutterElement.cm-breakpoint': { color: 'var(--ink)', fontWeight: '700' },
+  '.cm-lineNumbers .cm-gutterElement.cm-breakpoint::before': { background: 'var(--sub)' },
+})
+
+export interface BreakpointListener {
+  changed(text: string, lines: readonly number[]): void
+  /** No rule can execute this line, so it gets no breakpoint. */
+  refused(line: number): void
+}
+
+export function breakpointGutter({ changed, refused }: BreakpointListener): Extension {
+  function toggle(view: EditorView, at: number): boolean {
+    const { doc } = view.state
+    const [line, lines] = [doc.lineAt(at).number, view.state.field(field)]
+    const isSet = lines.includes(line)
+    if (!isSet && !stopLines(doc.toString(), line).length) {
+      refused(line)
+      return true
+    }
+    const next = isSet ? lines.filter((other) => other !== line) : [...lines, line]
+    const said = EditorView.announce.of(`Breakpoint ${isSet ? 'removed from' : 'set on'} line ${line}`)
+    view.dispatch({ effects: [setLines.of(next), said] })
+    changed(doc.toString(), next)
+    return true
+  }
+  return [
+    field,
+    look,
+    gutterLineClass.compute([field, 'doc'], markers),
+    lineNumbers({ domEventHandlers: { click: (view, { from }) => toggle(view, from) } }),
+    keymap.of([{ key: 'F9', run: (view) => toggle(view, view.state.selection.main.head) }]),
+    EditorView.updateListener.of(
+      ({ docChanged, state }) => docChanged && changed(state.doc.toString(), state.field(field)),
+    ),
+  ]
+}
+
+export function showBreakpoints(view: EditorView, lines: readonly number[]): void {
+  view.dispatch({ effects: setLines.of(lines.filter((line) => line <= view.state.doc.lines)) })
+}

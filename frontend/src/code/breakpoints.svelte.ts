@@ -1,0 +1,25 @@
+/** The breakpoints of each file. They are stored with their text, so they follow their lines into an edited copy. */
+import { unchangedLines } from './lineMarks'
+
+/** A protocol's own file and the drafts that are made from it have the same breakpoints. */
+export const ownKey = (origin: string): string => `own:${origin}`
+
+class Breakpoints {
+  private files = $state.raw<Record<string, { text: string; lines: readonly number[] }>>({})
+
+  linesIn(key: string, text: string): readonly number[] {
+    const stored = this.files[key]
+    if (!stored?.lines.length) return []
+    return stored.text === text ? stored.lines : unchangedLines(stored.text, text, stored.lines)
+  }
+
+  set(key: string, text: string, lines: readonly number[]): void {
+    if (lines.length || this.files[key]) this.files = { ...this.files, [key]: { text, lines } }
+  }
+
+  clear(): void {
+    this.files = {}
+  }
+}
+
+export const breakpoints = new Breakpoints()

@@ -1,0 +1,107 @@
+<!-- Runs a counterexample to its failure, marks the node, and says what should have happened. -->
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { hasShown } from '../run/counterexample'
+  import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
+  import { SPEEDS } from '../state/timeActions'
+  import Icon from '../ui/Icon.svelte'
+  import { whenTrue } from '../util/whenTrue.svelte'
+  import { json, part, patiently } from '../wire/api'
+  import type { Verdict, VerdictAnswer } from '../wire/messages.gen'
+
+  /** The longest time that the way to the failure takes on the screen, and how much of the run *Again* repeats. */
+  const [WATCH_S, AGAIN_S] = [4, 3]
+
+  const id = run.session
+  const { verdict } = $derived(run)
+  const isShown = $derived(verdict && hasShown(verdict, run.state?.t ?? 0))
+  let dismissed = $state(false)
+  /** The speed to return to when the run has paused. */
+  let speed: number | null = null
+  let hasStarted = false
+
+  /** Pauses exactly at the failure, because the run cannot continue past an error. */
+  function runTo({ t }: Verdict, from: number): void {
+    speed ??= run.state?.speed ?? 1
+    session.speed(Math.max(speed, SPEEDS.find((one) => one >= (t - from) / WATCH_S) ?? 100))
+    session.playUntil('time', '', t)
+  }
+
+  function again(found: Verdict): void {
+    const published = run.publications.findLast(({ t }) => t <= found.t)?.t ?? Infinity
+    const from = Math.max(0, Math.min(found.t - AGAIN_S, published - 1))
+    session.seek(from)
+    runTo(found, from)
+  }
+
+  $effect(() => {
+    const playing = run.state?.playing
+    if (speed === null) return
+    if (playing) hasStarted = true
+    else if (hasStarted) {
+      session.speed(speed)
+      speed = null
+      hasStarted = false
+    }
+  })
+
+  async function explain(): Promise<void> {
+    const isOurs = (): boolean => run.session === id
+    const leads = session.owner && !session.diverged && run.state?.playing
+    if (leads) session.pause()
+    const answer = await patiently(
+      () => json<VerdictAnswer>(`/api/sessions/${part(id)}/verdict`),
+      isOurs,
+    ).catch(() => null)
+    await whenTrue(() => !isOurs() || run.state?.replaying === null)
+    if (!isOurs()) return
+    const found = (run.verdict = answer?.verdict ?? null)
+    const now = run.state?.t ?? 0
+    if (!leads || session.diverged) return
+    if (!found) session.play()
+    else if (now < found.t) runTo(found, now)
+    else if (now > found.t) session.seek(found.t)
+  }
+
+  onMount(() => void explain())
+  // The expectation does not hold once the user has changed the scenario.
+  $effect(() => {
+    run.changed = session.diverged
+  })
+</script>
+
+{#if verdict && !run.changed && !dismissed}
+  <div class="message" role="status" data-testid="verdict">
+    <p class="text">
+      <b>{verdict.should}</b>
+      {#if isShown}<span class={verdict.fails ? 'fails' : 'good'}>{verdict.happened}</span>{/if}
+    </p>
+    {#if session.owner && !run.state?.playing}
+      {#if isShown}
+        <button class="outline" onclick={() => (session.otherCode ? session.start() : again(verdict))}>
+          <Icon name="back" />Again
+        </button>
+      {:else}
+        <button
+          class="outline"
+          onclick={() => (session.otherCode ? session.start() : runTo(verdict, run.state?.t ?? 0))}
+        >
+          Show me
+        </button>
+      {/if}
+    {/if}
+    <button class="icon" aria-label="Dismiss" title="Dismiss" onclick={() => (dismissed = true)}>
+      <Icon name="close" small />
+    </button>
+  </div>
+{/if}
+
+<style>
+  .fails {
+    color: var(--wrong-ink);
+  }
+  .good {
+    color: var(--legit);
+  }
+</style>

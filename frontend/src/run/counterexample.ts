@@ -1,0 +1,32 @@
+/** Scenarios that the checker has found. The server tests whether the present code fails in them. */
+import { durationText } from '../util/format'
+import type { Verdict } from '../wire/messages.gen'
+import type { Scenario } from './scenario'
+
+/** Counterexamples of version 2.1.0 have no `expect`, and are known only by this name. */
+const NAME = /^Counterexample: /
+
+export const isCounterexample = (scenario: Scenario | null): boolean =>
+  Boolean(scenario?.expect) || NAME.test(scenario?.name ?? '')
+
+/** What the checker expected does not hold for other commands or settings. */
+export function withoutExpectation(given: Scenario): Scenario {
+  const scenario = { ...given }
+  delete scenario.expect
+  return NAME.test(scenario.name ?? '') ? { ...scenario, name: 'Changed counterexample' } : scenario
+}
+
+/** Times on the wire are rounded. */
+export const hasShown = (verdict: Verdict, t: number): boolean => t >= verdict.t - 0.0005
+
+/** For the headline. `verdict` is undefined until it is known, and null if there is none. Empty: nothing fails. */
+export function failureText(
+  scenario: Scenario | null,
+  verdict: Verdict | null | undefined,
+  t: number,
+): string {
+  if (!isCounterexample(scenario)) return ''
+  if (verdict === undefined) return 'testing whether this code fails here'
+  if (!verdict?.fails) return ''
+  return `this code ${hasShown(verdict, t) ? 'fails' : 'will fail'} at ${durationText(verdict.t)}`
+}

@@ -1,0 +1,25 @@
+/** An edited run ends with the page. What is needed to repeat it is kept in the tab, so that a reload can offer that. */
+import type { Scenario } from '../run/scenario'
+import { inTab, readJson, saveText } from '../util/storage'
+
+const KEY = 'ringcast.edited-run'
+
+export interface EditedRun {
+  /** The name of the draft that has the code. */
+  draft: string
+  scenario: Scenario
+  /** The moment that was shown. */
+  t: number
+}
+
+export function keepEditedRun(kept: EditedRun | null): void {
+  saveText(inTab, KEY, kept && JSON.stringify(kept))
+}
+
+/** The run that was shown before this page was loaded. It is returned only once. */
+export function takeEditedRun(): EditedRun | null {
+  const kept = readJson(inTab, KEY) as Partial<EditedRun> | null
+  keepEditedRun(null)
+  const isWhole = typeof kept?.draft === 'string' && typeof kept.t === 'number' && kept.scenario?.protocol
+  return isWhole ? (kept as EditedRun) : null
+}
