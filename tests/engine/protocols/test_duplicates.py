@@ -41,6 +41,11 @@ def test_a_corrupted_number_suppresses_no_publication_after_settling(name, stamp
     assert deliveries(play(document)) == [(1, 0)]
 
 
+def test_hash_delivers_long_after_only_its_numbers_were_corrupted():
+    events = [subscribe("1"), corrupt(20, "brokers", "served", 1) | {"node": "1"}, publish("0", 500)]
+    assert deliveries(play(document_of("hash", {"kind": "line", "n": 2}, events, 505))) == [(1, 0)]
+
+
 def test_the_numbers_of_the_template_expire(monkeypatch):
     names = {"__name__": __name__}
     exec(template().text, names)
