@@ -23,6 +23,6 @@ def test_every_search_is_complete_and_finds_nothing(name):
 @pytest.mark.parametrize("name", NEED_FIFO)
 def test_the_assumption_of_fifo_links_is_needed(name):
     forget_assumptions(name)
-    last, _ = search(name, nodes=2)
+    last, _ = search(name, "orders", "late")
     assert last.found is not None
     assert last.needs_reordering
