@@ -1,5 +1,7 @@
 """Everything that a protocol needs, in one import. The guide is docs/your-own-protocol.md."""
 
+from collections.abc import Mapping
+from dataclasses import replace
 from typing import Annotated, NamedTuple
 
 from engine.core.declare import (
@@ -7,6 +9,7 @@ from engine.core.declare import (
     Column,
     Cube,
     Flag,
+    Handler,
     Hops,
     Input,
     Int,
@@ -32,14 +35,32 @@ from engine.core.declare import (
 from engine.core.profile import Family, Profile
 from engine.core.promises import Assumption, Promise, Promises
 from engine.layers.application import CHANNELS, REQUESTS, Publish, Subscribe, Unsubscribe
-from engine.layers.neighbourhood import NEIGHBOURHOOD
-from engine.layers.on_ring import on_the_ring
+from engine.layers.neighbourhood import NEIGHBOURHOOD, slots
+from engine.layers.next_subscribers import Pub as PsvrPub
+from engine.layers.on_ring import closest, on_the_ring
+from engine.layers.on_tree import ROOT
+from engine.layers.spanning_tree import SPANNING_TREE, is_tree
 from engine.layers.subscriptions import SUBSCRIPTIONS, is_subscribed
+from engine.layers.virtual_ring import in_open, own
+from engine.protocols import psvr
 
 __all__ = [
-    "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "SUBSCRIPTIONS", "Annotated", "Assumption", "Column", "Cube",
-    "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message", "NamedTuple", "Net", "NodeId",
-    "Param", "Period", "Position", "Profile", "Promise", "Promises", "ProtocolSpec", "Publish", "Role", "RoutedNet",
-    "Seconds", "Slot", "Stopwatch", "Subscribe", "Table", "TooSmall", "Unsubscribe", "Voids", "is_subscribed",
-    "on_the_ring",
+    "CHANNELS", "NEIGHBOURHOOD", "NONE", "REQUESTS", "ROOT", "SPANNING_TREE", "SUBSCRIPTIONS", "Annotated",
+    "Assumption", "Column", "Cube", "Family", "Flag", "Hops", "Input", "Int", "Ints", "Judge", "Layer", "Message",
+    "NamedTuple", "Net", "NodeId", "Param", "Period", "Position", "Profile", "Promise", "Promises", "ProtocolSpec",
+    "PsvrPub", "Publish", "Role", "RoutedNet", "Seconds", "Slot", "Stopwatch", "Subscribe", "Table", "TooSmall",
+    "Unsubscribe", "Voids", "closest", "in_open", "is_subscribed", "is_tree", "on_the_ring", "own", "psvr_with",
+    "slots",
 ]  # fmt: skip
+
+
+def psvr_with(name: str, forwarding: Mapping[type, Handler]) -> ProtocolSpec:
+    """PSVR with other rules for `Publish` and `PsvrPub`, and without the parameters of its own forwarding rule."""
+    *lower, top = psvr.PSVR.layers
+    return replace(
+        psvr.PSVR,
+        name=name,
+        title=name,
+        layers=(*lower, replace(top, on={**top.on, **forwarding})),
+        params=tuple(p for p in psvr.PSVR.params if p.name not in ("rule", "hop_limit")),
+    )

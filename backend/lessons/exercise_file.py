@@ -24,6 +24,7 @@ KEYS = {
     "Networks": ("trees", "`trees` or `any`"),
     "Params": ("params", 'parameters as JSON, such as {"lease_s": 4}'),
     "Budget": ("budget", "the most messages that the scenario may take, as a whole number"),
+    "Leases": ("leases", "`required` or `optional`"),
 }
 """For each word: the field of the task, and what is allowed."""
 SECTIONS = ("task", "hint", "start", "solution")
@@ -120,11 +121,12 @@ class ExerciseFile(LessonFile):
         self.code[section] = Text(first, "\n".join(self._fenced(fence)) + "\n")
 
     def _key(self, key: str, value: Text, line: str) -> None:
+        is_sentence = value.text.endswith((".", "!", "?"))
         if len(self.steps) > 1:
             self._line_of_text(line)
-        elif key in KEYS:
+        elif key in KEYS and not (key == "Leases" and is_sentence):  # files of 2.1.0 may have such a sentence
             self._given[key] = value
-        elif value.text.endswith((".", "!", "?")):
+        elif is_sentence:
             self._line_of_text(line)
         else:
             raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))
@@ -136,6 +138,8 @@ def _value(key: str, text: str) -> Any:
         return text.replace(",", " ").split()
     if key == "Networks":
         return {"trees": True, "any": False}.get(text.lower(), [text])
+    if key == "Leases":
+        return {"required": True, "optional": False}.get(text.lower(), [text])
     try:
         return parse_json(text.removesuffix(" s"))
     except ScenarioError:

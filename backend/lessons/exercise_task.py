@@ -35,6 +35,7 @@ class ExerciseTask(BaseModel):
     trees: bool = Field(default=False, description="whether the networks of the cases have no cycle")
     params: dict[str, Any] = Field(default_factory=dict)
     budget: int = Field(ge=1, description="the most messages that the scenario may take")
+    leases: bool = Field(default=False, description="whether routes must end when they are not renewed")
     scenario: dict[str, Any] = Field(description="it shows the problem; its protocol is one to compare with")
 
     def task(self) -> Task:
@@ -54,6 +55,7 @@ class ExerciseTask(BaseModel):
             example=example,
             budget=self.budget,
             exercise=self.name,
+            leases=self.leases,
         )
 
     def ignored(self) -> str:

@@ -4,6 +4,7 @@ import io
 import linecache
 import sys
 from collections import deque
+from dataclasses import replace
 from itertools import count
 from typing import Any
 
@@ -14,6 +15,7 @@ from engine.core.errors import PluginError
 from engine.core.loop_fusion import fuse
 from engine.core.storage import slotted
 from engine.plugins import load
+from engine.plugins.editor_advice import for_editor
 from engine.registry import BUILT_IN
 
 MOST_PRINTED = 200
@@ -33,7 +35,9 @@ class Edited:
         self._path = f"/edited/{next(_versions)}/{code.file}"
         try:
             text = load.decoded(code.text.encode(errors="surrogatepass"), code.file)
-            self.spec = load.load_answer(self._path, text, BUILT_IN.values(), {"print": self._print})[-1]
+            spec = load.load_answer(self._path, text, BUILT_IN.values(), {"print": self._print})[-1]
+            assert spec.origin is not None
+            self.spec = replace(spec, origin=replace(spec.origin, in_editor=True))
         except PluginError as error:
             self.note(error)
         self._printed_at_load = tuple(self._printed)
@@ -48,7 +52,10 @@ class Edited:
         line = error.line if error.file == self.code.file else 1
         detail = "" if error.problem == error.plain else error.problem
         self.mistake = Mistake(
-            line=line, message=_shown(error.plain), remedy=_shown(error.allowed), detail=_shown(detail)
+            line=line,
+            message=_shown(error.plain),
+            remedy=_shown(for_editor(error.allowed)),
+            detail=_shown(detail),
         )
 
     def output(self) -> Output:

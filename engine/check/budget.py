@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from engine.check.case import Case
+from engine.check.guard import Guard
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -24,7 +25,7 @@ def messages(case: Case, protocol: Mapping[str, Any], deliver_s: float) -> int:
     """The transmissions in the window of a case that is known to end."""
     begin, end = window(case, deliver_s)
     run = Run(load_scenario(case.document(protocol, end)), drawn=False)
-    run.simulation.interpreted()
+    Guard(run.simulation.interpreted().sim)
     if begin > 0:
         run.advance(begin - BEFORE_S)
     before = sum(run.simulation.sim.sent_by)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from numbers import Integral, Real
 from typing import Any
 
-from engine.core.declare import NONE, Field, Input, Kind, ProtocolSpec, Seconds, Slot, fields
+from engine.core.declare import NONE, Field, Input, Kind, ProtocolSpec, Seconds, Slot, Stopwatch, fields
 from engine.core.long_row import LongRow, LongRows
 from engine.core.simulator import Simulator
 
@@ -17,7 +17,7 @@ def spared(spec: ProtocolSpec) -> str:
         if isinstance(f.kind, Input):
             if name != wants or f.axes:
                 return f"st.{name} is an Input, which no fault corrupts. Declare it as ordinary state."
-        elif type(f.kind) not in (Kind, Slot, Seconds):
+        elif type(f.kind) not in (Kind, Slot, Seconds, Stopwatch):
             return (
                 f"st.{name} has a kind of its own, which decides what a fault writes. Declare it as an Int."
             )

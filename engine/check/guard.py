@@ -14,6 +14,7 @@ from types import CodeType
 from typing import Any, NoReturn, TypeAlias
 
 from engine.check.shared_values import SharedValues
+from engine.core.checked_port import CheckedPort
 from engine.core.declare import NONE, fields
 from engine.core.errors import Interruption
 from engine.core.port import Port
@@ -62,6 +63,10 @@ class Guard(Port):
         self._moment, self._count = 0.0, 0
         self._breach: NotLocal | None = None
         self._net, sim.net = sim.net, self
+        if isinstance(
+            self._net, CheckedPort
+        ):  # so that a check in the editor has the same verdict as elsewhere
+            self._net.repeats = None
         self._wrap_rules()
         if sim.spec.origin is not None:
             for name in sim.st._fields:
@@ -87,6 +92,11 @@ class Guard(Port):
         if v != self.acting:
             self._refuse("net.forward")
         self._net.forward(v, m)
+
+    def sender(self, v: int, j: int) -> int:
+        if v != self.acting:
+            self._refuse("net.sender")
+        return self._net.sender(v, j)
 
     def distance(self, v: int, w: int) -> int:
         if v != self.acting:

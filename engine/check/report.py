@@ -13,6 +13,7 @@ from engine import ENGINE_VERSION
 from engine.check import budget, exhaustive
 from engine.check.counterexample import Counterexample
 from engine.check.jobs import CaseJob, Job, Result, Runner, Worker, in_this_process
+from engine.check.leases import lasting_routes
 from engine.check.model import Model
 from engine.check.search import Checker
 from engine.check.task import Task
@@ -208,9 +209,18 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
             f"Every promise holds, but the exercise's scenario takes {count.sent:,} messages, "
             f"and the budget is {count.budget:,}."
         )
+    elif lasting := _lasting_routes(checker, task):
+        report.outcome, report.sentence = "failed", lasting
     else:
         report.sentence = _passes(report)
     return report
+
+
+def _lasting_routes(checker: Checker, task: Task) -> str:
+    if not task.leases or task.example is None:
+        return ""
+    promised = checker.spec.promised
+    return lasting_routes(task.example, checker.protocol, promised.settle_s, promised.deliver_s)
 
 
 def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tally]:

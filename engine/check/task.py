@@ -21,6 +21,7 @@ class Task:
     trees: whether the networks have no cycle.
     example: one more case, which is played last.
     budget: the most messages that the example may take.
+    leases: whether the routes of the example must end when they are not renewed.
     exhaustive: whether the full search of schedules and networks replaces the short search. `cases` may then be 0.
     nodes: the largest networks of the full search. By default the size depends on the protocol.
     """
@@ -36,6 +37,7 @@ class Task:
     exercise: str | None = None
     exhaustive: bool = False
     nodes: int | None = None
+    leases: bool = False
 
     def with_options(
         self,

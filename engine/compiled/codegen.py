@@ -539,6 +539,11 @@ def _send(net: Any, v: Any, m: Any) -> Any:
     return _generate("send", "net, v, m", [_lines(text, kind=found[1])])
 
 
+@overload_method(Reference, "sender", jit_options=INLINE, strict=False)
+def _neighbour(net: Any, v: Any, j: Any) -> Any:
+    return underlay.neighbour if net.instance_class in _by_net else None
+
+
 @overload_method(Reference, "distance", jit_options=INLINE, strict=False)
 def _distance(net: Any, v: Any, w: Any) -> Any:
     return underlay.distance if net.instance_class in _by_net else None

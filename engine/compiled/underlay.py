@@ -54,6 +54,14 @@ def distance(net: Any, v: Int, w: Int) -> Int:
     return np.int64(net.hops[goal][net.home[v]])
 
 
+@register_jitable(_nrt=False)
+def neighbour(net: Any, v: Int, j: Int) -> Int:
+    """The node in slot j of node v; NONE if there is no such slot."""
+    if v < 0 or v >= len(net.alive) or j < 0 or j >= net.offset[v + 1] - net.offset[v]:
+        return np.int64(NONE)
+    return np.int64(net.link[net.offset[v] + j][L_NODE])
+
+
 @not_inlined
 def next_slot(net: Any, v: Int, w: Int) -> Int:
     """The slot of v that leads to node w, or an access slot; NONE: there is no route."""

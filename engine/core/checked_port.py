@@ -1,5 +1,6 @@
 """`net` for plug-ins: it refuses a wrong call at once, so that the error names the line that made it."""
 
+from collections import Counter
 from numbers import Integral
 from typing import Any
 
@@ -9,17 +10,23 @@ from engine.core.simulator_state import SimulatorState
 
 LARGEST = (1 << 63) - 1
 MAX_IN_FLIGHT = 1_000  # messages per node; the limit counts 100 more nodes, so small networks have room
+MOST_REPEATS = 100  # of one message with a publication, by one node to one slot within a second
+STORM = "message storm"  # the web UI looks for these words
+ONCE = "Pass each message on only once. `ringcast check` shows the smallest network on which this happens"
 
 
 class CheckedPort(Port):
     """A `Port` that checks its arguments. The built-in protocols have tests instead, and stay faster."""
 
-    __slots__ = ("_at_once", "_latest", "_timers")
+    __slots__ = ("_at_once", "_latest", "_second", "_timers", "repeats")
 
     def __init__(self, sim: SimulatorState) -> None:
         super().__init__(sim)
         self._timers = 0  # calls of `after`
         self._latest, self._at_once = 0.0, 0  # the time of the latest, and the calls at that time
+        in_editor = sim.spec.origin is not None and sim.spec.origin.in_editor
+        self.repeats: Counter[Any] | None = Counter() if in_editor else None
+        self._second = 0
 
     def unicast(self, v: int, j: int, m: Any) -> None:
         self._check_message(v, m)
@@ -27,11 +34,33 @@ class CheckedPort(Port):
         if j < -1 and not sim.spec.has_far_messages:  # the underlay has such slots for clients
             raise ProtocolBug(f"there is no slot {j}", remedy="Use a slot from 0 on, or net.broadcast(v, m)")
         if len(sim.frames_in_flight) > MAX_IN_FLIGHT * (sim.n + 100):
-            remedy = "Pass each message on only once. `ringcast check` shows the smallest network on which this happens"
-            raise ProtocolBug(
-                f"messages multiply: {len(sim.frames_in_flight):,} are in flight", remedy=remedy
-            )
+            raise ProtocolBug(f"messages multiply: {len(sim.frames_in_flight):,} are in flight", remedy=ONCE)
+        if self.repeats is not None:
+            self._count_repeat(self.repeats, v, j, m)
         super().unicast(v, j, m)
+
+    def _count_repeat(self, repeats: Counter[Any], v: int, j: int, m: Any) -> None:
+        """End a message storm while it is small, which the number of messages in flight cannot tell from heavy traffic.
+
+        In a storm, the nodes near its origin soon repeat themselves, however large the network is. Correct code has more
+        reason to repeat a message without a publication, such as an acknowledgement, or to send a publication in copies
+        that differ, such as one for each subscriber. Their limit is higher, and grows with the network.
+        """
+        sim, kind = self._sim, self._sim.kinds[type(m)]
+        if int(sim.now) != self._second:
+            self._second = int(sim.now)
+            repeats.clear()
+        same, generous = (v, j, kind, m[:-1] if sim.listed[kind] else m), 10 * MOST_REPEATS + 4 * sim.n
+        number = getattr(m, "publication", 0)
+        limits = (
+            ((same, MOST_REPEATS), ((v, j, kind, number), generous)) if number > 0 else ((same, generous),)
+        )
+        for key, most in limits:
+            repeats[key] += 1
+            if repeats[key] > most:
+                what = f"publication {number}" if number > 0 else f"the same {type(m).__name__}"
+                problem = f"messages multiply into a {STORM}: {what} was sent {most:,} times within a second"
+                raise ProtocolBug(problem, remedy=ONCE)
 
     def send(self, v: int, m: Any) -> None:
         self._check_message(v, m)

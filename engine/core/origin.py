@@ -9,12 +9,14 @@ class Origin:
     """The place of a plug-in's declaration, and the hash of its source.
 
     text: the source of a plug-in file as it was loaded. Empty for a protocol that Python code has registered.
+    in_editor: whether it runs in the editor of the web UI, which stops message storms early and gives its own advice.
     """
 
     path: str
     line: int
     digest: str
     text: str = ""
+    in_editor: bool = False
 
     @property
     def file(self) -> str:

@@ -76,6 +76,11 @@ class Port:
         sim.counts[kind] -= 1  # it is still the same message
         sim.travel[kind][HOPS if j >= 0 else ACCESS] += 1
 
+    def sender(self, v: int, j: int) -> int:
+        """The neighbour in slot j of node v; -1 if there is no such slot, as for a message of v to itself."""
+        peers = self._sim.peers[v]
+        return peers[j] if 0 <= j < len(peers) else -1
+
     def distance(self, v: int, w: int) -> int:
         """Hops between the routers of two nodes, as the routing protocol has it; -1: there is no route."""
         return self._sim.underlay.distance(v, w)

@@ -37,6 +37,7 @@ class SimulatorState:
     ) -> None:
         self.spec, self.st, self.seed, self.delay_s = spec, st, seed, delay_s
         self.n, self.peers = len(peers), peers
+        self.names: Sequence[str] = ()  # of the nodes, for a plug-in's output and errors
         self.reverse_slots = [[peers[w].index(v) for w in row] for v, row in enumerate(peers)]
         self.alive = [True] * self.n
         self.works = [[True] * len(row) for row in peers]

@@ -9,6 +9,8 @@ from types import TracebackType
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
 from engine.plugins import places
+from engine.plugins.editor_advice import for_editor
+from engine.plugins.node_names import acting_node
 from engine.plugins.parts import own_functions
 from engine.plugins.plain_words import in_plain_words
 
@@ -54,15 +56,16 @@ def while_playing(error: BaseException, spec: ProtocolSpec) -> PluginError:
     rule = next((f for f in own_functions(spec) if f.__name__ in named), None)
     remedy = "Change that rule, or a function that it calls. Unless the index is negative, such as NONE,"
     remedy += " the interpreted engine names the line"
-    return _told(_explained(error, places.of(spec.origin, rule), remedy if rule else ""))
+    return _told(_explained(error, places.of(spec.origin, rule), remedy if rule else "", spec=spec))
 
 
 def in_any(error: BaseException, specs: Iterable[ProtocolSpec]) -> PluginError | None:
     """For an exception that has passed through the code of one of these plug-ins; else None."""
-    paths = {f.__code__.co_filename for spec in specs if spec.origin for f in own_functions(spec)}
+    paths = {f.__code__.co_filename: spec for spec in specs if spec.origin for f in own_functions(spec)}
     if (at := _innermost(error, paths)) is None:
         return None
-    return _told(_explained(error, (PurePath(at.tb_frame.f_code.co_filename).name, at.tb_lineno or 1), at=at))
+    path = at.tb_frame.f_code.co_filename
+    return _told(_explained(error, (PurePath(path).name, at.tb_lineno or 1), at=at, spec=paths[path]))
 
 
 def _told(mistake: PluginError) -> PluginError:
@@ -81,7 +84,11 @@ def _innermost(error: BaseException, paths: Collection[str]) -> TracebackType | 
 
 
 def _explained(
-    error: BaseException, place: tuple[str, int], remedy: str = "", at: TracebackType | None = None
+    error: BaseException,
+    place: tuple[str, int],
+    remedy: str = "",
+    at: TracebackType | None = None,
+    spec: ProtocolSpec | None = None,
 ) -> PluginError:
     if isinstance(error, ProtocolBug):
         problem = str(error)
@@ -91,7 +98,11 @@ def _explained(
         if isinstance(error, ImportError) and error.path:
             problem = problem.removesuffix(f" ({error.path})")
     usual = next(text for kind, text in REMEDIES if isinstance(error, kind))
-    words = in_plain_words(error, at)
+    words = in_plain_words(error, at, spec)
+    remedy = remedy or getattr(error, "remedy", "") or words.remedy or usual
+    if spec is not None and spec.origin is not None and spec.origin.in_editor:
+        remedy = for_editor(remedy)
+    where = f" (at node {name})" if (name := acting_node(error.__traceback__)) else ""
     return PluginError(
-        *place, problem, remedy or getattr(error, "remedy", "") or words.remedy or usual, words.problem
+        *place, problem.removesuffix(".") + where, remedy, words.problem and words.problem + where
     )

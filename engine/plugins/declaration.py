@@ -14,6 +14,7 @@ from engine.core.errors import PluginError, ProtocolBug
 from engine.core.origin import Origin
 from engine.core.promises import Assumption, Promises
 from engine.plugins import places
+from engine.plugins.containers import container_named, instead_of
 
 NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,39}")
 NAME_RULE = "up to 40 letters, digits, - and _, with a letter first"
@@ -172,13 +173,29 @@ def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
     if not (isinstance(declared, type) and hasattr(declared, "_fields")):
         name = getattr(declared, "__name__", repr(declared))
         remedy = "Declare state and messages as `class Name(NamedTuple)`, and write on={MessageClass: rule}"
+        kind = declared if isinstance(declared, type) else type(declared)
+        if declared is layer.state and kind.__module__ in ("builtins", "collections"):
+            container = container_named(kind.__name__)
+            remedy = instead_of(container, layer.key, "seen", has_state=False) if container else remedy
         yield Mistake(
             f"{name} is not a NamedTuple", remedy, declared if isinstance(declared, type) else layer.name
         )
     try:
         fields(declared)
     except (NameError, TypeError, ProtocolBug) as error:
-        yield Mistake(str(error), "Correct the annotation of that field", declared)
+        remedy, field = "Correct the annotation of that field", str(error).partition(" ")[0].partition(".")[2]
+        if declared is layer.state and field in declared._fields:
+            remedy = _instead_of_field(layer, field) or remedy
+        yield Mistake(str(error), remedy, declared)
+
+
+def _instead_of_field(layer: Layer, field: str) -> str:
+    """An example of what to write if this field of the state is declared as a set, a dictionary or a list of these."""
+    hint = get_type_hints(layer.state)[field]
+    while get_origin(hint) is list and get_args(hint):
+        hint = get_args(hint)[0]
+    container = container_named(getattr(get_origin(hint) or hint, "__name__", ""))
+    return container and instead_of(container, layer.key, field, has_state=True)
 
 
 def _depth(hint: Any) -> int:

@@ -9,9 +9,10 @@ from pathlib import PurePath
 from types import FunctionType, ModuleType
 from typing import Any
 
-from engine.core.declare import ProtocolSpec
+from engine.core.declare import Layer, NoState, ProtocolSpec
 from engine.core.errors import PluginError
 from engine.core.source import reachable
+from engine.plugins.containers import container_named, instead_of
 from engine.plugins.parts import is_foreign
 from engine.plugins.scope import Scope, Shared, is_container
 
@@ -46,12 +47,18 @@ def check_determinism(spec: ProtocolSpec) -> None:
         except (OSError, SyntaxError):  # typed at a prompt, or a lambda within a longer statement
             continue
         scope = Scope(f, tree, given)
-        for line, problem, remedy in _faults(tree, f, scope):
+        for line, problem, remedy in _faults(tree, f, scope, _layer_of(f, spec)):
             raise PluginError(PurePath(f.__code__.co_filename).name, first + line - 1, problem, remedy)
         ahead += scope.calls()
 
 
-def _faults(tree: ast.AST, f: FunctionType, scope: Scope) -> Iterator[tuple[int, str, str]]:
+def _layer_of(f: FunctionType, spec: ProtocolSpec) -> Layer:
+    """The highest layer whose rules call this function; the top layer if that cannot be told."""
+    calling = (x for x in spec.layers[::-1] if f in reachable([*x.every, *x.on.values(), *x.back.values()]))
+    return next(calling, spec.layers[-1])
+
+
+def _faults(tree: ast.AST, f: FunctionType, scope: Scope, layer: Layer) -> Iterator[tuple[int, str, str]]:
     for node in ast.walk(tree):
         if isinstance(node, ast.Global):
             yield node.lineno, f"{node.names[0]} {SHARED}", STATE
@@ -67,7 +74,10 @@ def _faults(tree: ast.AST, f: FunctionType, scope: Scope) -> Iterator[tuple[int,
         elif isinstance(node, ast.Name | ast.Attribute) and (remedy := _remedy(scope.value_of(node))):
             yield node.lineno, f"{ast.unparse(node)} differs from run to run", remedy
         if (changed := _changed(node, scope)) is not None:
-            yield changed.lineno, f"{ast.unparse(changed)} {SHARED}", STATE
+            name, remedy = ast.unparse(changed), STATE
+            if container := container_named(type(scope.value_of(changed)).__name__):
+                remedy = instead_of(container, layer.key, name, has_state=layer.state is not NoState)
+            yield changed.lineno, f"{name} {SHARED}", remedy
 
 
 def _remedy(value: Any) -> str:

@@ -13,7 +13,7 @@ from types import ModuleType
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.origin import Origin
-from engine.plugins import blame, loops, places
+from engine.plugins import blame, loops, node_names, places
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
 from engine.plugins.parts import digest_of, own_functions
@@ -79,9 +79,10 @@ def from_source(
     sys.modules[module.__name__] = module
     remember_source(path, text)
     try:
-        source: str | ast.Module = text
+        source = node_names.naming(ast.parse(text, path))
+        vars(module)[node_names.NAMED] = node_names.name_in_print
         if stop_loops:
-            source = loops.counted(ast.parse(text, path), text)
+            source = loops.counted(source, text)
             vars(module)[loops.COUNTER] = vars(module)[loops.FOR_CALLER] = loops.counter()
         vars(module).update(given or {})
         exec(compile(source, path, "exec", dont_inherit=True), vars(module))

@@ -10,8 +10,10 @@ from itertools import islice
 from types import FrameType, TracebackType
 from typing import Any, NamedTuple
 
+from engine.core.declare import NoState, ProtocolSpec
 from engine.core.port import Port
 from engine.documents.wording import listed, nearest
+from engine.plugins.containers import container_named, container_with, instead_of
 
 
 class Words(NamedTuple):
@@ -54,14 +56,15 @@ WRONG_CALL = re.compile(
 READS_ONLY = (ast.Name, ast.Attribute, ast.Subscript, ast.Constant, ast.BinOp, ast.UnaryOp)
 
 
-def in_plain_words(error: BaseException, at: TracebackType | None) -> Words:
+def in_plain_words(error: BaseException, at: TracebackType | None, spec: ProtocolSpec | None = None) -> Words:
     """`at`: the innermost call in the plug-in."""
     if isinstance(error, SyntaxError):
         return _syntax(error)
     if at is None:
         return Words()
     try:
-        return _at_run_time(error, at)
+        words = _at_run_time(error, at)
+        return (_container(error, at, spec, words) if spec else None) or words
     except Exception:  # a plug-in's objects may raise when they are looked at
         return Words()
 
@@ -111,6 +114,38 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
             call = WRONG_CALL.match(text)
             return _arguments(call[1], call[2], frame) if call else _found(TYPES, text) or Words()
     return Words()
+
+
+def _container(error: BaseException, at: TracebackType, spec: ProtocolSpec, words: Words) -> Words | None:
+    """For a rule that uses the state as a set, a dictionary or a list."""
+    line = linecache.getline(at.tb_frame.f_code.co_filename, at.tb_lineno)
+    layers, text = {layer.key: layer for layer in spec.layers}, str(error)
+    missing = re.findall(r"has no attribute '(\w+)'", text) if isinstance(error, AttributeError) else []
+    for key, name, after in re.findall(r"\bst\.(\w+)\.(\w+)(?=(.*))", line):
+        if key not in layers:
+            continue
+        state, problem = layers[key].state, words.problem
+        method = next(iter(re.findall(r"^(?:\[\w+\])?\.(\w+)\(", after)), "")
+        declared = getattr(state, "_fields", ())
+        if name in declared:
+            is_searched = isinstance(error, TypeError) and re.search("not iterable|not a container", text)
+            container = container_with(method) if [method] == missing else "list" if is_searched else ""
+        elif [name] != missing or (not hasattr(state, name) and nearest(name, list(declared))):
+            continue
+        elif hasattr(state, name):
+            problem = f"{name} is assigned in class {state.__name__}, but state must be declared with a type"
+            if not (container := container_named(type(getattr(state, name)).__name__)):
+                return Words(
+                    problem, f"For one number at each node, import Column and write `{name}: Column[int]`"
+                )
+        else:
+            problem = f"st.{key} has no {name}"
+            made = next(iter(re.findall(r"^(?:\[\w+\])? *= *(\{|\[|\w+\()", after)), "")
+            container = container_with(method) or {"{": "dict", "[": "list"}.get(made, container_named(made))
+            container = container or ("" if declared else "set")
+        if container:
+            return Words(problem, instead_of(container, key, name, has_state=state is not NoState))
+    return None
 
 
 def _public(names: list[str]) -> list[str]:

@@ -261,6 +261,7 @@ class InterpretedSimulation(Simulation):
 
     def __init__(self, model: Model, sim: Simulator | None = None) -> None:
         super().__init__(model, sim or model.new_engine(Simulator))
+        self.sim.names = self.network.names
         # Of links: first node, its slot, second node, its slot.
         self._slots: list[tuple[int, int, int, int]] = []
         self._slots_epoch = 0

@@ -451,6 +451,8 @@ export interface ExerciseTask {
   params: Record<string, unknown>;
   /** the most messages that the scenario may take */
   budget: number;
+  /** whether routes must end when they are not renewed */
+  leases: boolean;
   /** it shows the problem; its protocol is one to compare with */
   scenario: Record<string, unknown>;
 }

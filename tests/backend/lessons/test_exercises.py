@@ -1,5 +1,6 @@
 """The four exercises, judged on right and wrong answers."""
 
+import ast
 from dataclasses import replace
 
 import pytest
@@ -10,12 +11,25 @@ from engine.check.report import check, finished
 from engine.check.search import Checker
 from engine.core.promises import Promise
 from engine.plugins import load
+from ringcast import declare
 
 FLOOD, ONCE, RULE, LEASES = NAMES = ["write-flooding", "stop-duplicates", "mend-the-rule", "add-leases"]
 NOTE = "st.flood.notes[v][m.publication % 256]"
 AT = "st.flood.at[v][m.publication % 256]"
 COUNT_DOWN = "            if st.routes.behind[v][c][j] > 0:\n                st.routes.behind[v][c][j] -= 1\n"
 LAST = "PROTOCOL = "
+SKIP = "not (cur in (ep, p) or in_open(p, cur, ep, length))"
+RENEW = "            if is_tree(st, v, j) and is_wanted(st, v, c, j):\n                net.unicast(v, j, Sub(c))\n"
+ANNOUNCE = '    """Runs at each node about every 2 s."""\n'
+# A periodic message that has a bit for each wanted channel.
+BITS = (
+    RENEW, "            pass\n", "    channel: int\n\n\nclass Pub", "    wanted: int\n\n\nclass Pub",
+    ANNOUNCE,
+    "    for j in slots(st, v):\n        if is_tree(st, v, j):\n"
+    "            net.unicast(v, j, Sub(sum(is_wanted(st, v, c, j) << c for c in range(st.env.channels))))\n",
+    "    st.routes.behind[v][m.channel][j] = 3",
+    "    for c in range(st.env.channels):\n        st.routes.behind[v][c][j] = 3 * (m.wanted >> c & 1)",
+)  # fmt: skip
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 
@@ -111,6 +125,32 @@ OTHER_SOLUTIONS = {
         RULE, "solution",
         "not (cur in (ep, p) or in_open(p, cur, ep, length))", "(p - cur) % length > (ep - cur - 1) % length",
     ),
+    "the sender is skipped by its node": (FLOOD, "solution", "k != j", "st.hood.peer[v][k] != net.sender(v, j)"),
+    "the publisher handles its own publication": (
+        FLOOD, "solution", "net.unicast(v, k, Pub(m.channel, m.publication))",
+        "pass\n    on_pub(st, net, v, -1, Pub(m.channel, m.publication))",
+    ),
+    "a wait before passing on": (
+        ONCE, "solution", "    net.broadcast(v, m)", "    net.after(v, 0.01 * net.uniform(v), Later(*m))",
+        "def on_publish", "class Later(NamedTuple):\n    channel: int\n    publication: int\ndef on_publish",
+        "Pub: on_pub}", "Pub: on_pub, Later: lambda st, net, v, j, m: net.broadcast(v, Pub(*m))}",
+    ),
+    "no hellos": (ONCE, "solution", "(NEIGHBOURHOOD, SUB", "(SUB"),
+    "one condition for both corrections": (
+        RULE, "start", "in_open(ns, cur,", "(p == cur or in_open(p, cur, ep, length)) and in_open(ns, p,",
+    ),
+    "a walk that begins at the position reached": (
+        RULE, "solution", "for k in range(count):", "for k in sorted(range(count), key=lambda k: (pos[k] - cur) % length):",
+        SKIP, "p != cur and not in_open(p, cur, ep, length)", "continue", "break",
+    ),
+    "one renewal for all channels": (LEASES, "solution", *BITS),
+    "leases on a stopwatch": (
+        LEASES, "solution", COUNT_DOWN, "", "Cube, Int,", "Cube, Stopwatch,",
+        "Cube[int]", "Cube[float]", 'Int("wanted behind it", 0, 3)', "Stopwatch()", "[j] = 3", "[j] = net.now()",
+        "is_wanted(st, v,", "is_wanted(st, net, v,",
+        "st.routes.behind[v][c][k] > 0", "net.now() - st.routes.behind[v][c][k] < 6",
+        "st.routes.behind[v][m.channel][j] > 0", "net.now() - st.routes.behind[v][m.channel][j] < 6",
+    ),
     "leases as times": (
         LEASES, "solution",
         "    behind: ", '    heard: Annotated[Cube[float], "channel", "slot"]\n    behind: ',
@@ -205,12 +245,13 @@ WRONG = {
     ),
     "drops duplicates when they arrive": (
         OVER, RULE, "start",
-        "import NONE, Publish", "import NONE, Annotated, Layer, NamedTuple, Publish, Table",
+        "import NONE, Publish",
+        "import NONE, Annotated, Layer, NamedTuple, Publish, Table\nfrom dataclasses import replace",
         "def on_publish", 'class Seen(NamedTuple):\n    got: Annotated[Table[int], "256"]\n\ndef on_publish',
-        "m.channel & 1:",
+        "m.channel & 1:  # v subscribes",
         "m.channel & 1 and st.seen.got[v][m.publication % 256] != m.publication:\n"
         "        st.seen.got[v][m.publication % 256] = m.publication",
-        "LAYER),", 'Layer("seen", state=Seen), LAYER),',
+        "on_pub})", 'on_pub})\nPROTOCOL = replace(PROTOCOL, layers=(*PROTOCOL.layers, Layer("seen", state=Seen)))',
     ),
     "forgets the whole ring": ("does not get", RULE, "solution", "cur in (ep, p) or ", ""),
     "renews, but never forgets": (OVER, LEASES, "solution", COUNT_DOWN, ""),
@@ -222,6 +263,47 @@ WRONG = {
         COUNT_DOWN + "            if is_tree(st, v, j) and is_w",
     ),
     "sends into every branch": (OVER, LEASES, "start", " and st.routes.behind[v][m.channel][j] > 0", ""),
+    "mistakes the sender for its slot": ("sent", FLOOD, "solution", "k != j", "k != net.sender(v, j)"),
+    "passes on to one neighbour": ("does not get", FLOOD, "solution", "unicast(v, k, m)",
+        "unicast(v, k, m)\n            break"),
+    "passes on to higher slots": ("does not get", FLOOD, "solution", "k != j", "k > j"),
+    "stops at the first subscriber": (
+        "does not get", FLOOD, "solution", "deliver(v, m.channel, m.publication)",
+        "deliver(v, m.channel, m.publication); return",
+    ),
+    "remembers the highest number": (
+        "does not get", ONCE, "solution", "] == m.publication", "] >= m.publication", "m.publication % 256", "0",
+    ),
+    "remembers sixteen numbers": ("", ONCE, "solution", "256", "16"),
+    "delivers before it looks": (
+        "twice", ONCE, "solution", "        return\n",
+        "        return is_subscribed(st, v, m.channel) and net.deliver(v, m.channel, m.publication)\n",
+    ),
+    "remembers channels": ("does not get", ONCE, "solution", "] == m.publication", "] == m.channel + 1",
+        "] = m.publication", "] = m.channel + 1"),
+    "corrects only the beginning of a part": ("twice", RULE, "start", "in_open(ns, cur,", "in_open(ns, p,"),
+    "corrects only the positions": ("twice", RULE, "solution", "in_open(ns, p,", "in_open(ns, cur,"),
+    "forgets that the ring wraps round": ("does not get", RULE, "solution", SKIP, "not (cur == ep or cur <= p < ep)"),
+    "sends only one copy": ("does not get", RULE, "solution", "hops + passed))", "hops + passed))\n                return"),
+    "a lease of one period": ("does not get", LEASES, "solution", "[j] = 3", "[j] = 1"),
+    "clears all routes in each period": ("does not get", LEASES, "solution", "[j] -= 1", "[j] = 0"),
+    # Routes that heal without being leases:
+    "repeats its whole table": ("not leases", LEASES, "solution", COUNT_DOWN, "", *BITS),
+    "calls its table a publication": (
+        "not leases", LEASES, "solution", COUNT_DOWN, "", *BITS,
+        "    wanted: int", "    wanted: int\n    publication: int = 0",
+    ),
+    "clears its routes once, when the scenario needs it": (
+        "not leases", LEASES, "solution", "if st.routes.behind[v][c][j] > 0:",
+        "if st.routes.behind[v][c][j] > 0 and 36 < net.now() < 70:",
+    ),
+    "cancels routes with a message": (
+        "not leases", LEASES, "solution", COUNT_DOWN, "", "[j] = 3",
+        "[j] = 3 * m.wanted", "    channel: int\n\n\nclass Pub", "    channel: int\n    wanted: int\n\n\nclass Pub",
+        RENEW,
+        "            if is_tree(st, v, j) and (is_wanted(st, v, c, j) or net.now() < 70):\n"
+        "                net.unicast(v, j, Sub(c, int(is_wanted(st, v, c, j))))\n",
+    ),
     # Declarations that would make the check easier:
     "promises nothing": (
         "is corrupted", LEASES, "start", '"my-leases",', '"my-leases", promises=Promises(dict.fromkeys(Promise, "No.")),',
@@ -231,7 +313,11 @@ WRONG = {
         "at 8 s", FLOOD, "start", '"my-flood",', '"my-flood", promises=Promises(settle_s=500.0, deliver_s=50.0),',
         LAST, "from ringcast.declare import Promises\n" + LAST,
     ),
-    "has no judge": ("twice", RULE, "start", "replace(PUBSUB, ", "replace(PUBSUB, judge=None, "),
+    "has no judge": (
+        "twice", RULE, "start", "on_pub})",
+        "on_pub})\nfrom dataclasses import replace\n"
+        "PROTOCOL = replace(PROTOCOL, layers=tuple(replace(x, judge=None) for x in PROTOCOL.layers))",
+    ),
     "calls its publications something else": (
         OVER, LEASES, "solution", COUNT_DOWN, "",
         "ROUTES = Layer(", "from ringcast.declare import Message\nROUTES = Layer(",
@@ -280,6 +366,19 @@ def test_a_wrong_answer_is_told_why(answer):
     report = judged(name, code(name, *rest))
     assert report.outcome != "passed"
     assert words in report.sentence
+
+
+@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("part", ["start", "solution"])
+def test_an_exercise_imports_only_from_one_module(name, part):
+    imports = [x for x in ast.walk(ast.parse(code(name, part))) if isinstance(x, ast.Import | ast.ImportFrom)]
+    assert {getattr(x, "module", None) for x in imports} == {"ringcast.declare"}
+    assert {alias.name for x in imports for alias in x.names} <= set(declare.__all__)
+
+
+def test_routes_that_never_end_are_no_leases():
+    report = judged(LEASES, code(LEASES, "solution", COUNT_DOWN, "", *BITS), cases=1)
+    assert (report.outcome, report.sentence[:26]) == ("failed", "The routes are not leases.")
 
 
 def test_a_judge_changes_no_verdict():

@@ -1,0 +1,18 @@
+"""Remedies for the editor in the web UI, whose user has buttons instead of commands, files and packages."""
+
+IN_EDITOR = {
+    "`ringcast check` shows": "Press Check to see",
+    "A plug-in is one file: install that package, or move its code into this file": (
+        "The editor has one file and cannot install packages. Import from ringcast.declare, or copy the code into this file"
+    ),
+    "Put other code below `if __name__ == '__main__':`": "Remove the call that exits",
+    "docs/your-own-protocol.md says": "the guide “Write your own protocol” in the documentation says",
+    "with docs/your-own-protocol.md": "with the template, which the menu above the code opens",
+}
+
+
+def for_editor(remedy: str) -> str:
+    """The remedy as the editor gives it."""
+    for general, own in IN_EDITOR.items():
+        remedy = remedy.replace(general, own)
+    return remedy

@@ -1,0 +1,176 @@
+"""Show nodes by their names in a plug-in's `print` output and in its errors.
+
+Rules always get plain integers, so indices, messages, snapshots and digests are not affected. Instead, `naming` rewrites
+the arguments of each call of `print`. An expression that stands for a node or a slot is passed through the global `NAMED`,
+which returns an integer that prints as a name. These expressions are the acting node `v`, the slot `j`, the variable of a
+loop over `slots(…)`, the result of `net.sender(…)`, fields that are declared as nodes or slots, and local variables that
+are only ever given such values.
+"""
+
+import ast
+import sys
+from collections.abc import Iterator
+from functools import partial
+from types import FrameType, TracebackType
+from typing import Any
+
+from engine.core.declare import NONE, Field, fields
+from engine.core.simulator_state import SimulatorState
+
+NAMED = "name a node"
+NODE, SLOT = "node", "slot"
+_FORMATTING = ("str", "repr", "format")
+
+
+def naming(tree: ast.Module) -> ast.Module:
+    """The same tree, with calls of the global `NAMED` in the arguments of `print`."""
+    for function in [x for x in ast.walk(tree) if isinstance(x, ast.FunctionDef)]:
+        calls = [x for x in ast.walk(function) if isinstance(x, ast.Call) and _called(x) == "print"]
+        arguments = _Arguments(_meanings(function) if calls else {})
+        for call in calls:
+            call.args = [arguments.visit(argument) for argument in call.args]
+    return ast.fix_missing_locations(tree)
+
+
+def _called(call: ast.Call) -> str:
+    return str(getattr(call.func, "id", getattr(call.func, "attr", "")))
+
+
+def _meanings(function: ast.FunctionDef) -> dict[str, str]:
+    """What the local variables stand for. A variable that is given values of several kinds is left out."""
+    parameters = [argument.arg for argument in function.args.args]
+    acting = parameters[2] if parameters[1:2] == ["net"] and len(parameters) > 2 else "v"
+    given = {name: {{acting: NODE, "j": SLOT}.get(name, "")} for name in parameters}
+    sources: dict[ast.expr, str] = {}
+    for x in ast.walk(function):
+        match x:
+            case ast.For(target, ast.Call() as call) | ast.comprehension(target, ast.Call() as call):
+                sources[target] = SLOT if _called(call) == "slots" else ""
+            case ast.Assign([ast.Tuple([target, *_])], ast.Call() as call) if _called(call) == "closest":
+                sources[target] = SLOT
+            case ast.Assign([target], value):
+                sources[target] = _meaning(value, {acting: NODE, "j": SLOT})
+            case ast.Name(name, ast.Store()):
+                given.setdefault(name, set()).add(sources.get(x, ""))
+    return {name: next(iter(kinds)) for name, kinds in given.items() if len(kinds) == 1}
+
+
+def _meaning(x: ast.expr, variables: dict[str, str]) -> str:
+    """NODE, SLOT, or `KEY.FIELD` for an entry of the state. Empty if the source does not tell."""
+    match x:
+        case ast.Name(name):
+            return variables.get(name, "")
+        case ast.Call():
+            return NODE if _called(x) == "sender" else ""
+        case ast.Subscript(ast.Attribute(ast.Attribute(ast.Name("st"), key), field)):
+            return f"{key}.{field}"
+        case ast.Subscript(row):
+            return meaning if "." in (meaning := _meaning(row, variables)) else ""
+    return ""
+
+
+class _Arguments(ast.NodeTransformer):
+    """Names only the values that are formatted, so no other code gets hold of a named integer."""
+
+    def __init__(self, variables: dict[str, str]) -> None:
+        self._variables = variables
+
+    def visit(self, node: Any) -> Any:
+        if not isinstance(getattr(node, "ctx", ast.Load()), ast.Load):
+            return node
+        more: list[ast.expr] = []
+        meaning = _meaning(node, self._variables)
+        if isinstance(node, ast.Attribute) and isinstance(node.value, ast.Name):
+            meaning, more = node.attr, [node.value]
+        if meaning or isinstance(node, ast.Name):
+            call = ast.Call(ast.Name(NAMED, ast.Load()), [node, ast.Constant(meaning), *more], [])
+            return ast.copy_location(call, node)
+        if isinstance(node, ast.Call) and _called(node) in _FORMATTING:
+            node.args = [self.visit(argument) for argument in node.args]
+        stops = ast.Call | ast.Subscript | ast.Attribute | ast.Lambda | ast.NamedExpr
+        return node if isinstance(node, stops) else self.generic_visit(node)
+
+
+class _Named(int):
+    """An integer that prints as a name, unless a format asks for a number."""
+
+    name: str
+
+    def __repr__(self) -> str:
+        return self.name
+
+    def __format__(self, spec: str) -> str:
+        try:
+            return format(self.name, spec)
+        except ValueError:
+            return format(int(self), spec)
+
+
+def _named(value: Any, meaning: str, message: Any = None) -> Any:
+    """With a `message`, `meaning` is the name of the field that has this value."""
+    acting = next(_rules(_stack(sys._getframe(1))), None)
+    if acting is None:
+        return value
+    sim, v = acting
+
+    def shown(value: Any, meaning: str) -> Any:
+        if type(value) in sim.kinds:
+            return value._make(shown(getattr(value, f.name), _of_field(f)) for f in fields(type(value)))
+        if meaning and type(value) in (list, tuple):
+            return type(value)(shown(entry, meaning) for entry in value)
+        if type(value) is not int or not meaning:
+            return value
+        named = _Named(value)
+        if value == NONE:
+            named.name = "NONE"
+        elif meaning == SLOT and 0 <= value < len(sim.peers[v]):
+            named.name = f"{_name(sim, sim.peers[v][value])} (slot {value})"
+        else:
+            named.name = _name(sim, value) if meaning == NODE else str(value)
+        return named
+
+    if message is not None:
+        declared = fields(type(message)) if type(message) in sim.kinds else ()
+        meaning = next((_of_field(f) for f in declared if f.name == meaning), "")
+    elif "." in meaning:
+        state = {f"{x.key}.{f.name}": f for x in sim.spec.layers for f in fields(x.state)}
+        meaning = _of_field(state[meaning]) if meaning in state else ""
+    return shown(value, meaning)
+
+
+name_in_print = partial(_named)
+"""The value of `NAMED`. It is no plain function, because those count as part of the rules that call them."""
+
+
+def acting_node(call: TracebackType | None) -> str:
+    """The name of the node whose rule has raised an exception; empty if no rule has."""
+    frames = []
+    while call is not None:
+        frames.append(call.tb_frame)
+        call = call.tb_next
+    return next((_name(sim, v) for sim, v in _rules(iter(frames))), "")
+
+
+def _of_field(f: Field) -> str:
+    return NODE if f.kind.hi == NODE else SLOT if f.kind.name == SLOT else ""
+
+
+def _name(sim: SimulatorState, v: int) -> str:
+    return sim.names[v] if 0 <= v < len(sim.names) else str(v)
+
+
+def _stack(frame: FrameType | None) -> Iterator[FrameType]:
+    while frame is not None:
+        yield frame
+        frame = frame.f_back
+
+
+def _rules(frames: Iterator[FrameType]) -> Iterator[tuple[SimulatorState, int]]:
+    """The simulator and the node of each call with the arguments (st, net, v, …)."""
+    for frame in frames:
+        if frame.f_code.co_argcount >= 3:
+            _, net, node = frame.f_code.co_varnames[:3]
+            sim = getattr(frame.f_locals.get(net), "_sim", None)
+            v = frame.f_locals.get(node if node.isidentifier() else "v")  # see engine.core.loop_fusion
+            if isinstance(sim, SimulatorState) and type(v) is int and 0 <= v < sim.n:
+                yield sim, v

@@ -1,0 +1,197 @@
+"""What a beginner sees: names of nodes, an example in place of a container, an early end of a storm, and buttons."""
+
+import re
+
+import pytest
+
+from engine import registry
+from engine.core.errors import PluginError
+from engine.plugins import load
+from engine.plugins.editor_advice import IN_EDITOR
+from engine.plugins.starting_point import copy_of
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.plugins.support import DELIVER, GRID, SOURCE
+
+LINE = {
+    **GRID,
+    "topology": {"kind": "explicit", "nodes": [{"id": x} for x in "abc"], "links": [["a", "b"], ["b", "c"]]},
+    "events": [
+        {"t": 0, "do": "subscribe", "node": "b", "channel": "x"},
+        {"t": 1, "do": "publish", "node": "c", "channel": "x"},
+    ],
+}
+WITH_HOOD = SOURCE.replace("import NONE,", "import NEIGHBOURHOOD, NodeId, slots, NONE,").replace(
+    "(SUBSCRIPTIONS, FLOOD)", "(SUBSCRIPTIONS, FLOOD, NEIGHBOURHOOD)"
+)
+
+
+def output(sandbox, text, scenario=LINE):
+    loaded = sandbox.load(text)
+    if loaded["mistake"]:
+        return loaded
+    sandbox.play(scenario)
+    return sandbox.ask("GET", "workbench/output")
+
+
+@pytest.mark.parametrize(
+    ("code", "printed"),
+    [
+        ("print(v, j)", "b c (slot 1)"),
+        ("print(f'{v} from {net.sender(v, j):>2}', str(v), '%s' % v, [v, (v,)])", "b from  c b b [b, (b,)]"),
+        ("print(int(v), v + 1, f'{v:02d}', k, st.flood.seen[v][k], v == 1)", "1 2 01 1 1 True"),
+        ("w = net.sender(v, j); print(w, net.sender(v, NONE))", "c NONE"),
+        ("w = v; w = 2; print(w)", "2"),
+        ("print([i for i in slots(st, v)], st.hood.peer[v], st.hood.peer[v][j])", "[a (slot 0), c (slot 1)] [a, c] c"),
+        ("print(m, m.source, m.publication)", "Pub(channel=0, publication=1, source=c) c 1"),
+    ],
+)  # fmt: skip
+def test_print_shows_the_names_of_nodes(sandbox, code, printed):
+    text = WITH_HOOD.replace(DELIVER, code).replace(
+        "(m.channel, m.publication))", "(m.channel, m.publication, v))"
+    )
+    text = text.replace("publication: int", "publication: int\n    source: Annotated[int, NodeId()]")
+    found = output(sandbox, text)
+    assert (found["mistake"], {line["text"] for line in found["printed"]}) == (None, {printed})
+
+
+def digest(text, engine="interpreted"):
+    (spec,) = registry.add(load.from_source("mine.py", text, registry.BUILT_IN.values()))
+    run = Run(load_scenario(GRID), engine=engine)
+    run.advance(3)
+    del registry.PROTOCOLS[spec.name]
+    return run.digest
+
+
+def test_printing_changes_no_digest(own_registry, capsys):
+    assert digest(SOURCE.replace(DELIVER, f"print(v, j, m); {DELIVER}")) == digest(SOURCE)
+    assert capsys.readouterr().out == "8 5 (slot 0) Pub(channel=0, publication=1)\n"
+
+
+@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
+def test_the_sender_is_the_node_that_has_sent_the_message(own_registry, engine):
+    """Both versions deliver under the number of the sender, which one of them reads from the message."""
+    text = SOURCE.replace("publication: int", "publication: int\n    last: int")
+    text = text.replace("(m.channel, m.publication))", "(m.channel, m.publication, NONE))")
+    text = text.replace("net.broadcast(v, m)", "net.broadcast(v, Pub(m.channel, m.publication, v))")
+    text = text.replace("    k = m.pub", "    net.deliver(v, 0, 100 + WHO)\n    k = m.pub")
+    asked = text.replace("WHO", "net.sender(v, j) + net.sender(v, 4) + 1")
+    assert digest(asked, engine) == digest(text.replace("WHO", "m.last"))
+
+
+def test_an_error_names_the_node(sandbox):
+    mistake = output(sandbox, SOURCE.replace(DELIVER, "1 / 0"))["mistake"]
+    assert mistake["message"] == "this divides by 0 (at node b)"
+
+
+BARE = """from ringcast.declare import SUBSCRIPTIONS, Layer, NamedTuple, ProtocolSpec, Publish
+{top}
+def on_publish(st, net, v, j, m):
+    {rule}
+FLOOD = Layer("flood", on={{Publish: on_publish}}{state})
+PROTOCOL = ProtocolSpec("my-flood", layers=(SUBSCRIPTIONS, FLOOD))
+"""
+IN_CLASS, STATE = "class Memory(NamedTuple):\n    ", ", state=Memory"
+ADD, PUT, APPEND = "st.flood.seen[v].add(1)", "st.flood.seen[v] = 1", "st.flood.seen[v].append(1)"
+CONTAINERS = [
+    ("dict", IN_CLASS + "seen = {}", PUT, STATE),
+    ("set", IN_CLASS + "seen = set()", "st.flood.seen.add(1)", STATE),
+    ("list", IN_CLASS + "seen = []", "1 in st.flood.seen", STATE),
+    ("dict", IN_CLASS + "seen: dict = {}", PUT, STATE),
+    ("dict", IN_CLASS + "seen: dict[int, list[int]]", PUT, STATE),
+    ("set", IN_CLASS + "seen: set[int]", ADD, STATE),
+    ("set", IN_CLASS + "seen: list[set]", ADD, STATE),
+    ("list", IN_CLASS + "seen: list", APPEND, STATE),
+    ("list", IN_CLASS + "seen: list[int]", APPEND, STATE),
+    ("list", IN_CLASS + "seen: list[int]", "1 in st.flood.seen[v]", STATE),
+    ("set", IN_CLASS + "seen: list[int]", ADD, STATE),
+    ("dict", "", PUT, ", state={}"),
+    ("set", "", ADD, ", state=set"),
+    ("set", "", ADD, ""),
+    ("dict", "", "st.flood.seen = {}", ""),
+    ("list", IN_CLASS + "other: list[int]", "st.flood.seen = []", STATE),
+    ("set", "seen = set()", "seen.add(1)", ""),
+    ("dict", "SEEN = {}", "SEEN[v] = 1", ""),
+    ("list", "seen = []\n" + IN_CLASS + "other: list[int]", "seen.append(1)", STATE),
+    ("dict", "from collections import defaultdict\nseen = defaultdict(set)", "seen[v].add(1)", ""),
+]
+
+
+@pytest.mark.parametrize(("container", "top", "rule", "state"), CONTAINERS)
+def test_a_container_as_state_gets_an_example_that_works(sandbox, container, top, rule, state):
+    remedy = output(sandbox, BARE.format(top=top, rule=rule, state=state))["mistake"]["remedy"]
+    assert remedy.startswith(f"In place of a {container},")
+    imports = re.search(r"import (.*) from ringcast\.declare", remedy)[1].replace(" and", ",")
+    declaration, *_, write, read = re.findall(r"`(.*?)`", remedy)
+    assert declaration.startswith("class Memory") == ("`state=Memory`" in remedy) == (state != STATE)
+    top = f"from ringcast.declare import {imports}\n{IN_CLASS * (state == STATE)}{declaration}"
+    rule = f"x, w = 300, 1; print({read}); {write}; print({read})"
+    found = output(sandbox, BARE.format(top=top, rule=rule, state=STATE))
+    expected = ["0", "300"] if container == "dict" else ["False", "True"]
+    assert (found["mistake"], [line["text"] for line in found["printed"]]) == (None, expected)
+
+
+NO_STOP = SOURCE.replace("if st.flood.seen[v][k] != m.publication", "if True")
+STORMS = {
+    "identical copies": NO_STOP,
+    "copies that differ": NO_STOP.replace("publication: int", "publication: int\n    tag: int = 0").replace(
+        "net.broadcast(v, m)", "net.broadcast(v, m._replace(tag=int(1e9 * net.uniform(v))))"
+    ),
+    "no publication": NO_STOP.replace("net.broadcast(v, m)", "net.broadcast(v, Pub(0, 0))"),
+}
+
+
+def run_in_editor(sandbox, text, **changes):
+    name = sandbox.load(text)["protocol"]["name"]
+    return Run(load_scenario({**GRID, "protocol": {"name": name}, **changes}), trace="none", drawn=False)
+
+
+@pytest.mark.parametrize(("side", "order"), [(3, "fifo"), (30, "fifo"), (3, "random")])
+@pytest.mark.parametrize(("storm", "most"), [*zip(STORMS, (3_000, 80_000, 80_000), strict=True)])
+def test_a_storm_is_stopped_while_it_is_small(sandbox, storm, most, side, order):
+    topology, radio = {"kind": "grid", "rows": side, "cols": side}, {"kind": "ideal", "order": order}
+    run = run_in_editor(sandbox, STORMS[storm], topology=topology, radio=radio)
+    with pytest.raises(PluginError, match=r"message storm.*\(at node \d+\).*Press Check"):
+        run.advance(3)
+    assert sum(run.simulation.sim.sent_by) < most
+
+
+def test_heavy_traffic_of_right_code_is_no_storm(sandbox):
+    events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}] * 200
+    run = run_in_editor(sandbox, SOURCE, topology={"kind": "grid", "rows": 12, "cols": 12}, events=events)
+    run.advance(3)
+    assert sum(run.simulation.sim.sent_by) == 200 * 144
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name", [name for name, spec in registry.BUILT_IN.items() if "publish" in spec.services]
+)
+def test_no_built_in_protocol_is_taken_for_a_storm(sandbox, name):
+    workload = {
+        "publishers": 3,
+        "subscribers": 80,
+        "publications": "periodic",
+        "rate_per_s": 2,
+        "start_s": 28,
+    }
+    topology = {"kind": "geometric", "n": 100, "mean_degree": 7}
+    text = copy_of(registry.BUILT_IN[name]).text
+    run = run_in_editor(sandbox, text, topology=topology, workload=workload, events=[], duration_s=30)
+    assert run.advance(30)
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong"),
+    [
+        ("class Flood", "import helper\nclass Flood"),
+        ("class Flood", "raise SystemExit\nclass Flood"),
+        ("net.broadcast(v, m)", "net.unicast(v, 7, m)"),
+        ("net.broadcast(v, m)", "while True: net.broadcast(v, m)"),
+        ("state=Flood", "state=Flood, messages=(), gate=[1]"),
+    ],
+)
+def test_advice_names_no_command_and_no_file(sandbox, right, wrong):
+    remedy = output(sandbox, SOURCE.replace(right, wrong))["mistake"]["remedy"]
+    assert any(own in remedy for own in IN_EDITOR.values())
+    assert not re.search(r"ringcast \w|docs/|__main__|install that", remedy)
