@@ -36,7 +36,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(stage).toContainText(/reached \d of \d/, { timeout: START_MS })
-  await expect(stage).toContainText('are not checked')
+  await expect(stage).not.toContainText(/not checked|judge/)
   await expect(stage).not.toContainText(/all correct/i)
   for (const [width, height] of [
     [1024, 768],
@@ -81,4 +81,30 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await expect(page.getByTestId('editor').getByRole('button', { name: 'Reset' })).toBeEnabled()
   await panel.getByRole('button', { name: 'Exercise 1 of 4' }).click()
   await expect(panel.getByRole('button', { name: 'Write flooding' })).toContainText('33 messages')
+})
+
+test('the exercise on the forwarding rule shows the ring, and the tables of a node', async ({ page }) => {
+  await page.goto('/')
+  await live(page)
+  await page.getByRole('button', { name: 'Lessons', exact: true }).click()
+  await page.getByRole('button', { name: 'Fix the printed rule' }).click()
+  await expect(page.getByTestId('editor')).toContainText('PSVR with the forwarding rule')
+  const stage = page.getByRole('region', { name: 'Run', exact: true })
+  for (const [width, height] of [
+    [1280, 720],
+    [1440, 900],
+  ] as const) {
+    await page.setViewportSize({ width, height })
+    await expect(stage.locator('.second canvas').first()).toBeInViewport()
+  }
+  await page.keyboard.press('/')
+  await page.keyboard.type('7')
+  await page.keyboard.press('Enter')
+  await stage.getByRole('button', { name: 'More about it' }).click()
+  await expect(
+    page
+      .getByRole('dialog', { name: /^Selected/ })
+      .getByRole('table')
+      .first(),
+  ).toBeVisible()
 })

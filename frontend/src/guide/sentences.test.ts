@@ -61,6 +61,11 @@ describe('the state of the network', () => {
   it('claims nothing about layers without a judge', () => {
     const stopwatch = { ...healed.stopwatch, phase: 'legitimate' as const }
     expect(said({ judgedUpTo: 'Tree' })).toEqual(['209 routers. The layers above Tree are not checked.'])
+    const exercise = { ...quietFacts({ ...healed, stopwatch, judgedUpTo: 'Tree' }, null), exercising: true }
+    expect(headlineOf(exercise).word).toBe('Running')
+    expect(headlineOf({ ...exercise, stopped: 'messages multiply into a message storm' }).word).toBe(
+      'Message storm',
+    )
     expect(headlineOf(quietFacts({ ...healed, stopwatch, judgedUpTo: 'Tree' }, null)).word).toBe(
       'Tree correct',
     )

@@ -74,9 +74,13 @@ export function verb(k: number, word: string): string {
   return word === 'have' ? 'has' : `${word}s`
 }
 
+const ABOUT_DELIVERIES = new Set<Topic>(['unjudged', 'missed', 'duplicates', 'storm', 'stopped', 'failure'])
+
 /** No judged variable is wrong. Only the headline decides whether that deserves a tick. */
 function nothingWrong(s: Summary, kind: Kind, outlook: Outlook | null, topic: Topic): Sentence[] {
   const nodes = plural(s.alive, kind.node)
+  if (s.judgedUpTo && ABOUT_DELIVERIES.has(topic))
+    return [{ glyph: 'forwards', text: `${who(s.alive, kind, 'work')}.` }]
   if (s.judgedUpTo)
     return [{ glyph: 'unchecked', text: `${nodes}. The layers above ${s.judgedUpTo} are not checked.` }]
   if (topic === 'partitions') return []

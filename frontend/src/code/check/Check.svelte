@@ -27,7 +27,8 @@
     if (result.passed && !result.exhaustive) return 'No case fails'
     if (result.passed) return isComplete ? 'No failure within the bounds' : 'No failure found, but cut short'
     if (result.failure) return `Broken promise: delivery when ${result.failure.promise}`
-    return result.messages ? 'Too many messages' : 'The code cannot be checked'
+    if (!result.messages) return 'The code cannot be checked'
+    return result.messages.sent > result.messages.budget ? 'Too many messages' : 'Not solved yet'
   })
 
   let nodes = $state(DEFAULT_NODES)

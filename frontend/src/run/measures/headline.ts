@@ -35,6 +35,8 @@ export interface Facts {
   /** When the protocol fails in this counterexample; empty: it does not, or the scenario is no counterexample. */
   failure: string
   hunting: boolean
+  /** A student's code or an exercise is running, so deliveries matter more than the given layers below. */
+  exercising: boolean
   ended: boolean
 }
 
@@ -67,7 +69,10 @@ const counted = (k: number, one: string, more: string, detail: string, glyph: Gl
 const RULES = {
   replaying: ({ replaying }) =>
     replaying !== null && plain('Replaying', `the run up to ${clock(replaying, 2)}`, 'unchecked'),
-  stopped: ({ stopped }) => stopped !== '' && plain('Run stopped', stopped, 'bad'),
+  stopped: ({ stopped }) =>
+    stopped.includes('message storm')
+      ? plain('Message storm', 'the messages multiplied, so the run was stopped', 'bad')
+      : stopped !== '' && plain('Run stopped', stopped, 'bad'),
   storm: ({ storm }) =>
     storm > 0 && plain('Message storm', `one publication has caused ${count(storm)} sends so far`, 'bad'),
   empty: ({ summary }) => !summary.alive && plain('No node works', 'switch a node on to continue', 'failed'),
@@ -134,7 +139,9 @@ const RULES = {
       : counted(s.parts.length, '', 'Partitions', `that cannot reach each other${others}`, 'dead')
   },
   ended: ({ ended }) => ended && plain('Run ended', 'it has reached its time limit', 'halt'),
-  unjudged: (f) => isUnjudged(f) && shareOfDeliveries('Running', f),
+  unjudged: (f) =>
+    (isUnjudged(f) || (f.exercising && f.summary.judgedUpTo !== undefined)) &&
+    shareOfDeliveries('Running', f),
   partlyJudged: (f) =>
     f.summary.judgedUpTo !== undefined && {
       word: `${f.summary.judgedUpTo} correct`,
@@ -225,6 +232,7 @@ function progress({ layers, joined, alive, parts }: Summary): string {
 const STORM_SENDS_PER_LINK = 20
 
 interface Observed {
+  edited?: boolean
   state: Pick<
     RunState,
     'outlook' | 'replaying' | 'stopped' | 'measuring' | 'measured_at' | 'ended' | 'hunt'
@@ -237,7 +245,7 @@ interface Observed {
 
 /** Collects the facts from their sources. */
 export function factsOf(summary: Summary, observed: Observed): Facts {
-  const { state, scenario, verdict, publications, measures } = observed
+  const { state, edited, scenario, verdict, publications, measures } = observed
   const latest = publications.at(-1)
   const most = STORM_SENDS_PER_LINK * (summary.links + summary.alive)
   return {
@@ -256,6 +264,7 @@ export function factsOf(summary: Summary, observed: Observed): Facts {
     duplicates: latest?.duplicates ?? 0,
     failure: failureText(scenario, verdict, summary.t),
     hunting: state?.hunt?.state === 'open',
+    exercising: edited === true || (scenario?.name?.startsWith('Exercise:') ?? false),
     ended: state?.ended ?? false,
   }
 }

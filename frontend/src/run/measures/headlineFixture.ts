@@ -18,5 +18,6 @@ export const quietFacts = (summary: Summary, outlook: Outlook | null): Facts => 
   duplicates: 0,
   failure: '',
   hunting: false,
+  exercising: false,
   ended: false,
 })
