@@ -105,6 +105,7 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
 
   await page.keyboard.press('.')
   await expect(view.getByTestId('step').getByRole('status')).toHaveText(/^Node (?!<i>m<\/i> got PUB from a)/)
+  await view.getByLabel('File').selectOption('engine/protocols/flooding.py')
   await view.getByRole('button', { name: 'Step back' }).click()
   await expect(view.getByTestId('step').getByRole('status')).toHaveText(`Node ${MIDDLE} got PUB from a.`)
   await expect(next).toHaveCount(1)
