@@ -13,7 +13,8 @@ class Expectation(Part):
     """What a correct protocol does in this scenario. It does not affect the run."""
 
     what: Expected = Field(
-        description="`delivery`: the publication arrives exactly once; `judged-delivery`: it arrives if the judges call "
+        description="what is expected. `delivery`: the publication arrives exactly once; "
+        "`judged-delivery`: it arrives if the judges call "
         "every layer correct; `no-delivery`: only subscribers get it; `correct`: every layer is correct; `locality`: "
         "rules use only their own node's state; `no-error`: no rule fails, and there is no message storm"
     )

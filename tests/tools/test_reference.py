@@ -36,6 +36,7 @@ SECTIONS, REPORT = map(sections, re.split(r"(?=## The run report)", PAGE))
 SCHEMA = schema("scenario")
 PLACES = {
     "Clients": "`clients`",
+    "Expectation": "`expect`",
     "NodeSpec": "`explicit`",
     "NodesByRole": "Roles",
     "ProtocolChoice": "`protocol`",

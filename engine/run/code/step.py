@@ -105,7 +105,13 @@ class _Calls:
                 self.more += counts
                 handler(st, net, v, *received)
                 return
-            call = {"node": self._id(v), "cause": cause, "sender": None, "message": None, "slot": None}
+            call: dict[str, Any] = {
+                "node": self._id(v),
+                "cause": cause,
+                "sender": None,
+                "message": None,
+                "slot": None,
+            }
             call["neighbours"] = [self._id(w) for w in self.sim.peers[v]]
             call |= self._received(v, cause, *received) if received else {}
             state = NodeState(self.sim, v)

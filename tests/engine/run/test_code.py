@@ -196,7 +196,9 @@ def test_a_hidden_fault_is_not_given_away():
         answers.append(traced(run))
     assert answers[0]["commands"] == ["plant"]
     assert {call["node"] for answer in answers for call in answer["calls"]} == {"0", "1"}
-    assert '"2"' not in json.dumps(answers).replace('"value": "2"', "")
+    for call in (call for answer in answers for call in answer["calls"]):  # as without the fault
+        assert call.pop("neighbours") == {"0": ["1"], "1": ["0", "2"]}[call["node"]]
+    assert '"2"' not in re.sub('"(value|label)": "2"', "", json.dumps(answers))  # numbers, and no ids
 
 
 def test_answers_and_replays_are_bounded(monkeypatch):
