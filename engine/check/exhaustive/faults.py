@@ -86,6 +86,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     step = "one change of a subscription" if setting.publishes else "one firing of a timer"
     traffic = ", or followed by publications" if setting.publishes else ""
     corruption = " Each corruption draws one set of random values." if Promise.CORRUPTION in kinds else ""
+    actor = " Only one node changes its subscriptions." if setting.publishes else ""
     return Scope(
         "Faults at every moment",
         f"up to {max(len(part.plan.script.start.routers) for part in parts)} routers, 1 fault",
@@ -93,7 +94,8 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f"interleaving of {step} with its messages, and {LATER_S} s before that step{traffic}. The networks have "
         f"3 routers, or 2 routers with a client each. {order_of_messages(setting)}",
         "The network is settled before. After the fault, messages and timers follow the engine's ordinary schedule. "
-        f"An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s.{corruption}",
+        f"An outage lasts {OUTAGES_S[0]:g} s or {OUTAGES_S[1]:g} s. Clients and their links do not fail."
+        f"{actor}{corruption}",
     )
 
 

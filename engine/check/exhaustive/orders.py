@@ -40,7 +40,10 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
         _part(Script(clients, ("c1",), 1, firings=1)),
     ]
     if setting.spec.by_content:
-        parts.append(_part(Script(line, ("C",), 3, filters=FILTERS, contents=CONTENTS)))
+        # A schedule begins with the first filter of its script. Unlike two channels, these filters are not symmetric.
+        parts += [
+            _part(Script(line, ("C",), 3, filters=f, contents=CONTENTS)) for f in (FILTERS, FILTERS[::-1])
+        ]
     for shape in shapes:
         start, everyone = subscribed(shape, "C"), shape.routers
         if shape is not line:  # where subscriptions are flooded, a cycle multiplies the states
@@ -85,7 +88,8 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f"messages that they cause. {each} {order_of_messages(setting)} Each distinct outcome is simulated for the "
         "settling time, and is then tested.",
         "The steps happen at one instant in a settled network, and nothing fails. Only the timers of the highest layer "
-        "that has timers are interleaved. The root, the random numbers and the schedule after the interleaving are fixed.",
+        "that has timers are interleaved. The earlier subscriptions, the root, the random numbers and the schedule after "
+        "the interleaving are fixed.",
     )
 
 

@@ -11,6 +11,7 @@ At each moment it tests publications on a copy of each branch. The first failure
 
 from collections.abc import Hashable, Iterator, Sequence
 from itertools import combinations, count, permutations
+from math import inf
 from typing import NamedTuple
 
 from engine.check.case import Case, Event
@@ -38,11 +39,16 @@ class Plan(NamedTuple):
 
 
 class Branch(NamedTuple):
-    """A state, the changes that led to it, and the nodes that have made them."""
+    """A state, the changes that led to it, and the nodes that have made them.
+
+    Several sequences of changes can lead to one state. `changes` is the sequence that ends first, because its deadlines
+    come first. `latest_s` is when the last of the sequences ends, which decides how long the branch is followed.
+    """
 
     saved: Saved
     changes: tuple[Event, ...] = ()
     changed: frozenset[int] = frozenset()
+    latest_s: float = -inf
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
@@ -69,8 +75,8 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """What the phases cover."""
     covered = (
         f"On the line A–B–C–D, the timers of B, C and D fire in {'every' if len(parts) > 1 else 'one'} order in quick "
-        f"succession, and B and C unsubscribe between any two firings within {SECOND - WARM_UP} periods. A and D publish "
-        "between all firings."
+        f"succession, and B and C unsubscribe between any two firings. The first change comes within one period, and "
+        f"the second within {SECOND - WARM_UP} periods. A and D publish between all firings."
     )
     if len(parts) > 1:
         complete = "" if setting.task.trees else ", and on the complete graph of 4 nodes"
@@ -82,8 +88,9 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         "Timer phases",
         "4 nodes, 2 changes",
         covered,
-        "Messages keep their order, nothing fails, and the timers of lower layers keep their ordinary schedule. A branch "
-        f"ends when it is correct {AFTERMATH} periods after its last change, or else after the settling time.",
+        f"The firings repeat after {1 - JITTER:g} periods. Messages keep their order, nothing fails, and the timers of A "
+        f"and of lower layers keep their ordinary schedule. A branch ends when it is correct {AFTERMATH} periods after its "
+        "last change, or else after the settling time.",
     )
 
 
@@ -135,7 +142,7 @@ class _Timeline:
                 try:
                     for new in self._continuations(branch, turn, period, t):
                         key = new.saved.key(), new.changed
-                        following[key] = max(following.get(key, new), new, key=self._last_change)
+                        following[key] = self._merged(following.get(key, new), new)
                 except Breakdown as error:
                     yield from self._confirm(error)
                 yield
@@ -173,8 +180,11 @@ class _Timeline:
                         self._events = [*before.changes, change]
                         bench.restore(before.saved)
                         bench.subscribe(v, 0, on=on)
-                        found.append(Branch(bench.save(), tuple(self._events), before.changed | {v}))
+                        found.append(Branch(bench.save(), tuple(self._events), before.changed | {v}, t))
         return iter(found)
+
+    def _merged(self, a: Branch, b: Branch) -> Branch:
+        return min(a, b, key=self._last_change)._replace(latest_s=max(a.latest_s, b.latest_s))
 
     def _last_change(self, branch: Branch) -> float:
         return float(branch.changes[-1]["t"]) if branch.changes else self._begin
@@ -186,13 +196,13 @@ class _Timeline:
         waited = saved.now - self._last_change(branch)
         is_due = waited >= setting.promised.settle_s or not branch.changes
         owed = subscribers if is_due else self._owed_early(branch, subscribers)
-        may_end = is_due or waited >= AFTERMATH * self._period
+        may_end = saved.now - branch.latest_s >= min(setting.promised.settle_s, AFTERMATH * self._period)
         may_end = may_end and (len(branch.changed) == len(CHANGERS) or period >= SECOND)
         for v in PUBLISHERS:
             self._referee.result.cases += 1
             self._events = [*branch.changes, request(saved.now, "publish", bench.ids[v], X[0])]
             bench.restore(saved)
-            if v == PUBLISHERS[0] and may_end and not bench.is_correct():
+            if v == PUBLISHERS[0] and (may_end or is_due) and not bench.is_correct():
                 if is_due:
                     raise Breakdown("a layer is wrong after the settling time")
                 may_end = False

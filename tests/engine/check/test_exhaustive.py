@@ -10,7 +10,7 @@ import pytest
 from engine.check import exhaustive
 from engine.check.exhaustive import graphs, interleavings
 from engine.check.exhaustive.interleavings import Interleavings, Script
-from engine.check.exhaustive.orders import LINE, PAIR, TRIANGLE, subscribed
+from engine.check.exhaustive.orders import FILTERS, LINE, PAIR, TRIANGLE, subscribed
 from engine.check.exhaustive.referee import Referee, Setting
 from engine.check.failure import Kind
 from engine.check.search import Checker
@@ -335,3 +335,40 @@ def test_a_fault_is_tried_while_a_subscription_is_in_flight():
     last, _ = search(telling(), "faults", task=Task(promises=(Promise.MERGE,)))
     assert last.found.failure.kind is Kind.MISSED
     assert sorted(actions(last.found)) == ["fail-link", "publish", "restore-link", "subscribe"]
+
+
+def test_merged_timer_phases_keep_the_deadline_of_the_earlier_subscription():
+    """B announces a subscription only when its timer fires, so the moment of subscribing leaves no trace in the state."""
+    name = telling(
+        (
+            "        net.broadcast(v, m)\n",
+            "        if j != NONE or v != 1:\n            net.broadcast(v, m)\n",
+        ),
+        (
+            "RULES = {",
+            "def repeat(st, net, v):\n"
+            "    net.broadcast(v, Wants(v, st.known.version[v][v], st.known.wants[v][v]))\n\n\nRULES = {",
+        ),
+        ("import ProtocolSpec,", "import Period, ProtocolSpec,"),
+        (
+            "params=(CHANNELS,)",
+            "every={repeat: 'repeat_s'}, params=(CHANNELS, Period('repeat_s', 3.0, 'R', 'R.'))",
+        ),
+        ("settle_s=5.0", "settle_s=5.0, subscribe_s=1.5"),
+    )
+    found = search(name, "phases")[0].found
+    assert found.failure.kind is Kind.MISSED
+    assert "B does not get" in found.sentence()
+    assert "within 1.5 s" in found.sentence()
+
+
+def test_both_orders_of_a_filter_and_the_filter_that_covers_it_are_tried():
+    scripts = [job.plan for job in exhaustive.jobs("sf", Task()) if job.family == "orders"]
+    spaces = [explored("sf", lambda _, s=script: s) for script in scripts if FILTERS[0] in script.filters]
+    tried = {
+        tuple((e["do"], *e["content"]["temp"]) for e in space.case(state).events if "content" in e)
+        for space in spaces
+        for state in space.states
+    }
+    wide, narrow = (("subscribe", *wanted["temp"]) for wanted in FILTERS)
+    assert {(wide, narrow), (narrow, wide)} <= tried
