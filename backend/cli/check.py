@@ -55,7 +55,7 @@ def add_to(commands: Any) -> None:
         "--nodes",
         type=_nodes,
         metavar="N",
-        help="with --exhaustive, the size of the largest networks (default: depends on the protocol)",
+        help="with --exhaustive, the size of the largest networks (default: 5)",
     )
     command.add_argument("--seed", type=seed, metavar="S", help="random seed of the scenarios (default: 1)")
     command.add_argument(

@@ -23,7 +23,7 @@ class Task:
     budget: the most messages that the example may take.
     leases: whether the routes of the example must end when they are not renewed.
     exhaustive: whether the full search of schedules and networks replaces the short search. `cases` may then be 0.
-    nodes: the largest networks of the full search. By default the size depends on the protocol.
+    nodes: the largest networks of the full search. The default is `exhaustive.DEFAULT_NODES`.
     """
 
     promises: tuple[Promise, ...] = ()
