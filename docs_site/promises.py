@@ -33,15 +33,16 @@ def overview() -> str:
 
 
 def deadlines() -> str:
-    """The times and the number of stored publications that each protocol declares."""
+    """The times, the number of stored publications and the promise about a single leaver of each protocol."""
     rows = []
     for spec in SPECS:
         promised = spec.promised
         subscribe_s = promised.settle_s if promised.subscribe_s is None else promised.subscribe_s
         numbers = (promised.settle_s, subscribe_s, promised.deliver_s, promised.stores)
-        rows.append([_name(spec), *(f"{number:g}" for number in numbers)])
-    columns = ("protocol", "settling time (s)", "new subscription (s)", "delivery (s)", "stored publications")
-    return table(columns, rows)
+        single_leaver = "yes" if promised.single_leaver or Promise.CHURN in promised.made else "–"
+        rows.append([_name(spec), *(f"{number:g}" for number in numbers), single_leaver])
+    times = ("settling time (s)", "new subscription (s)", "delivery (s)")
+    return table(("protocol", *times, "stored publications", "single leaver"), rows)
 
 
 def bounds() -> str:

@@ -9,7 +9,7 @@ import pytest
 
 from backend import cli, lessons
 from backend.research.figures import FIGURES
-from docs_site import docstring, figures, links, redirects
+from docs_site import docstring, figures, links, promises, redirects
 from docs_site.markup import plain
 from engine.core.declare import fields
 from engine.core.promises import Promise
@@ -55,6 +55,12 @@ def test_each_promise_that_is_not_made_links_to_a_run_that_breaks_it(site):
                 run.advance(scenario.duration_s)
                 assert (scenario.protocol.name, len(run.network.ids) <= 5) == (name, True)
                 assert any(p.missing() for p in run.publications)
+
+
+def test_the_table_of_deadlines_shows_which_protocols_allow_a_single_leaver():
+    header, _, *rows = (line.strip("| ").split(" | ") for line in promises.deadlines().splitlines())
+    cells = {re.search(r"systems/(.+)\.md", row[0])[1]: row[header.index("single leaver")] for row in rows}
+    assert (cells["psvr"], cells["psvr2"], cells["ringps"]) == ("yes", "yes", "–")
 
 
 def test_every_lesson_and_figure_is_listed(site: Path) -> None:
