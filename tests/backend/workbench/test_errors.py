@@ -7,8 +7,8 @@ from tests.engine.plugins.support import DELIVER, GRID, SOURCE
 SEND, FIRST = "net.broadcast(v, m)", "k = m.publication % 256"
 MISTAKES = [
     # What is changed, into what, the line, words of the message, words of the remedy.
-    ("!= m.publication:", "!= m.publication", 27, "a colon is missing", "with a colon"),
-    ("!= m.publication:", "= m.publication:", 27, "this assigns", "Compare with =="),
+    ("> 60:", "> 60", 27, "a colon is missing", "with a colon"),
+    ("!= m.publication", "= m.publication", 27, "this assigns", "Compare with =="),
     ("NONE and is_sub", "NONE && is_sub", 29, "Python has no &&", "`and`"),
     (FIRST, "k = (1", 26, "never closed", "Close it"),
     (FIRST, "k = 1 \N{MINUS SIGN} 1", 26, "a character that Python does not know", "line again"),
@@ -19,8 +19,8 @@ MISTAKES = [
     ("Pub: on_pub}", "Pub: onpub}", 34, "the name onpub is not known", "Write on_pub"),
     ("stabilises=True", "stabilises=true", 35, "the name true is not known", "Write True"),
     ("stabilises=True", "title=7", 35, "cannot be shown", "in quotes"),
-    ("class Flood", "input()\nclass Flood", 8, "input() is not available", "parameter"),
-    ("class Flood", "while True: pass\nclass Flood", 8, "this loop exceeded 2,000,000 iterations", "condition"),
+    ("class Flood", "input()\nclass Flood", 7, "input() is not available", "parameter"),
+    ("class Flood", "while True: pass\nclass Flood", 7, "this loop exceeded 2,000,000 iterations", "condition"),
     ("is_subscribed(st,", "is_subscibed(st,", 29, "is_subscibed is not known", "Write is_subscribed"),
     (FIRST, "k += 1", 26, "k has no value yet", "before this line"),
     ("if st.flood.seen", "if st.flood.sen", 27, "st.flood has no sen", "Write seen"),

@@ -72,7 +72,9 @@ def test_mft_renews_a_subscription_that_was_lost_unnoticed(faults, repair, expec
     assert legitimate(run) == bool(expected)
     before = run.counts
     run.advance(70)
-    assert [name for name in before if run.counts[name] != before[name]] == ["HB"]
+    # After the restart, a still knows s. Without repair the event is stored, and the brokers keep looking for s.
+    retries = ["REP", "BQUERY"] if repair == "none" and faults[0]["do"] == "fail-node" else []
+    assert [name for name in before if run.counts[name] != before[name]] == [*retries, "HB"]
 
 
 def test_mft_heals_when_a_migration_ends_at_a_link_that_comes_back():
