@@ -25,8 +25,6 @@
         <dt>Received</dt>
         <dd data-testid="got">{call.message.name} <code class="fields">{fieldsText(call.message)}</code></dd>
       {/if}
-      <dt><code>v</code></dt>
-      <dd>node {name(call.node)}</dd>
       {#if call.neighbours.length}
         <dt><code>j</code></dt>
         <dd data-testid="slots">

@@ -67,7 +67,7 @@
   </label>
   {#if publication}
     <button
-      class="ghost first"
+      class="ghost"
       title="Go to the line that sends the first {publication} of this run"
       disabled={ended}
       onclick={() => void stepping.firstPublication()}
@@ -119,9 +119,17 @@
   select {
     field-sizing: content;
   }
-  /* On a phone, the editor needs the height of a second row. */
+  /* On a phone, the code needs the height of a second row. */
   @media (max-width: 640px) {
-    :global(.code-view:has(.editor)) :is(.first, .clear) {
+    .buttons {
+      gap: 4px;
+      padding-inline: 8px 0;
+    }
+    .buttons .on {
+      padding: 0 8px;
+    }
+    .on :global(.ic),
+    .clear {
       display: none;
     }
   }

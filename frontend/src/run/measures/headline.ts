@@ -101,8 +101,10 @@ const RULES = {
       }
     )
   },
+  // In a counterexample, "Healing" would hide that the failure is the point of the run.
   wrong: (f) =>
     isWrong(f) &&
+    f.failure === '' &&
     !(startsWithLoss(f) && f.missed + f.missedLatest > 0) && {
       word: wordWhileWrong(f),
       detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : since(f),
