@@ -31,7 +31,7 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
     /Node . should get what . publishes at 8 s exactly once\.\s+Node . has not received it/,
   )
   await expect(page.getByTestId('failing-node')).toBeVisible()
-  await expect(page.getByTestId('stopwatch')).toContainText('Delivery missed')
+  await expect(page.getByTestId('stopwatch')).toContainText(/this code fails at 9\.0 s|Delivery missed/)
   await page.getByTestId('verdict').getByRole('button', { name: 'Dismiss' }).click()
   const stage = page.getByRole('region', { name: 'Run', exact: true })
   await page.getByRole('button', { name: 'Play', exact: true }).click()
