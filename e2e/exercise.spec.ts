@@ -97,9 +97,9 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
     await page.setViewportSize({ width, height })
     await expect(stage.locator('.second canvas').first()).toBeInViewport()
   }
-  await page.keyboard.press('/')
-  await page.keyboard.type('7')
-  await page.keyboard.press('Enter')
+  await stage.getByRole('button', { name: 'Find a node' }).click()
+  await page.getByLabel('Name of the node').fill('7')
+  await page.getByLabel('Name of the node').press('Enter')
   await stage.getByRole('button', { name: 'More about it' }).click()
   await expect(
     page

@@ -184,7 +184,7 @@ def _readable(declared: Any, layer: Layer) -> Iterator[Mistake]:
         fields(declared)
     except (NameError, TypeError, ProtocolBug) as error:
         remedy, field = "Correct the annotation of that field", str(error).partition(" ")[0].partition(".")[2]
-        if declared is layer.state and field in declared._fields:
+        if declared is layer.state and field in getattr(declared, "_fields", ()):
             remedy = _instead_of_field(layer, field) or remedy
         yield Mistake(str(error), remedy, declared)
 

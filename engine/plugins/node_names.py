@@ -115,7 +115,7 @@ def _named(value: Any, meaning: str, message: Any = None) -> Any:
 
     def shown(value: Any, meaning: str) -> Any:
         if type(value) in sim.kinds:
-            return value._make(shown(getattr(value, f.name), _of_field(f)) for f in fields(type(value)))
+            return value._make(shown(getattr(value, f.name), _of_field(f)) for f in fields(value.__class__))
         if meaning and type(value) in (list, tuple):
             return type(value)(shown(entry, meaning) for entry in value)
         if type(value) is not int or not meaning:
@@ -130,7 +130,7 @@ def _named(value: Any, meaning: str, message: Any = None) -> Any:
         return named
 
     if message is not None:
-        declared = fields(type(message)) if type(message) in sim.kinds else ()
+        declared = fields(message.__class__) if type(message) in sim.kinds else ()
         meaning = next((_of_field(f) for f in declared if f.name == meaning), "")
     elif "." in meaning:
         state = {f"{x.key}.{f.name}": f for x in sim.spec.layers for f in fields(x.state)}

@@ -263,7 +263,7 @@ WRONG = {
         COUNT_DOWN + "            if is_tree(st, v, j) and is_w",
     ),
     "sends into every branch": (OVER, LEASES, "start", " and st.routes.behind[v][m.channel][j] > 0", ""),
-    "mistakes the sender for its slot": ("sent", FLOOD, "solution", "k != j", "k != net.sender(v, j)"),
+    "mistakes the sender for its slot": ("does not get", FLOOD, "solution", "k != j", "k != net.sender(v, j)"),
     "passes on to one neighbour": ("does not get", FLOOD, "solution", "unicast(v, k, m)",
         "unicast(v, k, m)\n            break"),
     "passes on to higher slots": ("does not get", FLOOD, "solution", "k != j", "k > j"),
@@ -274,7 +274,7 @@ WRONG = {
     "remembers the highest number": (
         "does not get", ONCE, "solution", "] == m.publication", "] >= m.publication", "m.publication % 256", "0",
     ),
-    "remembers sixteen numbers": ("", ONCE, "solution", "256", "16"),
+    "remembers sixteen numbers": ("17 publications start", ONCE, "solution", "256", "16"),
     "delivers before it looks": (
         "twice", ONCE, "solution", "        return\n",
         "        return is_subscribed(st, v, m.channel) and net.deliver(v, m.channel, m.publication)\n",
