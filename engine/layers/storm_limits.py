@@ -1,8 +1,8 @@
 """Limits that keep forwarded messages from multiplying, whatever the nodes' memory holds.
 
-A hop limit is not enough: if nodes forward two copies, the number of messages is exponential in that limit. None of these
-limits is reached on a correct ring or tree, and none adds a field to a message. n is the number of nodes. A *period* is
-that of the timer with which a protocol resets its counts.
+A hop limit is not enough: if nodes forward two copies, the number of messages is exponential in that limit. On a correct
+ring or tree these limits drop no publication of an application, and none adds a field to a message. n is the number of
+nodes. A *period* is that of the timer with which a protocol resets its counts.
 
 On the ring. A PUB is responsible for the positions between the position that it left and its end point; their number is its
 *room*. A node that forwards the PUB pays for each copy out of this room: 1 for the message, plus the room of the copy. On a
@@ -20,6 +20,7 @@ children, each node sees a correct star. So nodes remember what they have forwar
 - A node forwards a publication only once, so the publication takes at most two messages per link, plus those of its
   publisher. This holds for any RECENT consecutive publications that are in flight together. Beyond that number, entries
   replace each other; no publication is lost by this.
+- Injected and corrupted PUBs all have the number 0, so a node cannot tell them apart. It forwards up to RECENT - 1 of them.
 - SUBs have no numbers, so a node counts them. The limit is more than all nodes send if they subscribe to all channels every
   second and also renew. A SUB beyond the limit is dropped, and the protocol repairs that like any other loss.
 """
@@ -49,6 +50,11 @@ def pay(room: int, cost: int, unpaid: Column[int]) -> tuple[bool, int]:
 
 def is_repeated(handled: Column[int], publication: int) -> bool:
     """Whether a node has already forwarded this publication. The call records that it does so now."""
+    if publication == 0:  # entry 0 counts these PUBs; the publications that it can hold are at least RECENT
+        if handled[0] == RECENT - 1:
+            return True
+        handled[0] = handled[0] + 1 if 0 < handled[0] < RECENT else 1
+        return False
     k = publication % RECENT
     before, handled[k] = handled[k], publication
     return before == publication

@@ -152,6 +152,15 @@ def test_publications_do_not_multiply_in_a_tree_full_of_cycles(name, fault, para
     assert count * n < sent <= count * n * n
 
 
+@pytest.mark.parametrize(("injected", "forwarded"), [(2, 2), (7, 7), (12, 7)])
+@pytest.mark.parametrize("name", ["shen", "single-tree", "sf", "brokers"])
+def test_an_injected_pub_is_not_taken_for_a_copy_of_another(name, injected, forwarded):
+    inject = {"t": 30, "do": "inject", "from": "0", "to": "1", "message": "PUB"}
+    events = [subscribe("3", t=15), publish("2", 25), *[inject] * injected]
+    run = play(document_of(name, {"kind": "line", "n": 4}, events, 31))
+    assert run.counts["PUB"] == 1 + 2 * forwarded
+
+
 @pytest.mark.parametrize("name", ["psvr", "shen"])
 def test_subs_do_not_multiply_in_a_tree_full_of_cycles(name):
     n = 5
