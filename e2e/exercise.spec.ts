@@ -83,7 +83,9 @@ test('a student fails an exercise, looks at the failing run, and solves it', asy
   await expect(panel.getByRole('button', { name: 'Write flooding' })).toContainText('33 messages')
 })
 
-test('the exercise on the forwarding rule shows the ring, and the tables of a node', async ({ page }) => {
+test('the exercise on the forwarding rule shows the ring, and the tables of a node @slow', async ({
+  page,
+}) => {
   await page.goto('/')
   await live(page)
   await page.getByRole('button', { name: 'Lessons', exact: true }).click()
