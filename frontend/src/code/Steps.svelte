@@ -40,7 +40,7 @@
   })
 </script>
 
-<div class="steps" data-testid="step">
+<div class={['steps', pointed && 'pointing']} data-testid="step">
   {#if session.owner && ui.why === null}<StepButtons />{/if}
   <div class="line">
     <p class={[call && 'called', stepping.message && 'nothing']} role="status">{sentence}</p>
