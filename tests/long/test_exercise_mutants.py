@@ -60,6 +60,11 @@ RIGHT = {
             "forward: if j != back and is_tree(st, v, j) and (st.routes.behind[v][m.channel][j] > 0): => "
             "if j != back and st.routes.behind[v][m.channel][j] > 0:",
         ],
+        "Without a hop limit, copies circulate only until the tree has healed, which the exercise allows.": [
+            TREE_HOPS + "True:",
+            "on_pub: forward(st, net, v, j, Pub(m.channel, m.publication, m.hops + 1)) => "
+            "forward(st, net, v, j, Pub(m.channel, m.publication, m.hops + 0))",
+        ],
         "A copy that must be passed on has made 1 to n - 2 hops, and the limit stays.": [
             "on_publish: forward(st, net, v, NONE, Pub(m.channel, m.publication, 1)) => "
             "forward(st, net, v, NONE, Pub(m.channel, m.publication, 2))",
