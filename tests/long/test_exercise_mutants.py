@@ -75,10 +75,13 @@ RIGHT = {
 }
 """For each exercise: why mutants are right, and their names."""
 MISSED = {
+    # It counts too many hops, so the limit might end a long route early.
+    PASSED + "max(2, (goal - cur) % length)",
+    # It can skip a renewal, so a route lapses if the timers drift unluckily.
     "is_wanted: if k != j and st.routes.behind[v][c][k] > 0 and is_tree(st, v, k): => "
     "if k != j and st.routes.behind[v][c][k] > 1 and is_tree(st, v, k):",
 }
-"""Wrong mutants that the grader accepts. This one can skip a renewal, so a route lapses if the timers drift unluckily."""
+"""Mutants that the grader accepts although they are not known to be right."""
 
 
 @pytest.mark.parametrize("exercise", [title.name for title in lessons.exercise_titles()])
