@@ -1,0 +1,166 @@
+"""The targeted cases and the further deadlines find errors that the random cases miss."""
+
+from dataclasses import replace
+
+import pytest
+
+from engine.check.case import Case
+from engine.check.failure import Kind
+from engine.check.findings import Findings
+from engine.check.model import Model
+from engine.check.play import Delivery, Observed
+from engine.check.search import Checker
+from engine.core.promises import Promise, Promises
+from engine.layers import dead_ends, duplicates, records, undelivered
+from engine.registry import PROTOCOLS, protocol
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.support import slow_unless
+
+
+def smallest(name, numbers, promises=(), params=None):
+    checker = Checker(name, promises, params)
+    found = checker.search(numbers)
+    assert found is not None
+    return checker.shrink(found)
+
+
+@pytest.mark.slow
+def test_a_publication_storm_on_a_corrupt_ring_is_found(mutate, monkeypatch):
+    mutate("psvr", "if sends and not printed:", "if False:")
+    found = Checker("psvr").search(range(100))
+    assert found.failure.kind is Kind.STORM
+    assert any(event.get("layer") == "ring" for event in found.case.events)
+    monkeypatch.undo()
+    assert Checker("psvr").examine(found.case)[0] is None
+
+
+def test_a_number_that_flooding_never_forgets_is_found(mutate):
+    mutate("flooding", " and now - st.flood.seen_at[v][k] <= st.par.remember_s", "")
+    found = smallest("flooding", range(100))
+    (corruption,) = [event for event in found.case.events if event["do"] == "corrupt"]
+    assert (corruption["field"], corruption["value"], len(found.case.nodes)) == ("seen", 1, 2)
+    run = Run(load_scenario(found.document()))
+    run.advance(found.failure.end_s)
+    assert [len(p.missing()) for p in run.publications] == [1]
+
+
+@pytest.mark.parametrize("name", [slow_unless(name == "hash", name) for name in ("hash", "spine", "rb")])
+def test_a_number_that_a_broker_never_forgets_is_found(name, monkeypatch):
+    def is_new(st, net, table, v, publication):
+        return is_first(table, v, publication)  # noqa: F821
+
+    assert duplicates.is_first is records.is_first
+    monkeypatch.setattr(duplicates.is_new, "__code__", is_new.__code__)
+    found = Checker(name).search(range(12))
+    assert found.failure.kind is Kind.MISSED
+    assert any(event.get("field") == "served" for event in found.case.events)
+
+
+def test_a_table_that_is_never_cleared_is_found(mutate):
+    mutate(
+        "flooding", "if seen[k] == publication and now - ", "if seen[k] % 256 == publication % 256 and 0 * "
+    )
+    found = Checker("flooding", [Promise.QUIET], {"memory": 300}).search(range(10))
+    assert found.failure.kind is Kind.MISSED
+    assert sum(event["do"] == "publish" for event in found.case.events) > 256
+
+
+def test_a_subscription_that_waits_for_its_renewal_is_found(mutate):
+    mutate("psvr", "|= 1 << m.channel\n    renew(st, net, v)", "|= 1 << m.channel")
+    assert "must take effect within 1 s" in smallest("psvr", range(5)).sentence()
+
+
+def test_a_subscriber_that_is_skipped_after_a_single_leaver_is_found(mutate):
+    mutate("psvr", "            spare[k] = sp\n", "            pass\n")
+    found = Checker("psvr").search(range(20))
+    assert found.failure.kind is Kind.MISSED
+    assert (
+        Checker("psvr", times=replace(protocol("psvr").promised, single_leaver=False)).examine(found.case)[0]
+        is None
+    )
+
+
+@pytest.mark.parametrize("name", ["mft", "phoenix"])
+def test_a_store_that_is_switched_off_is_found(name, monkeypatch):
+    for module in (undelivered, dead_ends):
+        monkeypatch.setattr(module, "keep", lambda *_: None)
+    assert "must be stored" in Checker(name).search(range(10)).failure.text
+
+
+@pytest.mark.parametrize("name", ["mft", "phoenix"])
+def test_a_store_that_is_too_small_is_found(name):
+    assert "must be stored" in Checker(name, params={"store": 4}).search(range(20)).failure.text
+
+
+def test_events_that_mft_drops_at_a_dead_end_are_found(monkeypatch):
+    monkeypatch.setattr(dead_ends, "keep", lambda *_: None)
+    assert "must be stored" in Checker("mft").search(range(100)).failure.text
+
+
+# --- what is owed, on the line A-B-C with client c0 at A
+
+
+def failures(promises, *events, deliveries=()):
+    names = {"subscribe": "node", "unsubscribe": "node", "publish": "node", "corrupt": "node"}
+    written = [
+        {"t": t, "do": do, **({names[do]: what, "channel": "x"} if do in names else {"link": what})}
+        for t, do, what in events
+    ]
+    case = Case(1, tuple("ABC"), (("A", "B"), ("B", "C")), ("A",), tuple(written))
+    spec = replace(PROTOCOLS["flooding"], promises=Promises({Promise.CHURN: "No."}, 10, 1, **promises))
+    seen = Observed([Delivery(*delivery) for delivery in deliveries])
+    return [f.kind for f in Findings(spec, set(spec.promised.made), Model(case), seen).failures]
+
+
+@pytest.mark.parametrize(
+    ("subscribe_s", "subscribed", "published", "owed"),
+    [(2, 10, 12, 1), (2, 10, 11.5, 0), (2, 9, 12, 0), (None, 10, 12, 0), (None, 10, 20, 1)],
+)
+def test_the_deadline_of_a_subscription_needs_a_settled_network(subscribe_s, subscribed, published, owed):
+    events = (subscribed, "subscribe", "C"), (published, "publish", "A")
+    assert failures({"subscribe_s": subscribe_s}, *events) == [Kind.MISSED] * owed
+
+
+@pytest.mark.parametrize(
+    ("declared", "leavers", "owed"),
+    [
+        (True, [(10, "B")], 1),
+        (False, [(10, "B")], 0),
+        (True, [(9, "B")], 0),
+        (True, [(10, "B"), (11, "c0")], 0),
+    ],
+)
+def test_only_a_single_leaver_of_a_settled_network_excuses_nothing(declared, leavers, owed):
+    events = [(0, "subscribe", node) for node in ("B", "C", "c0")]
+    events += [*((t, "unsubscribe", node) for t, node in leavers), (12, "publish", "A")]
+    assert (
+        failures({"single_leaver": declared}, *events, deliveries=[(12.1, "c0", 1)][: len(leavers) % 2])
+        == [Kind.MISSED] * owed
+    )
+
+
+@pytest.mark.parametrize(
+    ("stores", "link", "cut", "arrivals", "expected"),
+    [
+        (2, ["B", "C"], 10, [31], []),
+        (2, ["B", "C"], 10, [], [Kind.MISSED]),
+        (2, ["B", "C"], 10, [32], [Kind.MISSED]),
+        (2, ["B", "C"], 10, [21, 22], [Kind.TWICE]),
+        (1, ["B", "C"], 10, [], []),  # more publications than it stores
+        (2, ["B", "C"], 9, [], []),  # the subscription had not settled
+        (2, ["c0", "A"], 10, [], []),  # the publisher has no router
+    ],
+)
+def test_which_stored_publications_are_owed(stores, link, cut, arrivals, expected):
+    events = [(0, "subscribe", "C"), (cut, "fail-link", link), (12, "publish", "c0"), (13, "publish", "c0")]
+    deliveries = [(21, "C", 1), *((t, "C", 2) for t in arrivals)]
+    assert (
+        failures({"stores": stores}, *events, (20, "restore-link", link), deliveries=deliveries) == expected
+    )
+
+
+@pytest.mark.parametrize(("published", "expected"), [(19.9, []), (20.1, [Kind.UNWANTED])])
+def test_corruption_excuses_only_earlier_publications(published, expected):
+    events = sorted([(20, "corrupt", "*"), (published, "publish", "A")])
+    assert failures({}, *events, deliveries=[(20.2, "C", 1), (20.2, "B", 77)]) == expected
