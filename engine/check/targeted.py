@@ -34,7 +34,7 @@ def brief_cases(
     faults = [promise for promise in promises if promise not in NO_FAULTS]
     if not faults or "publish" not in spec.services:
         return
-    for k in range(2):
+    for k in range(2 if Promise.CORRUPTION in faults else 1):
         dice = Dice(seed, "brief", 2 * number + k)
         corrupts = Promise.CORRUPTION in faults and (k == 0 or number % 3 > 0)
         fault = Promise.CORRUPTION if corrupts else dice.one(faults)
@@ -76,13 +76,17 @@ def settled_cases(
         yield begin(3, clients=False).overflow()
     if spec.promised.single_leaver and "unsubscribe" in spec.services and number % 8 == 3:
         yield begin(min(size_of(number), 6), clients=False).leave()
-    if spec.promised.stores and number % 2 == 0:
-        can_divide = {Promise.PARTITION, Promise.MERGE} <= set(promises)
-        can_leave = Promise.CLIENT_MOVES in promises and not (spec.has_far_messages or trees)
-        if can_divide and not (can_leave and number % 6 == 0):
-            yield begin(dice.between(2, min(size_of(number), 6)), clients=dice.chance(0.3)).outage()
-        elif can_leave:
-            yield begin(dice.between(2, min(size_of(number), 5)), clients=True).outage(of_client=True)
+    if not spec.promised.stores:
+        return
+    can_divide = {Promise.PARTITION, Promise.MERGE} <= set(promises)
+    can_leave = Promise.CLIENT_MOVES in promises and not (spec.has_far_messages or trees)
+    if number % 2 == 0 and can_divide and not (can_leave and number % 6 == 0):
+        yield begin(dice.between(2, min(size_of(number), 6)), clients=dice.chance(0.3)).outage()
+    elif number % 2 == 0 and can_leave:
+        yield begin(dice.between(2, min(size_of(number), 5)), clients=True).outage(of_client=True)
+    meanwhile = [p for p in (Promise.LINK_FAILS, Promise.NODE_FAILS, Promise.MERGE) if p in promises]
+    if can_leave and meanwhile:
+        yield begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(dice.one(meanwhile))
 
 
 class _Targeted(Story):
@@ -233,14 +237,31 @@ class _Targeted(Story):
                 self.add("restore-link", link=list(link))
         return self._case()
 
+    def absence(self, fault: Promise) -> Case:
+        """The only subscriber is a client that misses a fault and its repair, and returns at another router."""
+        dice, model, settle_s = self.dice, self.model, self.spec.promised.settle_s
+        client = dice.one(list(model.home))
+        self.t += 12
+        self._subscribe_all([client])
+        self.t += 15
+        self.add("fail-link", link=[client, model.home[client]])
+        self.t += 1
+        self.step(fault)
+        self.t += settle_s
+        if others := [router for router in model.live_routers() if router != model.home[client]]:
+            self.add("attach", node=client, to=dice.one(others))
+        self.t += settle_s
+        self.publish(len(self.users()))
+        return self._case()
+
     def _case(self) -> Case:
         return replace(self.start, events=tuple(self.events))
 
-    def _subscribe_all(self) -> None:
-        """From now on, every node wants every publication."""
+    def _subscribe_all(self, nodes: Sequence[str] = ()) -> None:
+        """From now on these nodes, by default all, want every publication."""
         wanted = self.filters[0]
         self.contents = [next(content for content in self.contents if matches(wanted, content))]
-        for node in self.users():
+        for node in nodes or self.users():
             self.request("subscribe", [node], wanted)
 
     def _variables(self) -> list[tuple[str, Field]]:

@@ -71,6 +71,7 @@ def test_a_subscription_that_waits_for_its_renewal_is_found(mutate):
     assert "must take effect within 1 s" in smallest("psvr", range(5)).sentence()
 
 
+@pytest.mark.slow
 def test_a_subscriber_that_is_skipped_after_a_single_leaver_is_found(mutate):
     mutate("psvr", "            spare[k] = sp\n", "            pass\n")
     found = Checker("psvr").search(range(20))
@@ -93,6 +94,7 @@ def test_a_store_that_is_too_small_is_found(name):
     assert "must be stored" in Checker(name, params={"store": 4}).search(range(20)).failure.text
 
 
+@pytest.mark.slow
 def test_events_that_mft_drops_at_a_dead_end_are_found(monkeypatch):
     monkeypatch.setattr(dead_ends, "keep", lambda *_: None)
     assert "must be stored" in Checker("mft").search(range(100)).failure.text
