@@ -84,9 +84,9 @@ def settled_cases(
         yield begin(dice.between(2, min(size_of(number), 6)), clients=dice.chance(0.3)).outage()
     elif number % 2 == 0 and can_leave:
         yield begin(dice.between(2, min(size_of(number), 5)), clients=True).outage(of_client=True)
-    meanwhile = [p for p in (Promise.LINK_FAILS, Promise.NODE_FAILS, Promise.MERGE) if p in promises]
-    if can_leave and meanwhile:
-        yield begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(dice.one(meanwhile))
+    meanwhile = [p for p in (Promise.LINK_FAILS, Promise.MERGE) if p in promises]
+    if can_leave and meanwhile and number % 2 == 1:
+        yield begin(dice.between(4, 7), clients=True, fault=Promise.LINK_FAILS).absence(meanwhile)
 
 
 class _Targeted(Story):
@@ -237,16 +237,17 @@ class _Targeted(Story):
                 self.add("restore-link", link=list(link))
         return self._case()
 
-    def absence(self, fault: Promise) -> Case:
-        """The only subscriber is a client that misses a fault and its repair, and returns at another router."""
+    def absence(self, faults: Sequence[Promise]) -> Case:
+        """The only subscriber is a client that misses several faults and their repair, and returns at another router."""
         dice, model, settle_s = self.dice, self.model, self.spec.promised.settle_s
         client = dice.one(list(model.home))
         self.t += 12
         self._subscribe_all([client])
         self.t += 15
         self.add("fail-link", link=[client, model.home[client]])
-        self.t += 1
-        self.step(fault)
+        for _ in range(4):
+            self.t += dice.one((1, 6))
+            self.step(dice.one(faults))
         self.t += settle_s
         if others := [router for router in model.live_routers() if router != model.home[client]]:
             self.add("attach", node=client, to=dice.one(others))
