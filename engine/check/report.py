@@ -123,6 +123,7 @@ class _Tally:
     """The sum of the results up to `last`, the first job that ends the check.
 
     error: why the check has no verdict.
+    doubt: the first failure that a search could not confirm. The check continues, since a later job may find a real one.
     """
 
     def __init__(self, jobs: Sequence[Job]) -> None:
@@ -134,7 +135,7 @@ class _Tally:
         self.short_cases = self.states = 0
         self.found: Counterexample | None = None
         self.last: Job | None = None
-        self.error = ""
+        self.error = self.doubt = ""
 
     def progress(self, stage: Stage) -> CheckProgress:
         if stage == "search":
@@ -147,7 +148,7 @@ class _Tally:
         if isinstance(result, exhaustive.Result):
             self.searched.append(result)
             self.states += result.states
-            self.error = result.unconfirmed
+            self.doubt = self.doubt or result.unconfirmed
         else:
             self.passed[job.promise] += result.found is None
             self.deliveries[job.promise] += result.deliveries
@@ -211,6 +212,8 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
         )
     elif lasting := _lasting_routes(checker, task):
         report.outcome, report.sentence = "failed", lasting
+    elif tally.doubt:
+        report.outcome, report.sentence = "error", tally.doubt
     else:
         report.sentence = _passes(report)
     return report

@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from typing import Any, NamedTuple, TypeAlias
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.referee import Setting
+from engine.check.exhaustive.referee import Breakdown, Setting
 from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.commands.set_timer import timer_names
 from engine.core import scheduling, storage
@@ -28,10 +28,6 @@ HOPS = 25  # a publication is watched for at least the time of so many hops
 INSTANT_S = 1e-7  # a hop, while time stands still
 Subscriptions: TypeAlias = frozenset[tuple[int, int]]
 """Pairs of a node and the index of a filter."""
-
-
-class Breakdown(Exception):
-    """The run cannot continue. The text is a clause that says why."""
 
 
 class Saved(NamedTuple):
@@ -105,7 +101,9 @@ class Bench:
             if self.sim.frames_in_flight:
                 self._guarded(run.advance, run.now + 1, self._budget)
         if not self.is_correct():
-            raise Breakdown("a layer is wrong after the settling time")
+            if run.now >= settle_s:
+                raise Breakdown("a layer is wrong after the settling time", run.now)
+            self.settle(fully=True)
 
     def advance(self, until: float) -> None:
         """Run up to this time."""
@@ -117,9 +115,9 @@ class Bench:
         try:
             done = action(*arguments)
         except (Exception, NotLocal, TimeStands) as error:  # a rule may raise anything
-            raise Breakdown(f"a rule raises {type(error).__name__}") from error
+            raise Breakdown(f"a rule raises {type(error).__name__}", self.sim.now) from error
         if done is False:
-            raise Breakdown("messages multiply")
+            raise Breakdown("messages multiply", self.sim.now)
 
     def is_correct(self) -> bool:
         """Whether the judges, as far as they count, call every layer correct."""
@@ -201,7 +199,7 @@ class Bench:
             while sim.now < deadline and not set(wanted) <= set(got):
                 self.advance(min(sim.now + 1, deadline))
         if sum([counts[kind] for kind in self._carriers]) - before > 100 + 20 * sim.n**2:
-            raise Breakdown("the copies of a publication multiply")
+            raise Breakdown("the copies of a publication multiply", sim.now)
         return sorted(got) == wanted or (
             all(got.count(delivery) == 1 for delivery in wanted)
             and all(v in allowed and 1 <= k <= number for v, k in got)

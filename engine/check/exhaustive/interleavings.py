@@ -15,8 +15,8 @@ from dataclasses import dataclass
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import Bench, Breakdown, Subscriptions, top_timers
-from engine.check.exhaustive.referee import Referee, extended, request
+from engine.check.exhaustive.bench import Bench, Subscriptions, top_timers
+from engine.check.exhaustive.referee import Breakdown, Referee, extended, request
 from engine.core.message_copy import MessageCopy
 from engine.core.rng import P_PROTOCOL
 
@@ -34,7 +34,8 @@ class Script:
     start: the network, with the subscriptions that exist before.
     actors: the nodes that may subscribe to any of the `filters` or unsubscribe, `requests` times in all.
     publishers: the nodes that may publish the first of the `contents`, `publications` times in all.
-    firings: how often a timer of the highest layer that has timers may fire, at any node.
+    firings: how often a timer of the highest layer that has timers may fire.
+    timed: the nodes at which these timers fire; empty means all nodes.
     """
 
     start: Case
@@ -45,6 +46,7 @@ class Script:
     firings: int = 0
     filters: tuple[Event, ...] = CHANNELS
     contents: tuple[Event, ...] = CHANNELS
+    timed: tuple[str, ...] = ()
 
 
 class Step(NamedTuple):
@@ -94,9 +96,8 @@ class Interleavings:
         self._origin: dict[State, tuple[State, Step] | None] = {}
         self._actors = [self.bench.ids.index(node) for node in script.actors]
         self._publishers = [self.bench.ids.index(node) for node in script.publishers]
-        self._timers = [
-            Step("set-timer", v, k) for v in range(self.bench.sim.n) for k in top_timers(self._setting)
-        ]
+        timed = map(self.bench.ids.index, script.timed or self.bench.ids)
+        self._timers = [Step("set-timer", v, k) for v in timed for k in top_timers(self._setting)]
         self._at_start: tuple[int, ...] = ()
         self.states: list[State] = []
 
@@ -106,7 +107,7 @@ class Interleavings:
         try:
             bench.settle(fully=script.publications > 0 or not self._setting.publishes)
         except Breakdown as error:
-            yield from referee.confirm(self._setting.tested(script.start, ()), str(error))
+            yield from referee.confirm(script.start, error)
         bench.watch_state()
         self._at_start = self._sent()
         nodes = tuple(self._read(v, (), ()) for v in range(bench.sim.n))
@@ -125,7 +126,7 @@ class Interleavings:
                     following = self._after(state, step)
                 except Breakdown as error:
                     referee.result.states += len(states)
-                    yield from referee.confirm(self.case(state, step), str(error))
+                    yield from referee.confirm(self.case(state, step), error)
                 if following not in origin:
                     origin[following] = state, step
                     states.append(following)

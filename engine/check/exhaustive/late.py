@@ -9,10 +9,10 @@ from math import inf
 from typing import NamedTuple
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import Bench, Breakdown, Saved
+from engine.check.exhaustive.bench import Bench, Saved
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import LINE, TRIANGLE, X, subscribed
-from engine.check.exhaustive.referee import Referee, Setting, extended, request
+from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.core import scheduling
 from engine.core.message_copy import MessageCopy
 from engine.core.promises import Promise
@@ -53,7 +53,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
 
 def search(referee: Referee, job: Plan) -> Iterator[None]:
     """Look at the run once in the time of each hop, which finds each message in flight exactly once."""
-    setting, bench = referee.setting, Bench(referee.setting, job.start, X, X)
+    bench = Bench(referee.setting, job.start, X, X)
     try:
         bench.settle(fully=True)
         begin = bench.sim.now
@@ -66,8 +66,7 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
                     yield from _delay(referee, job.start, bench, saved, copy, bench.about(copy, nth))
                 bench.restore(saved)
     except Breakdown as error:
-        now = {"t": bench.sim.now, "do": "set-timer", "node": "A", "timer": bench.timer_names[0], "in_s": 0}
-        yield from referee.confirm(setting.tested(extended(job.start, [now]), ()), str(error))
+        yield from referee.confirm(job.start, error)
 
 
 def _delay(
@@ -93,11 +92,11 @@ def _delay(
                 if referee.setting.publishes:
                     events.append(request(bench.sim.now, "publish", bench.ids[v], X[0]))
                 if not bench.is_correct():
-                    raise Breakdown("a layer is wrong after a late message")
+                    raise Breakdown("a layer is wrong after a late message", bench.sim.now)
                 if referee.setting.publishes and not bench.serves(v, SUBSCRIBERS, SUBSCRIBERS, number):
-                    raise Breakdown("a publication goes wrong after a late message")
+                    raise Breakdown("a publication goes wrong after a late message", bench.sim.now)
                 if number == 1:  # a run is also judged at each whole second
                     bench.advance(int(bench.sim.now + bench.round_s) + 1)
         except Breakdown as error:
-            yield from referee.confirm(extended(start, events), str(error))
+            yield from referee.confirm(extended(start, events), error)
     yield

@@ -4,18 +4,19 @@ Theory of operation. Waiting for the settling time in each of millions of cases 
 once for each graph and root. Then time stands still: the nodes of a set subscribe, the timers of the layers that serve
 applications fire for some rounds, and each node publishes. If a publication goes wrong, the set is tried again with more
 rounds, then with time running, and finally with the whole settling time. Only a failure at that stage is a suspicion.
+An exception or a message storm is a suspicion whenever time runs, because no scenario can make time stand still.
 """
 
 from collections.abc import Iterator, Sequence
 from itertools import combinations
 from typing import NamedTuple
 
-from engine.check.case import Case
+from engine.check.case import Case, Event
 from engine.check.exhaustive import graphs
-from engine.check.exhaustive.bench import INSTANT_S, Bench, Breakdown
+from engine.check.exhaustive.bench import INSTANT_S, Bench
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import X
-from engine.check.exhaustive.referee import Referee, Setting, extended, request
+from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.check.networks import NAMES
 from engine.core.declare import Role
 from engine.core.promises import Promise
@@ -99,50 +100,73 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
 
 def _all_sets(referee: Referee, network: Case) -> Iterator[None]:
     setting, n = referee.setting, len(network.routers)
-    bench = Bench(setting, network, X, X)
     try:
-        bench.settle(fully=False)
+        trial = _Trial(setting, network)
     except Breakdown as error:
-        yield from referee.confirm(network, str(error))
-    trial = _Trial(bench)
+        yield from referee.confirm(network, error)
     for size in range(n + 1):
         for subscribers in combinations(range(n), size):
             try:
                 trial.serve(subscribers)
             except Breakdown as error:
                 events = (request(trial.empty.now, "subscribe", NAMES[v], X[0]) for v in subscribers)
-                yield from referee.confirm(setting.tested(extended(network, events), X), str(error))
+                case = extended(network, events)
+                yield from referee.examine(setting.tested(case, X))  # its times are easier to read
+                yield from referee.confirm(extended(case, trial.publications), error)
             referee.result.cases += n
             referee.result.states += 1
             yield
 
 
 class _Trial:
-    """Tests sets of subscribers on a settled bench. A wait that was too short for one set is not tried again."""
+    """Tests sets of subscribers on a settled bench. A wait that was too short for one set is not tried again.
 
-    def __init__(self, bench: Bench) -> None:
-        self._bench, self.empty = bench, bench.save()
-        spec, settle_s = bench.setting.spec, bench.setting.promised.settle_s
+    `publications` has the events of the latest test in which time was running. Raises Breakdown.
+    """
+
+    def __init__(self, setting: Setting, network: Case) -> None:
+        self._setting, self._network = setting, network
+        self._bench = bench = self._settled_bench()
+        self.empty = bench.save()
+        self.publications: list[Event] = []
+        spec, settle_s = setting.spec, setting.promised.settle_s
         lowest = next(k for k, layer in enumerate(spec.layers) if spec.services["publish"] in layer.on)
         self._timers = range(sum(len(layer.every) for layer in spec.layers[:lowest]), len(bench.timer_names))
         self._waits = [Wait(rounds) for rounds in ((1, 2, 4, 8, 16) if self._timers else (0,))]
         self._waits += [Wait(seconds=seconds) for seconds in (settle_s / 16, settle_s / 4, settle_s)]
 
+    def _settled_bench(self) -> Bench:
+        bench = Bench(self._setting, self._network, X, X)
+        bench.settle(fully=False)
+        return bench
+
     def serve(self, subscribers: Sequence[int]) -> None:
         """Raises Breakdown unless every node's publication reaches exactly these subscribers."""
-        while not self._is_served(subscribers, self._waits[0]):
+        while True:
+            try:
+                if self._is_served(subscribers, self._waits[0]):
+                    return
+            except Breakdown:
+                if self._waits[0].seconds:
+                    raise
+                self._bench = self._settled_bench()  # the failure has interrupted the simulator
+                self._waits = [wait for wait in self._waits if wait.seconds]
+                continue
             if len(self._waits) == 1:
-                raise Breakdown("a publication goes wrong after the settling time")
+                raise Breakdown("a publication goes wrong after the settling time", self._bench.sim.now)
             del self._waits[0]
 
     def _is_served(self, subscribers: Sequence[int], wait: Wait) -> bool:
         bench, sim = self._bench, self._bench.sim
+        self.publications = []
         self._subscribe(subscribers, wait)
         for v in range(sim.n):
             if not wait.seconds and sim.now > self.empty.now + bench.setting.promised.deliver_s:
                 self._subscribe(
                     subscribers, wait
                 )  # time has passed for a rule's timer, but not for the other timers
+            if wait.seconds:
+                self.publications.append(request(sim.now, "publish", NAMES[v], X[0]))
             if not bench.serves(v, subscribers, subscribers, v + 1):
                 return False
         return True

@@ -1,8 +1,10 @@
 """The family `orders`: every interleaving of a few requests, their messages and timers, without a fault."""
 
 from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import replace
 
 from engine.check.case import Case, Event
+from engine.check.exhaustive.bench import top_timers
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.referee import Referee, Setting, extended, request
@@ -30,7 +32,12 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
         _part(Script(pair, ("B",), 3)),
         _part(Script(subscribed(line, "C"), ("B", "C"), 2, filters=X, contents=X)),
     ]
+    # If a node announces its changes from a timer, two announcements can cross only after two firings.
+    twice = Script(subscribed(pair, "B"), ("B",), 2, firings=2, timed=("B",))
+    has_timers = bool(top_timers(setting))
     if short:
+        if has_timers and not setting.is_fifo:
+            parts.append(_part(replace(twice, filters=X, contents=X)))
         return parts
     clients = subscribed(setting.network(PAIR, "AB"), ["c1"])
     parts[1:] = [
@@ -39,6 +46,8 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
         _part(Script(clients, ("c1",), 2)),
         _part(Script(clients, ("c1",), 1, firings=1)),
     ]
+    if has_timers:
+        parts.append(_part(twice))
     if setting.spec.by_content:
         # A schedule begins with the first filter of its script. Unlike two channels, these filters are not symmetric.
         parts += [
@@ -102,7 +111,7 @@ def _steps_in_words(script: Script) -> str:
     counts = {
         "subscription change{}": script.requests,
         "publication{}": script.publications,
-        "timer firing{}": script.firings,
+        "timer firing{}" + " at the same node" * bool(script.timed): script.firings,
     }
     return " and ".join(f"{n} {noun.format('s' * (n > 1))}" for noun, n in counts.items() if n)
 

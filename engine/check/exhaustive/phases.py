@@ -15,10 +15,10 @@ from math import inf
 from typing import NamedTuple
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import Bench, Breakdown, Saved, top_timers
+from engine.check.exhaustive.bench import Bench, Saved, top_timers
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import X, subscribed
-from engine.check.exhaustive.referee import Referee, Setting, extended, request
+from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.core.promises import Promise
 from engine.core.simulator import JITTER
 
@@ -28,6 +28,9 @@ CHANGERS, PUBLISHERS = (1, 2), (0, 3)
 WARM_UP, FIRST, SECOND, AFTERMATH = 1, 2, 4, 3
 """In periods: when changes begin, by when the first and the second must come, and how long the last one is followed."""
 CLOSE_S = 0.1  # between turns that are close together
+AFTER_S = (
+    0.001  # the model allows the delivery of a publication that is made at the instant of an unsubscription
+)
 
 
 class Plan(NamedTuple):
@@ -100,7 +103,7 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
     try:
         bench.settle(fully=True)
     except Breakdown as error:
-        yield from referee.confirm(referee.setting.tested(job.start, ()), str(error))
+        yield from referee.confirm(job.start, error)
     yield from _Timeline(referee, job, bench).follow()
 
 
@@ -193,29 +196,31 @@ class _Timeline:
         """Test publications, and return whether the branch needs no further moments. Raises Breakdown."""
         bench, setting, saved = self._bench, self._referee.setting, branch.saved
         subscribers = sorted(v for v, _ in saved.subscriptions)
-        waited = saved.now - self._last_change(branch)
-        is_due = waited >= setting.promised.settle_s or not branch.changes
+        last = self._last_change(branch)
+        t = round(saved.now + AFTER_S, 3) if branch.changes and last == saved.now else saved.now
+        is_due = last + setting.promised.settle_s <= saved.now or not branch.changes
         owed = subscribers if is_due else self._owed_early(branch, subscribers)
         may_end = saved.now - branch.latest_s >= min(setting.promised.settle_s, AFTERMATH * self._period)
         may_end = may_end and (len(branch.changed) == len(CHANGERS) or period >= SECOND)
         for v in PUBLISHERS:
             self._referee.result.cases += 1
-            self._events = [*branch.changes, request(saved.now, "publish", bench.ids[v], X[0])]
+            self._events = [*branch.changes, request(t, "publish", bench.ids[v], X[0])]
             bench.restore(saved)
+            bench.advance(t)
             if v == PUBLISHERS[0] and (may_end or is_due) and not bench.is_correct():
                 if is_due:
-                    raise Breakdown("a layer is wrong after the settling time")
+                    raise Breakdown("a layer is wrong after the settling time", t)
                 may_end = False
             if not bench.serves(v, owed, subscribers):
-                raise Breakdown(f"a publication of {bench.ids[v]} goes wrong")
+                raise Breakdown(f"a publication of {bench.ids[v]} goes wrong", bench.sim.now)
             may_end = may_end and all(bench.sim.trace.count((w, 1)) == 1 for w in subscribers if w != v)
         return may_end
 
     def _owed_early(self, branch: Branch, subscribers: list[int]) -> list[int]:
         """The subscribers that must be served although the settling time has not passed since the last change."""
         setting, actions = self._referee.setting, [change["do"] for change in branch.changes]
-        quick_s, waited = setting.promised.subscribe_s, branch.saved.now - self._last_change(branch)
-        if quick_s is not None and "unsubscribe" not in actions and waited > quick_s:
+        quick_s, last = setting.promised.subscribe_s, self._last_change(branch)
+        if quick_s is not None and "unsubscribe" not in actions and last + quick_s < branch.saved.now:
             return subscribers
         is_alone = setting.promised.single_leaver and actions == ["unsubscribe"]
         stable = [v for v in subscribers if v not in branch.changed]
@@ -223,4 +228,4 @@ class _Timeline:
 
     def _confirm(self, error: Breakdown) -> Iterator[None]:
         events = sorted((*self._firings, *self._events), key=lambda event: event["t"])
-        yield from self._referee.confirm(extended(self._job.start, events), str(error))
+        yield from self._referee.confirm(extended(self._job.start, events), error)

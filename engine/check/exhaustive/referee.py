@@ -13,6 +13,7 @@ from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.check.model import Model
 from engine.check.search import Checker
 from engine.check.task import Task
+from engine.commands.set_timer import timer_names
 from engine.core.errors import ScenarioError
 from engine.core.promises import Assumption
 from engine.run.inputs import Inputs
@@ -25,6 +26,14 @@ GAP_S = 0.25  # between two publications that test the outcome of a schedule
 
 class Stop(Exception):
     """The job has its result."""
+
+
+class Breakdown(Exception):
+    """A failure that a search sees at time `t`. The text is a clause that describes it."""
+
+    def __init__(self, clause: str, t: float) -> None:
+        super().__init__(clause)
+        self.t = t
 
 
 class Setting:
@@ -56,6 +65,14 @@ class Setting:
         tests = (request(begin + k * GAP_S, "publish", *pair) for k, pair in enumerate(pairs))
         return extended(case, tests)
 
+    def prolonged(self, case: Case, t: float) -> Case:
+        """The case with a further event after time t, because a simulation ends soon after its last event."""
+        later, node = int(max([t, *(event["t"] for event in case.events)])) + 1, case.nodes[-1]
+        if self.publishes:
+            return extended(case, [request(later, "publish", node, {"channel": "x"})])
+        firing = {"t": later, "do": "set-timer", "node": node, "in_s": 0}
+        return extended(case, ({**firing, "timer": name} for name in timer_names(self.spec)[:1]))
+
 
 def request(t: float, do: str, node: str, about: Event) -> Event:
     """The event by which an application subscribes, unsubscribes or publishes."""
@@ -84,13 +101,15 @@ class Referee:
             self.result.needs_reordering = _reorders(self.result.found)
             raise Stop
 
-    def confirm(self, case: Case, suspicion: str) -> Iterator[None]:
+    def confirm(self, case: Case, suspicion: Breakdown) -> Iterator[None]:
         """End the job with a case in which the search has seen a failure, whether or not its simulation fails too."""
-        yield from self.examine(replace(case, guarded=True))
+        case = replace(case, guarded=True)
+        yield from self.examine(case)
+        yield from self.examine(self.setting.prolonged(case, suspicion.t))
         network = ", ".join("–".join(link) for link in case.links)
         self.result.unconfirmed = (
             f"In the network {network}, the search saw that {suspicion}, but the simulation of that schedule does not "
-            "fail. The protocol may keep data outside its declared state."
+            "fail, so there is no verdict. One possible cause is data that the protocol keeps outside its declared state."
         )
         raise Stop
 

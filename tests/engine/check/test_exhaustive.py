@@ -372,3 +372,56 @@ def test_both_orders_of_a_filter_and_the_filter_that_covers_it_are_tried():
     }
     wide, narrow = (("subscribe", *wanted["temp"]) for wanted in FILTERS)
     assert {(wide, narrow), (narrow, wide)} <= tried
+
+
+def from_a_timer(*changes):
+    """The plug-in notes a request, and applies and announces it only when its timer fires."""
+    announce = (
+        "def announce(st, net, v):\n"
+        "    if st.known.asked[v][0] != st.known.wants[v][v]:\n"
+        "        on_wants(st, net, v, NONE, Wants(v, st.known.version[v][v] + 1, st.known.asked[v][0]))\n"
+    )
+    request = "on_wants(st, net, v, NONE, Wants(v, st.known.version[v][v] + 1, st.known.wants[v][v] {}))"
+    return telling(
+        ("    seen: ", '    asked: Annotated[Table[int], "1"]\n    seen: '),
+        (request.format("| 1 << m.channel"), "st.known.asked[v][0] |= 1 << m.channel"),
+        (request.format("& ~(1 << m.channel)"), "st.known.asked[v][0] &= ~(1 << m.channel)"),
+        ("RULES = {", f"{announce}\n\nRULES = {{"),
+        ("import ProtocolSpec,", "import Period, ProtocolSpec,"),
+        ("params=(CHANNELS,)", "every={announce: 'tick_s'}, params=(CHANNELS, Period('tick_s', 1.0))"),
+        *changes,
+    )
+
+
+@pytest.mark.parametrize("short", [False, True])
+def test_two_announcements_of_one_timer_can_overtake_each_other(short):
+    last, _ = search(from_a_timer(ANY_NEW, ONE_HOP, ("wants[v][v] >> m", "asked[v][0] >> m")), short=short)
+    assert (last.found.failure.kind, last.needs_reordering) == (Kind.MISSED, True)
+    assert (last.found.case.nodes, actions(last.found).count("set-timer")) == (["A", "B"], 2)
+
+
+def test_timer_phases_confirm_a_delivery_right_after_an_unsubscription():
+    found = search(from_a_timer(), "phases")[0].found
+    assert found.failure.kind is Kind.UNWANTED
+    assert actions(found) == ["subscribe", "unsubscribe", "publish"]
+
+
+@pytest.mark.parametrize("family", ["late", "phases"])
+def test_a_replay_lasts_until_the_failure_that_the_search_saw(family):
+    """The timer raises an exception long after the last event of the schedule."""
+    name = from_a_timer(
+        ("def announce(st, net, v):\n", "def announce(st, net, v):\n    1 // (net.now() < 9)\n"),
+        ("wants[v][v] >> m", "asked[v][0] >> m"),
+        ("Period('tick_s', 1.0)", "Period('tick_s', 5.0)"),
+        ("settle_s=5.0", "settle_s=6.0, deliver_s=0.5"),
+    )
+    assert search(name, family)[0].found.failure.kind is Kind.RAISES
+
+
+def test_an_exception_that_needs_time_to_stand_still_is_no_failure():
+    rate = "    1 // int(100 * (net.now() - st.known.last[v][0]) + (net.now() < 1))\n    st.known.last[v][0] = net.now()\n"
+    name = telling(
+        ("    seen: ", '    last: Annotated[Table[float], "1"]\n    seen: '),
+        ("        if j != NONE and", rate.replace("    ", "        ") + "        if j != NONE and"),
+    )
+    assert search(name, "networks", nodes=2)[1]["networks"].state == "complete"

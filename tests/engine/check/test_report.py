@@ -16,9 +16,9 @@ TASK = Task((Promise.QUIET,), cases=0, exhaustive=True, nodes=3)
 FINE = exhaustive.Result(cases=2, states=5)
 
 
-def report_with(first):
+def report_with(first, second=FINE):
     def runner(worker, jobs):
-        yield from (None, first, *[FINE] * (len(jobs) - 1))
+        yield from (None, first, second, *[FINE] * (len(jobs) - 2))
 
     return finished(check("sf", TASK, runner))
 
@@ -39,6 +39,12 @@ def test_a_search_that_is_cut_short_is_not_called_exhaustive():
 def test_a_failure_that_the_replay_does_not_show_is_no_pass():
     report = report_with(replace(FINE, unconfirmed="The replay differs."))
     assert (report.outcome, report.sentence) == ("error", "The replay differs.")
+
+
+def test_an_unconfirmed_search_does_not_hide_a_later_failure():
+    found = stored(BUILT_IN["sf"], Promise.LINK_FAILS)
+    report = report_with(replace(FINE, unconfirmed="The replay differs."), replace(FINE, found=found))
+    assert (report.outcome, report.failure.scenario) == ("failed", found.document())
 
 
 @pytest.mark.parametrize("needs_reordering", [False, True])
