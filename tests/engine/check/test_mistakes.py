@@ -19,7 +19,7 @@ IN_PSVR = {
     "one channel a node": ("wants[v] |= 1 << m.channel", "wants[v] = 1 << m.channel"),
     "never renews": ('{renew_when_due: "lease_s", clean: "clean_s"}', '{clean: "clean_s"}'),
     "never forgets": ("if now - heard[k] > forget:", "if False:"),
-    "forwards no SUB": ("if rest != 0 and has_child(st, v):", "if False:"),
+    "forwards no SUB": ("if rest != 0 and has_child(st, v)", "if False"),
     "only own channels": ("if st.par.update == OWN_CHANNELS:", "if True:"),
     "the printed rule": ("printed = st.par.rule == AS_PRINTED", "printed = True"),
     "keeps the end point": ("Pub(p, goal, new_ep,", "Pub(p, goal, ep,"),
