@@ -11,13 +11,14 @@ from engine.check.verdict import verdict
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import Scenario
 
-MOST_NODES = 64
+MOST_NODES, MOST_COMMANDS = 64, 2_000
+"""The time limit is not checked between the commands of one second, so their number is limited too."""
 CPU_S = 8.0
 
 
 @dataclass
 class VerdictQuestion:
-    """`scenario`: the document without the owner's commands; None: its network is too large to be a counterexample."""
+    """`scenario`: the document without the owner's commands; None: it is too large to be a counterexample."""
 
     scenario: Scenario | None
     answer: dict[str, Any] | None = None
@@ -49,5 +50,6 @@ def verdict_question(track: Track) -> VerdictQuestion:
         scenario = run.scenario.model_copy(
             update={"events": run.scenario.events[: track.shared.first_command]}
         )
-        _asked[track] = VerdictQuestion(scenario if len(run.network.ids) <= MOST_NODES else None)
+        is_small = len(run.network.ids) <= MOST_NODES and len(scenario.events) <= MOST_COMMANDS
+        _asked[track] = VerdictQuestion(scenario if is_small else None)
     return _asked[track]

@@ -52,20 +52,20 @@ class Guard(Port):
     """The `net` of a checked run. It passes each permitted call on to the `net` that it replaces.
 
     `count_routed` is not guarded, because its node is the subscriber that a statistic is about, and not the acting node.
+    `check_time` is called before each rule that may act, and can end the run with an Interruption.
     """
 
-    __slots__ = ("_breach", "_count", "_moment", "_net", "acting")
+    __slots__ = ("_breach", "_check_time", "_count", "_moment", "_net", "acting")
     _sim: Simulator
 
-    def __init__(self, sim: Simulator) -> None:
+    def __init__(self, sim: Simulator, check_time: Callable[[], None] | None = None) -> None:
         super().__init__(sim)
-        self.acting = NONE
+        self.acting, self._check_time = NONE, check_time
         self._moment, self._count = 0.0, 0
         self._breach: NotLocal | None = None
         self._net, sim.net = sim.net, self
-        if isinstance(
-            self._net, CheckedPort
-        ):  # so that a check in the editor has the same verdict as elsewhere
+        # A check in the editor must have the same verdict as elsewhere.
+        if isinstance(self._net, CheckedPort):
             self._net.repeats = None
         self._wrap_rules()
         if sim.spec.origin is not None:
@@ -142,7 +142,11 @@ class Guard(Port):
                 sim.fused[sim.handlers[kind]] = None
 
     def _acting(self, rule: Rule) -> Rule:
+        check_time = self._check_time
+
         def call(st: Any, net: Any, v: int, j: int = NONE, m: Any = None) -> None:
+            if check_time is not None:
+                check_time()
             self.acting = v
             if m is None:
                 rule(st, net, v)

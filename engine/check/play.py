@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from engine.check.domains import stray_value
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard, NotLocal, TimeStands
-from engine.core.errors import PluginError, ScenarioError
+from engine.core.errors import Interruption, PluginError, ScenarioError
 from engine.core.trace import DELIVER, SEND
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -20,8 +20,8 @@ LASTING_S = 20  # heavy traffic for so long is a storm
 NO_RULES = [Path(__file__).parents[1] / name for name in ("check", "core", "run")]
 
 
-class GivenUp(Exception):
-    """Raised by `on_second` to end a run without a result."""
+class GivenUp(Interruption):
+    """Raised by `on_second` or `check_time` to end a run without a result."""
 
 
 class Delivery(NamedTuple):
@@ -60,17 +60,19 @@ def play(
     domains: bool = False,
     judged: bool = True,
     on_second: Callable[[Run], None] | None = None,
+    check_time: Callable[[], None] | None = None,
 ) -> Observed:
     """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused.
 
     domains: whether to look for values outside their domains, once a second.
     on_second: called before each second of the run.
+    check_time: called before each rule that may act.
     """
     run = Run(load_scenario(document), drawn=False, judged=judged)
     if judged:
         run.sample_s = SAMPLE_S
     sim = run.simulation.interpreted().sim
-    guard, seen = Guard(sim), Observed()
+    guard, seen = Guard(sim, check_time), Observed()
     if guarded:
         guard.watch_state()
     try:

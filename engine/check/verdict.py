@@ -4,8 +4,10 @@ The scenario is simulated again each time, so the verdict is about the code that
 once found at fault may have been corrected since.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
+from math import inf
 
 from engine.check.failure import EXPECTED, Kind
 from engine.check.findings import CALM_S
@@ -45,8 +47,8 @@ def expectation_of(scenario: Scenario) -> Expectation | None:
     return scenario.expect
 
 
-def verdict(scenario: Scenario, on_second: Callable[[], None] = lambda: None) -> Verdict | None:
-    """None if the scenario expects nothing. `on_second` may raise GivenUp. Raises ScenarioError."""
+def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -> Verdict | None:
+    """None if the scenario expects nothing. `check_time` is called often, and may raise GivenUp. Raises ScenarioError."""
     expect = expectation_of(scenario)
     if expect is None:
         return None
@@ -54,14 +56,17 @@ def verdict(scenario: Scenario, on_second: Callable[[], None] = lambda: None) ->
 
     def look(run: Run) -> None:
         runs[:] = [run]
-        on_second()
+        check_time()
 
     document = as_document(scenario) | {"duration_s": max(expect.by_s, BEFORE_S)}
-    seen = play(document, guarded=expect.what == "locality", on_second=look)
+    seen = play(document, guarded=expect.what == "locality", on_second=look, check_time=check_time)
     if (failure := seen.failure) is not None:
         t = max(0.0, failure.t - BEFORE_S)
         return Verdict(True, t, failure.node, SHOULD[failure.kind], f"A{failure.text[1:].rstrip('.')}.")
-    found = list(_verdicts(expect, runs[0], seen))
+    found = []
+    for one in _verdicts(expect, runs[0], seen):
+        check_time()
+        found.append(one)
     failed = min((one for one in found if one.fails), key=lambda one: one.t, default=None)
     if failed is not None:
         return failed
@@ -86,14 +91,21 @@ def _verdicts(expect: Expectation, run: Run, seen: Observed) -> Iterator[Verdict
     elif expect.what == "no-delivery":
         yield from _unwanted(expect, run, seen)
     elif expect.what in ("delivery", "judged-delivery"):
+        arrivals: defaultdict[tuple[str, int], list[float]] = defaultdict(list)
+        for t, node, number in seen.deliveries:
+            arrivals[node, number].append(t)
+        wrong_s = max((t for t, wrong in seen.verdicts if wrong), default=-inf)
         for p in run.publications:
             if expect.publication in (None, p.number):
                 nodes = [expect.node] if expect.node else [run.network.ids[v] for v in sorted(p.expected)]
-                yield from (_delivery(expect, run, seen, p, node) for node in nodes)
+                for node in nodes:
+                    yield _delivery(expect, run, p, node, arrivals[node, p.number], wrong_s)
 
 
-def _delivery(expect: Expectation, run: Run, seen: Observed, p: Publication, node: str) -> Verdict:
-    times = [d.t for d in seen.deliveries if (d.node, d.publication) == (node, p.number)]
+def _delivery(
+    expect: Expectation, run: Run, p: Publication, node: str, times: list[float], wrong_s: float
+) -> Verdict:
+    """`times`: when the node got the publication. `wrong_s`: the last time at which a judge called a layer wrong."""
     name = _name(run, node)
     should = f"Node {name} should get {_named(run, p)} exactly once."
     if len(times) > 1:
@@ -102,7 +114,7 @@ def _delivery(expect: Expectation, run: Run, seen: Observed, p: Publication, nod
     if expect.what == "delivery":
         return Verdict(not times, expect.by_s, node, should, f"{happened}.")
     is_judged = run.protocol.layers[-1].judge is not None
-    is_correct = is_judged and not any(wrong for t, wrong in seen.verdicts if t >= p.t - CALM_S)
+    is_correct = is_judged and wrong_s < p.t - CALM_S
     happened += ", although the judges call every layer correct."
     return Verdict(is_correct and not times, expect.by_s, node, should, happened)
 

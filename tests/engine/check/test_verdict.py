@@ -1,6 +1,7 @@
 """A counterexample blames the code that fails in it, and no other code."""
 
 import json
+from itertools import count
 from pathlib import Path
 
 import pytest
@@ -8,6 +9,7 @@ import pytest
 from engine.check.case import Case
 from engine.check.counterexample import Counterexample
 from engine.check.failure import EXPECTED, Failure, Kind
+from engine.check.play import GivenUp
 from engine.check.search import Checker
 from engine.check.verdict import expectation_of, verdict
 from engine.scenario.scenario import load_scenario
@@ -89,3 +91,15 @@ def test_a_released_counterexample_keeps_its_meaning_and_other_scenarios_expect_
     scenario = decode(report["failure"]["link"]).scenario
     assert expectation_of(scenario).what == "delivery"
     assert verdict(scenario.model_copy(update={"name": "Counterexample: of my own"})) is None
+
+
+def test_the_time_limit_can_end_the_test_within_a_single_moment():
+    scenario = expecting("no-error", 0.5, {"name": "flooding"}, ({**EVENTS[1], "t": 0},) * 50)
+    calls = count()
+
+    def check_time():
+        if next(calls) == 20:
+            raise GivenUp
+
+    with pytest.raises(GivenUp):
+        verdict(scenario, check_time)
