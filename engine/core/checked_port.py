@@ -50,7 +50,8 @@ class CheckedPort(Port):
         if int(sim.now) != self._second:
             self._second = int(sim.now)
             repeats.clear()
-        same, generous = (v, j, kind, m[:-1] if sim.listed[kind] else m), 10 * MOST_REPEATS + 4 * sim.n
+        content = (*m[:-1], *m[-1]) if sim.listed[kind] else m
+        same, generous = (v, j, kind, content), 10 * MOST_REPEATS + 4 * sim.n
         number = getattr(m, "publication", 0)
         limits = (
             ((same, MOST_REPEATS), ((v, j, kind, number), generous)) if number > 0 else ((same, generous),)

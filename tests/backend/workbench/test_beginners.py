@@ -195,3 +195,15 @@ def test_advice_names_no_command_and_no_file(sandbox, right, wrong):
     remedy = output(sandbox, SOURCE.replace(right, wrong))["mistake"]["remedy"]
     assert any(own in remedy for own in IN_EDITOR.values())
     assert not re.search(r"ringcast \w|docs/|__main__|install that", remedy)
+
+
+def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
+    """As with source routing, where each subscriber gets a copy with its own route."""
+    text = SOURCE.replace("import NONE,", "import Ints, NONE,").replace(
+        "publication: int", "publication: int\n    size: int\n    route: Ints"
+    )
+    send = "for w in range(150): net.unicast(v, 0, Pub(m.channel, m.publication, 1, (w,)))"
+    text = text.replace("on_pub(st, net, v, NONE, Pub(m.channel, m.publication))", send)
+    run = run_in_editor(sandbox, text.replace("net.broadcast(v, m)", "pass"))
+    run.advance(3)
+    assert run.simulation.sim.sent_by[0] == 150
