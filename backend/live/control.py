@@ -47,10 +47,12 @@ ABOUT_MOMENT = (Command, Find, Fork, Redo, Reset, Step, Switch, Undo, Until)
 def post(session: Session, track: Track, viewer: Viewer, message: Any) -> None:
     """Have the session do what a viewer of one of its tracks asks for.
 
-    Of moments that wait to be shown, only the latest will be.
+    Of moments that wait to be shown, only the latest will be. The same holds for searches, which may take seconds each.
     """
     if isinstance(message, Seek) and viewer.role == "owner":
         session.latest_seek = message
+    elif isinstance(message, Find) and viewer.role == "owner":
+        session.latest_find = message
     session.post(lambda: handle(session, track, viewer, message))
 
 
@@ -93,6 +95,9 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                     time_controls.play(session)
             case Step(what=what, back=back):
                 await time_controls.step(session, what, back)
+            case Find() if session.latest_find and session.latest_find is not message:
+                problem = "a later search has replaced this search"
+                raise ScenarioError("find", message.ref, "one search at a time", problem)
             case Find():
                 await find(session, message)
                 done(len(session.main.present.scenario.events))

@@ -81,6 +81,7 @@ class Session(Actor):
         self.record = Record(token, start, self.main, self.hall, lambda: self.post(self.send_state))
         self.set_back: float | None = None  # where it was found after the server had been killed
         self.latest_seek: messages.Seek | None = None
+        self.latest_find: messages.Find | None = None
         self._next_frame = 0.0
         self._replay_key = replay_key  # of the replay that others may do, too; None: it is over
         self._arrived: Callable[[], None] | None = None  # called once a replay has arrived
