@@ -18,9 +18,11 @@ LEAD_S = 3.0
 """A shared moment is played from so many seconds before it."""
 
 
-def make_link(run: Run) -> SharedLink:
-    """The run so far as a share link."""
-    return _as_link(sharing.shared(run.scenario), run.digest, run.now)
+def make_link(run: Run, first_command: int | None = None) -> SharedLink:
+    """The run so far as a share link. The events from `first_command` on were given during the run."""
+    is_changed = first_command is not None and len(run.scenario.events) > first_command
+    scenario = run.scenario.without_expectation() if is_changed else run.scenario
+    return _as_link(sharing.shared(scenario), run.digest, run.now)
 
 
 def moment_link(text: str, question: str) -> SharedLink:

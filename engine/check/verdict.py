@@ -14,10 +14,9 @@ from engine.check.findings import CALM_S
 from engine.check.play import Observed, play
 from engine.run.deliveries import Publication
 from engine.run.run import Run
-from engine.scenario.expectation import Expectation
+from engine.scenario.expectation import NAME, Expectation
 from engine.scenario.scenario import Scenario, as_document
 
-NAME = "Counterexample: "
 BEFORE_S = 0.001
 """A run cannot continue past an error, so it is shown this long before the error."""
 SHOULD = {

@@ -6,6 +6,8 @@ from pydantic import Field
 
 from engine.documents.field_types import NodeId, Part, Time, WholeNumber
 
+NAME = "Counterexample: "
+"""The beginning of a counterexample's name."""
 Expected = Literal["delivery", "judged-delivery", "no-delivery", "correct", "locality", "no-error"]
 
 

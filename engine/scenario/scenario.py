@@ -25,7 +25,7 @@ from engine.networks.network import Network
 from engine.networks.topology import Topology
 from engine.radios.ideal import IdealRadio
 from engine.radios.registry import AnyRadio
-from engine.scenario.expectation import Expectation
+from engine.scenario.expectation import NAME, Expectation
 from engine.scenario.spelling import respelt
 from engine.scenario.workload import Workload
 
@@ -105,6 +105,11 @@ class Scenario(Part):
     def with_event(self, event: AnyCommand) -> Scenario:
         """The same document with one more event at its end."""
         return self.model_copy(update={"events": (*self.events, event)})
+
+    def without_expectation(self) -> Scenario:
+        """The same document for a changed run, in which what the checker expected no longer holds."""
+        name = "Changed counterexample" if self.name.startswith(NAME) else self.name
+        return self.model_copy(update={"name": name, "expect": None})
 
     def of(self, variant: Variant) -> Scenario:
         """The same document for a run that is compared with it."""

@@ -128,7 +128,9 @@ async def link(
     ] = False,
 ) -> SharedLink:
     """The run so far as a share link, which replays to this very moment."""
-    return await server.sessions.on(id, lambda session: share_links.make_link(session.share(stay=stay)))
+    return await server.sessions.on(
+        id, lambda track: share_links.make_link(track.share(stay=stay), track.shared.first_command)
+    )
 
 
 @router.get("/{id}/publications/{number}/why", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))

@@ -2,7 +2,10 @@
 <script lang="ts">
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
+  import { withoutExpectation } from '../run/counterexample'
   import { run } from '../run/run.svelte'
+  import type { Scenario } from '../run/scenario'
+  import { session } from '../run/session.svelte'
   import { api, asProblem } from '../wire/api'
   import type { Problem, SharedLink } from '../wire/messages.gen'
   import { bibtex } from './cite'
@@ -38,7 +41,9 @@
 
   async function download(what: 'scenario' | 'report'): Promise<void> {
     try {
-      const content = `${JSON.stringify(await api[what](run.session), null, 2)}\n`
+      const found = await api[what](run.session)
+      const saved = what === 'scenario' && session.diverged ? withoutExpectation(found as Scenario) : found
+      const content = `${JSON.stringify(saved, null, 2)}\n`
       save(new Blob([content], { type: 'application/json' }), `${what}.json`)
       problem = null
     } catch (error) {

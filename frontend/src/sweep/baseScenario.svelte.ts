@@ -1,6 +1,7 @@
 /** The scenario that a sweep varies: that of the run on the page or of a copied sweep, with what the form changes in it. */
 import { api } from '../wire/api'
 import { generatorsOf } from '../setup/network/generators'
+import { withoutExpectation } from '../run/counterexample'
 import { run } from '../run/run.svelte'
 import { withoutDefaults } from '../run/scenario'
 import type { Scenario, Topology } from '../run/scenario'
@@ -39,7 +40,7 @@ export class BaseScenario {
 
   readonly document = $derived.by((): Scenario | null => {
     if (!this.source) return null
-    const { compare: _, ...source } = this.source
+    const { compare: _, ...source } = withoutExpectation(this.source)
     const events = this.eventless ? [] : (source.events ?? [])
     const topology = (this.keepsNetwork && this.ownNetwork) || source.topology
     const protocol = this.ofThisRun ? withoutDefaults(source.protocol, run.protocol?.params) : source.protocol

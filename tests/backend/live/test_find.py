@@ -1,11 +1,15 @@
 """The message `find`, and the verdict on a counterexample, as a client uses them."""
 
+from threading import Event
+
 import pytest
 
 from backend.live import find as finding
+from engine.check.verdict import expectation_of
+from engine.scenario.share_link import decode
 from tests.backend.http.test_source import latest
 from tests.backend.live.test_past import play_to
-from tests.backend.support import kind
+from tests.backend.support import PATIENCE_S, kind
 from tests.engine.run.test_code import FLOODING, LINE
 from tests.engine.run.test_code_search import line_of
 
@@ -90,3 +94,41 @@ def test_the_verdict_is_about_the_scenario_without_the_owners_commands(server):
         "should": "Node 1 should get what 0 publishes at 10 s exactly once.",
         "happened": "Node 1 has not received it by 11 s.",
     }
+
+
+@pytest.mark.hosts("local")
+def test_searches_do_not_pile_up(server, monkeypatch):
+    may_end, searches, forwards = Event(), [], finding.Search.forwards
+
+    def held(*arguments):
+        searches.append(may_end.wait(PATIENCE_S))
+        return forwards(*arguments)
+
+    monkeypatch.setattr(finding.Search, "forwards", held)
+    with server.viewer(server.create({"scenario": LINE, "play": False})) as viewer:
+        for ref in range(1, 21):
+            viewer.send(type="find", ref=ref, sends="PUB")
+        viewer.send(type="ping", ref=0)
+        viewer.until("pong")
+        may_end.set()
+        viewer.until(lambda m: kind(m) == "done" and m["ref"] == 20)
+        answers = viewer.all("done") + viewer.all("error")
+    assert sorted(answer["ref"] for answer in answers) == list(range(1, 21))
+    assert len(searches) <= 2
+
+
+@pytest.mark.hosts("local")
+@pytest.mark.parametrize(
+    "about", [{"expect": {"what": "delivery", "by_s": 11}}, {"name": "Counterexample: missed"}]
+)
+def test_the_link_to_a_changed_counterexample_expects_nothing(server, about):
+    session = server.create({"scenario": LINE | about, "play": False})
+
+    def expected():
+        link = server.http.get(f"/api/sessions/{session['id']}/link").raise_for_status().json()
+        return expectation_of(decode(link["fragment"]).scenario)
+
+    with server.viewer(session) as viewer:
+        assert expected().what == "delivery"
+        viewer.command(1, do="fail-node", node="1")
+        assert expected() is None

@@ -1,4 +1,5 @@
 /** The network, radio and protocol that a question is asked about: those of the run, as far as they suit the question. */
+import { withoutExpectation } from '../../run/counterexample'
 import { mobilityOf } from '../../run/mobility'
 import { radioModels, radioOf } from '../../run/radios'
 import type { Radio } from '../../run/radios'
@@ -71,7 +72,7 @@ export function settingOf(situation: Situation): Setting {
     const note = `This network ${why}, so random networks of ${USUAL_NODES} nodes stand in for it.`
     return { ...other, notes: [note, ...other.notes] }
   }
-  const { version, name, clients, radio, mobility } = scenario
+  const { version, name, clients, radio, mobility } = withoutExpectation(scenario)
   // The tables that the run has sized for its own traffic are sized again.
   const choice = keeping(situation, ({ role }) => role !== 'records')
   const own = { version, name, topology: written ?? scenario.topology, clients, radio, mobility }
