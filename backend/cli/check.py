@@ -209,6 +209,7 @@ def _print(report: CheckReport, file: Path) -> None:
     for one in report.promises if report.outcome != "timeout" else ():
         if one.state == "ok":
             print(f"{one.promise:<13} ok  cases {one.cases:<5,} deliveries {one.deliveries:,}")
+            _print_detail("excused", one.reason)
         elif report.exercise is None and (report.cases or one.state == "not promised"):
             origin = " This weakness comes from Ringcast's reconstruction." if one.reconstructed else ""
             print(f"{one.promise:<13} {one.state}{one.reason and '. ' + one.reason}{origin}")
@@ -226,9 +227,16 @@ def _print(report: CheckReport, file: Path) -> None:
 
 
 def _print_search(search: SearchResult, *, in_full: bool) -> None:
+    if search.state == "complete" and not search.cases:
+        print(f"{search.family:<13} nothing to test ({search.bounds})")
+        return
     state = "ok" if search.state == "complete" else search.state
     print(f"{search.family:<13} {state}  cases {search.cases:<5,} states {search.states:,} ({search.bounds})")
     details = {"covered": search.covered, "held fixed": search.fixed, "note": search.note} if in_full else {}
     for label, text in details.items():
-        if text:
-            print(fill(text, WIDTH, initial_indent=f"  {label:<12}", subsequent_indent=" " * 14))
+        _print_detail(label, text)
+
+
+def _print_detail(label: str, text: str) -> None:
+    if text:
+        print(fill(text, WIDTH, initial_indent=f"  {label:<12}", subsequent_indent=" " * 14))

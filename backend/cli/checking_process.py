@@ -62,8 +62,10 @@ def check_apart(
             if isinstance(message, CheckReport):
                 return message
             on_progress(progress := message)
+        advice = _advice(task, progress, is_built_in=not plugins)
         return without_result(
-            "timeout", f"The check did not end within {timeout_s:g} s. {_advice(task, progress)}"
+            "timeout",
+            f"The check did not end within {timeout_s:g} s, so it was stopped without a verdict. {advice}",
         )
     except (EOFError, OSError):
         return without_result("error", "The code ended its process before the check was over.")
@@ -79,14 +81,15 @@ def check_apart(
         answers.close()
 
 
-def _advice(task: Task, progress: CheckProgress | None) -> str:
-    """What a timeout means. A search may simply need more time."""
+def _advice(task: Task, progress: CheckProgress | None, *, is_built_in: bool = False) -> str:
+    """What to do after a timeout. A check may simply need more time."""
+    remedy = f"Use a longer --timeout{' or fewer --nodes' * task.exhaustive}"
+    remedy += "." if is_built_in else ", or look for an infinite loop."
     if progress is None or progress.stage != "search":
-        return "Look for an infinite loop."
+        return remedy
     return (
         f"The search was cut short after {progress.done:,} of {progress.total:,} parts and "
-        f"{progress.states:,} states, so there is no verdict. "
-        f"Allow more time{' or fewer nodes' if task.exhaustive else ''}, or look for an infinite loop."
+        f"{progress.states:,} states. {remedy}"
     )
 
 

@@ -9,6 +9,7 @@ import threading
 import time
 from collections.abc import Callable
 from contextlib import ExitStack, redirect_stdout
+from io import StringIO
 from typing import Any, NamedTuple
 
 from backend.cli.documents import COLUMNS_HELP, column_names, list_formats
@@ -138,7 +139,27 @@ def _run(args: argparse.Namespace) -> int:
         json.dump(run_report(run), report, indent=2, ensure_ascii=False)
         report.write("\n")
         print_notes([f"warning: {warning}" for warning in run.warnings()])
+        print_notes(_verdict(run, args.until))
     return 0
+
+
+def _verdict(run: Run, until: float | None) -> list[str]:
+    """Whether the protocol meets the scenario's expectation. As in the web UI, a second simulation tests this."""
+    from engine.check.verdict import MOST_NODES, expectation_of, verdict
+
+    if (expect := expectation_of(run.scenario)) is None:
+        return []
+    if until is not None and until < expect.by_s:
+        return [f"expectation not tested: it is due at {expect.by_s:g} s, after the end of the run"]
+    if len(run.network.ids) > MOST_NODES:
+        return [f"expectation not tested: the network has more than {MOST_NODES} nodes"]
+    try:
+        with redirect_stdout(StringIO()):  # what the rules print has already been shown
+            found = verdict(run.scenario)
+    except ScenarioError as error:
+        return [f"expectation not tested: {error}"]
+    assert found is not None
+    return [f"expectation {'not met' if found.fails else 'met'}: {found.should} {found.happened}"]
 
 
 def _link(args: argparse.Namespace) -> int:

@@ -7,12 +7,12 @@ from weakref import WeakKeyDictionary
 from backend.live.clock import cpu_time
 from backend.live.track import Track
 from engine.check.play import GivenUp
-from engine.check.verdict import verdict
+from engine.check.verdict import MOST_NODES, verdict
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import Scenario
 
-MOST_NODES, MOST_COMMANDS = 64, 2_000
-"""The time limit is not checked between the commands of one second, so their number is limited too."""
+MOST_COMMANDS = 2_000
+"""The time limit is not checked between the commands of one second, so their number is limited."""
 CPU_S = 8.0
 
 

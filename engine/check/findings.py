@@ -24,13 +24,16 @@ CALM_S = 2.0  # judges do not see messages under way, so their verdict counts wh
 
 
 class Findings:
-    """The failures of a run, as far as they break `promises`, and how many deliveries were `owed`."""
+    """The failures of a run, as far as they break `promises`, and how many deliveries were `owed`.
+
+    `excused` says whether a further failure is ignored because the protocol declares no promises.
+    """
 
     def __init__(self, spec: ProtocolSpec, promises: Set[Promise], model: Model, seen: Observed) -> None:
         self._spec, self._promises, self._model, self._seen = spec, promises, model, seen
         self._settle_s, self._deliver_s = spec.promised.settle_s, spec.promised.deliver_s
         self._disturbances = model.faults if Promise.CHURN in promises else self._changes_that_disturb()
-        self.owed = 0
+        self.owed, self.excused = 0, False
         self._arrivals: defaultdict[tuple[int, str], list[float]] = defaultdict(list)
         for t, node, number in seen.deliveries:
             self._arrivals[number, node].append(t)
@@ -40,6 +43,10 @@ class Findings:
             is_excused = spec.promises is None and number in model.planted
             if publication.needs <= promises and not is_excused:
                 self.failures += self._exactly_once(number, publication)
+            elif publication.needs <= promises:
+                owed = self.owed
+                self.excused |= bool(list(self._exactly_once(number, publication)))
+                self.owed = owed
 
     def _changes_that_disturb(self) -> list[float]:
         """All changes; with `single_leaver`, not an unsubscription that is the only change within `settle_s`."""

@@ -28,6 +28,7 @@ class CaseResult:
     deliveries: int
     short_cases: int
     stray: str
+    excused: bool = False
 
 
 Job: TypeAlias = CaseJob | exhaustive.Job
@@ -54,10 +55,12 @@ class Worker:
         if not isinstance(job, CaseJob):
             return (yield from exhaustive.run(job))
         checker = self.checker
-        checker.stray, checker.short_cases = "", 0
+        checker.stray, checker.short_cases, checker.excused = "", 0, False
         checker.deliveries.clear()
         found = checker.search([job.number], self.task.seed)
-        return CaseResult(found, checker.deliveries.total(), checker.short_cases, checker.stray)
+        return CaseResult(
+            found, checker.deliveries.total(), checker.short_cases, checker.stray, checker.excused
+        )
 
 
 Results: TypeAlias = Generator[Result | None, None, None]

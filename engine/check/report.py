@@ -25,7 +25,13 @@ Outcome = Literal["passed", "failed", "over budget", "error", "timeout"]
 Stage = Literal["cases", "search", "budget", "shrinking"]
 DECLARE_FIFO = (
     "In this run, a message overtakes another message on the same link. If the protocol is meant for links "
-    'that keep the order, declare that: Promises(assumptions={Assumption.FIFO: "the reason"}).'
+    "that keep the order, import Assumption and Promises from ringcast.declare, and declare that: "
+    'Promises(assumptions={Assumption.FIFO: "the reason"}).'
+)
+EXCUSED = (
+    "A publication was missed or delivered twice after a corruption had written its number into the memory of the "
+    "nodes. This is excused only because the protocol declares no promises. To have it tested, import Promises "
+    "from ringcast.declare, and add promises=Promises(settle_s=…) to the ProtocolSpec."
 )
 
 
@@ -46,7 +52,7 @@ class PromiseResult(BaseModel):
     state: Literal["ok", "failed", "not promised", "not tested"]
     cases: int = Field(description="the number of cases that passed")
     deliveries: int = Field(description="the deliveries that these cases required")
-    reason: str = Field(description="why it is not promised")
+    reason: str = Field(description="why it is not promised, or which failure was excused if it is ok")
     reconstructed: bool = Field(
         default=False, description="whether the weakness is due to Ringcast's reconstruction"
     )
@@ -80,7 +86,7 @@ class SearchResult(BaseModel):
     states: int
     covered: str = Field(description="what the search varies")
     fixed: str = Field(description="what the search holds fixed")
-    note: str = Field(description="explains any state other than `complete`")
+    note: str = Field(description="explains any state other than `complete`, or a search without cases")
 
 
 class MessageCount(BaseModel):
@@ -136,6 +142,7 @@ class _Tally:
         self.found: Counterexample | None = None
         self.last: Job | None = None
         self.error = self.doubt = ""
+        self.excused = False
 
     def progress(self, stage: Stage) -> CheckProgress:
         if stage == "search":
@@ -153,6 +160,7 @@ class _Tally:
             self.passed[job.promise] += result.found is None
             self.deliveries[job.promise] += result.deliveries
             self.short_cases += result.short_cases
+            self.excused |= result.excused
             self.error = result.stray
         self.found = result.found
         if self.found or self.error:
@@ -246,13 +254,18 @@ def _passes(report: CheckReport) -> str:
     sentences = [f"{report.title} passes {report.cases:,} of {report.cases:,} cases."] if report.cases else []
     if not report.exhaustive:
         return sentences[0]
-    if complete := [search for search in report.searches if search.state == "complete"]:
+    if complete := [search for search in report.searches if search.state == "complete" and search.cases]:
         bounds = "; ".join(f"{search.title.lower()} ({search.bounds})" for search in complete)
         sentences.append(f"{report.title} passes the exhaustive search within these bounds: {bounds}.")
     sentences += [
         f"The search of {search.title.lower()} found no failure, but it was cut short after {search.states:,} states."
         for search in report.searches
         if search.state != "complete"
+    ]
+    sentences += [
+        f"The search of {search.title.lower()} had nothing to test."
+        for search in report.searches
+        if search.state == "complete" and not search.cases
     ]
     if not report.searches:
         sentences.append("No exhaustive search applies to these promises, so none was run.")
@@ -321,6 +334,8 @@ def _promises(checker: Checker, tally: _Tally, broken: Promise | None) -> list[P
             result.state = "failed"
         elif promise in checker.promises:
             result.state = "ok" if 0 < planned[promise] == result.cases else "not tested"
+            if promise is Promise.CORRUPTION and result.state == "ok" and tally.excused:
+                result.reason = EXCUSED
         elif promise in weaknesses:
             result.state, result.reason = "not promised", weaknesses[promise]
             result.reconstructed = promise in checker.spec.promised.reconstructed

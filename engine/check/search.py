@@ -14,7 +14,7 @@ from engine.check.case import Case, InvalidCase
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
 from engine.check.findings import Findings, settling_since
-from engine.check.generate import generate
+from engine.check.generate import CHANNELS, generate
 from engine.check.model import Model
 from engine.check.networks import Dice, size_of, tree
 from engine.check.play import Interim, Observed, play
@@ -35,6 +35,7 @@ class Checker:
     the targeted cases that have passed together with them.
     With `times`, the protocol's own promises and judges do not count. With `trees`, no network has a cycle.
     With `times` and the promise of corruption, `stray` tells of the first value that was outside its domain.
+    `excused` says whether a failure was ignored because the protocol declares no promises.
     """
 
     def __init__(
@@ -54,7 +55,7 @@ class Checker:
         if not self.promises:
             raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
         self.protocol = {"name": name, **({"params": dict(params)} if params else {})}
-        self.stray, self.short_cases = "", 0
+        self.stray, self.short_cases, self.excused = "", 0, False
         self.passed: Counter[Promise] = Counter()
         self.deliveries: Counter[Promise] = Counter()
 
@@ -70,7 +71,7 @@ class Checker:
                     raise
                 problem = f"the checker cannot run a case with these parameters: {error.problem}"
                 raise ScenarioError(
-                    "params", self.protocol.get("params", {}), error.allowed, problem
+                    "params", self.protocol.get("params", {}), needed(error), problem
                 ) from error
             if found is not None:
                 return found
@@ -143,6 +144,7 @@ class Checker:
         if seen.failure is not None:
             return seen.failure, 0
         found = findings(seen)
+        self.excused = self.excused or found.excused
         return _gravest(found.failures), found.owed
 
     def shrink(self, found: Counterexample) -> Counterexample:
@@ -177,6 +179,13 @@ class Checker:
         yield found
         for _ in shrinking(found.case, still_fails, self.spec.promised.settle_s):
             yield found
+
+
+def needed(error: ScenarioError) -> str:
+    """What is allowed instead of the parameters with which a case was refused."""
+    if error.path.endswith(".channel"):
+        return f"at least {len(CHANNELS)} channels, which the cases of the checker use"
+    return error.allowed
 
 
 def _without_judges(spec: ProtocolSpec) -> ProtocolSpec:

@@ -17,6 +17,7 @@ from engine.run.run import Run
 from engine.scenario.expectation import NAME, Expectation
 from engine.scenario.scenario import Scenario, as_document
 
+MOST_NODES = 64  # a larger network is no counterexample, and would take long to test
 BEFORE_S = 0.001
 """A run cannot continue past an error, so it is shown this long before the error."""
 SHOULD = {

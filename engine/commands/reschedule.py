@@ -40,6 +40,9 @@ class Reschedule(Command):
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         check_message(spec, self.message, f"{path}.message")
+        if self.from_ == self.to and not spec.has_far_messages:  # `net.send` may address the sender
+            problem = "in this protocol, no message travels from a node to itself"
+            raise ScenarioError(f"{path}.to", self.to, "a node other than `from`", problem)
 
     def check_radio(self, radio: Radio, path: str) -> None:
         if radio.shares_medium:

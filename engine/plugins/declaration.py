@@ -13,6 +13,7 @@ from engine.core.declare import Ints, Layer, Message, Param, ProtocolSpec, field
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.origin import Origin
 from engine.core.promises import Assumption, Promises
+from engine.layers.subscriptions import SUBSCRIPTIONS
 from engine.plugins import places
 from engine.plugins.containers import container_named, instead_of
 
@@ -219,8 +220,18 @@ def _rules(spec: ProtocolSpec) -> Iterator[Mistake]:
                 yield Mistake(f"{message.__name__} comes back, but never arrives", remedy, message)
     for m in spec.messages:
         name = m.type.__name__
-        if handled[m.type] != 1:
-            problem = f"{name} has {handled[m.type] or 'no'} rules"
+        if handled[m.type] > 1:
+            layers = " and ".join(repr(layer.name) for layer in spec.layers if m.type in layer.on)
+            problem = f"{name} has {handled[m.type]} rules, in the layers {layers}"
+            remedy = f"Remove {name} from `on` in all but one of these layers"
+            if m.type in SUBSCRIPTIONS.on and SUBSCRIPTIONS in spec.layers:
+                remedy = (
+                    f"SUBSCRIPTIONS already handles {name}. Remove your rule and call is_subscribed, or leave "
+                    "SUBSCRIPTIONS out of `layers` and give requests=REQUESTS"
+                )
+            yield Mistake(problem, remedy, m.type)
+        elif not handled[m.type]:
+            problem = f"{name} has no rules"
             yield Mistake(problem, f"Give one layer a rule for it: on={{{name}: on_{name.lower()}}}", m.type)
         if m not in spec.requests and m.type.__module__ in (
             "engine.layers.application",

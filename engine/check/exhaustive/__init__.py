@@ -21,6 +21,7 @@ from itertools import zip_longest
 from engine.check.exhaustive import faults, late, networks, orders, phases
 from engine.check.exhaustive.job import Coverage, Job, Result
 from engine.check.exhaustive.referee import Referee, Setting, Stop
+from engine.check.search import needed
 from engine.check.task import Task
 from engine.core.errors import ScenarioError
 
@@ -62,7 +63,7 @@ def run(job: Job) -> Generator[None, None, Result]:
         if not error.path.startswith("events"):
             raise
         problem = f"the exhaustive search cannot run with these parameters: {error.problem}"
-        raise ScenarioError("params", dict(job.task.params), error.allowed, problem) from error
+        raise ScenarioError("params", dict(job.task.params), needed(error), problem) from error
     return referee.result
 
 
@@ -97,4 +98,4 @@ def _coverage(planned: Sequence[Job], results: Sequence[Result | None]) -> Cover
     if cut := sum(result.cut_short for result in done):
         note = f"{cut:,} of its {len(planned):,} parts reached a limit, so some schedules were not tried."
         return replace(entry, state="cut short", note=note)
-    return entry
+    return entry if entry.cases else replace(entry, note="There was nothing to test within these bounds.")

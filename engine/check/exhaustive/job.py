@@ -73,7 +73,7 @@ class Coverage:
     bounds: a few words for a table, such as "2 to 6 nodes".
     covered: sentences about what was varied.
     fixed: sentences about what was held fixed.
-    note: a sentence that explains any state other than `complete`.
+    note: a sentence that explains any state other than `complete`, or a search without cases.
     """
 
     family: str

@@ -78,7 +78,8 @@ def _part(script: Script, promise: Promise = Promise.QUIET) -> Part:
 def order_of_messages(setting: Setting) -> str:
     """A sentence about the orders that are tried."""
     if setting.is_fifo:
-        return "Each link keeps its messages in order, because the protocol assumes FIFO links."
+        owner = "protocol" if setting.task.exercise is None else "exercise"
+        return f"Each link keeps its messages in order, because the {owner} assumes FIFO links."
     return "Any message may overtake any other, also on the same link."
 
 

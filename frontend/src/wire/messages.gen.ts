@@ -1145,7 +1145,7 @@ export interface PromiseResult {
   cases: number;
   /** the deliveries that these cases required */
   deliveries: number;
-  /** why it is not promised */
+  /** why it is not promised, or which failure was excused if it is ok */
   reason: string;
   /** whether the weakness is due to Ringcast's reconstruction */
   reconstructed: boolean;
@@ -1478,7 +1478,7 @@ export interface SearchResult {
   covered: string;
   /** what the search holds fixed */
   fixed: string;
-  /** explains any state other than `complete` */
+  /** explains any state other than `complete`, or a search without cases */
   note: string;
 }
 

@@ -50,6 +50,25 @@ def document(tmp_path: Path) -> str:
     return str(path)
 
 
+@pytest.mark.parametrize(("subscriber", "outcome"), [("B", "met"), ("A", "not met")])
+def test_run_gives_a_verdict_on_the_expectation(call, subscriber, outcome):
+    document = {
+        "version": 1,
+        "topology": {"kind": "explicit", "nodes": [{"id": "A"}, {"id": "B"}], "links": [["A", "B"]]},
+        "protocol": {"name": "flooding"},
+        "events": [
+            {"t": 0, "do": "subscribe", "node": subscriber, "channel": "x"},
+            {"t": 10, "do": "publish", "node": "A", "channel": "x"},
+        ],
+        "duration_s": 12,
+        "expect": {"what": "delivery", "node": "B", "publication": 1, "by_s": 12},
+    }
+    code, out, err = call("run", "-", stdin=json.dumps(document).encode())
+    assert (code, type(json.loads(out))) == (0, dict)
+    assert f"ringcast: expectation {outcome}: Node B should get what A publishes at 10 s exactly once." in err
+    assert "not tested" in call("run", "-", "--until", "2", stdin=json.dumps(document).encode())[2]
+
+
 def test_a_run_on_a_network_needs_no_scenario(call: Call, tmp_path: Path, document: str) -> None:
     motes = tmp_path / "motes.txt"
     motes.write_text("moteid x_location y_location\n" + "".join(f"{k} {4 * k} 0\n" for k in range(6)))

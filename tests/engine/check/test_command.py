@@ -9,6 +9,7 @@ import pytest
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import decode
+from tests.engine.plugins.support import written
 
 MAIN = "import sys; sys.modules['numpy'] = sys.modules['numba'] = None; from backend.cli import main; sys.exit(main())"
 
@@ -60,6 +61,7 @@ def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
             ["psvr", "--param", "channels=1"],
             "params: the checker cannot run a case with these parameters: too many channels",
         ),
+        (["flooding", "--param", "channels=1"], "allowed: at least 3 channels"),
         (["psvr", "--out", __file__], "this is a file"),
         (["psvr", "--nodes", 4], "only an exhaustive check has a number of nodes"),
         *((["psvr", "--exhaustive", "--nodes", n], "a whole number from 2 to 7") for n in (1, 30)),
@@ -70,6 +72,17 @@ def test_a_mistake_in_the_arguments_is_no_failure_of_the_protocol(words, problem
     done = check(*words)
     assert (done.returncode, done.stdout) == (2, "")
     assert problem in done.stderr
+
+
+@pytest.mark.slow
+def test_a_miss_that_is_excused_for_lack_of_promises_is_named(tmp_path):
+    file = written(tmp_path, " or net.now() - st.flood.since[v][k] > 60")
+    words = ["--plugin", file, "--promise", "corruption", "--cases", 8, "--out", tmp_path]
+    done = check(*words)
+    assert (done.returncode, "excused" in done.stdout, "promises=Promises(" in done.stdout) == (0, True, True)
+    declared = file.read_text("utf-8").replace("stabilises=True", "promises=Promises(settle_s=60.0)")
+    file.write_text(f"from ringcast.declare import Promises\n{declared}", "utf-8")
+    assert check(*words).returncode == 1
 
 
 def test_an_exhaustive_check_states_its_bounds_and_assumptions(tmp_path):

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from backend.cli.check import _print
 from backend.cli.checking_process import _advice
 from backend.demos.counterexamples import stored
 from engine.check import exhaustive
@@ -55,6 +56,29 @@ def test_a_failure_ends_the_search_and_names_the_missing_assumption(needs_reorde
     assert ("Assumption.FIFO" in report.failure.advice) == needs_reordering
     states = {search.family: search.state for search in report.searches}
     assert (states.pop(report.failure.search), set(states.values())) == ("failed", {"not finished"})
+
+
+@pytest.mark.parametrize("progress", [None, CheckProgress(stage="search", done=0, total=9)])
+def test_a_timeout_suspects_an_infinite_loop_only_in_a_plugin(progress):
+    assert _advice(TASK, progress, is_built_in=True).endswith("a longer --timeout or fewer --nodes.")
+    assert "infinite loop" in _advice(TASK, progress)
+
+
+def test_a_search_without_cases_is_not_listed_as_passed(capsys, tmp_path):
+    def runner(worker, jobs):
+        yield from (exhaustive.Result() if job.family == "late" else FINE for job in jobs)
+
+    report = finished(check("flooding", TASK, runner))
+    assert report.sentence.endswith(". The search of late messages had nothing to test.")
+    assert report.sentence.count("late messages") == 1
+    _print(report, tmp_path / "counterexample.json")
+    assert "late          nothing to test" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(("exercise", "owner"), [(None, "protocol"), ("write-flooding", "exercise")])
+def test_the_search_names_the_source_of_the_fifo_assumption(exercise, owner):
+    job = exhaustive.jobs("sf", replace(TASK, exercise=exercise))[0]
+    assert f"because the {owner} assumes FIFO links" in job.scope.covered
 
 
 def test_a_timeout_in_a_search_says_how_far_it_came():

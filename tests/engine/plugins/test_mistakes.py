@@ -35,6 +35,7 @@ MISTAKES = [
     ('"my-flood"', '"my flood"', "PROTOCOL =", "cannot be the name"),
     ('"my-flood"', "7", "PROTOCOL =", "cannot be the name"),
     ("Publish: on_publish, ", "", "PROTOCOL =", "Publish has no rules"),
+    (RULES, RULES[:-1] + ", **SUBSCRIPTIONS.on}", "PROTOCOL =", "in the layers 'subscriptions' and 'flood'"),
     (RULES, "on=[on_publish, on_pub]", "FLOOD =", "not a dictionary"),
     (RULES, "on={on_pub: Pub}", "FLOOD =", "not a NamedTuple"),
     (RULES, RULES + ', every={on_pub: "tick_s"}', "def on_pub(", "(st, net, v)"),

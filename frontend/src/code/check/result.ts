@@ -35,7 +35,7 @@ const text = (value: string): string => value.slice(0, LONGEST)
 
 function readSearch({ title, bounds, state, cases, states, covered, fixed, note }: SearchResult): Search {
   const complete = state === 'complete'
-  const numbers = `${count(cases)} cases, ${count(states)} states`
+  const numbers = complete && !cases ? 'nothing to test' : `${count(cases)} cases, ${count(states)} states`
   return {
     summary: text(`${title} (${bounds}): ${numbers}${complete ? '' : `, ${state}`}`),
     complete,
