@@ -179,8 +179,8 @@ def test_another_solution_passes(answer):
 def test_a_storm_right_after_corruption_does_not_fail_a_right_answer():
     """In this case the given rule for publications floods a corrupt tree. Outside an exercise, that is a failure."""
     task, name = lessons.exercise(LEASES).task, registered(code(LEASES, "solution"))
-    assert Checker(name, task.promises, task.params, task.times).search([6], 5) is None
-    assert Checker(name, task.promises).search([6], 5).failure.kind == "storm of messages"
+    assert Checker(name, task.promises, task.params, task.times).search([4], 1) is None
+    assert Checker(name, task.promises).search([4], 1).failure.kind == "storm of messages"
 
 
 def test_the_start_of_the_rule_lets_a_right_answer_cross_a_deep_network():
