@@ -227,11 +227,12 @@ def _print(report: CheckReport, file: Path) -> None:
 
 
 def _print_search(search: SearchResult, *, in_full: bool) -> None:
+    bounds = search.bounds if in_full else f"short search: {search.bounds}"
     if search.state == "complete" and not search.cases:
-        print(f"{search.family:<13} nothing to test ({search.bounds})")
+        print(f"{search.family:<13} nothing to test ({bounds})")
         return
     state = "ok" if search.state == "complete" else search.state
-    print(f"{search.family:<13} {state}  cases {search.cases:<5,} states {search.states:,} ({search.bounds})")
+    print(f"{search.family:<13} {state}  cases {search.cases:<5,} states {search.states:,} ({bounds})")
     details = {"covered": search.covered, "held fixed": search.fixed, "note": search.note} if in_full else {}
     for label, text in details.items():
         _print_detail(label, text)

@@ -26,7 +26,8 @@ Stage = Literal["cases", "search", "budget", "shrinking"]
 DECLARE_FIFO = (
     "In this run, a message overtakes another message on the same link. If the protocol is meant for links "
     "that keep the order, import Assumption and Promises from ringcast.declare, and declare that: "
-    'Promises(assumptions={Assumption.FIFO: "the reason"}).'
+    'Promises(assumptions={Assumption.FIFO: "the reason"}). '
+    "Make sure first that the delay alone is not the cause, because that declaration also ends the search of late messages."
 )
 EXCUSED = (
     "A publication was missed or delivered twice after a corruption had written its number into the memory of the "

@@ -17,7 +17,7 @@ from engine.core import scheduling, storage
 from engine.core.checked_port import CheckedPort
 from engine.core.event_queue import Event as EngineEvent
 from engine.core.message_copy import MessageCopy
-from engine.core.port import Port
+from engine.core.port import LOCAL, Port
 from engine.core.rng import P_PROTOCOL, P_TIMER
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -196,7 +196,7 @@ class Bench:
                 self.advance(deadline)
         else:
             self.advance(min(begin + HOPS * sim.delay_s, deadline))
-            while sim.now < deadline and not set(wanted) <= set(got):
+            while sim.now < deadline and (not set(wanted) <= set(got) or self._is_postponed(number)):
                 self.advance(min(sim.now + 1, deadline))
         if sum([counts[kind] for kind in self._carriers]) - before > 100 + 20 * sim.n**2:
             raise Breakdown("the copies of a publication multiply", sim.now)
@@ -204,6 +204,11 @@ class Bench:
             all(got.count(delivery) == 1 for delivery in wanted)
             and all(v in allowed and 1 <= k <= number for v, k in got)
         )
+
+    def _is_postponed(self, number: int) -> bool:
+        """Whether a rule has set a timer whose message names this publication."""
+        pending = (m for _, _, _, slot, _, m in self.sim.event_queue if slot == LOCAL)
+        return any(getattr(m, "publication", None) == number for m in pending)
 
     # --- saving
 

@@ -68,7 +68,8 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         numbering += f" Larger graphs have {larger}, although rules may break ties by number."
     timing = (
         " There is one channel. Nodes subscribe in a settled network, and publish one after another as soon as the "
-        "subscriptions have spread, so the expiry of entries is not tested here."
+        "subscriptions have spread, so the expiry of entries is not tested here. The phases of periodic timers are not "
+        "varied, so a delivery that is late or repeated only because of such a timer can go unnoticed."
     )
     return Scope(
         "All networks",

@@ -330,6 +330,19 @@ def test_a_hop_limit_shows_only_on_the_line_that_is_long_enough():
     assert actions(found) == ["subscribe", "publish"]
 
 
+def test_all_networks_wait_for_a_timer_that_repeats_a_delivery():
+    deliver = "            net.deliver(v, m.channel, m.publication)\n"
+    name = telling(
+        (deliver, deliver + "            net.after(v, 1.0, Again(m.channel, m.publication))\n"),
+        (
+            "class Wants(",
+            "class Again(NamedTuple):\n    channel: int\n    publication: int\n\n\nclass Wants(",
+        ),
+        ("RULES = {", "def again(st, net, v, j, m):\n" + deliver + "\n\nRULES = {Again: again, "),
+    )
+    assert search(name, "networks", nodes=2)[0].found.failure.kind is Kind.TWICE
+
+
 def test_a_fault_is_tried_while_a_subscription_is_in_flight():
     """The plug-in never repeats a subscription, so it is lost if the link fails at just that moment."""
     last, _ = search(telling(), "faults", task=Task(promises=(Promise.MERGE,)))
