@@ -56,7 +56,7 @@ function pageAt({ scenario, protocol, layers, samples }: Case, moment: Moment) {
   const deliveryRatio = new DeliveryRatio()
   deliveryRatio.restart(moment.reached)
   const lane = deliveryRatio.at(t)
-  const measures = { deliveryRatio, delivery: lane ?? deliveryRatio.why(t) }
+  const measures = { shownRatio: deliveryRatio, delivery: lane ?? deliveryRatio.why(t) }
   const headline = headlineOf(factsOf(summary, { ...moment, scenario, measures }))
   const sentences = [
     ...stateSentences(summary, kindOf(protocol, false), moment.state.outlook, headline.topic, wrongSentences),

@@ -296,6 +296,7 @@ export class Run {
     this.model.curves = createCurves(message.layers)
     clearFlights(this.model.flights)
     this.publications = message.publications.slice(-MOST_PUBLICATIONS)
+    this.measures.jump(message.publications)
     if (!again) this.attachments.forget()
     this.setWorld(message.world, !again)
     for (const publication of message.publications)
@@ -402,6 +403,7 @@ export class Run {
     this.model.state.healing.since = NaN // who has learned what before is not known
     clearFlights(this.model.flights)
     this.publications = []
+    this.measures.jump()
     this.cleared = true
     for (const viewer of this.viewers) viewer.forget?.()
   }
@@ -417,10 +419,8 @@ export class Run {
   }
 
   private receivePublication(message: Publication): void {
-    if (!this.looksBack) {
-      this.measures.deliveryRatio.note(message)
-      this.attachments.note(message, (id) => this.indexOf(id))
-    }
+    this.measures.addPublication(message)
+    if (!this.looksBack) this.attachments.note(message, (id) => this.indexOf(id))
     const list = this.publications
     const at = list.findIndex((p) => p.number === message.number)
     if (at >= 0) this.publications = list.with(at, message)

@@ -92,3 +92,34 @@ describe('the share reached', () => {
     expect(r.at(9000)).toEqual({ publications: 60, expected: 60, reached: 60, kept: 0 })
   })
 })
+
+describe('a moment of the past', () => {
+  const both = ['a', 'b']
+  /** The messages of a run, with the times at which they are sent. */
+  const messages = [
+    [10, publication(1, 10, both, [], both)],
+    [11, publication(1, 10, both, both)],
+    [20, publication(2, 20, both, [], both)],
+    [21, publication(2, 20, both, ['a'], [], ['b'])],
+    [22, publication(3, 22, both, [], both)],
+    [23, publication(3, 22, both, [], ['a'])],
+    [24, publication(3, 22, both, [])],
+    [25, publication(2, 20, both, both)],
+  ] as const
+  const liveAt = (time: number, first = 1): DeliveryRatio => {
+    const ratio = new DeliveryRatio()
+    for (const [t, p] of messages) if (t <= time && p.number >= first) ratio.note(p)
+    return ratio
+  }
+  const shown = (r: DeliveryRatio, t: number) => [r.at(t) ?? r.why(t), r.missedAt(t)]
+
+  it('shows what was shown live', () => {
+    for (let t = 0; t < 90; t += 0.5)
+      expect(shown(liveAt(90).asOf(t, liveAt(t)), t)).toEqual(shown(liveAt(t), t))
+  })
+
+  it('takes publications that are older than the latest from the present', () => {
+    const then = liveAt(90).asOf(22, liveAt(22, 2))
+    expect(shown(then, 22)).toEqual([{ publications: 2, expected: 3, reached: 3, kept: 1 }, 0])
+  })
+})

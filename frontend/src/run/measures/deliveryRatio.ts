@@ -63,6 +63,19 @@ export class DeliveryRatio {
     if (this.t.length > MAX_PUBLICATIONS) this.dropOldest(MAX_PUBLICATIONS >> 1)
   }
 
+  /**
+   * The publications as they stood at an earlier `time`, without later results. `latest` has the latest publications of
+   * that moment. Older publications keep the results that are known now.
+   */
+  asOf(time: number, latest: DeliveryRatio): DeliveryRatio {
+    const older = this.t.filter((t, i) => (latest.size ? this.first + i < latest.first : t < time))
+    const then = new DeliveryRatio()
+    then.first = older.length ? this.first : latest.first
+    then.t = [...older, ...latest.t]
+    then.outcomes = [...this.outcomes.slice(0, older.length), ...latest.outcomes]
+    return then
+  }
+
   private dropOldest(count: number): void {
     for (const column of [this.t, this.outcomes]) column.splice(0, count)
     this.first += count

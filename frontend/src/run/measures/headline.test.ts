@@ -154,7 +154,7 @@ const publication = (number: number, t: number, more: Partial<Publication> = {})
 function wordAt(t: number, publications: Publication[]): string {
   const deliveryRatio = new DeliveryRatio()
   for (const p of publications) deliveryRatio.note(p)
-  const measures = { deliveryRatio, delivery: 'no publication' }
+  const measures = { shownRatio: deliveryRatio, delivery: 'no publication' }
   return headlineOf(factsOf({ ...calm, t }, { state: null, scenario: null, publications, measures })).word
 }
 

@@ -242,7 +242,7 @@ interface Observed {
   scenario: Scenario | null
   verdict?: Verdict | null | undefined
   publications: readonly Publication[]
-  measures: { deliveryRatio: DeliveryRatio; delivery: DeliveryCounts | string }
+  measures: { shownRatio: DeliveryRatio; delivery: DeliveryCounts | string }
 }
 
 /** Collects the facts from their sources. */
@@ -261,7 +261,7 @@ export function factsOf(summary: Summary, observed: Observed): Facts {
     // Until the links are measured for the first time, the movement is not why deliveries fail.
     moving: stopsOrStarts(scenario, summary.t) === 'halt' && summary.t >= (state?.measured_at ?? 0),
     delivery: measures.delivery,
-    missed: measures.deliveryRatio.missedAt(summary.t),
+    missed: measures.shownRatio.missedAt(summary.t),
     missedLatest: latest ? outcomeOf(latest).missed : 0,
     duplicates: latest?.duplicates ?? 0,
     failure: failureText(scenario, verdict, summary.t),

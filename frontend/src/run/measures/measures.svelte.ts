@@ -3,7 +3,7 @@ import { commandLines, withLines, type LogLine } from './eventLog'
 import { rightSince } from '../past'
 import { movesUntil } from '../mobility'
 import { addSample, type Frame, type Model } from '../frames'
-import type { History, Protocol, RunState } from '../../wire/messages.gen'
+import type { History, Protocol, Publication, RunState } from '../../wire/messages.gen'
 import type { Mark } from '../model'
 import type { Scenario, ScenarioEvent } from '../scenario'
 import { DeliveryRatio, type DeliveryCounts } from './deliveryRatio'
@@ -28,6 +28,8 @@ interface Measured extends Names {
 export class Measures {
   marks: Mark[] = []
   readonly deliveryRatio = new DeliveryRatio()
+  /** The latest publications as they stood at the moment of the past that is shown. */
+  private publishedThen = new DeliveryRatio()
   private stopwatch = new Stopwatch()
   private newLines: LogLine[] = []
   private partsSince: (number | null)[] = []
@@ -54,6 +56,24 @@ export class Measures {
     private readonly run: Measured,
     private readonly onMarks: () => void,
   ) {}
+
+  /** The deliveries as they were known at the moment shown. */
+  get shownRatio(): DeliveryRatio {
+    const { looksBack, model } = this.run
+    return looksBack ? this.deliveryRatio.asOf(model.state.t, this.publishedThen) : this.deliveryRatio
+  }
+
+  /** Another moment is shown. `publications` are its latest publications, as far as they have arrived. */
+  jump(publications: readonly Publication[] = []): void {
+    this.publishedThen = new DeliveryRatio()
+    for (const publication of publications) this.publishedThen.note(publication)
+  }
+
+  addPublication(publication: Publication): void {
+    const ratio = this.run.looksBack ? this.publishedThen : this.deliveryRatio
+    ratio.note(publication)
+    this.summaryStale = true
+  }
 
   /** Starts again from the server's history, and fills the run's curves with it. */
   restore(message: History): void {
@@ -125,7 +145,8 @@ export class Measures {
     if (this.stopwatch.measuredAt !== (this.run.state?.measured_at ?? 0)) this.replay()
     this.summaryStale = false
     if (this.marksStale) this.updateMarks()
-    this.delivery = this.deliveryRatio.at(t) ?? this.deliveryRatio.why(t)
+    const ratio = this.shownRatio
+    this.delivery = ratio.at(t) ?? ratio.why(t)
     const then = looksBack
       ? this.wrongThen.map((wrong, layer) => ({
           wrong,
