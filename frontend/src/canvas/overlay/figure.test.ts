@@ -71,3 +71,18 @@ it('leaves a failed node at its positions until the ring is renumbered', () => {
     expect(seats.map((seat) => seat?.node)).toEqual(made.walk)
   }
 })
+
+it.each(Object.keys(DAMAGES))('draws every working link of a small ring (%s)', (damage) => {
+  for (const n of [2, 6, 12]) {
+    const made = example(n)
+    DAMAGES[damage]!(made)
+    const { world, state } = made
+    const { links, loose } = new Figure(RING, sceneOf(made, 1100, 560))
+    const both = LINK.forth | LINK.back
+    const working = [...state.link.keys()].filter(
+      (k) => (state.link[k]! & both) === both && state.part[world.from[k]!] === 0,
+    )
+    expect(new Set([...links, ...loose].map(({ link }) => link))).toEqual(new Set(working))
+    if (damage === 'correct') expect(loose).toEqual([])
+  }
+})

@@ -4,6 +4,7 @@
  */
 import { hasFailed, isAlive, isCut, type DrawnLink } from '../failures'
 import { distanceToSegment } from '../grid'
+import { LinkKind, linkKind } from '../tree'
 import type { Hit, Point, Via } from '../types'
 import { along, straight, type Curve } from './curve'
 import type { Drawing, Overlay, Scene, Seat, SeatLink } from './drawing'
@@ -13,6 +14,8 @@ import { Marks, scaleOf } from './nodes'
 const ROW = 44
 /** Up to so many working nodes that wait for a seat are shown aside. */
 const MOST_WAITING = 12
+/** Up to so many positions, a ring also shows the links between positions that do not fit together yet. */
+const MOST_UNORDERED = 64
 /** How far from a seat and from a link the pointer may be, px. */
 const REACH = { mouse: [18, 5], touch: [28, 14], keyboard: [0, 0] } as const
 /** A curve is measured as so many straight pieces. */
@@ -27,6 +30,8 @@ export class Figure {
   /** The working and the failed links in the picture. */
   readonly links: SeatLink[] = []
   readonly failed: SeatLink[] = []
+  /** The working links that a healing ring leaves out, such as the links of a node without a position. */
+  readonly loose: SeatLink[]
   /** The radius of the sign on a failed link, px. */
   readonly sign: number
   private readonly own = new Map<number, number[]>()
@@ -52,7 +57,26 @@ export class Figure {
       .map(({ from, to }) => along(this.curve(from, to), 0.5))
     this.seat(drawing.aside?.(absent, signs) ?? rowBelow(scene, absent))
     for (const k of others) this.failed.push(...this.shortest(k))
+    this.loose = this.ends === 'positions' ? this.looseLinks() : []
     this.marks = new Marks(scene, drawing, this.seats)
+  }
+
+  private looseLinks(): SeatLink[] {
+    const { world, state, part } = this.scene
+    const { length } = this.drawing.seats
+    const listed = new Set(this.links.map(({ link }) => link))
+    const isUsed = (k: number): boolean => {
+      const kind = linkKind(world, state, k)
+      return kind === LinkKind.tree || kind === LinkKind.shortcut
+    }
+    const isAside = (v: number): boolean => (this.seatsOf(v)[0] ?? -1) >= length
+    const isWanted = (k: number): boolean => {
+      const [a, b] = [world.from[k]!, world.to[k]!]
+      return state.part[a] === part && (length <= MOST_UNORDERED || isAside(a) || isAside(b))
+    }
+    return [...world.from.keys()]
+      .filter((k) => !listed.has(k) && isWanted(k) && isUsed(k))
+      .flatMap((k) => this.shortest(k))
   }
 
   private seat(seats: Drawing['seats']): void {
@@ -114,7 +138,7 @@ export class Figure {
     let k = seat < 0 ? link(this.failed, toSign, this.sign + 2) : -1
     if (k < 0 && seat < 0) seat = nearest(seats, toSeat, marks.radius + linkReach / 2)
     if (k < 0 && seat < 0) {
-      const lines = [...this.links, ...this.failed].map((way) => this.drawn(way))
+      const lines = [...this.links, ...this.loose, ...this.failed].map((way) => this.drawn(way))
       k = link([...hops, ...lines], ({ curve }) => toCurve(curve, at), linkReach)
     }
     if (k >= 0) return { hit: { link: k }, seat: -1 }

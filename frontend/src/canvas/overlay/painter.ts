@@ -2,16 +2,30 @@
 import { isAlive, paintBand, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
 import type { Focus } from '../map/names'
 import type { Paths } from '../paths'
+import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
-import { along } from './curve'
+import { along, trace } from './curve'
 import type { Figure } from './figure'
 import { thinLine, writeLabel } from './nodes'
 import { paintRoutes, routesOf, type Moment } from './traffic'
 
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
+  paintLoose(ctx, figure)
   figure.drawing.paintGround(ctx)
   const failed = figure.failed.map((way) => figure.drawn(way))
   paintFailedLines(ctx, figure.scene.theme, failed, thinLine(figure.scene))
+}
+
+/** The links that are not part of the ring yet, in the colours of tree links and shortcuts. */
+function paintLoose(ctx: CanvasRenderingContext2D, figure: Figure): void {
+  const { world, state, theme } = figure.scene
+  for (const { link, from, to } of figure.loose) {
+    ctx.strokeStyle = linkKind(world, state, link) === LinkKind.tree ? theme.color.ink : theme.color.chord
+    ctx.lineWidth = thinLine(figure.scene)
+    ctx.beginPath()
+    trace(ctx, figure.curve(from, to))
+    ctx.stroke()
+  }
 }
 
 /** Returns the hops of the routes that it has drawn, so that they can be picked. */

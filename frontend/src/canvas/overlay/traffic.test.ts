@@ -43,6 +43,18 @@ describe('a hop on the ring', () => {
     }
   })
 
+  it.each(['no positions', 'half of the nodes placed', 'duplicate and impossible positions'])(
+    'follows its link to a node without a position (%s)',
+    (damage) => {
+      for (const { figure, link, from, to, hops } of everyHop(damage)) {
+        expect(hops).toHaveLength(1)
+        if ([from, to].every((v) => figure.seatsOf(v)[0]! < figure.drawing.seats.length)) continue
+        const line = figure.drawn(figure.loose.find((way) => way.link === link)!)
+        expect(hops[0]!.curve.c).toEqual(line.curve.c)
+      }
+    },
+  )
+
   it('starts at its sender, and arrives or is lost at its receiver', () => {
     for (const { figure, flights, from, to } of everyHop('correct')) {
       const seen: (number | undefined)[] = []

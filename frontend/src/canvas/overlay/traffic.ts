@@ -4,14 +4,18 @@ import { LOSSES } from '../../run/symbols'
 import { isBlocked, linkBetween, type DrawnLink } from '../failures'
 import type { MessageSprites } from '../messageSprites'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
-import { along, straight, trace, type Curve } from './curve'
-import type { Drawing, Overlay, Scene } from './drawing'
+import { along, trace, type Curve } from './curve'
+import type { Drawing, Overlay, Scene, SeatLink } from './drawing'
 import { scaleOf } from './nodes'
 
 export interface Picture {
   ends: Overlay['ends']
   scene: Scene
-  drawing: Pick<Drawing, 'seats' | 'curve' | 'seatsOf'>
+  drawing: Pick<Drawing, 'seats' | 'seatsOf'>
+  /** The seats of the drawing, followed by the seats of the nodes that stand aside. */
+  seats: Drawing['seats']
+  loose: readonly SeatLink[]
+  curve(from: number, to: number): Curve
   seatsOf(node: number): readonly number[]
 }
 
@@ -34,12 +38,15 @@ type Ends = Pick<Hop, 'from' | 'to' | 'fromPos' | 'toPos'>
 
 /**
  * The positions between which a hop is drawn. After a renumbering, the positions in its message may belong to other nodes.
- * The hop then follows its link as the ring shows it now: as a step around the ring, or else as a shortcut.
+ * The hop then follows its link as the ring shows it now: as a loose link, a step around the ring, or a shortcut.
  */
 function positionsOf(picture: Picture, { from, to, fromPos, toPos }: Ends): [number, number] {
   const { seats } = picture.drawing
   if (fromPos < 0 || toPos < 0 || (seats[fromPos]?.node === from && seats[toPos]?.node === to))
     return [fromPos, toPos]
+  const link = linkBetween(picture.scene.world, from, to)
+  const loose = picture.loose.find((way) => way.link === link)
+  if (loose) return picture.seats[loose.from]?.node === from ? [loose.from, loose.to] : [loose.to, loose.from]
   const own = picture.seatsOf(from)
   const step = own.find((p) => seats[(p + 1) % seats.length]?.node === to)
   return step === undefined ? [own[0] ?? -1, picture.seatsOf(to)[0] ?? -1] : [step, (step + 1) % seats.length]
@@ -54,12 +61,13 @@ function wayOf(picture: Picture, hop: Ends, u: number): Way | null {
       : ends === 'peers'
         ? [hop.fromPos, hop.toPos]
         : [hop.from, hop.to]
-  const [a, b] = [drawing.seats[from], drawing.seats[to]]
+  const { seats } = ends === 'positions' ? picture : drawing
+  const [a, b] = [seats[from], seats[to]]
   if (!a || !b || from === to || scene.state.part[hop.to] !== scene.part) return null
   return {
     link: linkBetween(scene.world, a.node, b.node),
     from: a.node,
-    curve: drawing.curve?.(from, to) ?? straight(a, b),
+    curve: picture.curve(from, to),
     u: ends === 'peers' ? progress(scene.world, from, to, { from: hop.from, to: hop.to, u }) : u,
     key: `${from},${to}`,
   }
@@ -173,7 +181,7 @@ export function paintMessages(
     if (of === 'structure' || scene.state.part[node] !== scene.part) return
     // At the intended position, else wherever the node stands.
     const intended = ends === 'positions' ? drawing.seats[losses.pos[k]!] : undefined
-    const at = intended?.node === node ? intended : drawing.seats[picture.seatsOf(node)[0] ?? -1]
+    const at = intended?.node === node ? intended : picture.seats[picture.seatsOf(node)[0] ?? -1]
     if (at) sprites.burst(of, LOSSES[losses.reason[k]!] ?? 'loss', at.x, at.y - 14, 0, u)
   })
   const scale = scaleOf(scene)

@@ -81,13 +81,15 @@ export function paintFrame(ctx: CanvasRenderingContext2D, frame: Frame, moment: 
   const { seats, seatsOf } = figure.drawing
   const drawing = {
     seats: shape.seats.slice(0, seats.length),
-    curve: shape.curve,
     ...(seatsOf && { seatsOf }),
   }
   const picture = {
     ends: figure.ends,
     scene: figure.scene,
     drawing,
+    seats: shape.seats,
+    loose: figure.loose,
+    curve: shape.curve,
     seatsOf: (v: number) => figure.seatsOf(v),
   }
   paintRoutes(ctx, picture, routesOf(picture, paths, moment))
@@ -153,6 +155,7 @@ function paintWalk(ctx: CanvasRenderingContext2D, frame: Frame): void {
   ctx.globalAlpha = clamp(3 * shape.walked) * (figure.marks.named ? 1 : 0.6)
   ctx.beginPath()
   for (const way of working) if (!isStep(way)) trace(ctx, shape.curve(way.from, way.to))
+  for (const way of figure.loose) trace(ctx, shape.curve(way.from, way.to))
   ctx.stroke()
   ctx.globalAlpha = 1
   if (shape.walked > 0) paintFailedLines(ctx, scene.theme, failedLinks(frame), thinLine(scene))
