@@ -7,11 +7,13 @@ import type { Canvas2D, Theme } from '../theme'
 import { LOOK, type Scene } from './scene'
 
 const MOST = 999
+/** The bit of a badge that says that the node is wrong. */
+export const WRONG_BADGE = 1
 
 /** What the marks of a node say, as one number: 0: nothing. */
 export function badgeOf({ flags, kept }: State, v: number): number {
   if (!(flags[v]! & FLAG.alive)) return 0
-  return 2 * Math.min(MOST, kept[v]!) + (flags[v]! & FLAG.anyWrong ? 1 : 0)
+  return 2 * Math.min(MOST, kept[v]!) + (flags[v]! & FLAG.anyWrong ? WRONG_BADGE : 0)
 }
 
 /** A broker's colour inside its square, around (at, at). */
@@ -36,7 +38,8 @@ export function paintBadges(ctx: CanvasRenderingContext2D, scene: Scene, v: numb
   if (!badge) return
   const { theme, r } = scene
   const [x, y] = [scene.sx[v]!, scene.sy[v]!]
-  if (badge & 1) paint(ctx, glyph('wrong', Math.max(2, r * 0.36)), theme, x + r * 1.15, y - r * 1.15)
+  if (badge & WRONG_BADGE)
+    paint(ctx, glyph('wrong', Math.max(2, r * 0.36)), theme, x + r * 1.15, y - r * 1.15)
   const kept = badge >> 1
   if (!kept) return
   const size = Math.max(9, Math.min(12, r * 1.2))

@@ -1,7 +1,7 @@
 /** Finds the looks, links and regions that have changed since the last painting. */
 import { FLAG, LINK, type State } from '../../run/model'
 import type { Paths } from '../paths'
-import { badgeOf } from './badges'
+import { badgeOf, WRONG_BADGE } from './badges'
 import { healingRegion, LinkKind, linkKind, subtreeSizes } from '../tree'
 import { LOOK, lookOf, type Scene } from './scene'
 
@@ -64,7 +64,9 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
       inner: subtree[v]! > 1,
       broker: serves[v] === 1,
     })
-    const marks = scene.walks ? badgeOf(state, v) : 0
+    // The publisher's symbol takes the place of the triangle, so the publisher gets the small mark too.
+    const hidesWrong = is === LOOK.publisher && (state.flags[v]! & shown & FLAG.anyWrong) !== 0
+    const marks = scene.walks ? badgeOf(state, v) : hidesWrong ? WRONG_BADGE : 0
     if (marks !== badge[v]) changes.nodes.push(v)
     badge[v] = marks
     const was = look[v]!

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { createState, FLAG, LINK, type World } from '../../run/model'
 import { Camera } from '../camera'
 import { Layout } from '../layout'
@@ -84,6 +84,24 @@ describe('changes', () => {
     state.flags[7] = FLAG.alive
     absorbState(scene, state, new Paths(), noChanges())
     expect(scene.failed).toEqual([])
+  })
+})
+
+describe('the publisher', () => {
+  it('has a mark for as long as it would otherwise be a triangle', () => {
+    const { scene, state } = line(3)
+    const paths = new Paths()
+    vi.spyOn(paths, 'publisher', 'get').mockReturnValue(1)
+    state.healing.place = FLAG.wrong(0)
+    const badgesWith = (wrong: number): number[] => {
+      state.flags.fill(FLAG.alive | wrong)
+      absorbState(scene, state, paths, noChanges())
+      return [...scene.badge]
+    }
+    expect(badgesWith(FLAG.wrong(0))).toEqual([0, 1, 0])
+    expect([...scene.look]).toEqual([LOOK.wrong, LOOK.publisher, LOOK.wrong])
+    expect(badgesWith(FLAG.wrong(2))).toEqual([0, 0, 0])
+    expect(badgesWith(0)).toEqual([0, 0, 0])
   })
 })
 

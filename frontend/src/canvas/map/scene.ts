@@ -39,7 +39,7 @@ export interface Scene {
   quiet: boolean
   /** 1: a broker, where others are clients. */
   serves: Uint8Array
-  /** What is marked at each node that moves: see `badgeOf`. */
+  /** What is marked at each node that moves, and at the publisher: see `badgeOf`. */
   badge: Int32Array
 }
 
