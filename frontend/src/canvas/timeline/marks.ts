@@ -51,6 +51,10 @@ export function cluster(
   return out
 }
 
+/** Faults and repairs come last, so that a routine symbol at the same moment does not cover them. */
+export const inPaintOrder = (clusters: readonly Cluster[]): Cluster[] =>
+  clusters.toSorted((a, b) => Number(isRoutine(b.marks[0])) - Number(isRoutine(a.marks[0])))
+
 export function labelOf(c: Cluster): string {
   const [first] = c.marks
   return c.marks.length === 1 && first ? first.label : `${c.marks.length} ${MANY[first?.effect ?? 'change']}`
@@ -82,7 +86,7 @@ export function paintMarks(
   ctx.stroke()
   for (const mark of marks) paintSpan(ctx, s, mark, y, now)
   const clusters = cluster(marks, (t) => timeToX(s, t), width)
-  for (const c of clusters) paintSymbol(ctx, theme, c, y)
+  for (const c of inPaintOrder(clusters)) paintSymbol(ctx, theme, c, y)
   const taken: Placed[] = clusters.map((c) => ({ left: c.x - 9, right: c.end + 9 }))
   const isHovered = (c: Cluster): boolean => hovered !== null && c.marks.includes(hovered)
   // Label the hovered mark first, then the latest, then faults and repairs.

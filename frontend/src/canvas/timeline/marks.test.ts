@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest'
+import type { Mark } from '../../run/model'
+import { cluster, inPaintOrder } from './marks'
+
+it('paints a fault above a publication of the same moment', () => {
+  const fault: Mark = { t: 5, symbol: 'cross', effect: 'fault', label: 'e fails', node: 0 }
+  const publication: Mark = { t: 5, symbol: 'pub', effect: 'none', label: 'd publishes', node: 1 }
+  for (const marks of [
+    [fault, publication],
+    [publication, fault],
+  ])
+    expect(inPaintOrder(cluster(marks, (t) => t, 100)).flatMap((c) => c.marks)).toEqual([publication, fault])
+})
