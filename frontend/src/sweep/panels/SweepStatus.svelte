@@ -11,6 +11,7 @@
   import type { Axis } from '../document'
   import { draft } from '../draft.svelte'
   import { measureOf } from '../measures'
+  import { paceText } from '../pace'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import type { Result } from '../result.svelte'
   import Exports from './Exports.svelte'
@@ -46,9 +47,7 @@
           .filter(Boolean)
           .join(' ')
       case 'running':
-        return [job.per_s ? `${plural(job.per_s, 'run')}/s` : '', job.doing ?? job.reason]
-          .filter(Boolean)
-          .join(', ')
+        return [job.per_s ? paceText(job.per_s) : '', job.doing ?? job.reason].filter(Boolean).join(', ')
       case 'cancelled':
         return `Cancelled${job.reason ? `: ${job.reason}` : ''}. The finished runs are kept.`
       case 'failed':

@@ -1,0 +1,8 @@
+/** How fast a sweep advances, in words. */
+import { durationText, plural } from '../util/format'
+
+/** "12 runs/s", or "20 s per run" if a run takes more than a second. */
+export const paceText = (runsPerSecond: number): string =>
+  runsPerSecond >= 1
+    ? `${plural(Math.round(runsPerSecond), 'run')}/s`
+    : `${durationText(1 / runsPerSecond)} per run`
