@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from engine.core import bulk_draw, storage
-from engine.core.declare import Input, Kind
+from engine.core.declare import Input, Kind, Stopwatch
 from engine.core.rng import Stream
 from engine.core.simulator import Simulator
 from engine.layers import neighbourhood, records
@@ -14,6 +14,8 @@ from engine.radios.log_distance import LogDistance
 from engine.registry import protocols
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+
+NOW = 7.0  # a fault restarts a stopwatch, and draws no number for it
 
 
 def run_of(protocol: str, n: int = 60) -> Run:
@@ -26,7 +28,7 @@ def drawn(row: Any, kind: Kind, stream: Stream, env: Any, width: int) -> Any:
     """This row, or single entry, with every entry drawn for itself."""
     if isinstance(row, list):
         return [drawn(x, kind, stream, env, width) for x in row]
-    return kind.draw(stream, env, width)
+    return NOW if isinstance(kind, Stopwatch) else kind.draw(stream, env, width)
 
 
 @pytest.mark.parametrize("protocol", protocols())
@@ -44,7 +46,7 @@ def test_corrupt_values_are_those_drawn_one_by_one(protocol: str, monkeypatch: p
         ]
     monkeypatch.setattr(storage, "TOGETHER", 500)
     together = Stream(5, "corrupt")
-    storage.corrupt(sim.spec, sim.st, together, nodes, sim.peers)
+    storage.corrupt(sim.spec, sim.st, together, nodes, sim.peers, now=NOW)
     assert storage.plain(sim.st) == expected
     assert together.drawn == one_by_one.drawn
 
