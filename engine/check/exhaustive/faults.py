@@ -86,7 +86,10 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     step = "one change of a subscription" if setting.publishes else "one firing of a timer"
     traffic = ", or followed by publications" if setting.publishes else ""
     corruption = " Each corruption draws one set of random values." if Promise.CORRUPTION in kinds else ""
-    actor = " Only one node changes its subscriptions." if setting.publishes else ""
+    actor = (
+        " Only the last node changes its subscriptions. It already has one subscription, and either ends it or adds "
+        "a second, so a node's first subscription is not tested here."
+    ) * setting.publishes
     return Scope(
         "Faults at every moment",
         f"up to {max(len(part.plan.script.start.routers) for part in parts)} routers, 1 fault",
