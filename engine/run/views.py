@@ -147,23 +147,23 @@ def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, s
     found = []
     own, state = _own(simulation, v), getattr(simulation.state(), layer.key)
     for field in fields(layer.state):
-        row = getattr(state, field.name)[v]
+        row, label = getattr(state, field.name)[v], field.kind.label or field.name
         if field.kind.name == "input":
             continue
         if not field.axes:
-            found.append((field.kind.label, _shown(simulation, field.kind, v, row), ""))
+            found.append((label, _shown(simulation, field.kind, v, row), ""))
         elif field.axes == ("pos",) and field.kind.name == "flag":
             places = [str(p) for p, x in zip(own, row, strict=False) if x]
-            found.append((field.kind.label, f"at {', '.join(places)}" if places else "no", "by own position"))
+            found.append((label, f"at {', '.join(places)}" if places else "no", "by own position"))
         elif field.axes == ("pos",):
             shown = [_shown(simulation, field.kind, v, x) for _, x in zip(own, row, strict=False)]
-            found.append((field.kind.label, ", ".join(shown) or "none", "by own position"))
+            found.append((label, ", ".join(shown) or "none", "by own position"))
         elif len(field.axes) == 1:
             start = field.kind.initial(simulation.state().env, v)
             changed = [(k, x) for k, x in enumerate(row) if x != start]
             shown = [f"[{k}] {_shown(simulation, field.kind, v, x)}" for k, x in changed[:SHOWN_ENTRIES]]
             text = ", ".join(shown + ["…"] * (len(changed) > SHOWN_ENTRIES)) or "as at the start"
-            found.append((field.kind.label, text, "the entries that differ from their value at the start"))
+            found.append((label, text, "the entries that differ from their value at the start"))
     return found
 
 

@@ -55,7 +55,10 @@ def test_what_a_plug_in_prints_stays_out_of_the_report_and_the_link(folder):
 
 def test_a_mistake_is_one_line_and_not_ours(folder):
     done = ringcast(folder, "run", "grid.json", "--plugin", written(folder, DELIVER, "print(hops)"))
-    expected = "mine.py:30: NameError: name 'hops' is not defined. Define or import that name, or correct its spelling."
+    expected = (
+        "mine.py:30: NameError: name 'hops' is not defined (at node 8). "
+        "Define or import that name, or correct its spelling."
+    )
     assert (done.returncode, done.stderr) == (2, f"ringcast: {expected}\n")
 
 

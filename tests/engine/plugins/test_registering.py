@@ -78,7 +78,7 @@ def test_line_ends_and_a_byte_order_mark_do_not_change_the_hash(tmp_path, data):
 
 
 @pytest.mark.parametrize("as_file", [True, False])
-@pytest.mark.parametrize("change", [("% 256", "% 128"), ('"256"', '"512"')])
+@pytest.mark.parametrize("change", [("% 256", "% 128"), ('[int], "256"', '[int], "512"')])
 def test_another_source_is_another_sweep_and_other_compiled_code(tmp_path, as_file, change):
     def identity(file):
         register(file if as_file else runpy.run_path(str(file), run_name="cell")["PROTOCOL"])
@@ -122,7 +122,8 @@ def test_the_inspector_shows_a_table_that_the_layer_declares(tmp_path):
     register(written(tmp_path))
     run = played()
     assert [fact[:2] for fact in views.facts(run.simulation, run.protocol.layers[-1], 4)] == [
-        ("seen", "[1] 1")
+        ("seen", "[1] 1"),
+        ("since", "[1] 1.0 s"),
     ]
 
 

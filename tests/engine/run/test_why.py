@@ -138,7 +138,12 @@ def test_a_node_fails_while_a_copy_waits_for_a_route(until: float) -> None:
 
 def test_a_node_takes_a_new_publication_for_one_that_it_has_seen() -> None:
     seen = {"t": 19, "do": "corrupt", "node": "1", "layer": "flooding", "field": "seen", "value": 1}
-    events = [*at(15, "subscribe", "1"), seen, *at(20, "publish", "0")]
+    events = [
+        *at(15, "subscribe", "1"),
+        seen,
+        seen | {"field": "seen_at", "value": 19},
+        *at(20, "publish", "0"),
+    ]
     assert on_grid("flooding", events, 22) == {"1": "1 did not deliver it. The message from 0 came."}
 
 

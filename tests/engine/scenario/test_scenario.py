@@ -400,7 +400,7 @@ def test_every_model_has_a_schema(name: str) -> None:
 
 def test_the_schema_states_fields_and_ranges() -> None:
     made = schema("scenario")
-    assert set(made["properties"]) == {*EXAMPLE, "workload", "clients", "compare"}
+    assert set(made["properties"]) == {*EXAMPLE, "workload", "clients", "compare", "expect"}
     assert made["properties"]["seed"] | {"title": ""} == {
         "type": "integer", "default": 1, "minimum": 0, "maximum": 2**63 - 1, "title": "",
         "description": "every random choice follows from it: network, timers, losses, traffic and faults",
