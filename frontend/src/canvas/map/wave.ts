@@ -1,6 +1,6 @@
 /**
- * The healing wave, below the nodes: a thin ring around who has something to learn, a flash when it has learned it, and
- * then a tint, darker the longer it took. Where nodes are only dots, a square stands for ring and flash.
+ * The healing wave, below the nodes: an amber halo around each node that is wrong in some layer. A node that has become
+ * correct gets a green flash and then a tint, darker the longer it took. Where nodes are only dots, squares replace both.
  */
 import { FLAG } from '../../run/model'
 import { isBlocked } from '../failures'
@@ -45,11 +45,11 @@ export function paintWave(
   const lasts = FLASH_S * Math.max(1, speed)
   paintNews(ctx, scene)
   const nodes = visibleNodes(scene)
-  // While the wave rolls, only who waits for it.
-  const lacks = healing.learnedAt.includes(Infinity) ? healing.learned : FLAG.anyWrong
-  const waiting = nodes.filter((v) => flags[v]! & lacks && !(flags[v]! & healing.place))
+  // A node that has lost its place has a mark of its own.
+  const waiting = nodes.filter((v) => flags[v]! & FLAG.anyWrong && !(flags[v]! & healing.place))
+  const correct = nodes.filter((v) => !(flags[v]! & FLAG.anyWrong))
   if (r < DOTS) {
-    const flashing = nodes.filter(
+    const flashing = correct.filter(
       (v) => healing.learnedAt[v]! >= Math.max(0, now - lasts) && healing.learnedAt[v]! <= now,
     )
     paintSquares(ctx, scene, waiting, theme.color.wrong)
@@ -60,13 +60,15 @@ export function paintWave(
     ctx.moveTo(sx[v]! + radius, sy[v]!)
     ctx.arc(sx[v]!, sy[v]!, radius, 0, 2 * Math.PI)
   }
-  ctx.strokeStyle = theme.color.wrong
+  ctx.fillStyle = ctx.strokeStyle = theme.color.wrong
   ctx.lineWidth = 1
-  ctx.globalAlpha = theme.dark ? 0.65 : 0.75
   ctx.beginPath()
   for (const v of waiting) disc(v, around(v))
+  ctx.globalAlpha = 0.28
+  ctx.fill()
+  ctx.globalAlpha = theme.dark ? 0.65 : 0.75
   ctx.stroke()
-  for (const v of nodes) {
+  for (const v of correct) {
     const at = healing.learnedAt[v]!
     if (at < 0 || at === Infinity) continue
     const age = (now - at) / lasts
