@@ -56,6 +56,8 @@ export interface Drawing {
   order?: readonly number[]
   /** The links of the network that the structure uses. They can be picked. The ground must leave out failed links. */
   links?: readonly SeatLink[]
+  /** The seats that a link would join if it worked, from its first node to its second; default: the nearest seats. */
+  seatsOfLink?(link: number): readonly [number, number] | undefined
   /** Seats for nodes that the structure does not contain, such as failed nodes, away from `avoid`; default: a row below it. */
   aside?(nodes: readonly number[], avoid: readonly Point[]): Seat[]
   /** Lines and areas below the nodes. */

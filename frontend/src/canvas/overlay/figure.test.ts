@@ -86,3 +86,14 @@ it.each(Object.keys(DAMAGES))('draws every working link of a small ring (%s)', (
     if (damage === 'correct') expect(loose).toEqual([])
   }
 })
+
+it.each([6, 17, 40])('a link of a ring of %i nodes stays in its place when it is cut', (n) => {
+  const working = new Figure(RING, sceneOf(example(n), 1100, 560)).links
+  for (let k = 0; k < example(n).world.m; k++)
+    for (const bits of [0, LINK.forth]) {
+      const made = example(n)
+      made.state.link[k] = bits
+      const { failed } = new Figure(RING, sceneOf(made, 1100, 560))
+      expect(failed).toEqual(working.filter(({ link }) => link === k))
+    }
+})

@@ -52,11 +52,9 @@ export class Figure {
     const listed = new Set(this.failed.map(({ link }) => link))
     const others = [...world.from.keys()].filter((k) => hasFailed(scene, k) && !listed.has(k))
     this.seat(drawing.seats)
-    const signs = others
-      .flatMap((k) => this.shortest(k))
-      .map(({ from, to }) => along(this.curve(from, to), 0.5))
+    const signs = others.flatMap((k) => this.usual(k)).map(({ from, to }) => along(this.curve(from, to), 0.5))
     this.seat(drawing.aside?.(absent, signs) ?? rowBelow(scene, absent))
-    for (const k of others) this.failed.push(...this.shortest(k))
+    for (const k of others) this.failed.push(...this.usual(k))
     this.loose = this.ends === 'positions' ? this.looseLinks() : []
     this.marks = new Marks(scene, drawing, this.seats)
   }
@@ -104,7 +102,15 @@ export class Figure {
   waysOf(link: number): SeatLink[] {
     if (link < 0) return []
     const ways = this.links.filter((way) => way.link === link)
-    return ways.length ? ways : this.shortest(link)
+    return ways.length ? ways : this.usual(link)
+  }
+
+  /** A link that the drawing leaves out lies where the drawing would put it, if its ends hold those seats. */
+  private usual(link: number): SeatLink[] {
+    const { world } = this.scene
+    const [from = -1, to = -1] = this.drawing.seatsOfLink?.(link) ?? []
+    const fits = this.seats[from]?.node === world.from[link] && this.seats[to]?.node === world.to[link]
+    return fits ? [{ link, from, to }] : this.shortest(link)
   }
 
   /** A link between the nearest seats of its ends, if both have seats. */

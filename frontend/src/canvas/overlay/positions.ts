@@ -83,18 +83,23 @@ function seat(
 /** The shortcuts of a part: one pair of positions per accepted link that is no tree link. */
 export function shortcuts(world: World, state: State, ring: Ring): Int32Array {
   const pairs: number[] = []
-  const { posStart, pos } = state
   for (let k = 0; k < world.m; k++) {
-    const a = world.from[k]!
-    const b = world.to[k]!
-    if (state.part[a] !== ring.part || linkKind(world, state, k) !== LinkKind.shortcut) continue
-    const placed = (v: number): boolean => posStart[v + 1]! > posStart[v]!
-    if (!placed(a) || !placed(b)) continue
-    const p = pos[posStart[a]!]!
-    const q = pos[posStart[b]!]!
-    if (p >= 0 && q >= 0 && p < ring.length && q < ring.length) pairs.push(p, q)
+    if (state.part[world.from[k]!] !== ring.part || linkKind(world, state, k) !== LinkKind.shortcut) continue
+    pairs.push(...(chordOf(world, state, ring, k) ?? []))
   }
   return Int32Array.from(pairs)
+}
+
+/** The chord of a link joins the first positions of its ends; undefined: an end has no position on this ring. */
+export function chordOf(
+  world: World,
+  { posStart, pos }: State,
+  ring: Ring,
+  link: number,
+): [number, number] | undefined {
+  const first = (v: number): number => (posStart[v + 1]! > posStart[v]! ? pos[posStart[v]!]! : -1)
+  const [p, q] = [first(world.from[link]!), first(world.to[link]!)]
+  return p >= 0 && q >= 0 && p < ring.length && q < ring.length ? [p, q] : undefined
 }
 
 /** Distance between numbers, for about eight of them. */

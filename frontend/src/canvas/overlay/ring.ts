@@ -9,7 +9,7 @@ import { Circle } from './circle'
 import { trace, type Curve } from './curve'
 import type { Drawing, Label, Overlay, Scene, Seat, SeatLink } from './drawing'
 import { halfWidth, scaleOf, thinLine } from './nodes'
-import { ringOf, shortcuts, stepBetween, tickStep, type Ring } from './positions'
+import { chordOf, ringOf, shortcuts, stepBetween, tickStep, type Ring } from './positions'
 
 /** Longest spoke, and length per hop of depth. */
 const SPOKE = 33
@@ -107,6 +107,7 @@ function draw(scene: Scene): Drawing {
     showsWrong: measures.hop > 0,
     order: [...owner.keys()],
     links: [...steps, ...chords],
+    seatsOfLink: (link) => chordOf(world, state, ring, link),
     aside: (nodes, avoid) => (spokes.inside = placeInside(spokes, owner, nodes, avoid)),
     paintGround: (ctx) => paintGround(ctx, spokes, curve),
     paintFocus(ctx, { node }) {
