@@ -4,6 +4,7 @@
   import { ui } from '../state/openPanels.svelte'
   import { publicationSentence } from './publicationSentence'
   import { routingSentences, kindOf, stateSentences, type Explain } from './sentences'
+  import { isAlive } from '../canvas/failures'
   import { outcomeOf } from '../run/measures/outcome'
   import { run } from '../run/run.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -13,6 +14,11 @@
   const kind = $derived(kindOf(run.protocol, Boolean(summary?.clients || run.scenario?.clients)))
   const topic = $derived(run.headline?.topic)
   const latest = $derived(run.publications.at(-1))
+  /** The model is not reactive, so this is read again whenever `run.state` renews the sentences. */
+  function hasFailed(id: string): boolean {
+    const v = run.indexOf(id)
+    return v >= 0 && v < run.model.state.flags.length && !isAlive(run.model.state, v)
+  }
   let explain = $state.raw<Explain>()
   $effect(() => {
     if (!explain && summary?.wrong)
@@ -23,7 +29,7 @@
       ? [
           ...(run.hunting ? [] : stateSentences(summary, kind, run.state?.outlook ?? null, topic, explain)),
           ...routingSentences(run.state, latest?.number),
-          ...(latest && run.offers('publish') ? [publicationSentence(latest)] : []),
+          ...(latest && run.offers('publish') ? [publicationSentence(latest, hasFailed)] : []),
         ]
       : [],
   )

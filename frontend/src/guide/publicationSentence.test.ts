@@ -33,6 +33,16 @@ describe('the latest publication', () => {
     expect(publicationSentence(published(12, 14))).toMatchObject({ glyph: 'missed' })
   })
 
+  it('is not said to be on its way to a subscriber that has failed', () => {
+    const more = (...failed: string[]): string | undefined =>
+      publicationSentence(published(1, 3, { on_its_way: ['n1', 'n2', 'x'], final: false }), (id) =>
+        failed.includes(id),
+      ).more
+    expect(more('n0', 'x')).toBe('It is on its way to 2 subscribers.')
+    expect(more('n1')).toBe('It is on its way to 1 subscriber. 1 subscriber failed before it arrived.')
+    expect(more('n1', 'n2')).toBe('2 subscribers failed before it arrived.')
+  })
+
   it('gets a verdict when it is delivered again and again', () => {
     const again = publicationSentence(published(3, 3, { duplicates: 36 }))
     expect(again).toMatchObject({ text: 'Each message is delivered 13 times.', verdict: true })

@@ -6,7 +6,11 @@ import type { Sentence } from './sentences'
 
 const subscribers = (k: number): string => plural(k, 'subscriber')
 
-export function publicationSentence(p: Publication): Sentence {
+/** `hasFailed` tells whether the node with an id is switched off now. */
+export function publicationSentence(
+  p: Publication,
+  hasFailed: (id: string) => boolean = () => false,
+): Sentence {
   const { expected, arrived, onItsWay, kept, missed } = outcomeOf(p)
   if (p.duplicates > 0) return deliveredAgain(p)
   if (!expected)
@@ -20,8 +24,10 @@ export function publicationSentence(p: Publication): Sentence {
       text: `Last message reached ${arrived} of ${subscribers(expected)}${p.out_of_reach.length ? ' in reach' : ''} with ${sendsText(p)}.`,
       ...others(p),
     }
+  const failed = outcomeOf({ ...p, on_its_way: p.on_its_way.filter(hasFailed) }).onItsWay
   const more = [
-    onItsWay ? `It is on its way to ${subscribers(onItsWay)}.` : '',
+    onItsWay > failed ? `It is on its way to ${subscribers(onItsWay - failed)}.` : '',
+    failed ? `${subscribers(failed)} failed before it arrived.` : '',
     kept ? `It is kept for ${subscribers(kept)}.` : '',
     missed ? `${subscribers(missed)} missed it.` : '',
     arrived === expected ? `${sendsText(p)}.` : '',

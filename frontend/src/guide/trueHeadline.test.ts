@@ -60,7 +60,7 @@ function pageAt({ scenario, protocol, layers, samples }: Case, moment: Moment) {
   const headline = headlineOf(factsOf(summary, { ...moment, scenario, measures }))
   const sentences = [
     ...stateSentences(summary, kindOf(protocol, false), moment.state.outlook, headline.topic, wrongSentences),
-    ...publications.slice(-1).map(publicationSentence),
+    ...publications.slice(-1).map((p) => publicationSentence(p)),
   ]
   const showsMiss = sentences.some(({ glyph }) => glyph === 'missed') || lane?.reached !== lane?.expected
   return { t, ...headline, showsMiss, ticked: sentences.some(({ glyph }) => glyph === 'ok') }
