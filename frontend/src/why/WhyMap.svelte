@@ -1,17 +1,20 @@
 <!-- The network with the ways of one publication; the chosen row and hop are lit. -->
 <script lang="ts">
   import type { World } from '../run/model'
+  import type { ScenarioEvent } from '../run/scenario'
   import type { Why, WhyHop } from '../wire/messages.gen'
+  import { failuresAt } from './failures'
   import { missed } from './waterfall'
 
   interface Props {
     why: Why
     world: World
+    events: readonly ScenarioEvent[]
     row: number
     hop: number | null
     onrow: (row: number) => void
   }
-  let { why, world, row, hop, onrow }: Props = $props()
+  let { why, world, events, row, hop, onrow }: Props = $props()
 
   const PAD = 30
   /** The size of a name, px. */
@@ -40,7 +43,15 @@
       .map(({ sender, receiver }) => `M${place(sender)}L${place(receiver as string)}`)
       .join('')
 
-  const links = $derived(Array.from(world.from, (a, k) => `M${at(a)}L${at(world.to[k] as number)}`).join(''))
+  const failed = $derived(failuresAt(events, why.t, world))
+  const endsOf = (k: number): [number, number] => [world.from[k] as number, world.to[k] as number]
+  const isDown = (k: number): boolean => failed.links.has(k) || endsOf(k).some((v) => failed.nodes.has(v))
+  const links = (down: boolean): string =>
+    [...world.from.keys()]
+      .filter((k) => isDown(k) === down)
+      .map((k) => `M${endsOf(k).map(at).join('L')}`)
+      .join('')
+  const cross = (x: number, y: number): string => `M${x - 3.5} ${y - 3.5}l7 7m0-7l-7 7`
   const used = $derived([...new Set(why.rows.flatMap(({ way }) => way))].map((k) => why.hops[k] as WhyHop))
   const chosen = $derived(why.rows[row])
   const way = $derived((chosen?.way ?? []).map((k) => why.hops[k] as WhyHop))
@@ -69,7 +80,8 @@
 <div class="map" bind:clientWidth={width} bind:clientHeight={height}>
   {#if width > 2 * PAD && height > 2 * PAD}
     <svg {width} {height} role="img" aria-label="The routes of the publication through the network">
-      <path class="link" d={links} />
+      <path class="link" d={links(false)} />
+      <path class="down" d={links(true)} />
       <path class="used" d={line(used)} />
       <path class={['way', chosen && missed(chosen) && 'lost']} d={line(way)} />
       {#if chosen?.kind === 'circle'}
@@ -81,6 +93,15 @@
       {#each world.ids as id, v (id)}
         {const [x, y] = $derived(at(v))}
         <circle class="node" cx={x} cy={y} r="2" />
+      {/each}
+      {#each failed.links as k (k)}
+        {const [a, b] = $derived(endsOf(k))}
+        <path class="cross" d={cross((at(a)[0] + at(b)[0]) / 2, (at(a)[1] + at(b)[1]) / 2)} />
+      {/each}
+      {#each failed.nodes as v (v)}
+        {const [x, y] = $derived(at(v))}
+        <circle class="off" cx={x} cy={y} r="8" />
+        <path class="cross" d={cross(x, y)} />
       {/each}
       {#each why.rows as subscriber, k (subscriber.node)}
         {const [x, y] = $derived(place(subscriber.node))}
@@ -115,6 +136,21 @@
     stroke: var(--chord);
     stroke-width: 0.7;
     opacity: 0.5;
+  }
+  .down {
+    stroke: var(--chord);
+    stroke-width: 0.7;
+    stroke-dasharray: 3 5;
+    opacity: 0.7;
+  }
+  .off {
+    fill: var(--paper);
+    stroke: var(--ink);
+    stroke-dasharray: 3 2;
+  }
+  .cross {
+    stroke: var(--ink);
+    stroke-width: 1.6;
   }
   .used {
     stroke: var(--pub);

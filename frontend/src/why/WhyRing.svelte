@@ -1,6 +1,7 @@
 <!-- The ring with the hops of one publication, from position to position. -->
 <script lang="ts">
   import type { Why, WhyHop } from '../wire/messages.gen'
+  import { numberedPositions } from './ringNumbers'
 
   let { why, length, row, hop }: { why: Why; length: number; row: number; hop: number | null } = $props()
 
@@ -33,6 +34,12 @@
 
 <svg viewBox="-130 -116 260 232" role="img" aria-label="The publication on the ring">
   <circle r={R} />
+  {#each numberedPositions(length, lit?.positions ?? []) as p (p)}
+    {const [x, y] = $derived(at(p))}
+    {const [a, b] = $derived(at(p, R + 10 + 3 * Math.abs(x / R)))}
+    <circle class="position" cx={x} cy={y} r="2" />
+    <text class="number" x={a} y={b + 3}>{p}</text>
+  {/each}
   <path class="used" d={curve(used)} />
   <path class="way" d={curve(way)} />
   {#if lit?.positions}
@@ -83,5 +90,12 @@
     font-weight: 650;
     text-anchor: middle;
     fill: var(--ink);
+  }
+  .position {
+    fill: var(--paper);
+  }
+  .number {
+    font-weight: 400;
+    fill: var(--ink-2);
   }
 </style>
