@@ -41,7 +41,8 @@ def _beyond(spec: ProtocolSpec, limit: Limit) -> Iterator[tuple[Promise, ...]]:
     if isinstance(limit, Promise):
         yield (limit,)
         return
-    others = {a: why for a, why in spec.promised.assumptions.items() if a != limit}
+    others = dict(spec.promised.assumptions)
+    others.pop(limit, None)
     PROTOCOLS[spec.name] = replace(spec, promises=replace(spec.promised, assumptions=others))
     try:
         yield spec.promised.made

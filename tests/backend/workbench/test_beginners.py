@@ -21,7 +21,7 @@ LINE = {
         {"t": 1, "do": "publish", "node": "c", "channel": "x"},
     ],
 }
-WITH_HOOD = SOURCE.replace("import NONE,", "import NEIGHBOURHOOD, NodeId, slots, NONE,").replace(
+WITH_HOOD = SOURCE.replace("import (NONE,", "import (NEIGHBOURHOOD, NodeId, slots, NONE,").replace(
     "(SUBSCRIPTIONS, FLOOD)", "(SUBSCRIPTIONS, FLOOD, NEIGHBOURHOOD)"
 )
 
@@ -199,7 +199,7 @@ def test_advice_names_no_command_and_no_file(sandbox, right, wrong):
 
 def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
     """As with source routing, where each subscriber gets a copy with its own route."""
-    text = SOURCE.replace("import NONE,", "import Ints, NONE,").replace(
+    text = SOURCE.replace("import (NONE,", "import (Ints, NONE,").replace(
         "publication: int", "publication: int\n    size: int\n    route: Ints"
     )
     send = "for w in range(150): net.unicast(v, 0, Pub(m.channel, m.publication, 1, (w,)))"

@@ -202,7 +202,7 @@ def with_promises(tmp_path, arguments):
     """The template with these arguments of `Promises` in line 37."""
     promises = f"promises=Promises(\n    {{Promise.BURST: 'No.'}},\n    {arguments})"
     file = written(tmp_path, "stabilises=True", promises)
-    file.write_text(file.read_text().replace("import NONE,", "import Assumption, Promise, Promises, NONE,"))
+    file.write_text(file.read_text().replace("import (NONE,", "import (Assumption, Promise, Promises, NONE,"))
     return file
 
 
