@@ -10,7 +10,11 @@ from engine.core.simulator_state import SimulatorState
 
 LARGEST = (1 << 63) - 1
 MAX_IN_FLIGHT = 1_000  # messages per node; the limit counts 100 more nodes, so small networks have room
-MOST_REPEATS = 100  # of one message with a publication, by one node to one slot within a second
+MOST_REPEATS = 200
+"""Of one message with a publication, by one node to one slot within a second.
+
+The starting code of the exercise on the forwarding rule repeats a PUB 128 times and then ends. It must not be stopped.
+"""
 STORM = "message storm"  # the web UI looks for these words
 ONCE = "Pass each message on only once. `ringcast check` shows the smallest network on which this happens"
 
@@ -51,7 +55,7 @@ class CheckedPort(Port):
             self._second = int(sim.now)
             repeats.clear()
         content = (*m[:-1], *m[-1]) if sim.listed[kind] else m
-        same, generous = (v, j, kind, content), 10 * MOST_REPEATS + 4 * sim.n
+        same, generous = (v, j, kind, content), 5 * MOST_REPEATS + 4 * sim.n
         number = getattr(m, "publication", 0)
         limits = (
             ((same, MOST_REPEATS), ((v, j, kind, number), generous)) if number > 0 else ((same, generous),)
