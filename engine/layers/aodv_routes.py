@@ -125,8 +125,13 @@ def send_waiting(st: AodvState, net: Net, v: int, w: int) -> None:
     if k == NONE:
         a.waiting[v][w] = 0
     else:
-        a.owed[v][k] = NONE
-        net.after(v, 0.0, Send(w, a.topic[v][k], a.kept[v][k]))
+        owed, kept = a.owed[v], a.kept[v]
+        owed[k] = NONE
+        # A memory fault can fill the store with one event. Injected events all have the number 0, and are not copies.
+        for i in range(len(owed) if kept[k] > 0 else 0):
+            if owed[i] == w and kept[i] == kept[k]:
+                owed[i] = NONE
+        net.after(v, 0.0, Send(w, a.topic[v][k], kept[k]))
 
 
 # --- links and routes that break
