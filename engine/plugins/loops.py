@@ -15,8 +15,9 @@ A long call of a built-in function, such as `sum(range(10**12))`, has no rounds 
 
 import ast
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from functools import cache
+from traceback import walk_stack
 from types import FrameType
 from typing import Any
 
@@ -106,12 +107,12 @@ class _Watch:
 
     def look(self, frame: FrameType) -> int:
         """Returns the iterations until the next look. Raises ProtocolBug."""
-        looping = [above for above in _stack(frame) if COUNTER in above.f_code.co_names]
+        looping = [above for above, _ in walk_stack(frame) if COUNTER in above.f_code.co_names]
         if not looping:
             return STRIDE
         call = looping[-1]
         function = next(
-            (above for above in _stack(call) if above.f_code.co_name not in _COMPREHENSIONS), call
+            (above for above, _ in walk_stack(call) if above.f_code.co_name not in _COMPREHENSIONS), call
         )
         is_rule = "net" in function.f_code.co_varnames
         if call is not self._call:
@@ -136,15 +137,9 @@ class _Watch:
         return 1
 
 
-def _stack(frame: FrameType | None) -> Iterator[FrameType]:
-    while frame is not None:
-        yield frame
-        frame = frame.f_back
-
-
 def _nodes(call: FrameType) -> int:
     """The size of the network, from the state that this call or a caller was given; 0 outside a run."""
-    for frame in _stack(call):
+    for frame, _ in walk_stack(call):
         for name in frame.f_code.co_varnames[: frame.f_code.co_argcount]:
             given: Any = frame.f_locals.get(name)
             if (

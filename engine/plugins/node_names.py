@@ -11,6 +11,7 @@ import ast
 import sys
 from collections.abc import Iterator
 from functools import partial
+from traceback import walk_stack, walk_tb
 from types import FrameType, TracebackType
 from typing import Any
 
@@ -108,7 +109,7 @@ class _Named(int):
 
 def _named(value: Any, meaning: str, message: Any = None) -> Any:
     """With a `message`, `meaning` is the name of the field that has this value."""
-    acting = next(_rules(_stack(sys._getframe(1))), None)
+    acting = next(_rules(walk_stack(sys._getframe(1))), None)
     if acting is None:
         return value
     sim, v = acting
@@ -144,11 +145,7 @@ name_in_print = partial(_named)
 
 def acting_node(call: TracebackType | None) -> str:
     """The name of the node whose rule has raised an exception; empty if no rule has."""
-    frames = []
-    while call is not None:
-        frames.append(call.tb_frame)
-        call = call.tb_next
-    return next((_name(sim, v) for sim, v in _rules(iter(frames))), "")
+    return next((_name(sim, v) for sim, v in _rules(walk_tb(call))), "")
 
 
 def _of_field(f: Field) -> str:
@@ -159,15 +156,9 @@ def _name(sim: SimulatorState, v: int) -> str:
     return sim.names[v] if 0 <= v < len(sim.names) else str(v)
 
 
-def _stack(frame: FrameType | None) -> Iterator[FrameType]:
-    while frame is not None:
-        yield frame
-        frame = frame.f_back
-
-
-def _rules(frames: Iterator[FrameType]) -> Iterator[tuple[SimulatorState, int]]:
+def _rules(frames: Iterator[tuple[FrameType, int]]) -> Iterator[tuple[SimulatorState, int]]:
     """The simulator and the node of each call with the arguments (st, net, v, …)."""
-    for frame in frames:
+    for frame, _ in frames:
         if frame.f_code.co_argcount >= 3:
             _, net, node = frame.f_code.co_varnames[:3]
             sim = getattr(frame.f_locals.get(net), "_sim", None)
