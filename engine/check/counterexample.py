@@ -11,6 +11,7 @@ from engine.check.findings import in_words
 from engine.check.model import subject
 from engine.documents.wording import listed
 from engine.run.sharing import shared
+from engine.scenario import expectation
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import encode
 
@@ -50,7 +51,7 @@ class Counterexample:
         about = {} if failure.ends_run else {"node": failure.node, "publication": failure.publication}
         expect = {"what": EXPECTED[failure.kind], "by_s": failure.end_s}
         return {
-            "name": f"Counterexample: {failure.kind}",
+            "name": f"{expectation.NAME}{failure.kind}",
             **self.case.document(self.protocol, failure.end_s),
             "expect": expect | {key: value for key, value in about.items() if value is not None},
         }

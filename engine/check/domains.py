@@ -8,6 +8,9 @@ from engine.core.declare import NONE, Field, Input, Kind, ProtocolSpec, Seconds,
 from engine.core.long_row import LongRow, LongRows
 from engine.core.simulator import Simulator
 
+PLAIN = (Kind, Slot, Seconds, Stopwatch)
+"""The kinds of variables for which the engine decides what a fault writes."""
+
 
 def spared(spec: ProtocolSpec) -> str:
     """A sentence about a declaration that hides a variable from corruption; empty: there is none."""
@@ -17,7 +20,7 @@ def spared(spec: ProtocolSpec) -> str:
         if isinstance(f.kind, Input):
             if name != wants or f.axes:
                 return f"st.{name} is an Input, which no fault corrupts. Declare it as ordinary state."
-        elif type(f.kind) not in (Kind, Slot, Seconds, Stopwatch):
+        elif type(f.kind) not in PLAIN:
             return (
                 f"st.{name} has a kind of its own, which decides what a fault writes. Declare it as an Int."
             )

@@ -20,6 +20,16 @@ LASTING_S = 20  # heavy traffic for so long is a storm
 NO_RULES = [Path(__file__).parents[1] / name for name in ("check", "core", "run")]
 
 
+def most_events(n: int) -> int:
+    """More events than this within a second are a message storm in a network of n nodes."""
+    return 10_000 + 500 * n**2
+
+
+def most_copies(n: int) -> int:
+    """More messages than this for one publication are a message storm in a network of n nodes."""
+    return 100 + 20 * n**2
+
+
 class GivenUp(Interruption):
     """Raised by `on_second` or `check_time` to end a run without a result."""
 
@@ -132,8 +142,7 @@ def _advance(
                 break
             interim = None
         before, ids = sum(run.simulation.sim.counts), run.network.ids
-        budget = 10_000 + 500 * len(ids) ** 2
-        done = run.advance(min(run.now + 1, run.scenario.duration_s), budget)
+        done = run.advance(min(run.now + 1, run.scenario.duration_s), most_events(len(ids)))
         if domains and not seen.stray:
             seen.stray = stray_value(run.simulation.interpreted().sim)
         sent, pairs = sum(run.simulation.sim.counts) - before, len(ids) ** 2
@@ -147,7 +156,7 @@ def _advance(
             return f"messages multiply: {sent:,} within a second"
         if heavy_s == LASTING_S:
             return f"messages do not die down: {sent:,} per second"
-        if (most := max(copies.values(), default=0)) > 100 + 20 * pairs:
+        if (most := max(copies.values(), default=0)) > most_copies(len(ids)):
             return f"one publication has been sent {most:,} times"
     return ""
 

@@ -69,10 +69,8 @@ class Checker:
             except ScenarioError as error:
                 if not error.path.startswith("events"):
                     raise
-                problem = f"the checker cannot run a case with these parameters: {error.problem}"
-                raise ScenarioError(
-                    "params", self.protocol.get("params", {}), needed(error), problem
-                ) from error
+                params = self.protocol.get("params", {})
+                raise unusable(params, "the checker cannot run a case", error) from error
             if found is not None:
                 return found
             on_progress(self.passed.total())
@@ -181,11 +179,12 @@ class Checker:
             yield found
 
 
-def needed(error: ScenarioError) -> str:
-    """What is allowed instead of the parameters with which a case was refused."""
+def unusable(params: object, consequence: str, error: ScenarioError) -> ScenarioError:
+    """The error to report when an event of a generated case is refused: the cause is the user's parameters."""
+    allowed = error.allowed
     if error.path.endswith(".channel"):
-        return f"at least {len(CHANNELS)} channels, which the cases of the checker use"
-    return error.allowed
+        allowed = f"at least {len(CHANNELS)} channels, which the cases of the checker use"
+    return ScenarioError("params", params, allowed, f"{consequence} with these parameters: {error.problem}")
 
 
 def _without_judges(spec: ProtocolSpec) -> ProtocolSpec:

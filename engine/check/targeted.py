@@ -13,14 +13,14 @@ from itertools import combinations
 from math import ceil
 
 from engine.check.case import Case
+from engine.check.domains import PLAIN
 from engine.check.generate import NEED_CYCLES, Story
 from engine.check.model import BURST, is_connected, matches
 from engine.check.networks import ROUND, Dice, network, size_of, tree
-from engine.core.declare import NONE, Env, Field, Kind, ProtocolSpec, Seconds, Slot, Stopwatch, fields
+from engine.core.declare import NONE, Env, Field, Kind, ProtocolSpec, Seconds, Slot, fields
 from engine.core.promises import Promise
 
 NO_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
-PLAIN = (Kind, Slot, Seconds, Stopwatch)
 WIDE = 255  # a variable that holds at least this value may hold the number of a publication
 FEWEST, MOST = 256, 4096  # entries of a table that a case overflows
 SHORT_S = 30  # a protocol that takes longer to settle gets fewer cases with a single fault

@@ -21,7 +21,7 @@ from itertools import zip_longest
 from engine.check.exhaustive import faults, late, networks, orders, phases
 from engine.check.exhaustive.job import Coverage, Job, Result
 from engine.check.exhaustive.referee import Referee, Setting, Stop
-from engine.check.search import needed
+from engine.check.search import unusable
 from engine.check.task import Task
 from engine.core.errors import ScenarioError
 
@@ -62,8 +62,7 @@ def run(job: Job) -> Generator[None, None, Result]:
     except ScenarioError as error:
         if not error.path.startswith("events"):
             raise
-        problem = f"the exhaustive search cannot run with these parameters: {error.problem}"
-        raise ScenarioError("params", dict(job.task.params), needed(error), problem) from error
+        raise unusable(dict(job.task.params), "the exhaustive search cannot run", error) from error
     return referee.result
 
 

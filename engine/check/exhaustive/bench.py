@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, TypeAlias
 from engine.check.case import Case, Event
 from engine.check.exhaustive.referee import Breakdown, Setting
 from engine.check.guard import Guard, NotLocal, TimeStands
+from engine.check.play import most_copies, most_events
 from engine.commands.set_timer import timer_names
 from engine.core import scheduling, storage
 from engine.core.checked_port import CheckedPort
@@ -84,7 +85,7 @@ class Bench:
         self.round_s, self.hop_s = self._run.round_s, sim.delay_s
         self.timer_names = timer_names(spec)
         self._carriers = [k for k, m in enumerate(spec.messages) if "publication" in m.type.__annotations__]
-        self._budget = 10_000 + 500 * sim.n**2
+        self._budget = most_events(sim.n)
 
     # --- running
 
@@ -198,7 +199,7 @@ class Bench:
             self.advance(min(begin + HOPS * sim.delay_s, deadline))
             while sim.now < deadline and (not set(wanted) <= set(got) or self._is_postponed(number)):
                 self.advance(min(sim.now + 1, deadline))
-        if sum([counts[kind] for kind in self._carriers]) - before > 100 + 20 * sim.n**2:
+        if sum([counts[kind] for kind in self._carriers]) - before > most_copies(sim.n):
             raise Breakdown("the copies of a publication multiply", sim.now)
         return sorted(got) == wanted or (
             all(got.count(delivery) == 1 for delivery in wanted)
