@@ -1,6 +1,7 @@
 """The debugger's Step and Continue: search a copy of a track, then move the session to the step that was found."""
 
 import asyncio
+from collections.abc import Mapping
 from math import inf, nextafter
 
 from backend.live import time_controls
@@ -24,7 +25,8 @@ async def find(session: Session, asked: Find) -> None:
     if asked.run >= len(session.tracks):
         raise ScenarioError("find.run", asked.run, f"0 to {len(session.tracks) - 1}", "there is no such run")
     track = session.tracks[asked.run]
-    files, target = shown_files(track), _target(track, asked)
+    files = shown_files(track)
+    target = _target(track, files.texts, asked)
     if session.playback.state is not State.ENDED or not asked.back:
         session.playback.check(Trigger.STEP)
     time_controls.play(session, playing=False)
@@ -46,8 +48,8 @@ async def find(session: Session, asked: Find) -> None:
     await _go(session, found.hit.t, found.hit.events if track is session.main else None)
 
 
-def _target(track: Track, asked: Find) -> Target:
-    run, texts = track.present, shown_files(track).texts
+def _target(track: Track, texts: Mapping[str, str], asked: Find) -> Target:
+    run = track.present
     for file in asked.lines:
         if file not in texts:
             raise ScenarioError("find.lines", file, ", ".join(texts), "the protocol has no such file")
