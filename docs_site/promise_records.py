@@ -64,7 +64,7 @@ def replayed(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
 
 
 def smallest_run(spec: ProtocolSpec, limit: Limit) -> Counterexample:
-    """The smallest run among the stored run and those that the searches find. Raises LookupError."""
+    """The stored run or a run that the searches find, whichever is smallest. Raises LookupError."""
     candidates = [replayed(spec, limit)]
     with _beyond(spec, limit) as promises:
         if isinstance(limit, Promise):

@@ -130,7 +130,7 @@ class _Tally:
     """The sum of the results up to `last`, the first job that ends the check.
 
     error: why the check has no verdict.
-    doubt: the first failure that a search could not confirm. The check continues, since a later job may find a real one.
+    doubt: the first failure that a search could not confirm. The check continues, since a later job may confirm a failure.
     """
 
     def __init__(self, jobs: Sequence[Job]) -> None:
