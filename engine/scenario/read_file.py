@@ -60,14 +60,18 @@ def open_file(
     *,
     format: str = "",
     columns: Sequence[str] = (),
+    sheet: str = "",
+    header: int | None = None,
 ) -> OpenedFile:
     """What is in a file. `format`: a name from `all_formats`; `columns`: what each column of a table is, in order.
 
     Raises: ScenarioError naming the place, the value and the remedy, however hostile or broken the file is; UnclearFormat
     if no format fits, or several do.
     """
-    content = Content(data, shown_name(filename), max_size, columns, is_chosen=bool(format))
-    if len(content.sheets) > 1:
+    content = Content(
+        data, shown_name(filename), max_size, columns, is_chosen=bool(format), sheet=sheet, header=header
+    )
+    if len(content.sheets) > 1 and not sheet:
         return _best_sheet(content, format)
     return _with_notes(_opened(content, format), content.notes)
 

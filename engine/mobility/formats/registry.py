@@ -24,12 +24,16 @@ def read_movements(
     *,
     format: str = "",
     columns: Sequence[str] = (),
+    sheet: str = "",
+    header: int | None = None,
 ) -> MovementFile:
     """The movements in a file; `nodes`: the ids of the network that moves. `format` and `columns` say what the file is.
 
     Raises: ScenarioError naming the line, the value and the remedy; UnclearFormat if no format fits, or several do.
     """
-    content = Content(data, shown_name(filename), max_size, columns, is_chosen=bool(format))
+    content = Content(
+        data, shown_name(filename), max_size, columns, is_chosen=bool(format), sheet=sheet, header=header
+    )
     forms = [_named(format)] if format else _candidates(content)
     if columns and not forms[0].has_columns:
         allowed = "no columns, or the format of a table"

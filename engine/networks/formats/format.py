@@ -31,6 +31,8 @@ PACKED = {
 }
 COLUMNS = ("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target", "time", "-")
 """What a column of a table may be; "-" leaves it out."""
+READ_AS = "read as "
+"""The beginning of the first note on a table, which says how the table was read."""
 
 _BEGIN_LIKE_JSON = (".g6", ".graph6")  # with 28 or 60 nodes
 # `[General]` begins a configuration, `[(1, 2)]` is Python, `[[0 1]` is NumPy.
@@ -86,7 +88,8 @@ class Content:
 
     `extension`: of the name, in lower case, such as ".csv"; empty where there is none. `columns`: what the user says each
     column of a table is, from COLUMNS. `is_chosen`: the user named the format, so its reader need not doubt it.
-    `sheets`: the text of each sheet of a workbook; the content is that of the first.
+    `sheets`: the text of each sheet of a workbook; the content is that of `sheet`, by default the first. `header`: the line
+    of a table's header according to the user, or 0 if the table has no header.
 
     Raises: ScenarioError for what is too big, damaged, or packed otherwise.
     """
@@ -99,6 +102,8 @@ class Content:
         columns: Sequence[str] = (),
         *,
         is_chosen: bool = False,
+        sheet: str = "",
+        header: int | None = None,
     ) -> None:
         if len(data) > max_size:
             raise ScenarioError(name, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")
@@ -108,8 +113,9 @@ class Content:
                 allowed = f"at most {max_size:,} bytes when unpacked"
                 raise ScenarioError(name, f"more than {max_size:,} bytes", allowed, "too big")
         self.sheets = sheets_in(data, name, max_size) if is_workbook(data) else Sheets()
+        self.sheet, self.header = self.sheets.title(sheet, name), header
         if self.sheets:
-            data = next(iter(self.sheets.values())).encode()
+            data = self.sheets[self.sheet].encode()
         if data.startswith(OLD_WORKBOOK):
             raise ScenarioError(
                 name, "xls", "the sheet saved as CSV or xlsx", "an old or encrypted Excel workbook"

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
+from engine.documents.wording import one_of
 from engine.networks.formats import workbook_parts
 from engine.networks.formats.cells import TOTAL
 from engine.networks.formats.titles import columns_of
@@ -32,6 +33,15 @@ class Sheets(dict[str, str]):
     def __init__(self) -> None:
         super().__init__()
         self.failed: dict[str, ScenarioError] = {}
+
+    def title(self, wanted: str, name: str) -> str:
+        """The title of the sheet that the user named, by default the first. Raises ScenarioError if there is no such sheet."""
+        titles = [title for title, text in self.items() if text]
+        if not wanted or wanted in titles:
+            return wanted or next(iter(titles), "")
+        if not titles:
+            raise ScenarioError("sheet", wanted, "no sheet, or an Excel workbook", f"{name} has no sheets")
+        raise ScenarioError("sheet", wanted, one_of(wanted, titles), "unknown, empty or hidden sheet")
 
     def check(self, title: str | None = None) -> None:
         """Raises ScenarioError if this sheet (by default the first) has an error value in a column that is read."""
