@@ -11,6 +11,7 @@ const NODES: Glyph[] = [
   'wrong',
   'wrong-subscriber',
   'wrong-delivered',
+  'root-subscriber',
   'wrong-root',
   'failed',
   'corrupted',

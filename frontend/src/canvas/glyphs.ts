@@ -61,8 +61,10 @@ export function glyph(name: Glyph, r: number): Part[] {
           stroke: 'ink',
           width: Math.min(2.2, 1 + r * 0.3),
         },
-        { d: shape.circle(r * 0.62), fill: 'ink' },
+        { d: shape.circle(r * 0.55), fill: 'paper', stroke: 'ink', width: w },
       ]
+    case 'root-subscriber':
+      return [glyph('root', r)[0]!, { d: shape.circle(r), fill: 'ink' }]
     case 'root-delivered':
     case 'root-publisher':
       return [
@@ -222,6 +224,7 @@ export const ICON: Partial<Record<Glyph, number>> = {
   'broker-subscriber': 4,
   delivered: 2.9,
   root: 3.2,
+  'root-subscriber': 3.2,
   'wrong-root': 3.2,
   publisher: 3,
   wrong: 3.7,

@@ -11,6 +11,7 @@ export type Glyph =
   | 'wrong-subscriber'
   | 'wrong-delivered'
   | 'wrong-root'
+  | 'root-subscriber'
   | 'root-delivered'
   | 'root-publisher'
   | 'learning'

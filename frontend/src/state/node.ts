@@ -11,7 +11,8 @@ const has = (shown: Run, v: number, flag: number): boolean => ((shown.model.stat
 export function glyphOf(v: number, shown = run): Glyph {
   if (!has(shown, v, FLAG.alive)) return 'failed'
   const wrong = has(shown, v, FLAG.anyWrong)
-  if (has(shown, v, FLAG.root)) return wrong ? 'wrong-root' : 'root'
+  if (has(shown, v, FLAG.root))
+    return wrong ? 'wrong-root' : has(shown, v, FLAG.subscriber) ? 'root-subscriber' : 'root'
   if (has(shown, v, FLAG.corrupted)) return 'corrupted'
   if (wrong) return has(shown, v, FLAG.subscriber) ? 'wrong-subscriber' : 'wrong'
   if (has(shown, v, FLAG.subscriber)) return 'subscriber'

@@ -2,9 +2,8 @@
 import { FLAG, type State } from '../../run/model'
 import { glyph } from '../glyphs'
 import { paint } from '../paint'
-import { shape } from '../shapes'
 import type { Canvas2D, Theme } from '../theme'
-import { LOOK, type Scene } from './scene'
+import { LOOK, LOOKS, type Scene } from './scene'
 
 const MOST = 999
 /** The bit of a badge that says that the node is wrong. */
@@ -25,11 +24,12 @@ export function paintBroker(
   color: string,
   at: number,
 ): void {
-  if (look !== LOOK.broker && look !== LOOK.root) return
-  const half = look === LOOK.root ? r + Math.min(3, 1 + r * 0.5) - 1.1 : r - 0.8
+  const root = look === LOOK.root || look === LOOK.rootSubscriber
+  if (look !== LOOK.broker && !root) return
+  const half = root ? r + Math.min(3, 1 + r * 0.5) - 1.1 : r - 0.8
   ctx.fillStyle = color
   ctx.fillRect(at - half, at - half, 2 * half, 2 * half)
-  if (look === LOOK.root) paint(ctx, [{ d: shape.circle(r * 0.62), fill: 'ink' }], theme, at, at)
+  if (root) paint(ctx, glyph(LOOKS[look]!.glyph, r).slice(1), theme, at, at)
 }
 
 /** Above on the right: something is wrong. Below it: how many events the node keeps for others. */

@@ -18,6 +18,7 @@ describe('how a node looks', () => {
     ['failed beats all', 0, { ...plain, publisher: true }, LOOK.failed],
     ['a corrupted root', alive | FLAG.corrupted | FLAG.wrong(0), { ...plain, root: true }, LOOK.corrupted],
     ['the root', alive, { ...plain, root: true }, LOOK.root],
+    ['a root that subscribes', alive | FLAG.subscriber, { ...plain, root: true }, LOOK.rootSubscriber],
     ['a root that publishes', alive, { ...plain, root: true, publisher: true }, LOOK.rootPublisher],
     ['a root that was reached', alive, { ...plain, root: true, delivered: true }, LOOK.rootDelivered],
     ['a wrong root', alive | FLAG.wrong(1), { ...plain, root: true }, LOOK.wrongRoot],

@@ -106,6 +106,7 @@ export const LOOKS: readonly Look[] = [
   { glyph: 'delivered', size: 1 },
   { glyph: 'wrong-delivered', size: 1 },
   { glyph: 'root', size: 1 },
+  { glyph: 'root-subscriber', size: 1 },
   { glyph: 'wrong-root', size: 1 },
   { glyph: 'root-delivered', size: 1 },
   { glyph: 'root-publisher', size: 1 },
@@ -126,11 +127,12 @@ export const LOOK = {
   delivered: 9,
   wrongDelivered: 10,
   root: 11,
-  wrongRoot: 12,
-  rootDelivered: 13,
-  rootPublisher: 14,
-  publisher: 15,
-  failed: 16,
+  rootSubscriber: 12,
+  wrongRoot: 13,
+  rootDelivered: 14,
+  rootPublisher: 15,
+  publisher: 16,
+  failed: 17,
 } as const
 
 export const isRoot = (look: number): boolean => look >= LOOK.root && look <= LOOK.rootPublisher
@@ -153,7 +155,8 @@ export function lookOf(flags: number, { root, publisher, delivered, inner, broke
   if (flags & FLAG.corrupted) return LOOK.corrupted
   const wrong = (flags & FLAG.anyWrong) !== 0
   if (root && wrong) return LOOK.wrongRoot
-  if (root) return publisher ? LOOK.rootPublisher : delivered ? LOOK.rootDelivered : LOOK.root
+  if (root && publisher) return LOOK.rootPublisher
+  if (root) return delivered ? LOOK.rootDelivered : flags & FLAG.subscriber ? LOOK.rootSubscriber : LOOK.root
   if (publisher) return LOOK.publisher
   if (delivered) return wrong ? LOOK.wrongDelivered : LOOK.delivered
   if (wrong) return flags & FLAG.subscriber ? LOOK.wrongSubscriber : LOOK.wrong
@@ -191,6 +194,7 @@ export function reach(look: number, r: number): number {
     case 'corrupted':
       return r * l.size * 2.1 + 4
     case 'root':
+    case 'root-subscriber':
     case 'wrong-root':
     case 'root-delivered':
     case 'root-publisher':
