@@ -69,6 +69,10 @@ class Why(BaseModel):
     expected: int
     out_of_reach: int = Field(description="how many other subscribers there were")
     ring: int | None = Field(description="how many positions the ring had; null: there was none")
+    failed_nodes: list[str] = Field(description="the nodes that were switched off at time `t`")
+    failed_links: list[list[str]] = Field(
+        description="the two ends of each link that was cut at time `t`, in at least one direction"
+    )
     rows: list[WhyRow] = Field(
         description="first the subscribers that missed it, then those still waiting, then the "
         "rest from slowest to fastest"

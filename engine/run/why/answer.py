@@ -53,6 +53,10 @@ class Answer:
     """As it is at `until`."""
     sent_at: dict[int, Place] = field(default_factory=dict)
     """The line that sent a message, by its sequence number."""
+    failed_nodes: tuple[int, ...] = ()
+    """The nodes that were switched off when the publication was made."""
+    failed_links: tuple[tuple[int, int], ...] = ()
+    """The links that were cut then, in at least one direction."""
 
     def decided_by(self, hop: int) -> tuple[Look, int] | None:
         """What the sender of a hop knew, and the entry in that which it followed; None if it is not known."""
@@ -92,6 +96,8 @@ def why(
     parents = None
     if run.simulation.overlay("tree", "parent") is not None:
         parents = run.simulation.parents(range(run.simulation.sim.n))
+    off = tuple(v for v, alive in enumerate(run.simulation.sim.alive) if not alive)
+    cut = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
     records = run.drain()
     left = _play(run, publication, now, events + MOST_EVENTS, records, missed - set(waiting or ()))
     if waiting is None:
@@ -118,7 +124,9 @@ def why(
     if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
-    return Answer(publication, run.now, story, reasons, case, watch.columns, run.simulation, sent_at)
+    return Answer(
+        publication, run.now, story, reasons, case, watch.columns, run.simulation, sent_at, off, cut
+    )
 
 
 def _watch_sends(run: Run, number: int, files: Files) -> dict[int, Place]:

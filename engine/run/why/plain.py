@@ -53,6 +53,8 @@ def as_plain(answer: Answer) -> dict[str, Any]:
         "expected": len(p.expected),
         "out_of_reach": len(p.out_of_reach),
         "ring": max((look.length for look in answer.case.looks.values()), default=0) or None,
+        "failed_nodes": [ids[v] for v in answer.failed_nodes],
+        "failed_links": [[ids[a], ids[b]] for a, b in answer.failed_links],
         "rows": rows,
         "hops": [_hop(answer, k, place) for k in listed],
     }

@@ -103,7 +103,6 @@
         <WhyMap
           {why}
           world={run.world}
-          events={run.scenario?.events ?? []}
           {row}
           {hop}
           onrow={(k) => pick(k, why?.rows[k]?.way.at(-1) ?? null)}

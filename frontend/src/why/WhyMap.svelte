@@ -1,20 +1,17 @@
 <!-- The network with the ways of one publication; the chosen row and hop are lit. -->
 <script lang="ts">
   import type { World } from '../run/model'
-  import type { ScenarioEvent } from '../run/scenario'
   import type { Why, WhyHop } from '../wire/messages.gen'
-  import { failuresAt } from './failures'
   import { missed } from './waterfall'
 
   interface Props {
     why: Why
     world: World
-    events: readonly ScenarioEvent[]
     row: number
     hop: number | null
     onrow: (row: number) => void
   }
-  let { why, world, events, row, hop, onrow }: Props = $props()
+  let { why, world, row, hop, onrow }: Props = $props()
 
   const PAD = 30
   /** The size of a name, px. */
@@ -43,8 +40,15 @@
       .map(({ sender, receiver }) => `M${place(sender)}L${place(receiver as string)}`)
       .join('')
 
-  const failed = $derived(failuresAt(events, why.t, world))
   const endsOf = (k: number): [number, number] => [world.from[k] as number, world.to[k] as number]
+  const failed = $derived.by(() => {
+    const key = (ends: (number | undefined)[]): string => String(ends.toSorted())
+    const cut = new Set(why.failed_links.map((ends) => key(ends.map((id) => index.get(id)))))
+    return {
+      nodes: new Set(why.failed_nodes.flatMap((id) => index.get(id) ?? [])),
+      links: new Set([...world.from.keys()].filter((k) => cut.has(key(endsOf(k))))),
+    }
+  })
   const isDown = (k: number): boolean => failed.links.has(k) || endsOf(k).some((v) => failed.nodes.has(v))
   const links = (down: boolean): string =>
     [...world.from.keys()]

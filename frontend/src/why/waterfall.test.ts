@@ -34,6 +34,8 @@ const why: Why = {
   expected: 2,
   out_of_reach: 0,
   ring: null,
+  failed_nodes: [],
+  failed_links: [],
   rows: [row('d', null, [0, 2]), row('c', 0.2, [0, 1])],
   hops: [hop('a', 'b', 0, null), hop('b', 'c', 0.1, 0), hop('b', 'x', 0.1, 0)],
 }

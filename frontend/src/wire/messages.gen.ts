@@ -2009,6 +2009,10 @@ export interface Why {
   out_of_reach: number;
   /** how many positions the ring had; null: there was none */
   ring: number | null;
+  /** the nodes that were switched off at time `t` */
+  failed_nodes: string[];
+  /** the two ends of each link that was cut at time `t`, in at least one direction */
+  failed_links: string[][];
   /** first the subscribers that missed it, then those still waiting, then the rest from slowest to fastest */
   rows: WhyRow[];
   /** in the order in which they ended */

@@ -10,6 +10,7 @@ from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.run.why.answer import Answer, why
 from engine.run.why.origin import Start, entries, in_words, origin
+from engine.run.why.plain import as_plain
 from engine.scenario.scenario import load_scenario
 from tests.engine.random_scenarios import case
 from tests.engine.run.why_facts import Facts
@@ -214,3 +215,21 @@ def test_old_numbers_and_a_tree_in_a_circle() -> None:
     facts.check_hops()
     for v, reason in answer.reasons.items():
         facts.check(v, reason)
+
+
+@pytest.mark.parametrize(
+    ("t", "nodes", "links"),
+    [(5, [], []), (15, ["2"], []), (25, ["2"], [["0", "1"]]), (35, [], [["0", "1"]]), (45, [], [])],
+)
+def test_an_answer_names_what_had_failed_when_the_publication_was_made(t, nodes, links):
+    events = [
+        subscribe("3"),
+        {"t": 10, "do": "fail-node", "nodes": {"role": "centre"}},
+        {"t": 20, "do": "fail-link", "link": ["1", "0"], "oneway": True},
+        {"t": 30, "do": "restore-node", "nodes": {"role": "failed"}},
+        {"t": 40, "do": "restore-all"},
+        publish("4", t),
+    ]
+    run = play(scenario({"kind": "line", "n": 5}, events))
+    answer = as_plain(why(again(run), run.publications[0], run.now))
+    assert (answer["failed_nodes"], answer["failed_links"]) == (nodes, links)
