@@ -50,14 +50,15 @@ def pay(room: int, cost: int, unpaid: Column[int]) -> tuple[bool, int]:
 
 def is_repeated(handled: Column[int], publication: int) -> bool:
     """Whether a node has already forwarded this publication. The call records that it does so now."""
-    if publication == 0:  # entry 0 counts these PUBs; the publications that it can hold are at least RECENT
-        if handled[0] == RECENT - 1:
-            return True
-        handled[0] = handled[0] + 1 if 0 < handled[0] < RECENT else 1
-        return False
+    # Entry 0 holds a multiple of RECENT, so its remainder is free to count the PUBs with number 0.
     k = publication % RECENT
-    before, handled[k] = handled[k], publication
-    return before == publication
+    entry = max(handled[k], 0)
+    count = entry % RECENT if k == 0 else 0
+    if publication == 0:
+        handled[0] = entry + int(count < RECENT - 1)
+        return count == RECENT - 1
+    handled[k] = publication + count
+    return entry - count == publication
 
 
 def forget_handled(handled: Column[int]) -> None:

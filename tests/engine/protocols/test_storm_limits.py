@@ -152,6 +152,13 @@ def test_publications_do_not_multiply_in_a_tree_full_of_cycles(name, fault, para
     assert count * n < sent <= count * n * n
 
 
+@pytest.mark.parametrize("number", [1, 7, 8, 9, 16])
+def test_a_publication_and_injected_pubs_do_not_erase_each_others_records(number):
+    handled = [NONE] * storm_limits.RECENT
+    forwarded = Counter(x for x in [0, number] * 20 if not storm_limits.is_repeated(handled, x))
+    assert forwarded == {0: 7, number: 1}
+
+
 @pytest.mark.parametrize(("injected", "forwarded"), [(2, 2), (7, 7), (12, 7)])
 @pytest.mark.parametrize("name", ["shen", "single-tree", "sf", "brokers"])
 def test_an_injected_pub_is_not_taken_for_a_copy_of_another(name, injected, forwarded):
