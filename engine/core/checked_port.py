@@ -54,7 +54,7 @@ class CheckedPort(Port):
         if int(sim.now) != self._second:
             self._second = int(sim.now)
             repeats.clear()
-        content = (*m[:-1], *m[-1]) if sim.listed[kind] else m
+        content = (*m[:-1], *m[-1][: m.size]) if sim.listed[kind] else m
         same, generous = (v, j, kind, content), 5 * MOST_REPEATS + 4 * sim.n
         number = getattr(m, "publication", 0)
         limits = (
