@@ -139,17 +139,18 @@ def _run(args: argparse.Namespace) -> int:
         json.dump(run_report(run), report, indent=2, ensure_ascii=False)
         report.write("\n")
         print_notes([f"warning: {warning}" for warning in run.warnings()])
-        print_notes(_verdict(run, args.until))
+        files.close()  # the results are complete, even if the second simulation is interrupted
+        print_notes(_verdict(run))
     return 0
 
 
-def _verdict(run: Run, until: float | None) -> list[str]:
+def _verdict(run: Run) -> list[str]:
     """Whether the protocol meets the scenario's expectation. As in the web UI, a second simulation tests this."""
     from engine.check.verdict import MOST_NODES, expectation_of, verdict
 
     if (expect := expectation_of(run.scenario)) is None:
         return []
-    if until is not None and until < expect.by_s:
+    if run.now < expect.by_s:
         return [f"expectation not tested: it is due at {expect.by_s:g} s, after the end of the run"]
     if len(run.network.ids) > MOST_NODES:
         return [f"expectation not tested: the network has more than {MOST_NODES} nodes"]

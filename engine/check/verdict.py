@@ -12,6 +12,7 @@ from math import inf
 from engine.check.failure import EXPECTED, Kind
 from engine.check.findings import CALM_S
 from engine.check.play import Observed, play
+from engine.core.errors import ScenarioError
 from engine.run.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.expectation import NAME, Expectation
@@ -63,6 +64,7 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
     if (failure := seen.failure) is not None:
         t = max(0.0, failure.t - BEFORE_S)
         return Verdict(True, t, failure.node, SHOULD[failure.kind], f"A{failure.text[1:].rstrip('.')}.")
+    _check_names(expect, runs[0])
     found = []
     for one in _verdicts(expect, runs[0], seen):
         check_time()
@@ -72,6 +74,15 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
         return failed
     passed = found[0] if len(found) == 1 else Verdict(False, 0.0, None, _in_general(expect), "")
     return replace(passed, t=expect.by_s, happened="This code does not fail here.")
+
+
+def _check_names(expect: Expectation, run: Run) -> None:
+    """An expectation about a node or a publication that does not exist can be neither met nor missed."""
+    if expect.node is not None and expect.node not in run.network.ids:
+        raise ScenarioError("expect.node", expect.node, "the id of a node", "there is no such node")
+    if expect.what in ("delivery", "judged-delivery") and (expect.publication or 0) > len(run.publications):
+        allowed = f"the number of a publication that is made by {expect.by_s:g} s"
+        raise ScenarioError("expect.publication", expect.publication, allowed, "there is no such publication")
 
 
 def _in_general(expect: Expectation) -> str:

@@ -67,6 +67,15 @@ def test_run_gives_a_verdict_on_the_expectation(call, subscriber, outcome):
     assert (code, type(json.loads(out))) == (0, dict)
     assert f"ringcast: expectation {outcome}: Node B should get what A publishes at 10 s exactly once." in err
     assert "not tested" in call("run", "-", "--until", "2", stdin=json.dumps(document).encode())[2]
+    for change, reason in [
+        ({"by_s": 1e6}, "after the end of the run"),
+        ({"node": "Z"}, "there is no such node"),
+        ({"publication": 7}, "there is no such publication"),
+    ]:
+        changed = document | {"expect": document["expect"] | change}
+        err = call("run", "-", stdin=json.dumps(changed).encode())[2]
+        assert "expectation not tested" in err
+        assert reason in err
 
 
 def test_a_run_on_a_network_needs_no_scenario(call: Call, tmp_path: Path, document: str) -> None:
