@@ -154,6 +154,43 @@ describe('the ready questions', () => {
     expect(base.name).toBe('7 fails, with changed traffic')
   })
 
+  it('choose rivals that can carry the channels and wildcards of the run', () => {
+    const one = start('only a subscriber')
+    const rivals = (protocol: Scenario['protocol'], channel: string) => {
+      const events: Scenario['events'] = [{ t: 1, do: 'subscribe', node: '3', channel }]
+      const scenario = { ...one.scenario, protocol, events }
+      const { values } = healing({ ...one, scenario }).document.axes!.find(({ path }) => path === 'protocol')!
+      return values as Scenario['protocol'][]
+    }
+    const many = rivals({ name: 'psvr', params: { channels: 12 } }, 'a')
+    expect(many.map(({ params }) => params?.['channels'])).toEqual([12, 12, 12])
+    const matching = rivals({ name: 'mft' }, 'a/#').map(({ name }) => protocols.find((p) => p.name === name)!)
+    expect(matching.map(({ by_content }) => by_content)).toEqual([true, true, true])
+  })
+
+  it.each([
+    ['mft', ['y']],
+    ['psvr2', [...Array.from({ length: 20 }, () => 'y'), 'x']],
+  ])('generate traffic if no publication that %s repeats has a subscriber', (name, channels) => {
+    const one = start('only a subscriber')
+    const events: Scenario['events'] = [
+      ...['1', '2', '3', '4', '5', '6', '7'].map((node) => ({
+        t: 1,
+        do: 'subscribe' as const,
+        node,
+        channel: 'x',
+      })),
+      ...channels.map((channel, k) => ({
+        t: 9,
+        do: 'publish' as const,
+        node: '0',
+        channel: channel === 'y' ? `y${k}` : channel,
+      })),
+    ]
+    const { base } = ask({ ...one, scenario: { ...one.scenario, protocol: { name }, events } })[0]!.document
+    expect(base['workload']).toMatchObject({ publishers: 1, subscribers: { share: 1 } })
+  })
+
   it('give Hash the time to heal that it needs when the broker of its topic fails', () => {
     const { document } = healing(start('hash-brokers'))
     const axis = document.axes[0] as ListAxis

@@ -15,19 +15,27 @@ export interface Contender {
 /** These protocols stabilise, so a chart of healing times always has values. */
 const USUAL = ['psvr2', 'single-tree', 'psvr']
 const CONTENDERS = 3
+/** The roles of the parameters that rivals take from the run's own protocol. */
+const SHARED_ROLES = ['root', 'channels']
 
 /**
  * The run's own protocol first. In a comparison the compared protocols follow; otherwise a relative and a protocol of
- * another kind do, with their default parameters and the same root. All of them can carry the traffic of the run.
+ * another kind do, with their default parameters, the same root and as many channels. All of them can carry the traffic of the run.
  */
 export function contendersOf(
   { scenario, protocol, protocols }: Situation,
   own: Scenario['protocol'],
 ): Contender[] {
-  const able = protocols.filter((p) => publishes(p) && (p.by_content || !usesContent(scenario)))
+  const able = protocols.filter((p) => publishes(p) && (p.by_content || !usesContent(scenario, protocol)))
   const named = (name: string): Protocol[] => able.filter((p) => p.name === name)
-  const root = ({ params }: Protocol): string => params.find(({ role }) => role === 'root')?.name ?? ''
-  const ownRoot = own.params?.[root(protocol)]
+  const inherited = (other: Protocol): NonNullable<Scenario['protocol']['params']> =>
+    Object.fromEntries(
+      other.params.flatMap(({ name, role }) => {
+        const same = SHARED_ROLES.includes(role) && protocol.params.find((p) => p.role === role)
+        const value = same ? own.params?.[same.name] : undefined
+        return value ? [[name, value]] : []
+      }),
+    )
   const chosen = [{ protocol, value: own }]
   for (const { protocol: value } of scenario.compare ?? [])
     if (value && !isSameValue(value, scenario.protocol) && !chosen.some((c) => isSameValue(c.value, value)))
@@ -38,8 +46,7 @@ export function contendersOf(
   for (const other of compares ? [] : [...preferred, ...able.filter((p) => p.stabilises)]) {
     const enough = chosen.length >= CONTENDERS && chosen.some((c) => c.protocol.stabilises)
     if (enough || chosen.some((c) => c.protocol.name === other.name)) continue
-    const params = ownRoot && root(other) ? { [root(other)]: ownRoot } : {}
-    chosen.push({ protocol: other, value: { name: other.name, params } })
+    chosen.push({ protocol: other, value: { name: other.name, params: inherited(other) } })
   }
   return chosen.map((contender) => {
     const namesakes = chosen.filter((c) => c.protocol.name === contender.protocol.name)

@@ -4,6 +4,7 @@
  */
 import type { NodeChoice, Scenario, ScenarioEvent } from '../../run/scenario'
 import { plural } from '../../util/format'
+import type { Protocol } from '../../wire/messages.gen'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
 
@@ -23,8 +24,9 @@ export const USUAL_SUBSCRIBERS = 6
 export const GENERATED_ROLES: Roles = { workload: { publishers: 2, subscribers: { share: 0.3 } }, note: '' }
 
 /** Whether the run has traffic that only protocols with subscriptions by content can carry. */
-export const usesContent = ({ events = [], workload }: Scenario): boolean =>
-  events.some(({ content }) => content) || Boolean((workload as Workload | undefined)?.['content'])
+export const usesContent = ({ events = [], workload }: Scenario, { by_content }: Protocol): boolean =>
+  events.some(({ content, channel = '' }) => content || (by_content && WILDCARD.test(channel))) ||
+  Boolean((workload as Workload | undefined)?.['content'])
 
 /**
  * The publishers of the run, and its subscribers at the time `at`. If it lacks either, or has fewer subscribers than
@@ -49,7 +51,7 @@ export function rolesOf(situation: Situation, { own }: Setting, { fewest = 1, at
   const lasting = network.connected.filter((id) => !transient.has(id))
   const roles = workload
     ? { workload: withFewPublishers(workload), subscriptions, note: '' }
-    : completed(situation, lasting, subscriptions, distinct(usable, 'publish'), fewest)
+    : completed(situation, lasting, subscriptions, distinct(usable, 'publish').slice(0, PUBLICATIONS), fewest)
   if (usable.length === requests.length) return roles
   return { ...roles, note: `The traffic of added and removed nodes is left out. ${roles.note}`.trim() }
 }
@@ -88,7 +90,7 @@ function completed(
   const publications = given.length ? given : spaced(ids, subscribers, 1).map((node) => ({ ...model, node }))
   const publishers = nodesOf(publications)
   const mayHear = (s: ScenarioEvent, p: ScenarioEvent): boolean =>
-    s.node !== p.node && (protocol.by_content || s.channel === p.channel || WILDCARD.test(s.channel ?? ''))
+    s.node !== p.node && (s.channel === p.channel || (protocol.by_content && isFilter(s, p)))
   const heard = subscriptions.some((s) => publications.some((p) => mayHear(s, p)))
   const lacking = heard ? Math.max(0, fewest - subscribers.length) : USUAL_SUBSCRIBERS
   const more = spaced(ids.toReversed(), [...publishers, ...subscribers], lacking)
@@ -109,6 +111,10 @@ function completed(
 }
 
 const WILDCARD = /(?<=^|\/)[#+](?=$|\/)/
+
+/** Whether more than the name of a channel decides if the subscription matches the publication. */
+const isFilter = (s: ScenarioEvent, p: ScenarioEvent): boolean =>
+  Boolean(s.content || p.content) || WILDCARD.test(s.channel ?? '')
 
 /** A publication that matches a subscription: wildcards become a name, and a range becomes its lower end. */
 function publicationFor({ channel = '', content }: Partial<ScenarioEvent> = {}): ScenarioEvent {
