@@ -20,12 +20,14 @@ class NetworkFile:
     """A network that was read: a topology, the format it came in, and what a reader should know about it.
 
     needs_range: the file has positions only; `topology.range_m` is an offer that can be changed.
+    read_as: for a table, one line that says which sheet, header, columns and rows were read.
     """
 
     topology: Explicit
     format: str
     notes: tuple[str, ...] = ()
     needs_range: bool = False
+    read_as: str = ""
 
 
 @dataclass

@@ -31,8 +31,6 @@ PACKED = {
 }
 COLUMNS = ("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target", "time", "-")
 """What a column of a table may be; "-" leaves it out."""
-READ_AS = "read as "
-"""The beginning of the first note on a table, which says how the table was read."""
 
 _BEGIN_LIKE_JSON = (".g6", ".graph6")  # with 28 or 60 nodes
 # `[General]` begins a configuration, `[(1, 2)]` is Python, `[[0 1]` is NumPy.
