@@ -17,6 +17,7 @@ import pyarrow.compute as pc
 
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
+from engine.sweeps.folder import FORMAT
 from engine.sweeps.rows import row_columns
 from spark_batch.chunks import read_runs, to_parquet
 from spark_batch.session import Session
@@ -169,6 +170,7 @@ class Summaries:
             point = points.setdefault(row["point"], empty)
             point["metrics"][row["metric"]] = {name: _json_value(row[name]) for name in POINT_COLUMNS}
         summary = {
+            "format": FORMAT,
             "engine": ENGINE_VERSION,
             "runs_done": done,
             "runs_failed": failed,

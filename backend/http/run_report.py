@@ -57,6 +57,24 @@ class ReportedPublication(Part):
     duplicates: int = Field(description="deliveries beyond the first of a node")
     messages: int = Field(description="how often it was sent, at every hop; a broadcast counts once")
     sends: list[ReportedSend] = Field(description="the first 10,000 of these sends")
+    on_its_way: list[str] = Field(description="subscribers that a copy in transit may still reach")
+    kept: list[str] = Field(description="subscribers for which a node stores a copy")
+
+
+class ReportedCounts(Part):
+    """The counts for the delivery ratio, which is `delivered` ÷ `expected`."""
+
+    publications: int = Field(description="all publications, including unfinished publications")
+    unfinished: int = Field(
+        description="publications that are still on their way to an expected subscriber at the end of the run"
+    )
+    expected: int = Field(
+        description="expected deliveries of the finished publications, without the kept deliveries"
+    )
+    delivered: int = Field(description="how many of these deliveries took place")
+    kept: int = Field(
+        description="expected deliveries of the finished publications that a node still stores at the end of the run"
+    )
 
 
 class ReportedLayer(Part):
@@ -85,7 +103,7 @@ class ReportedTime(Part):
     rounds: int | None = Field(description="asynchronous rounds, including the last round that began")
 
 
-class ReportedFault(Part):
+class ReportedFault(ReportedCounts):
     """A fault, or several at one moment, and what followed until all layers were legitimate, or until the next fault."""
 
     t: float = Field(description="when it happened, in virtual seconds")
@@ -95,8 +113,6 @@ class ReportedFault(Part):
     )
     messages: dict[str, int] = Field(description="messages sent meanwhile, by name")
     publications: int = Field(description="publications made meanwhile")
-    expected: int = Field(description="expected receivers of these publications")
-    delivered: int = Field(description="how many of these receivers were reached by the end of the run")
 
 
 class ReportedStabilisation(Part):
@@ -196,6 +212,7 @@ class Report(Part):
     )
     dropped: dict[str, int] = Field(description="receivers that a message did not reach, by reason")
     radio_use: ReportedRadioUse = Field(description="bytes, air time and energy")
+    delivery: ReportedCounts = Field(description="how many deliveries took place")
     publications: list[ReportedPublication] = Field(description="in order of publishing")
     legitimacy: dict[str, ReportedLayer] = Field(
         description="by judged layer, bottom up; empty if no layer is judged"

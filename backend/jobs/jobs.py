@@ -217,7 +217,10 @@ class Jobs:
         for id, job in self.all.items():
             if folders.document_id(id) == plain and not job.outdated:
                 return id
-        return folders.id_with_engine(plain) if plain in self.all else plain
+        free = plain
+        while free in self.all:  # twice if a pre-release of this engine has taken the second id
+            free = folders.id_with_engine(free)
+        return free
 
     async def resume(self, id: str) -> SweepJob:
         """Queue a cancelled or failed sweep again. Finished runs are kept. Raises Refusal."""

@@ -48,7 +48,7 @@ def chunk(folder: Folder, plan: Plan | None, number: int) -> pa.BufferReader:
 
 
 def _table(path: Source, columns: Sequence[str]) -> pa.Table:
-    """Some columns of a chunk. An old chunk lacks `engine`, and metrics that have become default ones since."""
+    """Some columns of a chunk. An old chunk lacks the columns and the default metrics that were added later."""
     table = pq.ParquetFile(path).read(columns=list(columns))
     for name in set(columns) - set(table.column_names):
         value = UNRECORDED_ENGINE if name == "engine" else None

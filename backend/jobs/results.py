@@ -19,7 +19,7 @@ from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
-from engine.sweeps.rows import row_columns
+from engine.sweeps.rows import LEFT_OUT, row_columns
 
 STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
 PERCENTILES = (5, 25, 50, 75, 95)
@@ -140,7 +140,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         point=row["point"],
         seed=row["seed"],
         values={path: row[path] for path in sweep.types},
-        metrics={name: row[name] for name in sweep.metrics},
+        metrics={name: row[name] for name in (*sweep.metrics, *filter(row.get, LEFT_OUT))},
         method=row["method"] or sweep.method,
         engine=row["engine"],
         digest=row["digest"],

@@ -141,7 +141,9 @@ class SweepRun(BaseModel):
     point: int
     seed: int
     values: dict[str, Value] = Field(description="by the path of the axis; objects by their label")
-    metrics: dict[str, float | None]
+    metrics: dict[str, float | None] = Field(
+        description="the metrics of the sweep, and `unfinished` and `kept` if they are above 0"
+    )
     method: str
     engine: str = Field(ENGINE_VERSION, description="the engine version that simulated it")
     digest: str | None = Field(description="at the end of the run; null: the method has none")

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from backend.live.messages import MAX_HISTORY, Attached, History, Line, Reached
-from engine.run.delivery_states import DeliveryState, pending
+from engine.run.delivery_states import DeliveryState, awaited
 from engine.run.run import Run
 
 Sample = tuple[float, tuple[int, ...]]
@@ -83,7 +83,7 @@ def thinned(samples: list[Sample], limit: int) -> list[Sample]:
 def reached(run: Run) -> Reached:
     """What became of the latest publications for their expected subscribers."""
     latest = run.publications[-MAX_HISTORY:]
-    waiting = [[state for v, state in pending(run, p).items() if v in p.expected] for p in latest]
+    waiting = [awaited(run, p) for p in latest]
     return Reached(
         first=latest[0].number if latest else 1,
         t=[p.t for p in latest],

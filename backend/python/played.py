@@ -11,7 +11,7 @@ from backend.python.documents import Request
 from backend.terminal import progress_bar
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
-from engine.run.report import radios, run_report
+from engine.run.report import delivery, radios, run_report
 
 ENGINES = ("auto", "compiled", "interpreted")
 DELIVERY_COLUMNS = {
@@ -101,6 +101,8 @@ class Played:
         published = self.run.publications
         if not published:
             return "Nothing was published."
-        expected = sum(len(p.expected) for p in published)
-        delivered = expected - sum(len(p.missing()) for p in published)
-        return f"Publications: {len(published):,}. Deliveries: {delivered:,} of {expected:,}."
+        counts = delivery(self.run, published)
+        unfinished = f" ({counts['unfinished']:,} unfinished)" if counts["unfinished"] else ""
+        kept = f", and {counts['kept']:,} kept" if counts["kept"] else ""
+        deliveries = f"{counts['delivered']:,} of {counts['expected']:,}{kept}"
+        return f"Publications: {len(published):,}{unfinished}. Deliveries: {deliveries}."

@@ -23,7 +23,15 @@ LEADERS = {"simple-routing": "0", "phoenix": "0", "mft": "0", "hash": "18", "rb"
 RATES_PER_S = (0.4, 1.2)
 """Of each publisher. These runs check a line that follows from the first sweep, and do so for the defaults only."""
 
-TRAFFIC = ("delivery_ratio", "delay_s", "publications", "bytes", "bytes_for.publications", "bytes_for.upkeep")
+TRAFFIC = (
+    "delivery_ratio",
+    "delay_s",
+    "publications",
+    "expected",
+    "bytes",
+    "bytes_for.publications",
+    "bytes_for.upkeep",
+)
 RESTLESS_S = 170
 """The duration where faults never end, so that there is no healing to wait for."""
 WALK = {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 100, "height_m": 100, "step_s": 0.5}

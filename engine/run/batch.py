@@ -16,6 +16,7 @@ from typing import Any
 
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.run.deliveries import Publication
+from engine.run.delivery_states import missed
 from engine.run.metrics import METRICS, Results
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -50,6 +51,7 @@ def run_batch(
     - `records.mean`, `records.most`: subscriptions that a node keeps for others;
     - `sent.NAME`, `dropped.REASON`: messages, and receivers that one did not reach;
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);
+    - `unfinished` (publications) and `kept` (receivers): what `expected` leaves out, see `delivery_states.delivery_counts`;
     - `subscribed` and `received`: the same for all subscribers, in reach or not; `routed`: the subscribers that a broker on
       the way knew, if the protocol counts them;
     - `upkeep.PURPOSE`: transmissions of a node a second for subscriptions and for structure;
@@ -171,7 +173,7 @@ def worst_moment(run: Run, publications: Sequence[Publication]) -> tuple[float, 
     (None, None): all publications went well, and the run is not judged.
     """
     for p in publications:
-        if p.missing():
+        if missed(run, p):
             return p.t, "missed delivery"
         if p.duplicates:
             return p.t, "duplicate"

@@ -1,5 +1,6 @@
 """Delivery, from the trace: who should have got a publication, who did, how often, over how many hops."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -37,6 +38,23 @@ class Publication:
         return self.expected - self.delivered.keys()
 
 
+def tally(publications: Sequence[Publication]) -> dict[str, int]:
+    """Sums over these publications. `engine.run.delivery_states.delivery_counts` gives the sums for a delivery ratio."""
+    expected = sum(len(p.expected) for p in publications)
+    delivered = sum(len(p.expected & p.delivered.keys()) for p in publications)
+    return {
+        "publications": len(publications),
+        "expected": expected,
+        "delivered": delivered,
+        "subscribed": expected + sum(len(p.out_of_reach) for p in publications),
+        "received": delivered + sum(len(p.out_of_reach & p.delivered.keys()) for p in publications),
+        "routed": sum(len(p.routed) for p in publications),
+        "duplicates": sum(p.duplicates for p in publications),
+        "transmissions": sum(p.messages for p in publications),
+        "hops": sum(hops for p in publications for _, hops in p.delivered.values()),
+    }
+
+
 class DeliveryLog:
     """All publications of a run. Feed it every record of a publication kind."""
 
@@ -65,20 +83,8 @@ class DeliveryLog:
         return self.all[number - 1] if 1 <= number <= len(self.all) else None
 
     def tallies(self) -> dict[str, int]:
-        """Sums over all publications; see `engine.run.batch.run_batch`."""
-        expected = sum(len(p.expected) for p in self.all)
-        delivered = sum(len(p.expected & p.delivered.keys()) for p in self.all)
-        return {
-            "publications": len(self.all),
-            "expected": expected,
-            "delivered": delivered,
-            "subscribed": expected + sum(len(p.out_of_reach) for p in self.all),
-            "received": delivered + sum(len(p.out_of_reach & p.delivered.keys()) for p in self.all),
-            "routed": sum(len(p.routed) for p in self.all),
-            "duplicates": sum(p.duplicates for p in self.all),
-            "transmissions": sum(p.messages for p in self.all),
-            "hops": sum(hops for p in self.all for _, hops in p.delivered.values()),
-        }
+        """Sums over all publications, whether finished or not."""
+        return tally(self.all)
 
     def _hops(self, entry: Publication, v: int, cause: int) -> int:
         """The hops that a publication has made to node v, which now handles event `cause`.

@@ -7,11 +7,12 @@ A plug-in may hold publications in state that it does not declare as a `queue` o
 publication counts as on its way until it has been quiet for longer than the protocol's promises allow.
 """
 
+from collections.abc import Sequence
 from enum import StrEnum
 
 from engine.registry import BUILT_IN
 from engine.run.copies import ANYBODY, Copies
-from engine.run.deliveries import Publication
+from engine.run.deliveries import Publication, tally
 from engine.run.state import RunState
 
 _NOWHERE = Copies()
@@ -48,6 +49,34 @@ def missed(run: RunState, publication: Publication) -> set[int]:
     missing = publication.missing()
     copies = copies_of(run, publication) if missing else _NOWHERE
     return {v for v in missing if _state(copies, v) is DeliveryState.MISSED}
+
+
+def awaited(run: RunState, publication: Publication) -> list[DeliveryState]:
+    """The states of the expected deliveries that are not final."""
+    return [state for v, state in pending(run, publication).items() if v in publication.expected]
+
+
+def finished(run: RunState, publications: Sequence[Publication]) -> list[Publication]:
+    """The publications that are not on their way to any expected subscriber."""
+    return [p for p in publications if DeliveryState.ON_ITS_WAY not in awaited(run, p)]
+
+
+def delivery_counts(run: RunState, publications: Sequence[Publication]) -> dict[str, int]:
+    """The sums for a delivery ratio, which is `delivered` ÷ `expected`, as on the web UI's timeline.
+
+    An `unfinished` publication is left out whole, because counting only its early arrivals would raise the ratio. It
+    still counts in `publications` and `duplicates`. A `kept` delivery is neither delivered nor missed, so it is not
+    part of `expected`.
+    """
+    counted = finished(run, publications)
+    sums, kept = tally(counted), sum(len(awaited(run, p)) for p in counted)
+    return sums | {
+        "publications": len(publications),
+        "duplicates": sum(p.duplicates for p in publications),
+        "expected": sums["expected"] - kept,
+        "unfinished": len(publications) - len(counted),
+        "kept": kept,
+    }
 
 
 def is_travelling(run: RunState, publication: Publication) -> bool:

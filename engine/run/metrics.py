@@ -10,7 +10,8 @@ from engine.core.declare import NONE, ProtocolSpec, Role, fields
 from engine.core.trace import REASONS
 from engine.layers.records import end_of_records
 from engine.run import views
-from engine.run.deliveries import DeliveryLog
+from engine.run.deliveries import DeliveryLog, Publication
+from engine.run.delivery_states import delivery_counts, finished
 from engine.run.energy import RadioUse, radio_use
 from engine.run.memory import values_in_use
 from engine.run.recoveries import rounds
@@ -35,13 +36,18 @@ class Results:
 
     @cached_property
     def tallies(self) -> dict[str, int]:
-        """Sums over all publications."""
-        return self.deliveries.tallies()
+        """Sums over the publications, with unfinished publications and kept deliveries counted separately."""
+        return delivery_counts(self.run, self.deliveries.all)
+
+    @cached_property
+    def finished(self) -> list[Publication]:
+        """The publications that the metrics of delivery cover."""
+        return finished(self.run, self.deliveries.all)
 
     @cached_property
     def delays_s(self) -> list[float]:
         """Of every first delivery: the time since publication."""
-        return [t - p.t for p in self.deliveries.all for t, _ in p.delivered.values()]
+        return [t - p.t for p in self.finished for t, _ in p.delivered.values()]
 
     @cached_property
     def stabilised_s(self) -> dict[str, float | None]:
@@ -51,7 +57,7 @@ class Results:
     @cached_property
     def last_delivery_s(self) -> float | None:
         """From publication to its last subscriber, on average; None: nothing was delivered."""
-        took = [max(t for t, _ in p.delivered.values()) - p.t for p in self.deliveries.all if p.delivered]
+        took = [max(t for t, _ in p.delivered.values()) - p.t for p in self.finished if p.delivered]
         return fmean(took) if took else None
 
     @cached_property
@@ -188,7 +194,7 @@ def _mean_delay(results: Results) -> float | None:
 
 
 def _most_hops(results: Results) -> int | None:
-    return max((hops for p in results.deliveries.all for _, hops in p.delivered.values()), default=None)
+    return max((hops for p in results.finished for _, hops in p.delivered.values()), default=None)
 
 
 def _late(results: Results) -> float | None:
@@ -216,7 +222,8 @@ def _bytes_for(results: Results) -> Mapping[str, int]:
 METRICS = (
     Metric(
         "delivery_ratio", "delivery ratio", "Outcome", "more", ratio=("delivered", "expected"), unit="%",
-        counted=False, help="The share of expected deliveries that took place.",
+        counted=False,
+        help="The share of expected deliveries that took place. Unfinished publications and kept deliveries are left out.",
     ),
     Metric(
         "delivery_of_published", "delivery to all subscribers", "Outcome", "more",
@@ -306,6 +313,14 @@ METRICS = (
         unit="J", counted=False, help="The most that one node has used to send and receive.",
     ),
     Metric("publications", "publications", "Outcome", "", _tally("publications")),
+    Metric(
+        "unfinished", "unfinished publications", "Outcome", "less", _tally("unfinished"),
+        help="Still on their way to a subscriber when the run ends. The delivery ratio leaves them out.",
+    ),
+    Metric(
+        "kept", "kept deliveries", "Outcome", "less", _tally("kept"),
+        help="Still stored for a subscriber when the run ends. The delivery ratio leaves them out.",
+    ),
     Metric("expected", "deliveries expected", "Outcome", "", _tally("expected")),
     Metric("delivered", "deliveries", "Outcome", "more", _tally("delivered")),
     Metric("subscribed", "subscribers of all publications", "Outcome", "", _tally("subscribed")),

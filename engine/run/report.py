@@ -6,8 +6,9 @@ from typing import Any
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
 from engine.run.deliveries import Publication
+from engine.run.delivery_states import DeliveryState, delivery_counts, pending
 from engine.run.energy import radio_use
-from engine.run.recoveries import Recoveries, rounds
+from engine.run.recoveries import rounds
 from engine.run.simulation import Simulation, Trees
 from engine.run.state import RunState
 from engine.run.views import dropped, positions, wrong_bits
@@ -30,14 +31,15 @@ def run_report(run: RunState) -> dict[str, Any]:
         **({"travel": run.travel} if run.protocol.by_content else {}),
         "dropped": dropped(simulation),
         "radio_use": radios(simulation),
-        "publications": [publication(simulation, p) for p in published],
+        "delivery": delivery(run, published),
+        "publications": [publication(simulation, p) | _pending(run, p) for p in published],
         "legitimacy": {
             name: {"wrong": wrong, "since_s": None if since is None else round(since, 9)}
             for name, wrong, since in zip(run.layers, latest, run.since, strict=True)
         },
         "stabilisation": {
             "round_s": run.round_s,
-            "faults": faults(simulation, published, run.recoveries, run.round_s),
+            "faults": faults(run, published),
         },
         "written_out": [
             {"of": x.of, "event": x.event.model_dump(mode="json", by_alias=True, exclude_none=True)}
@@ -91,10 +93,23 @@ def publication(simulation: Simulation, p: Publication) -> dict[str, Any]:
     }
 
 
-def faults(
-    simulation: Simulation, published: list[Publication], recoveries: Recoveries, round_s: float
-) -> list[dict[str, Any]]:
+def _pending(run: RunState, p: Publication) -> dict[str, list[str]]:
+    found, ids = pending(run, p), run.network.ids
+    return {
+        "on_its_way": [ids[v] for v, state in found.items() if state is DeliveryState.ON_ITS_WAY],
+        "kept": [ids[v] for v, state in found.items() if state is DeliveryState.KEPT],
+    }
+
+
+def delivery(run: RunState, published: list[Publication]) -> dict[str, int]:
+    """The counts for the delivery ratio of these publications."""
+    counts = delivery_counts(run, published)
+    return {name: counts[name] for name in ("publications", "unfinished", "expected", "delivered", "kept")}
+
+
+def faults(run: RunState, published: list[Publication]) -> list[dict[str, Any]]:
     """What followed each fault: how long each layer took, what was sent meanwhile, and what was delivered."""
+    simulation, recoveries, round_s = run.simulation, run.recoveries, run.round_s
     names = simulation.legitimacy.layers if recoveries.layers else []
     times = [p.t for p in published]
     kept = list(recoveries.all)
@@ -118,9 +133,7 @@ def faults(
                     for name, s in took.items()
                 },
                 "messages": {m.name: b - a for m, a, b in sent if m.shape != "local"},
-                "publications": len(during),
-                "expected": sum(len(p.expected) for p in during),
-                "delivered": sum(len(p.expected & p.delivered.keys()) for p in during),
+                **delivery(run, during),
             }
         )
     return found

@@ -12,7 +12,8 @@
 A file is complete or absent. Temporary names and locks begin with a dot. `spark_batch.ownership` admits one writer.
 
 A folder holds the results of one engine version. Other versions read it and never add to it. Format 1 has no
-versions.json, no column `engine` and no count of unhealed runs.
+versions.json, no column `engine` and no count of unhealed runs. Formats 1 and 2 have no columns `unfinished` and `kept`,
+and their delivery ratios count both as lost.
 """
 
 import json
@@ -37,7 +38,7 @@ from engine.sweeps.plan import Plan
 PART = "part.parquet"
 CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
 SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
-FORMAT = 2
+FORMAT = 3
 VERSIONS = "versions.json"
 UNRECORDED_ENGINE = "2.0.1 or older"
 
@@ -192,10 +193,10 @@ class Folder:
                 allowed = f"up to {FORMAT}; this folder needs a newer Ringcast"
                 raise ScenarioError(VERSIONS, number, allowed, "a newer folder format")
             case {"format": int(number), "engine": str(engine)}:
-                return Versions(number, engine)
-        match self._json("summary.json"):  # since format 2, it names the engine too
-            case {"engine": str(engine)}:
-                return Versions(2, engine)
+                return _versions(number, engine)
+        match self._json("summary.json"):  # it names the engine since format 2, and the format since format 3
+            case {"engine": str(engine), **others}:
+                return _versions(FORMAT if others.get("format") == FORMAT else 2, engine)
         # Only 2.0.1 and older wrote no versions.json, and their chunks have no origin.
         if not self.exists(VERSIONS) and not any(
             map(stored_origin, self.read_chunks(islice(self.chunks(), 1)))
@@ -399,6 +400,12 @@ class Folder:
     def done(self) -> bool:
         """Whether the sweep was marked as complete. Its files may have been damaged since."""
         return self.exists("_done")
+
+
+def _versions(number: int, engine: str) -> Versions:
+    """Development builds of this engine wrote an older format. Their results count as those of another version."""
+    is_early = number < FORMAT and engine == ENGINE_VERSION
+    return Versions(number, f"{engine} (pre-release)" if is_early else engine)
 
 
 def _is_point(point: Any) -> bool:

@@ -8,6 +8,9 @@ from engine.sweeps.axes import RowType
 from engine.sweeps.document import Sweep
 from engine.sweeps.metrics import with_ratios
 
+LEFT_OUT = ("unfinished", "kept")
+"""What the delivery ratio leaves out. Every row has these counts, whichever metrics the sweep names."""
+
 
 def row_columns(sweep: Sweep) -> dict[str, RowType]:
     """The type of every column by name. All but `run`, `point`, `seed`, `engine` and the axes may be null."""
@@ -20,11 +23,12 @@ def row_columns(sweep: Sweep) -> dict[str, RowType]:
         "digest": "string",
         "events": "int64",
         "end_s": "double",
-        **{name: "double" for name in sweep.metrics if name not in ("events", "end_s")},
+        **{name: "double" for name in sweep.metrics if name not in ("events", "end_s", *LEFT_OUT)},
         "worst_s": "double",
         "worst_why": "string",
         "error": "string",
         "engine": "string",
+        **dict.fromkeys(LEFT_OUT, "int64"),
     }
 
 

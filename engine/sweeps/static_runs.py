@@ -91,6 +91,8 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
     psvr = spec.name == "psvr"
     return {
         "publications": totals["publications"],
+        "unfinished": 0,
+        "kept": 0,
         "expected": totals["expected"],
         "delivered": totals["expected"] - totals["missed"],
         "duplicates": totals["duplicates"],

@@ -94,9 +94,12 @@ def play(system: System, cases: Sequence[Case]) -> Columns:
     ]
     columns = play_runs(document, fields, THREADS, judged=False)
     for seed, error in enumerate(columns["error"]):
-        found = [columns[name][seed] for name in ("expected", "delivered", "duplicates")]
-        if error is not None or found != [found[0], found[0], 0]:
-            problem = error or "of {} deliveries {} came, and {} twice".format(*found)
+        found = [
+            columns[name][seed] for name in ("expected", "delivered", "duplicates", "kept", "unfinished")
+        ]
+        if error is not None or found != [found[0], found[0], 0, 0, 0]:
+            counts = "of {} deliveries {} came, and {} twice; {} are kept, and {} publications are unfinished"
+            problem = error or counts.format(*found)
             raise AssertionError(f"{system.protocol}, {dict(cases[seed].topology)}, seed {seed}: {problem}")
     return columns
 

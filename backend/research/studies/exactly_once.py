@@ -87,8 +87,10 @@ def _play(spec: ProtocolSpec, streams: list[Stream], threads: int, outcome: Outc
             if any(column[k] is None or column[k] >= start_s for column in since):
                 late.append(streams[k])
                 continue
-            missed = columns["expected"][k] - columns["delivered"][k]
-            received += columns["expected"][k]
+            # What has not arrived by the end is an error here. An unfinished publication lacks at least one receiver.
+            waiting = columns["kept"][k] + columns["unfinished"][k]
+            missed = columns["expected"][k] - columns["delivered"][k] + waiting
+            received += columns["expected"][k] + waiting
             if missed or columns["duplicates"][k]:
                 wrong += missed + columns["duplicates"][k]
                 outcome.failed.append(varied(base, run))

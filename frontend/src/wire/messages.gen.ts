@@ -1755,6 +1755,7 @@ export interface SweepRun {
   seed: number;
   /** by the path of the axis; objects by their label */
   values: Record<string, string | number | boolean | null>;
+  /** the metrics of the sweep, and `unfinished` and `kept` if they are above 0 */
   metrics: Record<string, number | null>;
   method: string;
   /** the engine version that simulated it */

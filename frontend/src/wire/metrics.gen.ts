@@ -8,7 +8,7 @@ export const METRICS = {
     "better": "more",
     "unit": "%",
     "counted": false,
-    "help": "The share of expected deliveries that took place.",
+    "help": "The share of expected deliveries that took place. Unfinished publications and kept deliveries are left out.",
     "family": "",
     "of_delivered": false
   },
@@ -229,6 +229,26 @@ export const METRICS = {
     "unit": "",
     "counted": true,
     "help": "",
+    "family": "",
+    "of_delivered": false
+  },
+  "unfinished": {
+    "title": "unfinished publications",
+    "group": "Outcome",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "Still on their way to a subscriber when the run ends. The delivery ratio leaves them out.",
+    "family": "",
+    "of_delivered": false
+  },
+  "kept": {
+    "title": "kept deliveries",
+    "group": "Outcome",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "Still stored for a subscriber when the run ends. The delivery ratio leaves them out.",
     "family": "",
     "of_delivered": false
   },

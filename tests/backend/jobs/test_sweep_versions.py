@@ -10,7 +10,7 @@ from pathlib import Path
 import pyarrow.parquet as pq
 import pytest
 
-from backend.jobs import folders, results, worker_process
+from backend.jobs import folders, parquet, results, worker_process
 from backend.jobs.table import Entry, Table
 from backend.store import Store
 from engine import ENGINE_VERSION
@@ -114,15 +114,45 @@ def test_resume_of_a_complete_sweep_names_its_engine(old):
     assert files(old) == before
 
 
+@pytest.mark.parametrize("engine", ["2.1.0", ENGINE_VERSION])
+@pytest.mark.parametrize("with_versions", [True, False])
+def test_results_of_format_2_are_readable_and_not_continued(tmp_path, engine, with_versions):
+    (released,) = (RELEASED.parents[3] / "2.1.0/data/sweeps").glob("[0-9a-f]*")
+    folder = Folder(shutil.copytree(released, tmp_path / released.name))
+    folder.remove("_done")
+    folder.write("summary.json", json.dumps(folder.read_summary() | {"engine": engine}).encode())
+    folder.write("versions.json", json.dumps({"format": 2, "engine": engine}).encode())
+    if not with_versions:
+        folder.remove("versions.json")
+    before = files(folder)
+    with pytest.raises(ScenarioError, match=f"simulated by engine {engine}"):
+        folder.begin()
+    exported = pq.read_table(io.BytesIO(b"".join(results.export_rows(tmp_path, released.name, "parquet"))))
+    stored = [row for path in sorted(released.glob("rows/*/*.parquet")) for row in parquet.rows(path)]
+    assert exported.to_pylist() == [row | {"unfinished": None, "kept": None} for row in stored]
+    assert files(folder) == before
+
+
+def test_a_sweep_of_a_pre_release_keeps_its_id(old, tmp_path):
+    early = Folder(shutil.copytree(old.path, old.path.with_name(folders.id_with_engine(ID))))
+    early.write("versions.json", json.dumps({"format": 2, "engine": ENGINE_VERSION}).encode())
+    before = files(early)
+    with serving(settings_for(tmp_path)) as server:
+        made = server.http.post("/api/sweeps", json=old.sweep().plain).json()["id"]
+        until(server, made, "done", outdated=False)
+        assert job(server, early.path.name)["outdated"]
+    assert files(early) == before
+
+
 def test_a_folder_without_results_is_taken_over(tmp_path):
     shutil.copy(RELEASED / "sweep.json", tmp_path)
     Folder(tmp_path).begin()
-    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 2, "engine": ENGINE_VERSION}
+    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 3, "engine": ENGINE_VERSION}
 
 
 @pytest.mark.parametrize(
     ("text", "says"),
-    [(b"", "damaged"), (b"\xff", "damaged"), (b'{"format": 2}', "damaged"), (b'{"format": 3}', "newer")],
+    [(b"", "damaged"), (b"\xff", "damaged"), (b'{"format": 2}', "damaged"), (b'{"format": 4}', "newer")],
 )
 def test_unreadable_versions_are_an_error(old, text, says):
     old.write("versions.json", text)
