@@ -53,8 +53,10 @@ def _positive(text: str, most: float, unit: str) -> float:
 
 
 def _whole_number(text: str, least: int, most: int, most_text: str) -> int:
-    if text.isascii() and text.isdigit() and len(text) < 20 and least <= int(text) <= most:
-        return int(text)
+    digits, _, fraction = text.partition(".")
+    is_whole = digits.isascii() and digits.isdigit() and not fraction.strip("0")
+    if is_whole and len(digits) < 20 and least <= int(digits) <= most:
+        return int(digits)
     raise ArgumentTypeError(f"{text!r}; use a whole number from {least} to {most_text}")
 
 

@@ -18,6 +18,7 @@ from engine.check.task import Task
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
+from engine.documents.field_types import as_whole
 from engine.documents.limits import MAX_SEED
 
 
@@ -98,7 +99,7 @@ def check(
 
 
 def _whole(name: str, value: Any, least: int, most: int) -> int:
-    number = builtin(value)
+    number = as_whole(builtin(value))
     if type(number) is not int or not least <= number <= most:
         raise ScenarioError(name, number, f"a whole number from {least} to {most:,}")
     return number

@@ -109,6 +109,11 @@ class Number(FieldType):
         return {low: self.low, "maximum": self.high}
 
 
+def as_whole(value: object) -> object:
+    """4 for 4.0, as in JSON Schema. Anything else stays as it is, also a float too large to have exact digits."""
+    return int(value) if isinstance(value, float) and value.is_integer() and abs(value) < 2**53 else value
+
+
 @dataclass(frozen=True)
 class WholeNumber(FieldType):
     """A whole number from `low` to `high`."""
@@ -122,6 +127,7 @@ class WholeNumber(FieldType):
 
     def check(self, value: object) -> object:
         """Refuse text, flags, fractions and what is out of range."""
+        value = as_whole(value)
         if isinstance(value, bool) or not isinstance(value, int):
             raise invalid("not a whole number", self.allowed())
         if not self.low <= value <= self.high:
@@ -186,8 +192,7 @@ class Text(FieldType):
 
 def as_id(value: object) -> object:
     """A whole number as the id that it stands for: 1 and 1.0 are "1". Anything else stays as it is."""
-    if isinstance(value, float) and value.is_integer() and abs(value) < 2**53:
-        value = int(value)
+    value = as_whole(value)
     return str(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
@@ -233,18 +238,17 @@ class NumberOrList(FieldType):
         if isinstance(value, list | tuple):
             if len(value) > self.longest:
                 raise invalid(f"{len(value):,} numbers", self.allowed())
-            for inner in value:
-                self._check_one(inner)
-            return tuple(value)
-        self._check_one(value)
-        return value
+            return tuple(map(self._check_one, value))
+        return self._check_one(value)
 
-    def _check_one(self, value: object) -> None:
+    def _check_one(self, value: object) -> object:
+        value = as_whole(value) if self.whole else value
         kinds = int if self.whole else (int, float)
         if isinstance(value, bool) or not isinstance(value, kinds):
             raise invalid("not a whole number" if self.whole else "not a number", self.allowed())
         if not -self.bound <= value <= self.bound:
             raise invalid("out of range", self.allowed())
+        return value
 
 
 NodeId = Annotated[str, Id(MAX_ID, 1, printable=True)]

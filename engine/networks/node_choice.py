@@ -7,7 +7,7 @@ from pydantic import Field
 
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
-from engine.documents.field_types import FieldType, NetworkSize, NodeId, Number, Part, invalid
+from engine.documents.field_types import FieldType, NetworkSize, NodeId, Number, Part, as_whole, invalid
 from engine.documents.limits import MAX_ID, MAX_NODES
 from engine.documents.wording import listed
 from engine.networks.network import Network
@@ -40,7 +40,10 @@ class NodeChoiceType(FieldType):
             if value.endswith(REST) and len(value) <= MAX_ID:
                 return value
             raise invalid("not an id prefix", self.allowed())
-        if isinstance(value, bool) or not isinstance(value, int | dict | list | tuple | ShareOfNodes):
+        if isinstance(value, float):
+            if not isinstance(value := as_whole(value), int):
+                raise invalid("not a whole number", self.allowed())
+        elif isinstance(value, bool) or not isinstance(value, int | dict | list | tuple | ShareOfNodes):
             raise invalid("not a choice of nodes", self.allowed())
         if isinstance(value, list | tuple) and not value:
             raise invalid("no nodes", self.allowed())

@@ -15,7 +15,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field, JsonValue, model_validator
 
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Number, Part, Text, WholeNumber, invalid
+from engine.documents.field_types import Number, Part, Text, WholeNumber, as_whole, invalid
 
 MAX_VALUES = 100_000
 """In a list of values."""
@@ -130,14 +130,17 @@ class Column:
         return tuple(names) if len(set(names)) == len(names) else tuple(_json(v) for v in values)
 
     def rounded(self, at: str) -> Column:
-        """The column with a range rounded to whole numbers.
+        """The column with a range rounded to whole numbers. Listed values are not rounded, but 4.0 becomes 4.
 
         Raises: ScenarioError if that gives a number twice.
         """
-        column = replace(self, type="int64")
+        if self.steps.values is not None:
+            steps = self.steps.model_copy(update={"values": tuple(map(as_whole, self.steps.values))})
+            return column(steps, at, first=False)
+        whole = replace(self, type="int64")
         for j in range(1, self.size):
-            if column.at(j) == column.at(j - 1):
-                a, b = column.at(0), column.at(self.size - 1)
+            if whole.at(j) == whole.at(j - 1):
+                a, b = whole.at(0), whole.at(self.size - 1)
                 allowed = (
                     f"fewer values: {self.path} takes whole numbers, and from {a} to {b} some come twice"
                 )
@@ -149,10 +152,10 @@ class Column:
                 break
             if (
                 self.steps.scale == "log"
-                and min(column.at(j), column.at(j - 1)) * abs(_ratio(self.steps) - 1) >= 1
+                and min(whole.at(j), whole.at(j - 1)) * abs(_ratio(self.steps) - 1) >= 1
             ):
                 break
-        return column
+        return whole
 
 
 def column(steps: Steps, at: str, *, first: bool = True) -> Column:
@@ -163,7 +166,10 @@ def column(steps: Steps, at: str, *, first: bool = True) -> Column:
     if steps.values is not None:
         kind = "string" if steps.labels is not None else _type_of(steps.values) or "string"
         result = Column(steps.path, steps, len(steps.values), kind)
-        for what, entries in (("value", [_json(v) for v in steps.values]), ("label", result.labels or ())):
+        for what, entries in (
+            ("value", [_json(as_whole(v)) for v in steps.values]),
+            ("label", result.labels or ()),
+        ):
             if first and len(set(entries)) < len(entries):
                 duplicate = next(x for k, x in enumerate(entries) if x in entries[:k])
                 raise ScenarioError(f"{at}.{what}s", duplicate, f"each {what} once", f"{what} given twice")
@@ -224,7 +230,7 @@ def _type_of(values: tuple[JsonValue, ...]) -> RowType | None:
     return "string" if kinds == {str} else None
 
 
-def _json(value: JsonValue) -> str:
+def _json(value: object) -> str:
     return json.dumps(value, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
 
 

@@ -31,7 +31,7 @@ def load_checked(document: Mapping[str, Any]) -> Scenario:
 
 
 def round_ranges(base: Mapping[str, Any], axes: tuple[Axis, ...]) -> tuple[Axis, ...]:
-    """The axes, with ranges rounded if their field takes only whole numbers.
+    """The axes, with whole numbers if their field takes only whole numbers.
 
     Raises: ScenarioError if that gives a number twice.
     """
@@ -39,8 +39,8 @@ def round_ranges(base: Mapping[str, Any], axes: tuple[Axis, ...]) -> tuple[Axis,
     for k, axis in enumerate(axes):
         columns = []
         for c in axis.columns:
-            is_range = c.steps.values is None and c.type == "double"
-            columns.append(c.rounded(f"axes[{k}]") if is_range and _needs_whole(base, axes, c) else c)
+            is_double = c.type == "double"
+            columns.append(c.rounded(f"axes[{k}]") if is_double and _needs_whole(base, axes, c) else c)
         result.append(replace(axis, columns=tuple(columns)))
     return tuple(result)
 

@@ -10,7 +10,7 @@ from typing import Annotated, Any, Literal
 from pydantic import Field, JsonValue, TypeAdapter, ValidationError
 
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Name, Number, Part, Text, WholeNumber
+from engine.documents.field_types import Name, Number, Part, Text, WholeNumber, as_whole
 from engine.documents.json_reader import plain_tree
 from engine.documents.limits import MAX_SEED
 from engine.documents.validation import explain
@@ -95,7 +95,7 @@ def _check(sweep: Sweep, document: SweepDocument) -> None:
 
 def _validate(tree: dict[str, Any]) -> SweepDocument:
     """Validate each axis first, so that an error says whether one field or a zip is wrong."""
-    version = tree.get("version")
+    version = as_whole(tree.get("version"))
     if isinstance(version, int) and not isinstance(version, bool) and version > 1:
         raise ScenarioError(
             "version", version, "1; this document needs a newer Ringcast", "a newer document version"
