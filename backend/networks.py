@@ -8,11 +8,13 @@ from pydantic import BaseModel, Field
 from backend.errors import FilePreview, Refusal
 from backend.file_formats import RefusedFile, preview
 from engine.core.errors import ScenarioError
+from engine.documents.field_types import as_whole
 from engine.documents.wording import one_of
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.mobility.formats.registry import read_movements
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import Explicit, to_explicit
+from engine.networks.geo_origin import GeoOrigin
 from engine.networks.network import Network, hops_from
 from engine.scenario.proposal import proposed_workload
 from engine.scenario.read_file import OpenedFile, open_file
@@ -117,10 +119,14 @@ def read_movement_file(
     most_bytes: int,
     format: str = "",
     columns: Sequence[str] = (),
+    *,
+    origin: GeoOrigin | None = None,
 ) -> UploadedNetwork:
     """The movements in a file, of these nodes or of its own. Raises RefusedFile."""
     try:
-        file = read_movements(data, filename, nodes, most_bytes, format=format, columns=columns)
+        file = read_movements(
+            data, filename, nodes, most_bytes, format=format, columns=columns, origin=origin
+        )
         opened = OpenedFile(file.network, file.mobility)
         return _described(opened, most_nodes, preview(data, filename, most_bytes, [_choice(opened)]))
     except ScenarioError as error:
@@ -165,7 +171,7 @@ def node_count(topology: Mapping[str, Any]) -> int:
     if "n" in topology:
         return int(topology["n"])
     if isinstance(groups := topology.get("groups"), Mapping):
-        return sum(size for size in groups.values() if isinstance(size, int))
+        return sum(size for size in map(as_whole, groups.values()) if isinstance(size, int))
     routers = int(topology.get("Z", 0)) ** 2 + int(topology.get("rows", 0)) * int(topology.get("cols", 0))
     return len(topology.get("nodes", ())) + routers + int(topology.get("clients", 0))
 

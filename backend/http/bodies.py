@@ -8,6 +8,7 @@ from pydantic import Base64Bytes, BaseModel, ConfigDict, Field, model_validator
 
 from backend.choices.answers import Chosen
 from engine.documents.limits import MAX_NODES
+from engine.networks.geo_origin import GeoOrigin
 from engine.scenario.share_link import Question
 
 MAX_FRAGMENT = 4_000_000
@@ -184,6 +185,9 @@ class MovementFile(Asked):
         max_length=MAX_NODES,
         description="the node ids of the network; node k of the file is the k-th id; without ids "
         "the file defines its own network",
+    )
+    origin: GeoOrigin | None = Field(
+        None, description="the `origin` of the network's topology, around which degrees are projected"
     )
 
     @model_validator(mode="after")

@@ -19,13 +19,14 @@ SHOWN_COMMANDS = 3
 def world(run: Run, epoch: int) -> World:
     """The network as it is now."""
     network, movement = run.network, run.simulation.movement
+    by_place = network.range_m is not None or network.link_quality is not None
     return World(
         epoch=epoch,
         ids=list(network.ids),
         names=list(network.names),
         x=[_short(x) for x in network.x],
         y=[_short(y) for y in network.y],
-        z=None if network.range_m is None else [_short(z) for z in network.z or [0.0] * len(network.ids)],
+        z=[_short(z) for z in network.z or [0.0] * len(network.ids)] if by_place else None,
         links=[end for link in network.links for end in link],
         removed=sorted(network.removed_nodes),
         root=run.root,

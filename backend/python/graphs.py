@@ -47,7 +47,9 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
         by_id[node_id] = label
         nodes.append({"id": node_id, **_coordinates(data.get("pos"), f"{path}.nodes[{label!r}].pos")})
     ids = {label: node_id for node_id, label in by_id.items()}
-    return {"kind": "explicit", "nodes": nodes, "links": [[ids[a], ids[b]] for a, b in _links(graph, path)]}
+    links = [[ids[a], ids[b]] for a, b in _links(graph, path)]
+    unit = {"unit": "m"} if all("x" in node for node in nodes) else {}
+    return {"kind": "explicit", "nodes": nodes, "links": links, **unit}
 
 
 def _coordinates(position: Any, path: str) -> dict[str, float]:

@@ -43,7 +43,7 @@ class AddNode(Command):
             raise ScenarioError(f"{path}.id", self.id, 'another id; "*" means every node', "reserved id")
         if len(registry.ids()) >= most_nodes():
             raise ScenarioError(path, self.id, f"at most {most_nodes():,} nodes", "too many nodes")
-        if registry.network.range_m is not None and self.links:
+        if registry.by_place and self.links:
             allowed = "no links: here they follow from the range"
             problem = "links on a network with a range"
             raise ScenarioError(f"{path}.links", list(self.links), allowed, problem)

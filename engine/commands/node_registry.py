@@ -11,6 +11,7 @@ from typing import Any, TypeAlias
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import listed, one_of
+from engine.networks.distance import is_within
 from engine.networks.network import Network
 from engine.radios.radio import LinkQuality
 
@@ -106,9 +107,7 @@ class NodeRegistry:
         if self.link_quality is not None and (a in self.moved or b in self.moved):
             return self.link_quality(self.at(a), self.at(b)) > 0.0
         if net.range_m is not None and self.link_quality is None:
-            ax, ay, az = self.at(a)
-            bx, by, bz = self.at(b)
-            return (ax - bx) ** 2 + (ay - by) ** 2 + (az - bz) ** 2 <= net.range_m**2
+            return is_within(self.at(a), self.at(b), net.range_m)
         if a in self.joined or b in self.joined:
             return b in self.joined.get(a, ()) or a in self.joined.get(b, ())
         return net.index_by_id[b] in net.adjacency[net.index_by_id[a]]

@@ -45,8 +45,10 @@ def text_of(data: bytes | str, what: str, max_size: int = MAX_DOCUMENT) -> str:
     return decoded(data, what, max_size)[0]
 
 
-def parse_json(data: bytes | str, what: str = "scenario", max_size: int = MAX_DOCUMENT) -> Any:
-    """Plain JSON data.
+def parse_json(
+    data: bytes | str, what: str = "scenario", max_size: int = MAX_DOCUMENT, *, finite: bool = True
+) -> Any:
+    """Plain JSON data. Unless `finite`, it may hold NaN and infinity, which Python programs write.
 
     Raises: ScenarioError with line and column for bad syntax, with a path for repeated keys, NaN, infinity,
     lone surrogates and nesting beyond the limit.
@@ -65,7 +67,7 @@ def parse_json(data: bytes | str, what: str = "scenario", max_size: int = MAX_DO
         raise _too_deep(what) from None
     except ValueError:
         raise _too_long(what) from None
-    check_tree(tree, what)
+    check_tree(tree, what, finite=finite)
     return tree
 
 
@@ -85,14 +87,15 @@ def _too_deep(path: str) -> ScenarioError:
     return ScenarioError(path, "…", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
 
 
-def check_tree(tree: object, what: str = "scenario") -> None:
+def check_tree(tree: object, what: str = "scenario", *, finite: bool = True) -> None:
     """Refuse what is not plain, finite, shallow JSON data; also for a tree that was never text."""
     # (value, where it hangs): paths are put together only for an error.
     stack: list[tuple[object, _Location | None]] = [(tree, None)]
     while stack:
         value, place = stack.pop()
         if not isinstance(value, dict | list | tuple):
-            _check_scalar(value, place, what)
+            if finite or not isinstance(value, float):
+                _check_scalar(value, place, what)
             continue
         if isinstance(value, dict):
             _check_keys(value, place, what)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+from dataclasses import replace
+from typing import Annotated, Literal, TypeAlias
 
 from pydantic import Field, model_validator
 
@@ -10,9 +11,13 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import Coordinate, Fraction, Id, Link, Metres, NodeId, Part, invalid
 from engine.documents.limits import MAX_LINKS, MAX_NODES
 from engine.documents.wording import one_of
+from engine.networks.geo_origin import GeoOrigin
 from engine.networks.network import Network, Pairs, linked_within
 from engine.networks.partial_layout import lay_out_rest
 from engine.networks.source import Source
+
+Unit: TypeAlias = Literal["m", "km"]
+UNITS_M: dict[Unit, float] = {"m": 1.0, "km": 1000.0}
 
 
 class NodeSpec(Part):
@@ -23,13 +28,14 @@ class NodeSpec(Part):
         default=None, description="a display name, if it differs from the id"
     )
     x: Coordinate | None = Field(
-        default=None, description="its position, in metres with `range_m`; give both x and y, or neither"
+        default=None,
+        description="its position, in `unit`, or in metres with `range_m`; give both x and y, or neither",
     )
     y: Coordinate | None = Field(
         default=None, description="the y coordinate, which increases downwards as on a screen"
     )
     z: Coordinate | None = Field(
-        default=None, description="height in metres; counts only where links follow from a range"
+        default=None, description="height in metres; counts only with `range_m` or `unit`"
     )
 
     @model_validator(mode="after")
@@ -59,6 +65,27 @@ class Explicit(Source):
         max_length=MAX_LINKS,
         description="per link: transmit quality there and back, 0 where not reported",
     )
+    # These two are left out of every dump unless they are set, so that older versions can read other documents.
+    unit: Unit | None = Field(
+        default=None,
+        exclude_if=lambda unit: unit is None,
+        description="the unit of x and y in a network with `links`; without a unit they are only a drawing",
+    )
+    origin: GeoOrigin | None = Field(
+        default=None,
+        exclude_if=lambda origin: origin is None,
+        description="where x = 0, y = 0 is on the Earth; movement files in degrees are projected around this point",
+    )
+
+    @model_validator(mode="after")
+    def _positions_have_a_unit(self) -> Explicit:
+        if self.range_m is not None and self.unit not in (None, "m"):
+            raise invalid(f"range_m with the unit {self.unit}", "positions in metres")
+        if self.unit is not None and any(node.x is None for node in self.nodes):
+            raise invalid("a unit with unplaced nodes", "x and y for every node")
+        if self.origin is not None and self.unit is None and self.range_m is None:
+            raise invalid("an origin without a unit", "an origin together with unit or range_m")
+        return self
 
     @model_validator(mode="after")
     def _one_source_of_links(self) -> Explicit:
@@ -110,17 +137,22 @@ class Explicit(Source):
         nodes = self.nodes
         ids = tuple(node.id for node in nodes)
         names = tuple(node.name or node.id for node in nodes)
+        z = tuple(node.z or 0.0 for node in nodes) if any(node.z for node in nodes) else None
         if self.range_m is not None:
             x, y = tuple(node.x or 0.0 for node in nodes), tuple(node.y or 0.0 for node in nodes)
-            z = tuple(node.z or 0.0 for node in nodes) if any(node.z for node in nodes) else None
             links = linked_within(x, y, self.range_m, z, most=MAX_LINKS)
-            return Network(ids, names, x, y, links, range_m=self.range_m, metric=True, z=z)
+            return Network(
+                ids, names, x, y, links, range_m=self.range_m, metric=True, z=z, origin=self.origin
+            )
         links, quality = _links(self, ids)
         given = [None if node.x is None or node.y is None else (node.x, node.y) for node in nodes]
         if not drawn:
             given = [position or (0.0, 0.0) for position in given]
         x, y = lay_out_rest(given, links)
-        return Network(ids, names, x, y, links, quality)
+        network = Network(ids, names, x, y, links, quality)
+        if self.unit is None:
+            return network
+        return replace(network, metric=True, z=z, unit_m=UNITS_M[self.unit], origin=self.origin)
 
 
 def _links(topology: Explicit, ids: tuple[str, ...]) -> tuple[Pairs, tuple[tuple[float, float], ...] | None]:
@@ -134,6 +166,13 @@ def _links(topology: Explicit, ids: tuple[str, ...]) -> tuple[Pairs, tuple[tuple
     rows.sort()
     quality = tuple(q for _, q in rows) if topology.quality is not None else None
     return tuple(link for link, _ in rows), quality
+
+
+def unit_of(network: Network) -> Unit | None:
+    """The unit of its x and y; None if they are only a drawing."""
+    return next(
+        (unit for unit, metres in UNITS_M.items() if network.metric and network.unit_m == metres), None
+    )
 
 
 def to_explicit(network: Network) -> Explicit:
@@ -155,4 +194,6 @@ def to_explicit(network: Network) -> Explicit:
         links=() if metric else tuple((network.ids[i], network.ids[j]) for i, j in network.links),
         range_m=network.range_m,
         quality=None if metric else network.quality,
+        unit=None if metric else unit_of(network),
+        origin=network.origin,
     )

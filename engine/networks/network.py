@@ -4,10 +4,14 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from itertools import chain
+from math import sqrt
 from typing import Self
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
+from engine.networks.distance import is_within, widened
+from engine.networks.geo_origin import GeoOrigin
 
 Pairs = tuple[tuple[int, int], ...]
 Position = tuple[float, float, float]
@@ -18,7 +22,7 @@ Position = tuple[float, float, float]
 class Network:
     """Nodes and links; node order is document order, which settles every tie in the protocols.
 
-    x, y: drawing coordinates, y growing downwards; in metres where `metric`.
+    x, y: drawing coordinates, y growing downwards; in units of `unit_m` metres where `metric`.
     links: (i, j) with i < j, sorted.
     quality: per link, transmit quality i → j and j → i, 0…1, 0 where not reported.
     range_m: set where links follow from positions, so that moving a node changes them.
@@ -26,6 +30,7 @@ class Network:
     home: per node, the router that it is attached to: a router itself; None: there are no clients.
     access_links: whether clients and their routers are linked by radio.
     columns: of the lattice, where routers are one and come row by row; else 0.
+    origin: where x = 0, y = 0 is on the Earth, if that is known.
     """
 
     ids: tuple[str, ...]
@@ -40,6 +45,8 @@ class Network:
     home: tuple[int, ...] | None = None
     access_links: bool = True
     columns: int = 0
+    unit_m: float = 1.0
+    origin: GeoOrigin | None = None
 
     @property
     def n(self) -> int:
@@ -50,6 +57,25 @@ class Network:
     def positions(self) -> list[Position]:
         """Where the nodes are."""
         return list(zip(self.x, self.y, self.z or (0.0,) * self.n, strict=True))
+
+    def in_metres(self) -> Self:
+        """The same network with x and y in metres, if they are in another unit."""
+        if self.unit_m == 1:
+            return self
+        x, y = (tuple(value * self.unit_m for value in axis) for axis in (self.x, self.y))
+        return replace(self, x=x, y=y, unit_m=1.0)
+
+    def implied_range(self) -> float | None:
+        """The length of the longest link, if exactly these links follow from that range. Needs positions in metres."""
+        at = self.positions
+        squares = (sum((p - q) * (p - q) for p, q in zip(at[a], at[b], strict=True)) for a, b in self.links)
+        if not self.metric or not (longest := sqrt(max(squares, default=0.0))):
+            return None
+        try:
+            linked_within(self.x, self.y, longest, self.z, most=len(self.links))
+        except ScenarioError:  # some nodes within that range have no link
+            return None
+        return longest
 
     def clients(self) -> list[str]:
         """The nodes that are attached to a router."""
@@ -237,11 +263,14 @@ def linked_within(
     Raises: ScenarioError when there are more than `most`.
     """
     buckets: dict[tuple[int, int], list[int]] = {}
+    farthest = widened(range_m, chain(x, y, z or ()))
     # A hair wider than the range, so that a rounded distance cannot reach over a whole bucket.
-    width = range_m * (1 + 1e-9)
+    width = farthest * (1 + 1e-9)
     for i in range(len(x)):
         buckets.setdefault((int(x[i] // width), int(y[i] // width)), []).append(i)
-    reach = range_m * range_m
+    # Only a pair between these two squares needs the exact test, which is slower.
+    surely, perhaps = range_m * range_m, farthest * farthest
+    heights = z or (0.0,) * len(x)
     found: list[tuple[int, int]] = []
     for (cx, cy), here in buckets.items():
         # This bucket and four of its eight neighbours: every pair of buckets once.
@@ -257,7 +286,9 @@ def linked_within(
                 apart = dx * dx + dy * dy
                 if z is not None:
                     apart += (z[j] - z[i]) ** 2
-                if apart <= reach:
+                if apart <= perhaps and (
+                    apart <= surely or is_within((xi, yi, heights[i]), (x[j], y[j], heights[j]), range_m)
+                ):
                     found.append((i, j) if i < j else (j, i))
             if most is not None and len(found) > most:
                 allowed = f"a range that gives at most {most:,} links"

@@ -135,7 +135,8 @@ class Propagation(SharedMedium):
         """It needs positions in metres."""
         if not network.metric:
             allowed = (
-                f"unit-disk or ideal here; {self.kind} with positions in metres (geometric, IoT-LAB, range_m)"
+                f"unit-disk or ideal here; {self.kind} with positions in metres (geometric, IoT-LAB, range_m, "
+                'an explicit network with "unit", or a graph with pos at every node)'
             )
             raise ScenarioError("radio.kind", self.kind, allowed, "this network has no positions in metres")
 

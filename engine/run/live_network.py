@@ -6,6 +6,7 @@ from collections.abc import Container, Sequence
 from functools import cached_property
 from typing import Any
 
+from engine.networks.distance import is_within
 from engine.networks.network import Network, Position
 from engine.radios.radio import LinkQuality
 
@@ -181,12 +182,7 @@ class LiveNetwork:
             return self.home[v] == w or self.home[w] == v
         if self.link_quality is not None:
             return self.link_quality(self.position(v), self.position(w)) > 0.0
-        if self.range_m is None:
-            return True
-        dx, dy = self.x[w] - self.x[v], self.y[w] - self.y[v]
-        dz = 0.0 if self.z is None else self.z[w] - self.z[v]
-        # Squares, as where the network was built: equal to the bit at the very edge.
-        return dx**2 + dy**2 + dz * dz <= self.range_m * self.range_m
+        return self.range_m is None or is_within(self.position(v), self.position(w), self.range_m)
 
     def within_range(self, v: int) -> list[int]:
         """The other nodes in reach (none if links do not follow from positions)."""

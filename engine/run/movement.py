@@ -21,6 +21,7 @@ from engine.core.reach import Reach
 from engine.core.signals import Pairs, hear
 from engine.mobility.mobility import Ways
 from engine.mobility.places import Places
+from engine.networks.distance import widened
 from engine.networks.network import Network
 from engine.radios.radio import Radio
 from engine.run.live_network import LiveNetwork
@@ -44,17 +45,17 @@ class Movement:
         if self.of_clients:
             check_clients(ways, network, has_brokers)
         else:
-            if network.range_m is None:
-                allowed = "static here, or a network with positions in metres (geometric, IoT-LAB, range_m)"
-                problem = "this network has no positions in metres"
-                raise ScenarioError("mobility.kind", "nodes that move", allowed, problem)
+            if network.range_m is None and not radio.needs_metres:
+                raise _without_range(network)
             if network.n > MOST_NODES:
                 allowed = f"at most {MOST_NODES:,} nodes if some of them are mobile, or mobility static"
                 raise ScenarioError("topology", f"{network.n:,} nodes", allowed, "too many nodes to move")
         self.step_s, self.corners = ways.step_s, ways.corners
         self.steps = 0  # that everybody has walked
         self.stands = False  # by command
-        self._places, self._signals = Places(ways), radio.signals(seed, network.range_m or 0.0)
+        coordinates = (*network.x, *network.y, *(network.z or ()), *ways.corners[0], *ways.corners[1])
+        self._reach_m = None if network.range_m is None else widened(network.range_m, coordinates)
+        self._places, self._signals = Places(ways), radio.signals(seed, self._reach_m or 0.0)
         self._of, self._pairs = 0, Pairs.of(0)
         self._failed = np.zeros(0, np.int64)  # pairs, as `hear` orders them
         self.hear = hear  # the compiled engine brings a quicker one
@@ -111,9 +112,21 @@ class Movement:
         dx, dy = x[walking, None] - x[routers], y[walking, None] - y[routers]
         squared = dx * dx + dy * dy
         nearest = routers[squared.argmin(axis=1)]
-        near = squared.min(axis=1) <= (inf if network.range_m is None else network.range_m**2)
+        near = squared.min(axis=1) <= (inf if self._reach_m is None else self._reach_m * self._reach_m)
         found = near & (nearest != home[walking])
         return list(zip(walking[found].tolist(), nearest[found].tolist(), strict=True))
+
+
+def _without_range(network: Network) -> ScenarioError:
+    if network.metric:
+        allowed = "a range (range_m in Python, --range on the command line), or a radio such as log-distance"
+        problem = "mobile nodes need a range, and the links of this network follow from none"
+    else:
+        allowed = (
+            "static here, or a network with positions in metres (geometric, IoT-LAB, range_m, pos in a graph)"
+        )
+        problem = "this network has no positions in metres"
+    return ScenarioError("mobility.kind", "nodes that move", allowed, problem)
 
 
 def check_clients(ways: Ways, network: Network, has_brokers: bool) -> None:

@@ -8,13 +8,14 @@ replays exactly. `load_scenario` accepts what a person or a program wrote and re
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from typing import Annotated, Any, Literal
 
 from pydantic import Field, JsonValue, ValidationError, model_validator
 
 from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Name, Number, Part, Text, WholeNumber
+from engine.documents.field_types import Name, Number, Part, Text, WholeNumber, as_whole
 from engine.documents.json_reader import plain_tree
 from engine.documents.limits import MAX_EVENTS, MAX_SEED, MAX_TIME_S
 from engine.documents.validation import explain, load_part
@@ -89,13 +90,23 @@ class Scenario(Part):
         default=None, description="what should happen; the web UI tests it and explains a failure"
     )
 
+    @property
+    def needs_range(self) -> bool:
+        """Whether only a range can say which nodes are linked: routers move, and the radio does not make the links."""
+        return self.mobility.moves and self.clients is None and not self.radio.needs_metres
+
     def network(self, *, drawn: bool = True) -> Network:
         """The network that a run starts on, with the links that the radio makes. `drawn`: see Source.build.
 
         Raises: ScenarioError
         """
         topology = self.topology.for_moving_nodes() if self.mobility.moves else self.topology
-        network = self.radio.linked(topology.build(self.seed, drawn=drawn), self.seed)
+        network = topology.build(self.seed, drawn=drawn)
+        if self.mobility.moves or self.radio.needs_metres:
+            network = network.in_metres()
+        if self.needs_range and network.range_m is None and network.home is None and network.quality is None:
+            network = replace(network, range_m=network.implied_range())
+        network = self.radio.linked(network, self.seed)
         return network if self.clients is None else self.clients.attached(network, self.seed)
 
     def in_order(self) -> list[tuple[int, AnyCommand]]:
@@ -127,7 +138,7 @@ def load_scenario(data: bytes | str | dict[str, Any], what: str = "scenario") ->
         raise ScenarioError(
             what, document, "an object with version, topology, protocol, …", "not a scenario document"
         )
-    version = document.get("version")
+    version = as_whole(document.get("version"))
     if isinstance(version, int) and not isinstance(version, bool) and version > 1:
         raise ScenarioError(
             "version", version, "1; this document needs a newer Ringcast", "a newer document version"
@@ -180,10 +191,8 @@ def _ordered(tree: Any, name: str = "") -> Any:
 
     Only `groups` keep their order, for it is the order of the nodes.
     """
-    if isinstance(tree, float) and tree.is_integer() and abs(tree) < 2**53:
-        return int(tree)
     if isinstance(tree, dict):
         return {k: _ordered(tree[k], k) for k in (tree if name == "groups" else sorted(tree))}
     if isinstance(tree, list | tuple):
         return [_ordered(v) for v in tree]
-    return tree
+    return as_whole(tree)

@@ -1,4 +1,4 @@
-"""What a document says that its author hardly means: events after the end, and wildcards that have no effect."""
+"""What a document says that its author hardly means: late events, wildcards without effect, doubtful positions."""
 
 from collections.abc import Iterator
 
@@ -7,6 +7,7 @@ from engine.commands.request import Request
 from engine.core.declare import ProtocolSpec
 from engine.documents.content import values
 from engine.documents.topic_filters import has_wildcards, is_valid_filter, is_valid_name
+from engine.networks.explicit import UNITS_M, Explicit
 from engine.scenario.scenario import Scenario
 
 _AFTER_THE_END = "{} comes after the end of the run. Raise duration_s to include it"
@@ -15,12 +16,18 @@ _NO_WILDCARDS = (
 )
 _INVALID_FILTER = "{}: a wildcard must be a whole level, and # the last one. Elsewhere + and # are plain text"
 _INVALID_NAME = "{}: a published topic has no wildcards, so + and # are plain text"
+_IMPLIED_RANGE = "{} has no range, so mobile nodes are linked up to the length of its longest link. Set range_m to change that"
+_TINY = (
+    "{} spans at most 2 m, as the layout of a drawing does. This radio needs the real positions, in metres"
+)
+LAYOUT_M = 2.0
+"""NetworkX draws graphs between -1 and 1."""
 
 
 def document_warnings(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) -> list[str]:
     """One warning of each kind, which names the first case. A session plays past the end: `now` is how far it is."""
     cases: dict[str, list[str]] = {}
-    for warning, case in (*_late(scenario, now), *_topics(scenario, spec)):
+    for warning, case in (*_late(scenario, now), *_topics(scenario, spec), *_positions(scenario)):
         cases.setdefault(warning, []).append(case)
     return [
         warning.format(f"{first} (and {len(others):,} more)" if others else first)
@@ -37,6 +44,19 @@ def _late(scenario: Scenario, now: float) -> Iterator[tuple[str, str]]:
         for name, t in (("subscribe_s", workload.subscribe_s), ("start_s", workload.start_s)):
             if t > end:
                 yield _AFTER_THE_END, f"workload.{name} = {t:g} s"
+
+
+def _positions(scenario: Scenario) -> Iterator[tuple[str, str]]:
+    """Only for a network with its own links, whose positions may have been meant for a picture."""
+    topology = scenario.topology
+    if not isinstance(topology, Explicit) or topology.unit is None or topology.range_m is not None:
+        return
+    if scenario.needs_range:
+        yield _IMPLIED_RANGE, "topology"
+    axes = zip(*((node.x or 0.0, node.y or 0.0) for node in topology.nodes), strict=True)
+    span_m = max(max(axis) - min(axis) for axis in axes) * UNITS_M[topology.unit]
+    if scenario.radio.needs_metres and span_m <= LAYOUT_M:
+        yield _TINY, "topology"
 
 
 def _topics(scenario: Scenario, spec: ProtocolSpec) -> Iterator[tuple[str, str]]:

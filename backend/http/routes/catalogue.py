@@ -137,6 +137,7 @@ async def read_movements(server: Server, file: MovementFile) -> networks.Uploade
         limits.max_body,
         file.format,
         file.columns,
+        origin=file.origin,
     )
 
 

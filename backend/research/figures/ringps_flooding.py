@@ -41,7 +41,7 @@ def grid(in_range: int) -> Network:
     x = tuple(float(i % SIDE) for i in range(NODES))
     y = tuple(float(i // SIDE) for i in range(NODES))
     ids = tuple(map(str, range(NODES)))
-    return Network(ids, ids, x, y, linked_within(x, y, RANGES[in_range] ** 0.5 + 1e-9))
+    return Network(ids, ids, x, y, linked_within(x, y, RANGES[in_range] ** 0.5))
 
 
 def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:

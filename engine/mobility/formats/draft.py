@@ -18,6 +18,8 @@ from engine.mobility.trace import Trace
 from engine.networks.formats import draft as network_draft
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
+from engine.networks.formats.geography import around, flat, origin_of
+from engine.networks.geo_origin import GeoOrigin, Place
 
 
 class Stop(NamedTuple):
@@ -43,11 +45,12 @@ class MovementFile:
 class Draft:
     """Stops so far; `where` in its methods is the place in the file, for errors. All methods raise ScenarioError.
 
-    nodes: the ids of a given network.
+    nodes, origin: the ids and the geographic origin of a given network.
     """
 
-    def __init__(self, nodes: Sequence[str] | None = None) -> None:
-        self.nodes = nodes
+    def __init__(self, nodes: Sequence[str] | None = None, origin: GeoOrigin | None = None) -> None:
+        self.nodes, self.origin = nodes, origin
+        self.in_degrees = False
         self.stops: defaultdict[int, list[Stop]] = defaultdict(list)
         self.notes: list[str] = []
         self.jumps = False
@@ -79,6 +82,23 @@ class Draft:
         node, where = next(pair for pair in zip(ids, wheres, strict=True) if pair[0] not in numbers)
         raise ScenarioError(where, node[:60], one_of(node, list(numbers)), "unknown node")
 
+    def on_map(self, places: Sequence[Place], where: str) -> list[tuple[float, float]]:
+        """x and y in metres for latitudes and longitudes: on the network's map if it has one, else on a new map."""
+        self.in_degrees = True
+        if self.origin is not None and self.origin.globe:
+            allowed = "a network that spans at most 45 degrees of latitude and longitude"
+            problem = "nodes move on a flat map, but this network lies on a globe"
+            raise ScenarioError(where, "latitude and longitude", allowed, problem)
+        if self.origin is not None:
+            return around(self.origin, places)
+        note = "latitude and longitude were converted to metres from the centre of all positions"
+        if self.nodes is not None:
+            note += "; the network has no geographic origin, so that centre is at its x = 0, y = 0"
+        self.notes.append(note)
+        origin = origin_of(places)
+        self.origin = None if origin.globe else origin
+        return flat(places)
+
     def stop(self, node: int, stop: Stop, where: str) -> None:
         """The node's next place."""
         stops = self.stops[node]
@@ -104,7 +124,9 @@ class Draft:
         }
         if self.nodes is not None and 0 < len(ids) < len(self.nodes):
             self.notes.append(f"nodes that the file does not move: {len(self.nodes) - len(ids):,}")
-        network = network_draft.Draft(notes=list(self.notes))
+        if self.origin is not None and not self.in_degrees:
+            self.notes.append(f"x and y were read as metres to the east and south of {self.origin}")
+        network = network_draft.Draft(notes=list(self.notes), origin=self.origin)
         for k, node in ids.items():
             network.node(node, name, position=self.stops[k][0][1:])
         found = network.finish(kind, name, positions_only=True)

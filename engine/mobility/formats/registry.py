@@ -12,6 +12,7 @@ from engine.mobility.formats.format import Format
 from engine.mobility.formats.ns2 import NS2
 from engine.mobility.formats.table import TABLE
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
+from engine.networks.geo_origin import GeoOrigin
 
 FORMATS: tuple[Format, ...] = (NS2, COOJA, BONNMOTION, BONNMOTION_3D, TABLE)
 
@@ -26,8 +27,11 @@ def read_movements(
     columns: Sequence[str] = (),
     sheet: str = "",
     header: int | None = None,
+    origin: GeoOrigin | None = None,
 ) -> MovementFile:
     """The movements in a file; `nodes`: the ids of the network that moves. `format` and `columns` say what the file is.
+
+    `origin`: that of the network, around which latitudes and longitudes are projected.
 
     Raises: ScenarioError naming the line, the value and the remedy; UnclearFormat if no format fits, or several do.
     """
@@ -38,7 +42,7 @@ def read_movements(
     if columns and not forms[0].has_columns:
         allowed = "no columns, or the format of a table"
         raise ScenarioError("columns", ",".join(columns), allowed, f"{forms[0].title} has no columns to name")
-    return _agreed(forms, content, nodes)
+    return _agreed(forms, content, nodes, origin)
 
 
 def _named(name: str) -> Format:
@@ -63,13 +67,15 @@ def _candidates(content: Content) -> list[Format]:
     return found if certain else found[:1]
 
 
-def _agreed(forms: list[Format], content: Content, nodes: Sequence[str] | None) -> MovementFile:
+def _agreed(
+    forms: list[Format], content: Content, nodes: Sequence[str] | None, origin: GeoOrigin | None
+) -> MovementFile:
     """The movements, if all formats that can read the file find the same."""
     readings: dict[Format, MovementFile] = {}
     errors = []
     for form in forms:
         try:
-            readings[form] = _read(form, content, nodes)
+            readings[form] = _read(form, content, Draft(nodes, origin))
         except ScenarioError as error:
             errors.append(error)
     if not readings:
@@ -83,8 +89,7 @@ def _agreed(forms: list[Format], content: Content, nodes: Sequence[str] | None) 
     return first
 
 
-def _read(form: Format, content: Content, nodes: Sequence[str] | None) -> MovementFile:
-    draft = Draft(nodes)
+def _read(form: Format, content: Content, draft: Draft) -> MovementFile:
     draft.notes += content.notes
     if len(content.sheets) > 1:
         content.sheets.check()

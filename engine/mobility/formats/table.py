@@ -13,7 +13,6 @@ from engine.mobility.formats.format import Format
 from engine.mobility.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.cells import is_name, number_in
 from engine.networks.formats.format import SAMPLE, Content
-from engine.networks.formats.geography import flat
 from engine.networks.formats.tables.positions import places_in, positions_in, with_degrees, with_row_of_units
 from engine.networks.formats.tables.table import Table, table_of
 
@@ -98,7 +97,7 @@ def _read(content: Content, draft: Draft) -> None:
     wheres = [table.where(row) for row in table.rows]
     nodes = draft.named([ids[cell] for cell in cells], wheres)
     times = seconds_in(table, columns, nodes, draft.notes)
-    places = _places(content, table, columns, draft.notes)
+    places = _places(content, table, columns, draft)
     for k in sorted(places, key=times.__getitem__):
         if nodes[k] not in draft.stops and times[k] > 0:
             draft.stop(nodes[k], Stop(0.0, *places[k]), wheres[k])
@@ -109,16 +108,15 @@ def _read(content: Content, draft: Draft) -> None:
 
 
 def _places(
-    content: Content, table: Table, columns: dict[str, int], notes: list[str]
+    content: Content, table: Table, columns: dict[str, int], draft: Draft
 ) -> dict[int, tuple[float, float]]:
     """x and y in metres by the index of the row, for all rows that have a place."""
     if "x" in columns and not content.columns:
-        columns = with_degrees(table, columns, bool(table.titles), notes)
+        columns = with_degrees(table, columns, bool(table.titles), draft.notes)
     if "x" in columns:
         return {k: (at[0], at[1]) for k, at in enumerate(positions_in(table, columns)) if at}
     places = {k: place for k, place in enumerate(places_in(table, columns)) if place}
-    notes.append("latitude and longitude were converted to metres from the centre of all positions")
-    return dict(zip(places, flat(list(places.values())), strict=True)) if places else {}
+    return dict(zip(places, draft.on_map(list(places.values()), content.name), strict=True)) if places else {}
 
 
 TABLE = Format(

@@ -1,6 +1,8 @@
 """Graphviz, `.dot` and `.gv`: `graph { a -- b }` or `digraph { a -> b }`, with subgraphs, `label` and `pos`."""
 
+import html
 import re
+from html.entities import html5
 
 from engine.networks.formats.attributes import Unused, position_in
 from engine.networks.formats.dot_parser import BLANKS, QUOTED, WORD, parse_dot
@@ -12,24 +14,33 @@ _START = re.compile(
     rf"{BLANKS}(?:strict\b{BLANKS})?(?:di)?graph\b{BLANKS}(?:(?:{QUOTED}|{WORD}){BLANKS})?\{{", re.IGNORECASE
 )
 _LINE_BREAK = re.compile(r"\\[nlr]")
+_ENTITY = re.compile(r"&(#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|[A-Za-z][A-Za-z0-9]{1,30});")
 
 
 def _read(content: Content) -> NetworkFile:
     graph = parse_dot(content.text, content.name)
-    draft, unused = Draft(), Unused(is_directed=graph.is_directed)
+    draft, unused = Draft(is_drawing=True), Unused(is_directed=graph.is_directed)
     unused.node(graph.node_defaults, ("label",))
     unused.link(dict.fromkeys(graph.edge_attributes))
     if graph.has_more_graphs:
         unused.part("all graphs but the first")
     for node, (line, attributes) in graph.nodes.items():
-        label = _LINE_BREAK.sub(" ", attributes.get("label", "")).replace("\\N", node[:200])
+        label = _LINE_BREAK.sub(" ", attributes.get("label", "\\N")).replace("\\N", node[:200])
         (position, used), place = position_in(attributes), place_in(attributes)
-        draft.node(node, f"{content.name}, line {line}", label, position, place)
+        if used == ("pos",):
+            position[1] = 0.0 - position[1]  # in Graphviz y grows upwards
+        name = _decoded(label) if "label" in attributes or _ENTITY.search(node) else None
+        draft.node(node, f"{content.name}, line {line}", name, position, place)
         unused.node(attributes, ("label", *used), has_place=place is not None)
     for line, tail, head in graph.edges:
         draft.link(tail, head, f"{content.name}, line {line}")
     draft.notes += unused.notes()
     return draft.finish("dot", content.name)
+
+
+def _decoded(label: str) -> str:
+    """The label as Graphviz shows it. Unlike HTML, Graphviz decodes only entities that end with a semicolon."""
+    return _ENTITY.sub(lambda m: html.unescape(m[0]) if m[1][0] == "#" else html5.get(m[0][1:], m[0]), label)
 
 
 def _recognises(content: Content) -> bool:

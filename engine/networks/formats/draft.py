@@ -6,13 +6,22 @@ from dataclasses import dataclass, field
 from pydantic_core import PydanticCustomError
 
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Text, is_printable
+from engine.documents.field_types import Text, as_id, is_printable
 from engine.documents.limits import MAX_COORDINATE, MAX_ID, MAX_LINKS, MAX_NODES
-from engine.networks.explicit import Explicit, NodeSpec
-from engine.networks.formats.geography import Place, flat, is_legible, on_globe
+from engine.networks.explicit import UNITS_M, Explicit, NodeSpec, Unit, unit_of
+from engine.networks.formats.geography import Place, flat, is_legible, on_globe, origin_of
 from engine.networks.formats.range_offer import offered_range
+from engine.networks.geo_origin import GeoOrigin
+from engine.networks.network import Network
 
 _ID = Text(MAX_ID, 1, printable=True)
+OWN_UNIT = "ringcast_unit"
+"""An attribute of the graph in the files that Ringcast writes. It holds the unit of the positions, or "none"."""
+
+
+def own_unit(network: Network) -> str:
+    """The value of the attribute OWN_UNIT."""
+    return unit_of(network) or "none"
 
 
 @dataclass(frozen=True)
@@ -45,6 +54,17 @@ class Draft:
     without_end: int = 0
     has_quality: bool = False
     notes: list[str] = field(default_factory=list)
+    unit: Unit = "m"
+    is_drawing: bool = False  # the positions are those of a picture, and have no unit
+    lists_links: bool = False  # a file without links means that there are none, and needs no range
+    origin: GeoOrigin | None = None
+
+    def take_own_unit(self, value: object) -> None:
+        """Follow the attribute OWN_UNIT of a file that Ringcast wrote; None: the file does not have it."""
+        if value is not None:
+            self.lists_links = True
+            self.unit = "km" if value == "km" else "m"
+            self.is_drawing = value not in tuple(UNITS_M)
 
     def node(
         self,
@@ -123,6 +143,7 @@ class Draft:
         """The topology.
 
         positions_only: they are in metres, and links follow from a range: `range_m`, or one that the reader offers.
+        That is also the case if the file has no links, and most nodes have a position (in a drawing, all nodes).
 
         Raises: ScenarioError when there is no node.
         """
@@ -133,7 +154,11 @@ class Draft:
             raise ScenarioError(what, f"{self.without_end:,} links", allowed, "no link has two ends")
         on_map = bool(self.places) and not self.links
         self._place_on_map(in_metres=on_map)
-        positions_only = positions_only or on_map
+        placed = sum(node.x is not None for node in self.nodes.values())
+        is_placed = placed == len(self.nodes) if self.is_drawing else placed > len(self.nodes) / 2
+        lacks_links = not (self.links or self.lists_links) and is_placed and placed > 1
+        positions_only = positions_only or on_map or lacks_links
+        has_unit = not positions_only and not self.is_drawing and placed == len(self.nodes)
         if positions_only:
             self._leave_out_unplaced(what)
         needs_range = positions_only and range_m is None
@@ -154,6 +179,8 @@ class Draft:
             links=tuple(self.links),
             range_m=range_m,
             quality=tuple((q[0], q[1]) for q in self.links.values()) if self.has_quality else None,
+            unit=self.unit if has_unit else None,
+            origin=self.origin if positions_only or has_unit else None,
         )
         return NetworkFile(topology, kind, tuple(self.notes), needs_range)
 
@@ -161,14 +188,16 @@ class Draft:
         """Draw nodes at their latitude and longitude, north at the top, where such a map can be read."""
         if not self.places:
             return
-        if in_metres and (globe := on_globe(list(self.places.values()))):
-            for node, point in zip(self.places, globe, strict=True):
+        places = list(self.places.values())
+        self.origin = origin_of(places)
+        if in_metres and self.origin.globe:
+            for node, point in zip(self.places, on_globe(places), strict=True):
                 self.nodes[node] = self.nodes[node].model_copy(update=dict(zip("xyz", point, strict=True)))
             self.notes.append(
                 "the positions are too far apart for a flat map, so they were placed on a globe"
             )
             return
-        points = flat(list(self.places.values()))
+        points = flat(places)
         few = len(self.places) < max(2, len(self.nodes) / 4)
         if not in_metres and (few or not is_legible(points)):
             reason = (
@@ -180,7 +209,9 @@ class Draft:
                 f"latitude and longitude were ignored ({reason}): the drawing follows the links"
             )
             return
-        unit = 1 if in_metres else 1_000
+        self.unit = "m" if in_metres else "km"
+        self.is_drawing = self.origin.globe or len(places) < len(self.nodes)
+        unit = UNITS_M[self.unit]
         for node, (x, y) in zip(self.places, points, strict=True):
             self.nodes[node] = self.nodes[node].model_copy(update={"x": x / unit, "y": y / unit})
 
@@ -203,7 +234,7 @@ class Draft:
         """
         if raw is None:
             raise ScenarioError(where, "nothing", f"an id: {_ID.allowed()} or a whole number", "no id")
-        text = str(raw) if isinstance(raw, int) and not isinstance(raw, bool) else raw
+        text = as_id(raw)
         try:
             _ID.check(text)
         except PydanticCustomError as e:

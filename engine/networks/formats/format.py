@@ -172,7 +172,7 @@ class Content:
         """The JSON data; None where it is none. Raises ScenarioError for broken JSON."""
         if self.is_xml or self.extension in _BEGIN_LIKE_JSON or not _JSON.match(self.text):
             return None
-        return parse_json(self.text, self.name, self.max_size)
+        return parse_json(self.text, self.name, self.max_size, finite=False)
 
     @property
     def _start(self) -> bytes:

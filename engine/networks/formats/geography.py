@@ -4,22 +4,21 @@ import math
 import re
 from collections.abc import Mapping, Sequence
 from itertools import pairwise
-from typing import Any, TypeAlias
+from typing import Any
 
 from engine.documents.limits import MAX_COORDINATE
+from engine.networks.geo_origin import DEGREE_M, EARTH_M, GeoOrigin
+from engine.networks.geo_origin import Place as Place
 
 LATITUDE = ("latitude", "lat")
 LONGITUDE = ("longitude", "lon", "lng", "long")
-EARTH_M = 6_371_009.0
-DEGREE_M = EARTH_M * math.pi / 180
+WIDEST = 45
+"""Degrees of latitude or longitude that a flat map may span. A wider map distorts distances too much."""
 POLAR = 75
 """Degrees of latitude beyond which places around a pole are drawn as seen from above it."""
 CELLS_PER_NODE = 4
 LEAST_SHARE = 0.25
 """Of the places, those with a cell of their own where a true map can be read."""
-
-Place: TypeAlias = tuple[float, float]
-"""Latitude and longitude in degrees."""
 
 _DEGREES = re.compile(r"\s*+([+-]?[\d.,]{1,40}+(?:e[+-]?\d{1,3})?)\s*+°?\s*+([NESW]?)\s*+", re.IGNORECASE)
 
@@ -52,6 +51,25 @@ def _degrees(value: object, sides: str) -> float | None:
     return float(value)
 
 
+def origin_of(places: Sequence[Place]) -> GeoOrigin:
+    """The origin of `flat` for these places, or that of `on_globe` if they are too far apart for a flat map."""
+    latitudes = [latitude for latitude, _ in places]
+    longitudes = _without_date_line([longitude for _, longitude in places])
+    if max(max(latitudes) - min(latitudes), max(longitudes) - min(longitudes)) > WIDEST:
+        return GeoOrigin(latitude=places[0][0], longitude=places[0][1], globe=True)
+    return _middle(latitudes, longitudes)
+
+
+def _middle(latitudes: list[float], longitudes: list[float]) -> GeoOrigin:
+    longitude = math.remainder((min(longitudes) + max(longitudes)) / 2, 360)
+    return GeoOrigin(latitude=(min(latitudes) + max(latitudes)) / 2, longitude=longitude)
+
+
+def around(origin: GeoOrigin, places: Sequence[Place]) -> list[tuple[float, float]]:
+    """Metres from an origin, to the east and to the south."""
+    return [(round(x, 1), round(y, 1)) for x, y in map(origin.point, places)]
+
+
 def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
     """Metres from the middle of the places, to the east and to the south.
 
@@ -61,26 +79,17 @@ def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
     longitudes = _without_date_line([longitude for _, longitude in places])
     if max(longitudes) - min(longitudes) > 90 and (min(latitudes) > POLAR or max(latitudes) < -POLAR):
         return [_from_pole(place) for place in places]
-    middle = (min(latitudes) + max(latitudes)) / 2, (min(longitudes) + max(longitudes)) / 2
-    shrink = math.cos(math.radians(middle[0]))
-    points = [
-        ((lon - middle[1]) * DEGREE_M * shrink, (middle[0] - lat) * DEGREE_M)
-        for lat, lon in zip(latitudes, longitudes, strict=True)
-    ]
+    points = list(map(_middle(latitudes, longitudes).point, places))
     scale = MAX_COORDINATE / max(MAX_COORDINATE, *(abs(value) for point in points for value in point))
     return [(round(x * scale, 1), round(y * scale, 1)) for x, y in points]
 
 
-def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]] | None:
-    """Metres from the centre of the Earth: east, south and up at the first place; None: a flat map is true enough.
+def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]]:
+    """Metres from the centre of the Earth: east, south and up at the first place.
 
     No flat map keeps the distances between neighbours on several continents; straight lines in space do.
     """
-    latitudes = [latitude for latitude, _ in places]
-    longitudes = _without_date_line([longitude for _, longitude in places])
-    if max(max(latitudes) - min(latitudes), max(longitudes) - min(longitudes)) <= 45:
-        return None
-    tilt = math.radians(latitudes[0])
+    tilt = math.radians(places[0][0])
     points = []
     for latitude, longitude in places:
         north, east = math.radians(latitude), math.radians(longitude - places[0][1])

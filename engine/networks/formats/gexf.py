@@ -58,6 +58,7 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
     position, used = position_in(values)
     if drawn is not None and (point := point_in(dict(drawn.attrib))):
         position, used = [point[0], -point[1]], ()  # in Gephi y grows upwards
+        draft.is_drawing = True
     place = place_in(values)
     draft.node(node.get("id"), where, node.get("label"), position, place)
     unused.node(values, used, has_place=place is not None)

@@ -10,7 +10,7 @@ from typing import Any
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_ID
 from engine.networks.formats.attributes import POSITIONS, Unused, number_in, position_in
-from engine.networks.formats.draft import Draft, NetworkFile
+from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.network import Network
@@ -22,7 +22,7 @@ _START = re.compile(
 _TOKEN = re.compile(
     r'(?P<blank>\s+|\#[^\n]*)|(?P<open>\[)|(?P<close>\])|(?P<text>"[^"]*")'
     r"|NP\.FLOAT\d\d\((?P<numpy>[^()\s]{1,40})\)"  # NetworkX writes NumPy's numbers so
-    r"|(?P<number>[+-]?(?:\d++(?:\.\d*+)?|\.\d++)(?:[eE][+-]?\d++)?(?![\w.]))|(?P<word>[A-Za-z_][\w.]*|[+-]INF)",
+    r"|(?P<number>[+-]?(?:\d++(?:\.\d*+)?|\.\d++)(?:[eE][+-]?\d++)?(?![\w.]))|(?P<word>[A-Za-z_][\w.]*|[+-](?i:inf(?:inity)?|nan))",
     re.ASCII,
 )
 Entry = tuple[str, Any, int]
@@ -44,6 +44,7 @@ def _read(content: Content) -> NetworkFile:
         set(map(str, labels))
     ) == len(labels)
     draft = Draft()
+    draft.take_own_unit(next((value for key, value, _ in graph if key == OWN_UNIT), None))
     ids: dict[str, str] = {}
     for node, line in nodes:
         where = f"{what}, line {line}"
@@ -52,6 +53,7 @@ def _read(content: Content) -> NetworkFile:
             raise ScenarioError(where, own, "ids that differ", "id given twice")
         (position, used), place = _position(node), place_in(node)
         unused.node(node, ("id", "label", "name", *used), has_place=place is not None)
+        draft.is_drawing |= used == ("graphics",)
         name = node.get("name") if isinstance(node.get("name"), str) else node.get("label")
         ids[own] = draft.node(node["label"] if by_label else own, where, name, position, place)
     for edge, line in edges:
@@ -145,7 +147,7 @@ def _value(token: str, kind: str, where: str) -> Any:
 
 
 def _write(network: Network) -> str:
-    lines = ["graph ["]
+    lines = ["graph [", f'  {OWN_UNIT} "{own_unit(network)}"']
     for i, node in enumerate(network.ids):
         name = f" name {_gml_text(network.names[i])}" if network.names[i] != node else ""
         place = f"x {_gml_number(network.x[i])} y {_gml_number(network.y[i])}"

@@ -5,7 +5,7 @@ from xml.sax.saxutils import escape, quoteattr
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.attributes import Unused, position_in
-from engine.networks.formats.draft import Draft, NetworkFile
+from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.xml_reader import elements, local_name
@@ -13,7 +13,8 @@ from engine.networks.formats.yed import is_folder, label_and_middle
 from engine.networks.network import Network
 
 _NAMES = ("name", "label", "d_name")
-_WITH_DEFAULTS = ("x", "y", "tq", "tq_back")
+_WITH_DEFAULTS = {"x": "node", "y": "node", "tq": "edge", "tq_back": "edge"}
+"""The attributes whose default values count, and the element that each describes."""
 
 
 def _read(content: Content) -> NetworkFile:
@@ -28,9 +29,17 @@ def _read(content: Content) -> NetworkFile:
         if tag == "key":
             name = element.get("attr.name", element.get("yfiles.type", element.get("id", ""))).lower()
             keys[element.get("id", "")] = name
+            owner = _WITH_DEFAULTS.get(name)
             for part in element:
-                if local_name(part.tag) == "default" and name in _WITH_DEFAULTS:
-                    defaults.get(element.get("for"), {})[name] = (part.text or "").strip()
+                # A key without `for` is for all elements, according to GraphML's schema.
+                if (
+                    owner
+                    and local_name(part.tag) == "default"
+                    and element.get("for", "all") in (owner, "all")
+                ):
+                    defaults[owner][name] = (part.text or "").strip()
+        elif tag == "data" and keys.get(element.get("key", "")) == OWN_UNIT:
+            draft.take_own_unit(element.text)
         elif tag == "graph":
             unused.is_directed |= element.get("edgedefault") == "directed"
         elif tag == "hyperedge":
@@ -82,6 +91,7 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
     if not position and values.get("x") and values.get("y"):
         position = [_number(values[axis], where, axis) for axis in "xy"]
     draft.node(node.get("id"), where, name, position or middle, place)
+    draft.is_drawing |= bool(middle) and not position
     given = {key: value for key, value in values.items() if value}
     unused.node(given, (*_NAMES, *used), has_place=place is not None)
 
@@ -102,7 +112,9 @@ def _write(network: Network) -> str:
         '<key id="y" for="node" attr.name="y" attr.type="double"/>',
         '<key id="tq" for="edge" attr.name="tq" attr.type="double"/>',
         '<key id="tq_back" for="edge" attr.name="tq_back" attr.type="double"/>',
+        f'<key id="unit" for="graph" attr.name="{OWN_UNIT}" attr.type="string"/>',
         '<graph edgedefault="undirected">',
+        f'<data key="unit">{own_unit(network)}</data>',
     ]
     for i, node in enumerate(network.ids):
         lines.append(

@@ -21,17 +21,18 @@ _TOWN = 0.2
 
 
 def fields_of(entry: dict[str, Any]) -> dict[str, Any]:
-    """The fields of a node or link, with those of the objects inside it."""
+    """The fields of a node or link, with those of the objects inside it. NaN is a missing value, as in pandas."""
     fields: dict[str, Any] = {}
     inner = [key for key in _INNER if isinstance(entry.get(key), dict)]
     for key in inner:
         fields |= entry[key]
-    return fields | {key: value for key, value in entry.items() if key not in inner}
+    fields |= {key: value for key, value in entry.items() if key not in inner}
+    return {key: None if isinstance(x, float) and math.isnan(x) else x for key, x in fields.items()}
 
 
 def plain_id(raw: Any) -> Any:
     """NetworkX has nodes of any type: 2.0 is the node 2, and [0, 1] is "(0, 1)" as in its other formats."""
-    if isinstance(raw, float):
+    if isinstance(raw, float) and math.isfinite(raw):
         return int(raw) if raw.is_integer() else str(raw)
     return str(_as_tuple(raw)) if isinstance(raw, list) and raw else raw
 

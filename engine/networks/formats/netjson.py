@@ -5,7 +5,7 @@ Links name their ends by id, or by the place in the list of nodes. A position is
 
 import json
 
-from engine.networks.formats.draft import Draft, NetworkFile
+from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.freifunk import FREIFUNK
 from engine.networks.formats.json_graph import read_graph
@@ -21,8 +21,10 @@ def _recognises(content: Content) -> bool:
 
 
 def _read(content: Content) -> NetworkFile:
-    is_netjson = isinstance(content.json, dict) and content.json.get("type") == "NetworkGraph"
-    return read_graph(content, "netjson" if is_netjson else "node-link", Draft())
+    head, draft = content.json if isinstance(content.json, dict) else {}, Draft()
+    draft.take_own_unit(head.get(OWN_UNIT))
+    is_netjson = head.get("type") == "NetworkGraph"
+    return read_graph(content, "netjson" if is_netjson else "node-link", draft)
 
 
 def _write(network: Network) -> str:
@@ -38,6 +40,7 @@ def _write(network: Network) -> str:
             link["properties"] = {"source_tq": there, "target_tq": back}
         links.append(link)
     head = {"type": "NetworkGraph", "protocol": "static", "version": None, "metric": None}
+    head[OWN_UNIT] = own_unit(network)
     return json.dumps({**head, "nodes": nodes, "links": links}, ensure_ascii=False, indent=1) + "\n"
 
 

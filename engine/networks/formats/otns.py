@@ -3,12 +3,12 @@
 OTNS counts in units of 0.1 m. Where nodes have ranges of their own, two are linked if each reaches the other.
 """
 
-import math
 import re
 from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_COORDINATE, MAX_LINKS
+from engine.networks.distance import is_within
 from engine.networks.formats.attributes import Unused, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
@@ -63,13 +63,13 @@ def _read(content: Content) -> NetworkFile:
 
 def _link(draft: Draft, ranges: dict[str, float | None], what: str) -> None:
     """Links by the range of each node."""
-    nodes = [draft.nodes[node] for node in ranges]
+    nodes, draft.lists_links = [draft.nodes[node] for node in ranges], True
     reach = [DEFAULT_RANGE_M if own is None else own for own in ranges.values()]
     points = [(node.x or 0.0, node.y or 0.0, node.z or 0.0) for node in nodes]
     x, y, z = zip(*points, strict=True)
     # No link is longer than the second longest range.
     for i, j in linked_within(x, y, sorted(reach)[-2], z, most=4 * MAX_LINKS):
-        if math.dist(points[i], points[j]) <= min(reach[i], reach[j]) + 1e-9:
+        if is_within(points[i], points[j], min(reach[i], reach[j])):
             draft.link(nodes[i].id, nodes[j].id, what)
     draft.notes.append("the nodes' ranges differ: two nodes are linked if each reaches the other")
     if None in ranges.values():

@@ -56,6 +56,7 @@ def _read(content: Content) -> NetworkFile:
     if len(relations) > 1:
         draft.notes.append(f"relations joined into one network: {len(relations):,}")
     draft.notes += unused.notes()
+    draft.is_drawing = True
     return draft.finish("pajek", content.name)
 
 

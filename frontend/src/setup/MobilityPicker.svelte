@@ -5,7 +5,7 @@
   import { suggestField, mobilityOf } from '../run/mobility'
   import { run } from '../run/run.svelte'
   import { api, asProblem } from '../wire/api'
-  import type { Problem } from '../wire/messages.gen'
+  import type { GeoOrigin, Problem } from '../wire/messages.gen'
   import { allValid, changed, valuesOf, variants } from '../wire/schema'
   import type { Variant } from '../wire/schema'
   import ChoiceList from '../ui/ChoiceList.svelte'
@@ -28,7 +28,11 @@
   let values = $state.raw<Record<string, unknown>>({})
   let problem = $state.raw<Problem | null>(null)
   let startRun = $state.raw<ReturnType<typeof StartRun>>()
-  const file = new MovementFile(metric ? run.world.ids : [])
+  const topology = run.scenario?.topology
+  const file = new MovementFile(
+    metric || topology?.['unit'] ? run.world.ids : [],
+    topology?.['origin'] as GeoOrigin | undefined,
+  )
 
   void load()
   async function load(): Promise<void> {

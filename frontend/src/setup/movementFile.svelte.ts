@@ -1,7 +1,7 @@
 /** A file of recorded movements: for the nodes of the present network, or with a network of its own. */
 import { api, asProblem } from '../wire/api'
 import type { FileChoice } from '../wire/api'
-import type { Problem, UploadedNetwork } from '../wire/messages.gen'
+import type { GeoOrigin, Problem, UploadedNetwork } from '../wire/messages.gen'
 import { FileReading } from '../state/fileReading.svelte'
 import { movesUntil } from '../run/mobility'
 import { withTopology } from '../state/nextScenario'
@@ -19,8 +19,11 @@ export class MovementFile {
   private misfit = $state.raw<Problem | null>(null)
   private base64 = ''
 
-  /** `ids`: of the present network; none if its nodes cannot move. */
-  constructor(private readonly ids: readonly string[]) {}
+  /** `ids`: of the present network; none if its nodes cannot move. `origin`: where that network is on the Earth. */
+  constructor(
+    private readonly ids: readonly string[],
+    private readonly origin: GeoOrigin | null = null,
+  ) {}
 
   get problem(): Problem | null {
     return this.reading?.problem ?? this.misfit
@@ -63,7 +66,8 @@ export class MovementFile {
 
   private ask(choice: FileChoice, nodes: string[] | null): Promise<UploadedNetwork> {
     this.misfit = null
-    return api.movements({ base64: this.base64, filename: this.name, nodes, ...choice })
+    const origin = nodes && this.origin
+    return api.movements({ base64: this.base64, filename: this.name, nodes, origin, ...choice })
   }
 }
 

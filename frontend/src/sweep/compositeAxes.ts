@@ -105,7 +105,7 @@ export function radioOptions(base: Scenario, schema: Schema, networks: readonly 
 /** Whether positions are in metres, which some radios need. */
 function inMetres(topology: Topology, schema: Schema, networks: readonly CatalogueEntry[]): boolean {
   const { kind, name } = topology
-  if (typeof topology['range_m'] === 'number') return true
+  if (typeof topology['range_m'] === 'number' || topology['unit']) return true
   if (kind === 'builtin') return networks.some((entry) => entry.name === name && entry.range_m !== null)
   return generatorsOf(schema).some((generator) => generator.kind === kind && generator.metric)
 }

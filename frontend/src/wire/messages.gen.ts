@@ -600,6 +600,16 @@ export interface FragmentBody {
   fragment: string;
 }
 
+/** The point on the Earth at x = 0, y = 0. From there x increases to the east, and y to the south. */
+export interface GeoOrigin {
+  /** positive in the north */
+  latitude: number;
+  /** positive in the east */
+  longitude: number;
+  /** the nodes lie on a globe instead of a flat map, and z is measured from the centre of the Earth */
+  globe: boolean;
+}
+
 /** What followed power-on, or a fault. */
 export interface HealingFigures {
   t: number;
@@ -921,6 +931,8 @@ export interface MovementFile {
   columns?: string[];
   /** the node ids of the network; node k of the file is the k-th id; without ids the file defines its own network */
   nodes?: string[] | null;
+  /** the `origin` of the network's topology, around which degrees are projected */
+  origin?: GeoOrigin | null;
 }
 
 /** A network's size and shape. */

@@ -116,6 +116,8 @@ export const SHAPES = {
 
   FragmentBody: {"fragment": "string"},
 
+  GeoOrigin: {"latitude": "number", "longitude": "number", "globe": "boolean"},
+
   HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "pending": "number", "expected": "number", "delivered": "number"},
 
   Health: {"ok": {"is": [true]}, "version": "string", "sessions": "number", "viewers": "number", "uptime_s": "number", "lan_url": {"any": ["string", "null"]}, "page_file": "boolean", "docs": "boolean"},
@@ -168,7 +170,7 @@ export const SHAPES = {
 
   MomentAsked: {"fragment": "string", "question": "string"},
 
-  MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "nodes": {"any": [{"list": "string"}, "null"]}},
+  MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "nodes": {"any": [{"list": "string"}, "null"]}, "origin": {"any": ["GeoOrigin", "null"]}},
 
   NetworkFacts: {"nodes": "number", "links": "number", "components": {"list": "number"}, "degree": "number", "max_degree": "number", "diameter": "number"},
 

@@ -111,7 +111,7 @@ def test_dot_in_its_spellings(text):
 def test_dot_has_labels_and_positions_and_names_the_rest():
     found = read('digraph { a [label="the\\nbarn", pos="1.5,2!", color=red]; Küche; a -> b [weight=2] }')
     assert [(node.id, node.name, node.x, node.y) for node in found.topology.nodes] == [
-        ("a", "the barn", 1.5, 2),
+        ("a", "the barn", 1.5, -2),
         ("Küche", None, None, None),
         ("b", None, None, None),
     ]

@@ -286,7 +286,7 @@ FACTS = {
     "leipzig": (210, 413, 1),
     "bremen": (833, 1505, 7),
     "munich": (1684, 2686, 15),
-    "iotlab-grenoble": (347, 2133, 1),
+    "iotlab-grenoble": (347, 2148, 1),
     "iotlab-lille": (234, 834, 1),
 }
 

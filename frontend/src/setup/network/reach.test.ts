@@ -10,6 +10,13 @@ describe('links by range', () => {
     expect(linksWithin({ ...places, z: [0, 3, 0, 0] }, 5)).toEqual([])
   })
 
+  it.each([0, 5_300_000])('join nodes that are exactly in range, %d m from the origin', (start) => {
+    const x = Array.from({ length: 11 }, (_, v) => Number((start + 1.2 * v).toFixed(1)))
+    const line = { x, y: x.map(() => 0) }
+    expect(linksWithin(line, 1.2)).toHaveLength(2 * 10)
+    expect(linksWithin(line, 1.19999)).toEqual([])
+  })
+
   it('make parts, the largest first', () => {
     expect(partsOf(4, linksWithin(places, 9))).toEqual([[0, 1, 2], [3]])
     expect(partsOf(3, [])).toHaveLength(3)

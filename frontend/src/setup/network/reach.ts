@@ -9,15 +9,19 @@ export interface Positions {
   z?: readonly number[]
 }
 
+/** For rounding errors: a share of the range plus the largest coordinate, as in engine/networks/distance.py. */
+const TOLERANCE = 1e-13
+
 /** Both ends of each link in turn. */
 export function linksWithin({ x, y, z }: Positions, range: number): number[] {
   const found: number[] = []
-  const most = range * range
+  const sizes = x.map((_, v) => Math.max(Math.abs(x[v]!), Math.abs(y[v]!), Math.abs(z?.[v] ?? 0)))
   for (let v = 0; v < x.length; v++) {
     for (let w = v + 1; w < x.length; w++) {
       const [dx, dy] = [x[w]! - x[v]!, y[w]! - y[v]!]
       const dz = z ? z[w]! - z[v]! : 0
-      if (dx * dx + dy * dy + dz * dz <= most) found.push(v, w)
+      const reach = range + TOLERANCE * (range + Math.max(sizes[v]!, sizes[w]!))
+      if (dx * dx + dy * dy + dz * dz <= reach * reach) found.push(v, w)
     }
   }
   return found
