@@ -1,4 +1,4 @@
-"""The source of a protocol, and what its rules did in a step."""
+"""The source of a protocol, what its rules did in a step, and the messages in flight."""
 
 from typing import Literal
 
@@ -131,6 +131,32 @@ class StepTrace(BaseModel):
     commands: list[str] = Field(description="`do` of the commands that took effect")
     calls: list[RuleCall] = Field(description="in order; empty: no rule ran, as when a message is lost")
     more_calls: int = Field(description="how many are left out")
+
+
+class MessageInFlight(BaseModel):
+    """One receiver's copy of a message on one hop."""
+
+    seq: int = Field(description="the message's sequence number, which the copies of a broadcast share")
+    sender: str
+    receiver: str
+    message: MessageValue
+    due: float = Field(description="the virtual time at which it arrives")
+    held: bool = Field(description="a command has delayed it")
+    nth: int | None = Field(
+        description="selects it in a command; null: it arrives in this instant, or one of its nodes was removed"
+    )
+
+
+class InFlight(BaseModel):
+    """A page of the messages in flight. The list is empty while the simulation is running."""
+
+    t: float
+    shared_medium: bool = Field(description="the radio decides when frames arrive, so none are listed")
+    counts: dict[str, int] = Field(description="copies by message name, whatever `message` and `held` select")
+    held: int = Field(description="how many of these a command has delayed")
+    matching: int = Field(description="how many copies match the whole query")
+    offset: int = Field(description="how many of these come before this page")
+    messages: list[MessageInFlight] = Field(description="in order of arrival")
 
 
 class Verdict(BaseModel):

@@ -101,9 +101,9 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             case Find():
                 await find(session, message)
                 done(len(session.main.present.scenario.events))
-            case Command(event=event):
+            case Command(event=event, seq=seq):
                 _check_limits(session, event)
-                done(await edits.command(session, event))
+                done(await edits.command(session, event, seq))
             case Fork():
                 done(await edits.fork(session))
             case Undo():

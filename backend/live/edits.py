@@ -14,23 +14,31 @@ from backend.live.session import Session
 from backend.live.snapshots import commands_given
 from backend.live.state_machine import Trigger
 from engine.core.errors import ScenarioError
+from engine.run.in_flight import aimed
 from engine.run.run import Run
 from engine.scenario.scenario import Variant
 
 
-async def command(session: Session, event: dict[str, Any]) -> int:
-    """Let a command take effect now; its index in the document. At a moment of the past, the run forks there."""
+async def command(session: Session, event: dict[str, Any], seq: int | None = None) -> int:
+    """Let a command take effect now; its index in the document. At a moment of the past, the run forks there.
+
+    `seq`: the sequence number of the message that a scheduling command is meant for.
+    """
+
+    def give(run: Run) -> int:
+        return run.command(event) if seq is None else run.take(aimed(run, event, seq))
+
     main = session.main
     session.playback.check(Trigger.COMMAND)
     if main.looks_back:
         run = await _fork_of_run(session)
         then = run.scenario
-        index = run.command(event)  # first, for it may be refused
+        index = give(run)  # first, for it may be refused
         await _go_on(session, run, lambda: main.branches.fork(then, run.now))
         return index
     session.play_slice()  # up to this moment
     await asyncio.sleep(0)  # on a large network each of these takes a while
-    index = main.run.command(event)
+    index = give(main.run)
     session.main.changed |= bool(main.branches.undone)
     main.branches.undone.clear()
     await asyncio.sleep(0)

@@ -54,13 +54,14 @@ def _target(track: Track, texts: Mapping[str, str], asked: Find) -> Target:
         if file not in texts:
             raise ScenarioError("find.lines", file, ", ".join(texts), "the protocol has no such file")
     names = [message.name for message in run.protocol.messages]
-    if asked.sends is not None and asked.sends not in names:
-        raise ScenarioError("find.sends", asked.sends, ", ".join(names), "there is no such message")
+    target = Target(dict(asked.lines), asked.sends, asked.node)
+    if unknown := [name for name in target.messages if name not in names]:
+        raise ScenarioError("find.sends", unknown[0], ", ".join(names), "there is no such message")
     if asked.node is not None and asked.node not in run.network:
         raise ScenarioError("find.node", asked.node, "a node of this network", "there is no such node")
-    if not asked.lines and asked.sends is None:
+    if not asked.lines and not target.messages:
         raise ScenarioError("find.lines", {}, "at least one file, or `sends`", "there is nothing to look for")
-    return Target(dict(asked.lines), asked.sends, asked.node)
+    return target
 
 
 def _origin(track: Track, asked: Find) -> Position:

@@ -103,7 +103,9 @@ class Find(Strict):
     lines: dict[Annotated[str, Field(max_length=300)], Annotated[list[int], Field(max_length=2000)]] = Field(
         default={}, max_length=50, description="line numbers by file; an empty list means any line"
     )
-    sends: Short | None = Field(default=None, description="the name of a message")
+    sends: Short | Annotated[list[Short], Field(max_length=256)] | None = Field(
+        default=None, description="the name of a message, or several names"
+    )
     node: Short | None = Field(
         default=None, description="the id of the node that runs the rule; null: any node"
     )
@@ -122,6 +124,10 @@ class Command(Strict):
     type: Literal["command"]
     ref: Ref
     event: dict[str, Any]
+    seq: Annotated[int, Field(ge=0)] | None = Field(
+        default=None,
+        description="for a command on a message in flight: its `seq` in the list, from which the server sets `nth`",
+    )
 
 
 class Fork(Strict):

@@ -30,6 +30,19 @@ def in_flight(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
     return sorted([*delayed, *_not_delayed(sim, v, w)], key=lambda copy: copy.seq)
 
 
+def all_copies(sim: Simulator) -> list[MessageCopy]:
+    """The messages that are in flight or delayed on any hop, in no particular order."""
+    frames = [*sim.frames_in_flight, *_under_scheduler(sim).values()]
+    receivers = [_receivers(sim, frame[2], frame[3]) for frame in frames]
+    if sim.pending_receivers is not None:  # a single step has stopped within the first frame
+        receivers[0] = [w for w, _ in sim.pending_receivers]
+    return sim.delayed + [
+        MessageCopy(t, seq, v, w, kind, m, is_access=j < NONE)
+        for (t, seq, v, j, kind, m), nodes in zip(frames, receivers, strict=True)
+        for w in nodes
+    ]
+
+
 def reschedule(sim: Simulator, copy: MessageCopy, due: float) -> None:
     """Let a copy from `in_flight` arrive at time `due`, which is not in the past. Infinity drops it."""
     _withdraw(sim, copy)

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 
 from engine.compiled import checkpoint, convert, kernel
-from engine.compiled.lazy_rows import lazy
+from engine.compiled.lazy_rows import LazyRows, lazy
 from engine.compiled.signals import hear
 from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
@@ -225,6 +225,9 @@ class CompiledSimulation(Simulation):
         for p in other.deliveries.all:
             p.hops = {v: hops - 1 for v, hops in enumerate(self.sim.net.received[p.number].tolist()) if hops}
         return other
+
+    def readable(self) -> Simulator:
+        return convert.to_interpreted(self.sim, {c.path: LazyRows(c.table()) for c in self.sim.columns})
 
     def checkpoint(self) -> dict[str, Any]:
         return checkpoint.save(self.sim)

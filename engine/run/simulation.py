@@ -197,6 +197,10 @@ class Simulation(DeprecatedSimulation):
         """The same on the interpreted engine. Only one of the two may play on."""
 
     @abstractmethod
+    def readable(self) -> Simulator:
+        """An interpreted engine with the same pending events, only for reading them. Cheaper than `interpreted`."""
+
+    @abstractmethod
     def checkpoint(self) -> dict[str, Any]:
         """The state of the engine."""
 
@@ -330,6 +334,9 @@ class InterpretedSimulation(Simulation):
 
     def interpreted(self) -> InterpretedSimulation:
         return self
+
+    def readable(self) -> Simulator:
+        return self.sim
 
     def checkpoint(self) -> dict[str, Any]:
         return checkpoint.save(self.sim)

@@ -1,11 +1,16 @@
-"""The source of a protocol, what its rules did in a step of a session, and whether they fail in a counterexample."""
+"""A protocol's source, the latest step, the messages in flight, and a counterexample's verdict."""
 
-from backend.http.code_answer import CodePlace, ProtocolSource, SourceFile, StepTrace, VerdictAnswer
+from typing import Annotated
+
+from fastapi import Query
+
+from backend.http.code_answer import CodePlace, InFlight, ProtocolSource, SourceFile, StepTrace, VerdictAnswer
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.routes.catalogue import Name, known_protocol
 from backend.http.routes.sessions import Id
 from backend.http.services import Server
+from backend.live import in_flight
 from backend.live.steps import step_question
 from backend.live.verdicts import verdict_question
 from engine.core.declare import Layer, ProtocolSpec
@@ -64,6 +69,22 @@ async def step(server: Server, id: Id) -> StepTrace:
     if isinstance(question.answer, dict):
         return StepTrace.model_validate(question.answer)
     return StepTrace.model_validate(await server.sessions.answers.find(question.find))
+
+
+# Free, because each paused moment is listed only once.
+@router.get("/sessions/{id}/in-flight", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
+async def messages_in_flight(
+    server: Server,
+    id: Id,
+    message: Annotated[list[str] | None, Query(max_length=256, description="only these messages")] = None,
+    node: Annotated[str | None, Query(max_length=200, description="only from or to this node")] = None,
+    held: Annotated[bool, Query(description="only the messages that a command has delayed")] = False,
+    offset: Annotated[int, Query(ge=0, description="how many matching copies to skip")] = 0,
+) -> InFlight:
+    """The messages in flight in a paused run, in order of arrival, 50 at a time."""
+    names = set(message or ())
+    found = await server.sessions.on(id, lambda track: in_flight.page(track, names, node, held, offset))
+    return InFlight.model_validate(found)
 
 
 # Free, because each session is tested only once.

@@ -20,11 +20,16 @@ SLICE_EVENTS = 5_000
 
 @dataclass(frozen=True)
 class Target:
-    """What to stop at. `lines`: by file; an empty set means any line. `sends`: a message's name. `node`: an id."""
+    """What to stop at. `lines`: by file; an empty set means any line. `sends`: message names. `node`: an id."""
 
     lines: dict[str, Sequence[int]]
-    sends: str | None = None
+    sends: str | Sequence[str] | None = None
     node: str | None = None
+
+    @property
+    def messages(self) -> Sequence[str]:
+        """The names in `sends`."""
+        return (self.sends,) if isinstance(self.sends, str) else self.sends or ()
 
 
 class Position(NamedTuple):
@@ -116,7 +121,9 @@ class _Watch:
         self._lines = {
             file: set(whole_statements(files.texts[file], lines)) for file, lines in target.lines.items()
         }
-        self._kinds = [k for k, message in enumerate(run.protocol.messages) if message.name == target.sends]
+        self._kinds = [
+            k for k, message in enumerate(run.protocol.messages) if message.name in target.messages
+        ]
         sim.timers[:] = map(self._watched, sim.timers)
         sim.handlers[:] = map(self._watched, sim.handlers)
         sim.fused.update(dict.fromkeys(sim.handlers))

@@ -9,6 +9,7 @@ from engine.run.simulation import Simulation
 
 MOST_ENTRIES, MOST_LETTERS = 32, 200
 """Of a list, and of a value. A plug-in may store anything."""
+_TOPICS = ("channel", "filter", "event")
 
 
 def message(simulation: Simulation, v: int, m: Any) -> dict[str, Any]:
@@ -60,18 +61,20 @@ def _value(simulation: Simulation, v: int, name: str, kind: Kind, value: Any) ->
     number = int(value)
     if number.bit_length() > MOST_LETTERS:
         return f"a number of {number.bit_length()} bits"
-    meaning = _meaning(simulation, v, "channel" if name == "channel" else kind.name, number)
+    meaning = _meaning(simulation, v, name if name in _TOPICS else kind.name, number)
     return f"{value} ({meaning})" if meaning not in ("", str(value)) else str(value)
 
 
 def _meaning(simulation: Simulation, v: int, kind: str, number: int) -> str:
-    """The name of the node, of the neighbour at a slot, or of the channel; empty: the number is none of these."""
+    """The name of the node, of the neighbour at a slot, or of the topic; empty: the number is none of these."""
     names = simulation.network.names
     if kind in ("node", "slot") and number == NONE:
         return "none"
+    if kind == "filter" and (tables := simulation.topics.tables) is not None:
+        return simulation.topics.filter_name(number) if 0 <= number < len(tables.filter_keys) else ""
     if kind == "slot":
         known = [names[w] for w in simulation.sim.peers[v]]
-    elif kind == "channel" and not simulation.spec.by_content:
+    elif kind == ("event" if simulation.spec.by_content else "channel"):
         known = simulation.topics.names
     else:
         known = names if kind == "node" else []

@@ -1,0 +1,56 @@
+"""A page of the messages in flight in a paused track. Each moment is listed once, however many viewers ask."""
+
+from collections import Counter
+from collections.abc import Collection
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from backend.live.state_machine import State
+from backend.live.track import Track
+from engine.run.code import words
+from engine.run.in_flight import Flight, flights
+from engine.run.run import Progress, Run
+
+PAGE = 50
+
+_latest: WeakKeyDictionary[Run, tuple[tuple[float, Progress], list[Flight]]] = WeakKeyDictionary()
+
+
+def page(track: Track, names: Collection[str], node: str | None, held: bool, offset: int) -> dict[str, Any]:
+    """The fields of `InFlight`; to be asked in the session's turn. Without `names`, all messages match."""
+    run = track.run
+    found = [] if track.shared.playback.state in (State.PLAYING, State.STEPPING) else _flights(run)
+    if node is not None:
+        v = run.network.index(node) if node in run.network else None
+        found = [one for one in found if v in (one.copy.sender, one.copy.receiver)]
+    matching = [one for one in found if (not names or one.name in names) and (one.is_held or not held)]
+    offset = min(offset, max(0, len(matching) - 1) // PAGE * PAGE)
+    return {
+        "t": run.now,
+        "shared_medium": run.scenario.radio.shares_medium,
+        "counts": Counter(one.name for one in found),
+        "held": sum(one.is_held for one in found),
+        "matching": len(matching),
+        "offset": offset,
+        "messages": [_row(run, one) for one in matching[offset : offset + PAGE]],
+    }
+
+
+def _flights(run: Run) -> list[Flight]:
+    moment = run.now, run.progress
+    if run not in _latest or _latest[run][0] != moment:
+        _latest[run] = moment, flights(run)
+    return _latest[run][1]
+
+
+def _row(run: Run, flight: Flight) -> dict[str, Any]:
+    copy, ids = flight.copy, run.network.ids
+    return {
+        "seq": copy.seq,
+        "sender": ids[copy.sender],
+        "receiver": ids[copy.receiver],
+        "message": words.message(run.simulation, copy.sender, copy.message),
+        "due": copy.due,
+        "held": flight.is_held,
+        "nth": flight.nth,
+    }

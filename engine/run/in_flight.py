@@ -1,0 +1,64 @@
+"""The messages in flight, each with the `nth` by which a scheduling command that is given now selects it.
+
+A single step can stop within an instant, but a command first completes that instant. A copy that is due now therefore
+arrives before any command, and does not count for the `nth` of the later copies.
+"""
+
+from collections import Counter
+from typing import Any, NamedTuple
+
+from engine.commands.registry import AnyCommand
+from engine.commands.reschedule import Reschedule
+from engine.core import scheduling
+from engine.core.errors import ScenarioError
+from engine.core.message_copy import MessageCopy
+from engine.run.run import Run
+from engine.scenario.scenario import load_event
+
+
+class Flight(NamedTuple):
+    """`nth`: None if no command can select the copy. `is_held`: a command has delayed it."""
+
+    copy: MessageCopy
+    name: str
+    nth: int | None
+    is_held: bool
+
+
+def flights(run: Run) -> list[Flight]:
+    """All copies in order of arrival. A shared medium has none, because it does not know when a frame will arrive."""
+    if run.scenario.radio.shares_medium:
+        return []
+    sim, messages, removed = run.simulation.readable(), run.protocol.messages, run.network.removed_nodes
+    held = {(copy.seq, copy.receiver) for copy in sim.delayed}
+    older: Counter[tuple[int, int, str]] = Counter()
+    found = []
+    for copy in sorted(scheduling.all_copies(sim), key=lambda copy: copy.seq):
+        name, nth = messages[copy.kind].name, None
+        if copy.due > sim.now and copy.sender not in removed and copy.receiver not in removed:
+            older[copy.sender, copy.receiver, name] += 1
+            nth = older[copy.sender, copy.receiver, name]
+        found.append(Flight(copy, name, nth, (copy.seq, copy.receiver) in held))
+    return sorted(found, key=lambda one: (one.copy.due, one.is_held, one.copy.seq, one.copy.receiver))
+
+
+def aimed(run: Run, event: dict[str, Any], seq: int) -> AnyCommand:
+    """The scheduling command, for the copy of the message with sequence number `seq`. Raises ScenarioError.
+
+    Unlike `nth`, this number does not change when other messages arrive, so a late or repeated click cannot hit another
+    message.
+    """
+    command = load_event({**event, "t": run.now})
+    if not isinstance(command, Reschedule):
+        allowed = "deliver-message, delay-message or drop-message"
+        raise ScenarioError("event.do", command.do, allowed, "only these commands take a `seq`")
+    command.check_radio(run.scenario.radio, "event")
+    run.advance(run.now)
+    command.check_network(run.schedule.registry, "event")
+    hop = run.network.index(command.from_), run.network.index(command.to)
+    copies = scheduling.in_flight(run.simulation.readable(), *hop)
+    numbers = [copy.seq for copy in copies if run.protocol.messages[copy.kind].name == command.message]
+    if seq not in numbers:
+        problem = f"this {command.message} is no longer in flight"
+        raise ScenarioError("seq", seq, "a message that is still in flight", problem)
+    return command.model_copy(update={"nth": numbers.index(seq) + 1})
