@@ -8,7 +8,8 @@ from functools import lru_cache
 from pathlib import Path
 
 from backend.errors import Refusal
-from backend.lessons.answers import LessonTitle
+from backend.lessons import reordering
+from backend.lessons.answers import LessonTitle, Reordering
 from backend.lessons.document import LessonFile
 from backend.lessons.exercise_file import ExerciseFile, read_lesson
 from backend.lessons.exercise_task import ExerciseTitle
@@ -75,6 +76,16 @@ def played(name: str, own: Path | None = None) -> Player:
     if name not in (known := _lessons(own)):
         raise Refusal(404, "lesson", name, one_of(name, list(known)), "there is no such lesson")
     return Player(known[name])
+
+
+@lru_cache(maxsize=64)
+def counterexample(name: str, own: Path | None = None) -> Reordering:
+    """The checker's search for the schedule that solves a lesson's challenge. Raises Refusal."""
+    player = played(name, own)
+    if player.challenge is None or not player.challenge.reorders:
+        allowed = "a lesson whose challenge reorders messages"
+        raise Refusal(404, "lesson", name, allowed, "this lesson has no counterexample")
+    return reordering.search(player.runs[-1].protocol.name)
 
 
 def exercise_titles(own: Path | None = None) -> list[ExerciseTitle]:

@@ -64,6 +64,17 @@ class Challenge(BaseModel):
     less_is_better: bool
     best: "Result" = Field(description="the result of the lesson's own solution")
     solution: dict[str, Any] = Field(description="the scenario with the commands of that solution")
+    reorders: bool = Field(
+        False, description="the solution reorders the messages of a protocol that assumes FIFO links"
+    )
+
+
+class Reordering(BaseModel):
+    """What the checker finds if messages may overtake each other."""
+
+    states: int = Field(description="the distinct states that its search has visited")
+    sentence: str = Field(description="the counterexample in words; empty: the search has found none")
+    scenario: dict[str, Any] | None = Field(description="the counterexample")
 
 
 class Lesson(LessonTitle):

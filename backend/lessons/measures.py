@@ -117,6 +117,11 @@ MEASURES: dict[str, tuple[str, Callable[[Moment], Value]]] = {
         lambda now: sum(c.effect == "change" for c in now.changes),
     ),
     "late": ("changes after the first publication of the step", _late),
+    "held": ("messages that a command is holding back", lambda now: len(now.run.simulation.sim.delayed)),
+    "reordered": (
+        "1 if a command has let a message overtake another since the step began, else 0",
+        lambda now: int(now.run.simulation.has_reordered(now.begin)),
+    ),
     "idle": (
         "seconds since the latest change, or since the step began",
         lambda now: now.run.now - max((c.t for c in now.changes), default=now.begin),

@@ -30,6 +30,7 @@ from backend.lessons.measures import (
     measure,
     quantity,
 )
+from backend.lessons.reordering import breaks_fifo
 from backend.lessons.source import Function
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import check_tree
@@ -322,25 +323,30 @@ class Player:
             )
         for line in step.goal:  # a mistake in a refusal shows now, not to a student
             self._filled([Text(line.line, parts(line.text)[1])], now)
-        solution, best = self._tried(step, step.do)
+        solved, best = self._tried(step, step.do)
         if best.state == "refused":
             problem = f"the solution is refused: {best.reason.rstrip('.')}"
             raise self.file.error(step.title.line, problem, "lines `Do:` that reach the goal")
-        self.challenge = Challenge(less_is_better=better != "most", best=best, solution=as_document(solution))
+        self.challenge = Challenge(
+            less_is_better=better != "most",
+            best=best,
+            solution=as_document(solved.scenario),
+            reorders=breaks_fifo(solved),
+        )
         for line in step.fails:
             commands = [Text(line.line, text) for text in _BETWEEN_COMMANDS.split(line.text)]
             attempt, result = self._tried(step, commands)
             if result.state != "refused":
                 problem = f"this attempt solves the challenge with {result.text}"
                 raise self.file.error(line.line, problem, "a stricter goal, or an attempt that fails")
-            self.refused.append((attempt, result))
+            self.refused.append((attempt.scenario, result))
 
-    def _tried(self, step: Step, commands: list[Text]) -> tuple[Scenario, Result]:
+    def _tried(self, step: Step, commands: list[Text]) -> tuple[Run, Result]:
         """An attempt, judged as a student's."""
         assert step.best is not None
         run = Run(self.challenged.run.scenario, saved=self.saved)
         self._play(replace(step, do=commands), replace(self.challenged, run=run))
-        return run.scenario, self._attempt(step.best, lambda: self.judge(run.scenario, run.now))
+        return run, self._attempt(step.best, lambda: self.judge(run.scenario, run.now))
 
     @property
     def _judged_by(self) -> list[str]:
@@ -429,7 +435,7 @@ def _value(field: str, value: str) -> Any:
         value = value[1:-1]
     if field in ("link", "nodes"):
         return value.split(",")
-    if field in ("node", "to", "id", "channel", "data"):  # ids may look like numbers
+    if field in ("node", "from", "to", "id", "channel", "data"):  # ids may look like numbers
         return value
     try:
         return json.loads(value)

@@ -10,7 +10,7 @@ from backend.http.bodies import FragmentBody
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
-from backend.lessons.answers import Lesson, LessonTitle, Result
+from backend.lessons.answers import Lesson, LessonTitle, Reordering, Result
 from backend.lessons.exercise_task import Exercise, ExerciseTitle
 from engine.scenario import share_link
 
@@ -28,6 +28,12 @@ async def all_lessons(server: Server) -> list[LessonTitle]:
 async def lesson(server: Server, name: Name) -> Lesson:
     """A lesson with the results of its runs. The first request simulates the lesson, which takes about a second."""
     return (await asyncio.to_thread(lessons.played, name, server.settings.lessons)).lesson
+
+
+@router.get("/lessons/{name}/counterexample", Where.SERVER, Cost.COUNTED, responses=refusals(404))
+async def counterexample(server: Server, name: Name) -> Reordering:
+    """What the checker finds without the FIFO assumption that the lesson's challenge breaks. It searches only once."""
+    return await asyncio.to_thread(lessons.counterexample, name, server.settings.lessons)
 
 
 @router.get("/sessions/{id}/lessons/{name}", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

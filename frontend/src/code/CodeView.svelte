@@ -6,6 +6,7 @@
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import Files from './Files.svelte'
+  import InFlight from './flight/InFlight.svelte'
   import { reading } from './reading.svelte'
   import Resizable from './Resizable.svelte'
   import Steps from './Steps.svelte'
@@ -59,6 +60,7 @@
     </Files>
   {/if}
   {#if !reading.pointed}<div class="tracks"><RunChoice /></div>{/if}
+  {#if ui.flight && ui.why === null}<div class="list"><InFlight /></div>{/if}
   <Steps />
 </Resizable>
 
@@ -66,6 +68,12 @@
   .unloaded {
     flex: 1;
     padding: 16px;
+  }
+  .list {
+    flex: 0 1 max(44%, 190px);
+    display: flex;
+    min-height: 130px;
+    border-top: 1px solid var(--line-2);
   }
   .tracks {
     --around: 4px 12px;

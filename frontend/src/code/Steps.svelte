@@ -6,6 +6,7 @@
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import FlightButton from '../playback/FlightButton.svelte'
   import Icon from '../ui/Icon.svelte'
   import CallFacts from './CallFacts.svelte'
   import { callText } from './calls'
@@ -56,8 +57,9 @@
         <Icon name="chevron" small />
       </label>
     {/if}
+    {#if ui.why === null && !pointed}<FlightButton />{/if}
   </div>
-  {#if !pointed && run.state && !run.state.playing && call}<CallFacts {call} {name} />{/if}
+  {#if !pointed && run.state && !run.state.playing && call && !ui.flight}<CallFacts {call} {name} />{/if}
 </div>
 
 <style>
@@ -82,6 +84,11 @@
     min-width: 0;
     overflow-wrap: anywhere;
     color: var(--ink-2);
+  }
+  .line > :global(.ghost) {
+    flex: none;
+    height: 24px;
+    padding: 0 6px;
   }
   .called {
     color: var(--ink);

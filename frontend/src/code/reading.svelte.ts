@@ -7,6 +7,7 @@ import { comparison } from '../state/comparison.svelte'
 import { run, type Run } from '../run/run.svelte'
 import { asProblem, json, part, patiently } from '../wire/api'
 import type { FileLines, ProtocolSource, StepTrace } from '../wire/messages.gen'
+import { momentOf } from './moment'
 import { entryOf, soughtIn, type Sought } from './sought'
 
 /** Lines that a lesson or a hop of Why? points at, instead of those of the latest event. */
@@ -15,12 +16,6 @@ export interface Pointed extends FileLines {
   line: number
   /** What the marks mean. */
   caption: string
-}
-
-/** Names the moment of a track; empty while it moves. */
-function momentOf({ session, state, welcomed, events }: Run): string {
-  if (!welcomed || !state || state.playing || state.replaying !== null) return ''
-  return [session, state.t, state.events, state.jumps, events.length].join()
 }
 
 const stepOf = ({ session }: Run): Promise<StepTrace> =>

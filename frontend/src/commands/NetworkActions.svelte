@@ -5,6 +5,7 @@
   import { loseAsMeasured, losesTooLittle } from '../state/measured'
   import { stopsOrStarts } from '../run/mobility'
   import { run } from '../run/run.svelte'
+  import { session } from '../run/session.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { embedding } from '../util/embedding'
   import { inPage } from '../wire/connection'
@@ -22,6 +23,11 @@
   const layers = $derived(run.protocol?.layers ?? [])
   const walking = $derived(stopsOrStarts(run.scenario, run.state?.t ?? 0))
   const valid = $derived(Number.isInteger(k) && k >= 1 && k <= Math.max(1, run.world.n))
+
+  function showFlight(): void {
+    session.pause()
+    ui.flight = true
+  }
 
   function then(action: () => unknown): void {
     onclose()
@@ -89,6 +95,9 @@
   {#if losesTooLittle()}<button class="item" onclick={() => then(loseAsMeasured)}>
       <GlyphIcon name="loss" />Use measured link loss, in a new run
     </button>{/if}
+  <button class="item" onclick={() => then(showFlight)}>
+    <Icon name="traffic" />Deliver, hold or drop a message…
+  </button>
   <button class="item" onclick={() => then(cutInTwo)}>
     <GlyphIcon name={COMMANDS.partition.symbol} />{COMMANDS.partition.title}
   </button>

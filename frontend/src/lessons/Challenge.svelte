@@ -12,6 +12,9 @@
   import { inPage, pageAddress } from '../wire/connection'
   import type { Challenge, Result } from '../wire/messages.gen'
   import { isBetter, keep, ownBest } from '../state/challenge'
+  import { ui } from '../state/openPanels.svelte'
+  import { media } from '../util/media.svelte'
+  import CheckerSearch from './CheckerSearch.svelte'
   import Inline from './Inline.svelte'
   import type { OpenLesson } from './lesson.svelte.js'
 
@@ -38,6 +41,12 @@
     if (run.live && run.welcomed) session.speed(shown ? SOLUTION_SPEED : 1)
   })
 
+  // A result belongs to its run. It stays while the student explores another run.
+  $effect(() => {
+    void run.session
+    if (!lesson.left) result = null
+  })
+
   // Look at the run from time to time, as long as the student acts. The first answer may take a second.
   $effect(() => {
     if (hasEnded || restarts || !run.live || run.edited || (!shown && !session.diverged)) return
@@ -60,6 +69,7 @@
     result = found
     if (!hasEnded) return
     session.pause()
+    if (media.compact) ui.flight = false // the verdict needs the room
     if (shown || !isSolved) return
     keep(lesson.lesson, found, challenge.less_is_better)
     own = ownBest(lesson.lesson)
@@ -113,6 +123,7 @@
     {:else if shown}<p class="mute">This is one solution.</p>
     {/if}
   </div>
+  {#if isSolved && challenge.reorders}<CheckerSearch {name} conclusion={lesson.step.after} />{/if}
   <div class="row">
     {#if !hasEnded && !run.state?.playing}<button
         class="solid"
@@ -121,7 +132,10 @@
       >
         <Icon name="play" />Run it
       </button>{/if}
-    {#if isSolved && !shown && !run.edited}<button class="outline" onclick={() => void share()}>
+    {#if isSolved && !shown && !run.edited && !lesson.left}<button
+        class="outline"
+        onclick={() => void share()}
+      >
         Share the result
       </button>{/if}
     {#if result}<button class={isRefused ? 'solid' : 'outline'} onclick={() => void again(false)}>

@@ -8,6 +8,7 @@
   import { media } from '../util/media.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
+  import type { Scenario } from '../run/scenario'
   import Challenge from './Challenge.svelte'
   import type { OpenLesson } from './lesson.svelte.js'
   import Inline from './Inline.svelte'
@@ -23,6 +24,21 @@
   const phase = $derived(runs && !lesson.left ? lesson.phase : runs ? 'before' : 'after')
   const isLast = $derived(lesson.at === steps.length - 1)
   const choice = $derived(lesson.choices[lesson.at])
+
+  /** The lesson acts on messages in flight, so it offers their list. */
+  const schedules = $derived(
+    [...lesson.lesson.scenarios, lesson.lesson.challenge?.solution].some((scenario) =>
+      (scenario as Scenario | undefined)?.events?.some((event) => event.do.endsWith('-message')),
+    ),
+  )
+  $effect(() => {
+    if (!schedules) return
+    // On a small screen the list takes much of the text's room, so the student asks for it.
+    if (!untrack(() => media.compact)) ui.flight = true
+    return () => (ui.flight = false)
+  })
+  /** The text after such a challenge is about the checker's result, and is shown with that result. */
+  const after = $derived(lesson.isChallenge && lesson.lesson.challenge?.reorders ? [] : step.after)
 
   let body = $state.raw<HTMLElement>()
   let result = $state.raw<HTMLElement>()
@@ -76,6 +92,11 @@
 <div class="body scroll" bind:this={body} tabindex="0" role="group" aria-label="Step {lesson.at + 1}">
   <h2 class="headline">{step.title}</h2>
   <Prose paragraphs={step.before} />
+  {#if schedules && !ui.flight && !lesson.left}
+    <button class="outline lines" onclick={() => (ui.flight = true)}>
+      <Icon name="traffic" />Show the messages in flight
+    </button>
+  {/if}
   {#if lesson.isChallenge && lesson.lesson.challenge}
     <Challenge {lesson} challenge={lesson.lesson.challenge} />
   {/if}
@@ -103,7 +124,7 @@
     {/if}
   {/if}
   {#if phase === 'after'}
-    <div bind:this={result} class="result"><Prose paragraphs={step.after} /></div>
+    <div bind:this={result} class="result"><Prose paragraphs={after} /></div>
     {#if step.source && !(ui.source && reading.pointed)}
       <button class="outline lines" onclick={showCode}><Icon name="code" />Show the lines that ran</button>
     {/if}

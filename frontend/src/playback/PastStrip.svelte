@@ -5,6 +5,7 @@
   import { session } from '../run/session.svelte'
   import { fork, replaySlowly } from '../state/timeActions'
   import Icon from '../ui/Icon.svelte'
+  import FlightButton from './FlightButton.svelte'
   import JumpMenu from './JumpMenu.svelte'
   import SkipBack from './SkipBack.svelte'
 
@@ -29,6 +30,7 @@
       <Icon name="fork" />Continue from here
     </button>
     <span class="jump"><JumpMenu /></span>
+    {#if !playing}<span class="jump"><FlightButton /></span>{/if}
     <span class="grow"></span>
     <button class="now" onclick={() => session.seek(null)}>Back to now, {momentText(run.present)}</button>
   {/if}
@@ -60,10 +62,12 @@
     font-weight: 500;
   }
   .strip > :global(.ghost),
+  .jump > :global(.ghost),
   .jump > :global(.popover > .ghost) {
     color: inherit;
   }
   .strip > :global(.ghost:hover:enabled),
+  .jump > :global(.ghost:hover:enabled),
   .jump > :global(.popover > .ghost:is(:hover, [aria-expanded='true'])) {
     background: color-mix(in srgb, var(--paper) 14%, transparent);
   }

@@ -17,6 +17,7 @@
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
   import Branches from './Branches.svelte'
+  import FlightButton from './FlightButton.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import JumpMenu from './JumpMenu.svelte'
   import PastStrip from './PastStrip.svelte'
@@ -213,6 +214,7 @@
         </button>
       {/if}
       <span class="grow"></span>
+      {#if run.state && !playing}<FlightButton />{/if}
       {#if !following}
         <button class="ghost" onclick={() => view?.follow()}>Follow the run</button>
       {/if}

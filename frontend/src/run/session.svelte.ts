@@ -156,9 +156,9 @@ class Session {
     if (this.owner) run.send({ type: 'point', x: at?.x ?? null, y: at?.y ?? null })
   }
 
-  /** Applies a scenario event at the current virtual time. */
-  command(event: ScenarioEvent): Promise<Outcome> {
-    return this.ask((ref) => ({ type: 'command', ref, event: { ...event } }))
+  /** Applies a scenario event at the current virtual time. `seq`: of the message in flight that it is meant for. */
+  command(event: ScenarioEvent, seq: number | null = null): Promise<Outcome> {
+    return this.ask((ref) => ({ type: 'command', ref, event: { ...event }, seq }))
   }
 
   /** Leads to another branch of the run: see docs/wire.md. */

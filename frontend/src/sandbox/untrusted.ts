@@ -30,6 +30,7 @@ const BODIES: [RegExp, Model | Exclude<Shape, string>][] = [
   [/^\/sessions\/[^/]+$/, 'SessionInfo'],
   [/^\/sessions\/.*\/comparison$/, 'ComparisonFigures'],
   [/^\/sessions\/.*\/figures$/, 'Figures'],
+  [/^\/sessions\/.*\/in-flight$/, 'InFlight'],
   [/^\/sessions\/.*\/link$|^\/moments$/, 'SharedLink'],
   [/^\/sessions\/.*\/messages$/, 'LayerMessages'],
   [/^\/sessions\/.*\/origin$/, 'Origin'],

@@ -38,7 +38,13 @@
   )
   /** The code stands beside the map, in place of the inspector. A lesson needs the ring, so its code stands below. */
   const codeBeside = $derived(ui.source !== null && (!learning || ui.source.editing === true))
-  const inspects = $derived(!media.compact && !ui.presenting && introduction.shows('overlay') && !codeBeside)
+  const inspects = $derived(
+    !media.compact &&
+      !ui.presenting &&
+      introduction.shows('overlay') &&
+      !codeBeside &&
+      !(ui.flight && !ui.source),
+  )
 
   comparison.start()
   session.onError = (problem) => notices.showError('That was refused', problem)
@@ -124,6 +130,11 @@
         if (sweepPage.sweep) return false
         ui.toggleSource()
         return true
+      case 'h':
+      case 'H':
+        if (sweepPage.sweep) return false
+        ui.flight = !ui.flight
+        return true
       case 'q':
       case 'Q':
         if (inPage || run.edited) return false
@@ -153,6 +164,7 @@
     else if (ui.why !== null) ui.why = null
     else if (ui.sheetOpen) ui.sheetOpen = false
     else if (comparison.inspected.selection || run.selection) comparison.select(null)
+    else if (ui.flight) ui.flight = false
     else if (ui.source && !ui.source.editing) ui.source = null
     else ui.present(false)
   }
@@ -238,6 +250,12 @@
         {#if ui.source}
           {#await loadCode() then { default: CodeView }}
             <CodeView below={inspects} />
+          {:catch}
+            <NotLoaded />
+          {/await}
+        {:else if ui.flight}
+          {#await import('../code/flight/FlightPanel.svelte') then { default: FlightPanel }}
+            <FlightPanel />
           {:catch}
             <NotLoaded />
           {/await}

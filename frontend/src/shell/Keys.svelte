@@ -44,6 +44,7 @@
         [['O'], 'swap the map and the protocol’s structure, such as the ring'],
         [['V'], 'view the code of the protocol'],
         [['Ctrl', 'Enter'], 'while editing it: run your code'],
+        [['H'], 'list the messages in flight, to deliver, hold or drop them'],
         [['T'], 'present: large type, for a projector'],
         ...(inPage ? [] : IN_CLASS),
         [['Esc'], 'deselect, close, cancel'],

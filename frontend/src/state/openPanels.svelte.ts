@@ -53,6 +53,8 @@ class Ui {
   code = $state.raw<Code | null>(null)
   /** The Code view; null: it is closed. */
   source = $state.raw<SourceAsked | null>(null)
+  /** The list of the messages in flight is open. */
+  flight = $state(false)
   finding = $state(false)
   /** The publication whose story is told instead of the run. */
   why = $state<number | null>(null)

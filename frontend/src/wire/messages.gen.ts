@@ -99,6 +99,8 @@ export interface Challenge {
   best: Result;
   /** the scenario with the commands of that solution */
   solution: Record<string, unknown>;
+  /** the solution reorders the messages of a protocol that assumes FIFO links */
+  reorders: boolean;
 }
 
 /** What the loaded code is checked for, as with `ringcast check`. */
@@ -216,6 +218,8 @@ export interface Command {
   /** chosen by the browser, repeated in the answer */
   ref: number;
   event: Record<string, unknown>;
+  /** for a command on a message in flight: its `seq` in the list, from which the server sets `nth` */
+  seq?: number | null;
 }
 
 /** Simulate exactly these runs alongside the session's own run. */
@@ -561,8 +565,8 @@ export interface Find {
   ref: number;
   /** line numbers by file; an empty list means any line */
   lines?: Record<string, number[]>;
-  /** the name of a message */
-  sends?: string | null;
+  /** the name of a message, or several names */
+  sends?: string | string[] | null;
   /** the id of the node that runs the rule; null: any node */
   node?: string | null;
   /** towards the past */
@@ -682,6 +686,23 @@ export interface Hunt {
   latest: string[];
   /** that guess has a node in common with the fault */
   close: boolean;
+}
+
+/** A page of the messages in flight. The list is empty while the simulation is running. */
+export interface InFlight {
+  t: number;
+  /** the radio decides when frames arrive, so none are listed */
+  shared_medium: boolean;
+  /** copies by message name, whatever `message` and `held` select */
+  counts: Record<string, number>;
+  /** how many of these a command has delayed */
+  held: number;
+  /** how many copies match the whole query */
+  matching: number;
+  /** how many of these come before this page */
+  offset: number;
+  /** in order of arrival */
+  messages: MessageInFlight[];
 }
 
 /** The selected node from inside. */
@@ -892,6 +913,21 @@ export interface MessageHop {
   outcome: string;
   /** the hop that caused it; null: none of those listed */
   parent: number | null;
+}
+
+/** One receiver's copy of a message on one hop. */
+export interface MessageInFlight {
+  /** the message's sequence number, which the copies of a broadcast share */
+  seq: number;
+  sender: string;
+  receiver: string;
+  message: MessageValue;
+  /** the virtual time at which it arrives */
+  due: number;
+  /** a command has delayed it */
+  held: boolean;
+  /** selects it in a command; null: it arrives in this instant, or one of its nodes was removed */
+  nth: number | null;
 }
 
 /** A message with its fields. */
@@ -1344,6 +1380,16 @@ export interface Rename {
   type: 'rename';
   branch: number;
   name: string;
+}
+
+/** What the checker finds if messages may overtake each other. */
+export interface Reordering {
+  /** the distinct states that its search has visited */
+  states: number;
+  /** the counterexample in words; empty: the search has found none */
+  sentence: string;
+  /** the counterexample */
+  scenario: Record<string, unknown> | null;
 }
 
 /** Deprecated: `seek` to 0, and `play` if the run was playing. */

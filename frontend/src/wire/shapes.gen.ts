@@ -20,7 +20,7 @@ export const SHAPES = {
 
   Caution: {"text": "string", "params": {"list": "string"}},
 
-  Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}},
+  Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}, "reorders": "boolean"},
 
   CheckAsked: {"promises": {"list": "string"}, "params": {"map": "unknown"}, "cases": {"any": ["number", "null"]}, "seed": "number", "exercise": {"any": ["ExerciseTask", "null"]}, "exhaustive": "boolean", "nodes": {"any": ["number", "null"]}},
 
@@ -42,7 +42,7 @@ export const SHAPES = {
 
   CodePlace: {"file": "string", "function": "string", "line": "number"},
 
-  Command: {"type": {"is": ["command"]}, "ref": "number", "event": {"map": "unknown"}},
+  Command: {"type": {"is": ["command"]}, "ref": "number", "event": {"map": "unknown"}, "seq": {"any": ["number", "null"]}},
 
   Compare: {"type": {"is": ["compare"]}, "ref": "number", "runs": {"list": {"map": "unknown"}}},
 
@@ -106,7 +106,7 @@ export const SHAPES = {
 
   FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}},
 
-  Find: {"type": {"is": ["find"]}, "ref": "number", "lines": {"map": {"list": "number"}}, "sends": {"any": ["string", "null"]}, "node": {"any": ["string", "null"]}, "back": "boolean", "from_s": {"any": ["number", "null"]}, "run": "number"},
+  Find: {"type": {"is": ["find"]}, "ref": "number", "lines": {"map": {"list": "number"}}, "sends": {"any": ["string", {"list": "string"}, "null"]}, "node": {"any": ["string", "null"]}, "back": "boolean", "from_s": {"any": ["number", "null"]}, "run": "number"},
 
   Flooded: {"publication": "number", "reason": "string"},
 
@@ -127,6 +127,8 @@ export const SHAPES = {
   History: {"type": {"is": ["history"]}, "t": {"list": "number"}, "wrong": {"list": {"list": "number"}}, "since": {"list": {"any": ["number", "null"]}}, "publications": "Reached", "attached": "Attached", "log": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}},
 
   Hunt: {"t": "number", "state": {"is": ["open", "found", "given up"]}, "guesses": "number", "latest": {"list": "string"}, "close": "boolean"},
+
+  InFlight: {"t": "number", "shared_medium": "boolean", "counts": {"map": "number"}, "held": "number", "matching": "number", "offset": "number", "messages": {"list": "MessageInFlight"}},
 
   Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage"},
 
@@ -163,6 +165,8 @@ export const SHAPES = {
   MessageCount: {"sent": "number", "budget": "number"},
 
   MessageHop: {"message": "string", "sender": "string", "receiver": {"any": ["string", "null"]}, "start": "number", "end": {"any": ["number", "null"]}, "outcome": "string", "parent": {"any": ["number", "null"]}},
+
+  MessageInFlight: {"seq": "number", "sender": "string", "receiver": "string", "message": "MessageValue", "due": "number", "held": "boolean", "nth": {"any": ["number", "null"]}},
 
   MessageValue: {"name": "string", "fields": {"list": "FieldValue"}},
 
@@ -247,6 +251,8 @@ export const SHAPES = {
   Redo: {"type": {"is": ["redo"]}, "ref": "number"},
 
   Rename: {"type": {"is": ["rename"]}, "branch": "number", "name": "string"},
+
+  Reordering: {"states": "number", "sentence": "string", "scenario": {"any": [{"map": "unknown"}, "null"]}},
 
   Reset: {"type": {"is": ["reset"]}},
 

@@ -1,0 +1,43 @@
+"""The checker's side of a challenge that is solved by reordering messages: it searches for such a schedule by itself."""
+
+from dataclasses import replace
+
+from backend.lessons.answers import Reordering
+from engine.check import exhaustive
+from engine.check.task import Task
+from engine.core.promises import Assumption
+from engine.registry import protocol
+from engine.run.run import Run
+
+
+def breaks_fifo(run: Run) -> bool:
+    """Whether commands have reordered the messages of a protocol that assumes FIFO links."""
+    return Assumption.FIFO in run.protocol.promised.assumptions and run.simulation.has_reordered()
+
+
+def search(name: str) -> Reordering:
+    """Run the checker's short search of message orders, without the protocol's assumption of FIFO links."""
+    promised = protocol(name).promised
+    assumptions = {key: reason for key, reason in promised.assumptions.items() if key is not Assumption.FIFO}
+    # With `times`, the judges do not count, so only a wrong delivery ends the search.
+    task = Task(promised.made, times=replace(promised, assumptions=assumptions))
+    states, found = 0, None
+    for job in exhaustive.jobs(name, task, short=True):
+        if job.family == "orders" and found is None:
+            result = _result(job)
+            states, found = states + result.states, result.found
+    return Reordering(
+        states=states,
+        sentence="" if found is None else found.sentence(),
+        scenario=None if found is None else found.document(),
+    )
+
+
+def _result(job: exhaustive.Job) -> exhaustive.Result:
+    steps = exhaustive.run(job)
+    while True:
+        try:
+            next(steps)
+        except StopIteration as end:
+            result: exhaustive.Result = end.value
+            return result

@@ -1,0 +1,112 @@
+/** The list of messages in flight, and the lesson in which a student reorders two of them. */
+import type { Locator, Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { clickNode, expect, live, newRun, node, openSession, rested, until, watcherOf } from './page.ts'
+import { expectUncovered } from './uncovered.ts'
+
+/** Node 1 broadcasts two publications to the nodes 0 and 2. */
+const LINE = {
+  version: 1,
+  topology: { kind: 'line', n: 3 },
+  radio: { kind: 'ideal', delay_s: 0.5 },
+  protocol: { name: 'flooding' },
+  events: [
+    { t: 1, do: 'subscribe', node: '2', channel: 'c' },
+    { t: 5, do: 'publish', node: '1', channel: 'c' },
+    { t: 5.25, do: 'publish', node: '1', channel: 'c' },
+  ],
+  duration_s: 600,
+}
+
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true })
+const list = (page: Page): Locator => page.getByRole('region', { name: 'Messages in flight' })
+const rows = (page: Page): Locator => list(page).getByRole('listitem')
+const opener = (page: Page): Locator => button(page, 'Messages in flight').first()
+
+async function pauseAtBoth(page: Page, scenario: object = LINE): Promise<void> {
+  await openSession(page, scenario)
+  await opener(page).click()
+  for (const count of [2, 4]) {
+    await button(page, 'Next message').click()
+    await expect(rows(page)).toHaveCount(count)
+  }
+}
+
+test('a student holds, drops and delivers single copies, and undoes that', async ({ page }) => {
+  await pauseAtBoth(page)
+  await rested(page)
+  const first = rows(page).filter({ has: button(page, 'Hold PUB from 1 to 2') })
+  await first.hover()
+  const [from, to] = [(await node(page, '1')).screen!, (await node(page, '2')).screen!]
+  await expect
+    .poll(async () => {
+      const ring = (await page.getByTestId('flight-marker').locator('.ring').boundingBox())!
+      const [x, y] = [ring.x + ring.width / 2, ring.y + ring.height / 2]
+      return Math.hypot(x - (from.x + to.x) / 2, y - (from.y + to.y) / 2)
+    })
+    .toBeLessThan(2)
+
+  await button(page, 'Hold PUB from 1 to 2').click()
+  await expect(rows(page).last()).toContainText('held, in 1.25 s')
+  await button(page, 'Drop PUB from 1 to 0').dblclick()
+  await expect(rows(page)).toHaveCount(3)
+  await button(page, 'Deliver PUB no. 2 from 1 to 2').click()
+  await expect(list(page).getByRole('status')).toHaveText('PUB no. 2 from 1 to 2 was delivered early.')
+  await until(page, () => window.ringcast.publications.map((p) => p.delivered).join() === '0,1')
+
+  await button(page, 'Undo the latest action').click()
+  await expect(button(page, 'Deliver PUB no. 2 from 1 to 2')).toBeVisible()
+  await clickNode(page, '0')
+  await list(page).getByLabel('Only from and to 0').check()
+  await expect(rows(page)).toHaveCount(1)
+})
+
+test('a watcher and a compared run have a list without actions @slow', async ({ page }) => {
+  await pauseAtBoth(page, { ...LINE, compare: [{ radio: { kind: 'ideal', delay_s: 2 } }] })
+  const watcher = await watcherOf(page)
+  await opener(watcher).click()
+  await expect(rows(watcher)).toHaveCount(4)
+  await expect(rows(watcher).getByRole('button')).toHaveCount(0)
+  await button(page, 'Drop PUB from 1 to 0').click()
+  await expect(rows(watcher)).toHaveCount(3)
+  await watcher.close()
+
+  await page.getByRole('group', { name: 'In which run' }).getByRole('button').last().click()
+  await expect(rows(page).first()).toContainText('in 1.75 s')
+  await expect(rows(page).getByRole('button')).toHaveCount(0)
+})
+
+test('a shared medium says why it has no list @slow', async ({ page }) => {
+  await openSession(page, { ...LINE, radio: { kind: 'unit-disk' } })
+  await page.keyboard.press('h')
+  await expect(list(page)).toContainText('the shared channel decides when a message arrives')
+})
+
+test('the list covers nothing, alone and in the Code view @slow', async ({ page }) => {
+  await page.goto('/')
+  await live(page)
+  await newRun(page, () => button(page, 'See PSVR').click())
+  await button(page, 'Act on the network').click()
+  await button(page, 'Deliver, hold or drop a message…').click()
+  await list(page).getByLabel('Which messages').selectOption('only PUB')
+  await button(page, 'Next message').click()
+  await expect(rows(page).first()).toContainText('PUB')
+  await expectUncovered(page, 'messages in flight')
+  await button(page, 'Code').click()
+  await expect(page.getByRole('region', { name: 'Code' }).getByRole('listitem').first()).toContainText('PUB')
+  await expectUncovered(page, 'messages in flight in the Code view')
+})
+
+test('a student reorders two messages, and the checker finds the same schedule @slow', async ({ page }) => {
+  await page.goto('/#lesson.out-of-order.3')
+  const challenge = page.getByTestId('challenge')
+  await expect(rows(page)).toHaveCount(2)
+  await expectUncovered(page, 'the lesson on reordering')
+  await button(page, 'Hold UNSUB from B to A').click()
+  await challenge.getByRole('button', { name: 'Run it' }).click()
+  await expect(challenge).toHaveAttribute('data-state', 'solved')
+  await button(page, 'Let the checker search').click()
+  await expect(challenge).toContainText('the SUB from B to A arrives first')
+  await newRun(page, () => button(page, 'Open the checker’s run').click())
+  await expect(page.getByTestId('failing-node')).toBeVisible()
+})

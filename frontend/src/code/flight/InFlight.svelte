@@ -1,0 +1,279 @@
+<!-- The messages in flight in a paused run. The owner can deliver, hold back or drop each of them. -->
+<script lang="ts">
+  import { tick } from 'svelte'
+  import { run } from '../../run/run.svelte'
+  import { session } from '../../run/session.svelte'
+  import { comparison } from '../../state/comparison.svelte'
+  import { ui } from '../../state/openPanels.svelte'
+  import Icon from '../../ui/Icon.svelte'
+  import { count, plural } from '../../util/format'
+  import type { MessageInFlight } from '../../wire/messages.gen'
+  import { flightList } from './list.svelte'
+  import Marker from './Marker.svelte'
+  import Row from './Row.svelte'
+  import { keyOf, namesOf, type Action, type Filter } from './rows'
+
+  const HOLDS_S = [0.1, 1, 10, 60]
+  const PAGE = 50
+
+  flightList.follow()
+
+  const { kinds, filter, note, selected } = $derived(flightList)
+  const shown = $derived(comparison.inspected)
+  const list = $derived(typeof flightList.list === 'object' ? flightList.list : null)
+  const rows = $derived(list?.messages ?? [])
+  const playing = $derived(run.state?.playing ?? false)
+  const controls = $derived(session.owner && run.live)
+  const mayAct = $derived(controls && shown === run)
+
+  const countOf = (one: Filter): number =>
+    one === 'held'
+      ? (list?.held ?? 0)
+      : namesOf(one, kinds).reduce((sum, name) => sum + (list?.counts[name] ?? 0), 0)
+  const filters = $derived.by(() => {
+    const all: [Filter, string][] = [
+      ['traffic', 'Publications and subscriptions'],
+      ['all', 'All messages'],
+      ['held', 'Held messages'],
+      ...namesOf('all', kinds).map((name): [Filter, string] => [`only ${name}`, name]),
+    ]
+    return all.filter(([one]) => namesOf(one, kinds).length)
+  })
+  const hidden = $derived(countOf('all') - (list?.matching ?? 0))
+
+  const remark = $derived.by(() => {
+    if (!rows.length) return ''
+    if (!session.owner) return 'Only the person who started this run can deliver, hold or drop a message.'
+    if (shown !== run) return `To act on a message, choose the run of ${comparison.titleOf(run)}.`
+    if (rows.some(({ due }) => due <= (list?.t ?? 0)))
+      return 'A message that arrives now can no longer be changed. It arrives before your next action.'
+    if (run.looksBack) return 'An action continues the run from this moment. The rest is kept as a branch.'
+    return comparison.compares
+      ? 'The compared runs get the same command, for their own message of that name on that link.'
+      : ''
+  })
+
+  let pointed = $state('')
+  const pointedRow = $derived(rows.find((row) => keyOf(row) === pointed))
+  let body = $state.raw<HTMLElement>()
+
+  async function act(row: MessageInFlight, action: Action): Promise<void> {
+    // The row is about to disappear, and the focus must not go with it.
+    if (action !== 'delay-message') body?.focus({ preventScroll: true })
+    await flightList.act(row, action)
+  }
+
+  async function turnTo(offset: number): Promise<void> {
+    flightList.offset = offset
+    await tick()
+    body?.scrollTo(0, 0)
+  }
+</script>
+
+<section class="flight" aria-label="Messages in flight">
+  <div class="bar">
+    <h2 class="heading">In flight</h2>
+    <label class="quiet filter">
+      <span class="aloud">Which messages</span>
+      <select value={filter} onchange={(e) => (flightList.chosen = e.currentTarget.value as Filter)}>
+        {#each filters as [one, title] (one)}
+          <option value={one}>{title}{list ? ` (${count(countOf(one))})` : ''}</option>
+        {/each}
+      </select>
+      <Icon name="chevron" small />
+    </label>
+    <button
+      class="icon"
+      aria-label="Close the messages in flight"
+      title="Close the messages in flight (H)"
+      onclick={() => (ui.flight = false)}
+    >
+      <Icon name="close" small />
+    </button>
+  </div>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+  <div
+    class="body scroll"
+    bind:this={body}
+    tabindex="0"
+    role="group"
+    aria-label="Messages in order of arrival"
+    aria-busy={!playing && !flightList.isCurrent}
+  >
+    {#if selected !== null}
+      <label class="check only">
+        <input type="checkbox" bind:checked={flightList.onlySelected} />Only from and to {run.name(selected)}
+      </label>
+    {/if}
+    {#if playing}
+      <p class="empty">The messages are listed while the run is paused.</p>
+    {:else if typeof flightList.list === 'string'}
+      <p class="empty" role="alert">The messages cannot be listed: {flightList.list}.</p>
+    {:else if list?.shared_medium}
+      <p class="empty">
+        On this radio, the shared channel decides when a message arrives, so you cannot deliver, hold or drop
+        it. The ideal radio allows that.
+        {#if mayAct}<button class="link" onclick={() => (ui.setup = 'radio')}>Choose a radio</button>{/if}
+      </p>
+    {:else if list}
+      <ul>
+        {#each rows as row (keyOf(row))}
+          <Row
+            {row}
+            now={list.t}
+            {mayAct}
+            isPointed={row === pointedRow}
+            onpoint={(on) => (on || row === pointedRow) && (pointed = on ? keyOf(row) : '')}
+            onact={(action) => void act(row, action)}
+          />
+        {/each}
+      </ul>
+      {#if !rows.length}
+        <p class="empty">
+          No {hidden ? 'such ' : ''}message is in flight.
+          {#if controls}Press <b>Next message</b> to pause when a node sends a message{run.offers('publish')
+              ? ', or select a node and publish'
+              : ''}.{/if}
+        </p>
+      {/if}
+      {#if list.matching > PAGE}
+        {const { offset, matching } = $derived(list)}
+        <p class="pages">
+          <button class="ghost" disabled={!offset} onclick={() => turnTo(Math.max(0, offset - PAGE))}>
+            Earlier
+          </button>
+          {count(offset + 1)} to {count(offset + rows.length)} of {count(matching)}
+          <button class="ghost" disabled={offset + PAGE >= matching} onclick={() => turnTo(offset + PAGE)}>
+            Later
+          </button>
+        </p>
+      {/if}
+      {#if hidden > 0}
+        <p class="empty">
+          <button class="link" onclick={() => (flightList.chosen = 'all')}>
+            Show {plural(hidden, 'other message')}
+          </button>
+        </p>
+      {/if}
+    {/if}
+  </div>
+  <p class={['status', note?.isError && 'error']} role="status">{note?.text || remark}</p>
+  {#if controls}
+    <div class="foot">
+      <button
+        class="icon"
+        aria-label={playing ? 'Pause the run' : 'Resume the run'}
+        title="{playing ? 'Pause' : 'Resume'} the run (Space)"
+        disabled={run.state?.ended}
+        onclick={() => session.toggle()}
+      >
+        <Icon name={playing ? 'pause' : 'play'} />
+      </button>
+      <button
+        class="outline"
+        title="Pause right after the next message of the chosen kind is sent"
+        disabled={run.state?.ended || list?.shared_medium}
+        aria-busy={flightList.busy}
+        onclick={() => void flightList.next()}
+      >
+        Next message
+      </button>
+      <button
+        class="icon"
+        aria-label="Undo the latest action"
+        title="Undo the latest action (U)"
+        disabled={!run.state?.undoable}
+        onclick={() => void flightList.undo()}
+      >
+        <Icon name="undo" />
+      </button>
+      <label class="quiet hold">
+        <span class="aloud">How long Hold delays a message</span>
+        <select bind:value={flightList.holdS}>
+          {#each HOLDS_S as seconds (seconds)}<option value={seconds}>Hold for {seconds} s</option>{/each}
+        </select>
+        <Icon name="chevron" small />
+      </label>
+    </div>
+  {/if}
+</section>
+{#if pointedRow}<Marker row={pointedRow} {shown} />{/if}
+
+<style>
+  .flight {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    container-type: inline-size;
+  }
+  .bar,
+  .foot {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    padding: 2px 4px;
+  }
+  .bar {
+    padding-left: 12px;
+    border-bottom: 1px solid var(--line);
+  }
+  h2 {
+    flex: none;
+  }
+  .quiet {
+    min-width: 0;
+    height: 34px;
+    color: var(--ink-2);
+  }
+  select {
+    field-sizing: content;
+  }
+  .bar > .icon,
+  .hold {
+    margin-left: auto;
+  }
+  .body {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    outline-offset: -2px;
+  }
+  .only {
+    align-items: center;
+    padding: 6px 12px;
+    border-bottom: 1px solid var(--line);
+  }
+  .empty {
+    padding: 8px 12px;
+    color: var(--ink-2);
+  }
+  .pages {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    color: var(--ink-2);
+  }
+  .status {
+    flex: none;
+    padding: 4px 12px;
+    font-size: var(--t0);
+    color: var(--ink-2);
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
+  .status:empty {
+    padding: 0;
+  }
+  .error {
+    color: var(--wrong-ink);
+  }
+  .foot .icon:disabled {
+    color: var(--line-2);
+  }
+  .foot .outline {
+    height: 2.4em;
+  }
+</style>

@@ -1,0 +1,94 @@
+<!-- Marks a message on the map: its hop, and the point that it has reached. -->
+<script lang="ts">
+  import { linkBetween } from '../../canvas/failures'
+  import { TopologyView } from '../../canvas/map'
+  import type { Point } from '../../canvas/types'
+  import type { Run } from '../../run/run.svelte'
+  import { onTick } from '../../state/animationLoop'
+  import { pictures } from '../../state/hook'
+  import type { MessageInFlight } from '../../wire/messages.gen'
+  import { progressOf } from './rows'
+
+  let { row, shown }: { row: MessageInFlight; shown: Run } = $props()
+
+  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches
+  const [from, to] = $derived([shown.indexOf(row.sender), shown.indexOf(row.receiver)] as const)
+  const kind = $derived(shown.kinds.findIndex(({ name }) => name === row.message.name))
+
+  /** `at`: the message. `isDrawn`: the map has a symbol there. */
+  let place = $state.raw<{ box: DOMRect; a: Point; b: Point; at: Point; isDrawn: boolean } | null>(null)
+
+  function locate(now: number): typeof place {
+    for (const [view, of] of pictures) {
+      if (of !== shown || !(view instanceof TopologyView) || from < 0 || to < 0) continue
+      const [box, a, b] = [view.element.getBoundingClientRect(), view.screenOf(from), view.screenOf(to)]
+      if (!box.width || Number.isNaN(a.x + b.x)) continue
+      const progress = progressOf(shown.model.flights, { from, to, kind, due: row.due }, now)
+      const u = isStill ? 0.5 : (progress ?? 0.5)
+      const at = { x: a.x + (b.x - a.x) * u, y: a.y + (b.y - a.y) * u }
+      return { box, a, b, at, isDrawn: progress !== null && !view.kinds[kind]?.hidden }
+    }
+    return null
+  }
+
+  $effect(() => onTick((now) => (place = locate(now))))
+
+  // The ring and the other structures highlight the link.
+  $effect(() => {
+    const [track, link] = [shown, linkBetween(shown.world, from, to)]
+    const own = link < 0 ? { node: to } : { link }
+    track.hovered = own
+    return () => queueMicrotask(() => track.hovered === own && (track.hovered = null))
+  })
+</script>
+
+{#if place}
+  {const { box, a, b, at, isDrawn } = $derived(place)}
+  {const angle = $derived((Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI)}
+  <svg
+    style:left="{box.left}px"
+    style:top="{box.top}px"
+    width={box.width}
+    height={box.height}
+    aria-hidden="true"
+    data-testid="flight-marker"
+  >
+    <g transform="translate({at.x} {at.y})">
+      <circle class="halo" r="17" />
+      <circle class="ring" r="17" />
+      <path d="M20 -8 32 0 20 8z" transform="rotate({angle})" />
+      {#if !isDrawn}<circle class="dot" r="4.5" />{/if}
+      <text y={at.y < 50 || (angle < -45 && angle > -135) ? 38 : -26}>{row.message.name}</text>
+    </g>
+  </svg>
+{/if}
+
+<style>
+  svg {
+    position: fixed;
+    z-index: 3;
+    pointer-events: none;
+    fill: var(--focus);
+  }
+  .halo,
+  .ring {
+    fill: none;
+    stroke: var(--focus);
+    stroke-width: 3;
+  }
+  .halo {
+    stroke: var(--paper);
+    stroke-width: 7;
+  }
+  path,
+  text {
+    stroke: var(--paper);
+    stroke-width: 4;
+    stroke-linejoin: round;
+    paint-order: stroke;
+  }
+  text {
+    font: 700 var(--t1) var(--mono);
+    text-anchor: middle;
+  }
+</style>

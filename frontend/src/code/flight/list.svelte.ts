@@ -1,0 +1,119 @@
+/** The messages in flight in the inspected track, and the commands on them. */
+import { untrack } from 'svelte'
+import { sentenceOf } from '../../run/commands'
+import { run } from '../../run/run.svelte'
+import { session } from '../../run/session.svelte'
+import { comparison } from '../../state/comparison.svelte'
+import { capitalise } from '../../util/format'
+import { asProblem, json, part, patiently } from '../../wire/api'
+import type { InFlight, MessageInFlight } from '../../wire/messages.gen'
+import { momentOf } from '../moment'
+import { commandFor, namesOf, queryOf, type Action, type Filter } from './rows'
+
+interface Answer {
+  /** The moment and the query that it belongs to. */
+  asked: string
+  session: string
+  /** A string says why there is no list. */
+  list: InFlight | string
+}
+
+class FlightList {
+  chosen = $state<Filter>('traffic')
+  /** Only the messages from and to the selected node are listed. */
+  onlySelected = $state(false)
+  holdS = $state(1)
+  busy = $state(false)
+  private answer = $state.raw<Answer | null>(null)
+  private asking = $state(false)
+  private said = $state.raw({ text: '', isError: false, at: '' })
+
+  readonly kinds = $derived(comparison.inspected.protocol?.messages ?? [])
+  /** Another protocol may lack the messages that were chosen. */
+  readonly filter = $derived<Filter>(namesOf(this.chosen, this.kinds).length ? this.chosen : 'all')
+  readonly selected = $derived(run.world.ids[comparison.inspected.node] ?? null)
+  private readonly node = $derived(this.onlySelected ? this.selected : null)
+  private readonly instant = $derived(`${comparison.inspected.session} ${run.state?.t}`)
+  private readonly subject = $derived(`${this.instant} ${this.filter} ${this.node}`)
+  /** Another instant or filter begins at the first page again. */
+  offset = $derived.by((): number => {
+    void this.subject
+    return 0
+  })
+
+  private readonly query = $derived(queryOf(this.filter, this.kinds, this.node, this.offset))
+  private readonly asked = $derived.by(() => {
+    const moments = [momentOf(run), momentOf(comparison.inspected)]
+    return moments.includes('') ? '' : [...moments, this.query].join()
+  })
+  /**
+   * The previous list stays until the next arrives, so that it keeps its focus and its scroll position. A click on an
+   * outdated row is safe, because the server finds the message by its `seq`.
+   */
+  readonly list = $derived(
+    this.asked && this.answer?.session === comparison.inspected.session ? this.answer.list : null,
+  )
+  readonly isCurrent = $derived(this.answer?.asked === this.asked)
+  /** The outcome of the latest action, until time moves on. */
+  readonly note = $derived(this.said.at === this.instant ? this.said : null)
+
+  /** Keeps the list up to date for as long as the calling component lives. */
+  follow(): void {
+    $effect(() => {
+      const { asked } = this
+      if (!asked && run.state?.playing) this.answer = null
+      if (asked && asked !== this.answer?.asked && !this.asking) untrack(() => void this.ask(asked))
+    })
+  }
+
+  async act(row: MessageInFlight, action: Action): Promise<void> {
+    const event = commandFor(row, action, this.holdS)
+    const outcome = await session.command(event, row.seq)
+    const { subject, past } = sentenceOf(event, (id) => run.name(id))
+    if (outcome.ok) this.say(`${subject} ${past}.`)
+    else this.say(`${capitalise(outcome.problem.message)}.`, true)
+  }
+
+  async undo(): Promise<void> {
+    const outcome = await session.go('undo')
+    this.say(outcome.ok ? '' : `${capitalise(outcome.problem.message)}.`, !outcome.ok)
+  }
+
+  /** Pauses right after the next message that the filter lets through is sent. */
+  async next(): Promise<void> {
+    if (this.busy) return
+    this.busy = true
+    try {
+      if (session.otherCode && !(await session.otherCode.load())) return
+      if (this.chosen === 'held') this.chosen = 'all'
+      const outcome = await session.find({
+        sends: namesOf(this.filter, this.kinds),
+        node: this.node,
+        run: comparison.runs.indexOf(comparison.inspected),
+      })
+      if (outcome.ok) return this.say('')
+      const problem = outcome.problem.message.replace('no event matches', 'no such message is sent')
+      this.say(`${capitalise(problem)}.`, true)
+    } finally {
+      this.busy = false
+    }
+  }
+
+  private say(text: string, isError = false): void {
+    this.said = { text, isError, at: this.instant }
+  }
+
+  private async ask(asked: string): Promise<void> {
+    const { session: id } = comparison.inspected
+    const path = `/api/sessions/${part(id)}/in-flight?${this.query}`
+    this.asking = true
+    const list = await patiently(
+      () => json<InFlight>(path),
+      () => this.asked === asked,
+    ).catch((error: unknown) => asProblem(error).message)
+    this.answer = { asked, session: id, list }
+    this.asking = false
+  }
+}
+
+export const flightList = new FlightList()

@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest'
+import { createFlights, pushFlight, reschedule } from '../../run/model'
+import type { MessageInFlight } from '../../wire/messages.gen'
+import { arrivalText, commandFor, keyOf, namesOf, progressOf, queryOf } from './rows'
+
+const KINDS = [
+  { name: 'HELLO', shape: 'structure' },
+  { name: 'SUB', shape: 'subscription' },
+  { name: 'PUB', shape: 'publication' },
+  { name: 'PUBLISH', shape: 'local' },
+]
+const ROW: MessageInFlight = {
+  seq: 7,
+  sender: 'a',
+  receiver: 'b',
+  message: { name: 'SUB', fields: [] },
+  due: 10.5,
+  held: false,
+  nth: 2,
+}
+
+describe('the list of messages in flight', () => {
+  it.each([
+    ['traffic', ['SUB', 'PUB'], 'message=SUB&message=PUB'],
+    ['all', ['HELLO', 'SUB', 'PUB'], ''],
+    ['held', ['HELLO', 'SUB', 'PUB'], 'held=true'],
+    ['only HELLO', ['HELLO'], 'message=HELLO'],
+  ] as const)('asks for the messages of the filter %s', (filter, names, query) => {
+    expect(namesOf(filter, KINDS)).toEqual(names)
+    expect(queryOf(filter, KINDS, null, 0)).toBe(query)
+  })
+
+  it('encodes the node and the page', () => {
+    expect(queryOf('all', KINDS, 'a&b', 50)).toBe('node=a%26b&offset=50')
+  })
+
+  it('tells the copies of a broadcast apart', () => {
+    expect(keyOf(ROW)).not.toBe(keyOf({ ...ROW, receiver: 'c' }))
+  })
+
+  it('gives a duration only to a delay', () => {
+    const copy = { from: 'a', to: 'b', message: 'SUB', nth: 2 }
+    expect(commandFor(ROW, 'delay-message', 10)).toEqual({ do: 'delay-message', ...copy, by_s: 10 })
+    expect(commandFor(ROW, 'drop-message', 10)).toEqual({ do: 'drop-message', ...copy })
+  })
+
+  it.each([
+    [10, 'arrives now'],
+    [10.0001, 'in 0.1 ms'],
+    [10.012, 'in 12 ms'],
+    [10.1, 'in 0.1 s'],
+    [71.25, 'in 61.25 s'],
+  ])('says when a message that is due at %d s arrives', (due, text) => {
+    expect(arrivalText(due, 10)).toBe(text)
+  })
+
+  it('finds each of two messages on one link where the map draws it, also after a delay', () => {
+    const flights = createFlights(8)
+    pushFlight(flights, 10, 1, 0, 1, -1, -1, -1, 1)
+    pushFlight(flights, 10.25, 1, 0, 1, -1, -1, -1, 1)
+    const hop = { from: 0, to: 1, kind: 1 }
+    expect([11, 11.25].map((due) => progressOf(flights, { ...hop, due }, 10.5))).toEqual([0.5, 0.25])
+    reschedule(flights, { ...hop, publication: -1 }, 11, 14)
+    expect([11, 14].map((due) => progressOf(flights, { ...hop, due }, 10.5))).toEqual([null, 0.125])
+    expect(progressOf(flights, { ...hop, kind: 0, due: 14 }, 10.5)).toBeNull()
+  })
+})

@@ -1,0 +1,62 @@
+/** The list of messages in flight: what to ask the server for, and what a row says and does. */
+import { flightSlot, type Flights } from '../../run/model'
+import type { ScenarioEvent } from '../../run/scenario'
+import type { MessageInFlight } from '../../wire/messages.gen'
+
+/** `traffic`: publications and subscriptions, which the map also draws. */
+export type Filter = 'traffic' | 'all' | 'held' | `only ${string}`
+export type Action = 'deliver-message' | 'delay-message' | 'drop-message'
+type Kind = { name: string; shape: string }
+
+/** The names of the messages between nodes that a filter lets through. */
+export function namesOf(filter: Filter, kinds: readonly Kind[]): string[] {
+  const wanted = kinds.filter(({ name, shape }) => {
+    if (shape === 'local') return false
+    if (filter === 'traffic') return shape !== 'structure'
+    return filter === 'all' || filter === 'held' || filter === `only ${name}`
+  })
+  return [...new Set(wanted.map(({ name }) => name))]
+}
+
+export function queryOf(filter: Filter, kinds: readonly Kind[], node: string | null, offset: number): string {
+  const names = filter === 'all' || filter === 'held' ? [] : namesOf(filter, kinds)
+  const query = new URLSearchParams(names.map((name) => ['message', name]))
+  if (filter === 'held') query.set('held', 'true')
+  if (node !== null) query.set('node', node)
+  if (offset) query.set('offset', String(offset))
+  return query.toString()
+}
+
+/** The copies of a broadcast share their `seq`. */
+export const keyOf = ({ seq, receiver }: MessageInFlight): string => `${seq} ${receiver}`
+
+export function commandFor(row: MessageInFlight, action: Action, holdS: number): ScenarioEvent {
+  const { sender: from, receiver: to, message, nth } = row
+  const delay = action === 'delay-message' ? { by_s: holdS } : {}
+  return { do: action, from, to, message: message.name, nth: nth ?? 1, ...delay }
+}
+
+/** "in 12 ms", "in 0.4 s" */
+export function arrivalText(due: number, now: number): string {
+  const left = due - now
+  if (left <= 0) return 'arrives now'
+  if (left < 0.0995) return `in ${Number((left * 1000).toPrecision(2))} ms`
+  return `in ${Number(left.toFixed(2))} s`
+}
+
+/** How far along its hop the map draws a message, from 0 to 1; null: the map has not been sent this message. */
+export function progressOf(
+  flights: Flights,
+  hop: { from: number; to: number; kind: number; due: number },
+  now: number,
+): number | null {
+  for (let i = flights.size - 1; i >= 0; i--) {
+    const k = flightSlot(flights, i)
+    if (flights.from[k] !== hop.from || flights.to[k] !== hop.to || flights.kind[k] !== hop.kind) continue
+    const [start, duration] = [flights.start[k]!, flights.flight[k]!]
+    // Durations have 32 bits.
+    if (Math.abs(start + duration - hop.due) > 1e-9 + 1e-6 * duration) continue
+    return duration > 0 ? Math.min(1, Math.max(0, (now - start) / duration)) : 1
+  }
+  return null
+}

@@ -1,0 +1,77 @@
+"""The lesson in which a student reorders two messages, and the checker finds the same schedule."""
+
+import pytest
+
+from backend import lessons
+from backend.demos import counterexamples
+from engine.core.promises import Assumption
+from engine.core.trace import RECV, SEND
+from engine.registry import BUILT_IN
+from engine.run.delivery_states import missed
+from engine.run.in_flight import flights
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+NAME = "out-of-order"
+
+
+def schedule(document):
+    """The links, each send and receipt of a subscription from the unsubscription on, and who misses the publication."""
+    run = Run(load_scenario(document), trace="all")
+    run.advance(60)
+    ids, kinds = run.network.ids, run.protocol.messages
+    steps = []
+    for record in run.drain():
+        if record[0] == SEND and kinds[record[6]].shape == "subscription":
+            steps.append((ids[record[4]], "sends", kinds[record[6]].name))
+        elif record[0] == RECV and kinds[record[5]].shape == "subscription":
+            steps.append((ids[record[3]], "gets", kinds[record[5]].name))
+    (publication,) = run.publications
+    steps = steps[steps.index(("B", "sends", "UNSUB")) :]
+    return run.protocol.name, ids, run.network.links, steps, [ids[v] for v in missed(run, publication)]
+
+
+def attempt(event):
+    player = lessons.played(NAME)
+    run = Run(load_scenario(player.lesson.scenarios[-1]))
+    run.advance(player.steps[-1].start)
+    run.command(event)
+    return run.scenario, player.judge(run.scenario, run.now + 80)
+
+
+def test_the_checker_finds_the_schedule_of_the_solution():
+    solution, found = lessons.played(NAME).challenge.solution, lessons.counterexample(NAME).scenario
+    steps = [("B", "sends", "UNSUB"), ("B", "sends", "SUB"), ("A", "gets", "SUB"), ("A", "gets", "UNSUB")]
+    assert schedule(found) == schedule(solution) == ("sf", ["A", "B"], [(0, 1)], steps, ["B"])
+
+    def commands(document):
+        events = sorted(document["events"], key=lambda event: event["t"])
+        return [[event.get(key) for key in ("do", "node", "from", "to", "message")] for event in events]
+
+    # As the lesson says, the checker leaves out the first subscription and calls the channel x.
+    assert commands(found) == commands(solution)[1:]
+    assert {event["channel"] for event in found["events"] if "channel" in event} == {"x"}
+    assert found == counterexamples.stored(BUILT_IN["sf"], Assumption.FIFO).document()
+
+
+def test_exactly_the_actions_that_give_the_checkers_schedule_solve_the_challenge():
+    player, found = lessons.played(NAME), schedule(lessons.counterexample(NAME).scenario)
+    run = Run(load_scenario(player.lesson.scenarios[-1]))
+    run.advance(player.steps[-1].start)
+    actions = [{"do": "deliver-message"}, {"do": "drop-message"}]
+    actions += [{"do": "delay-message", "by_s": by_s} for by_s in (0.1, 1, 10, 60)]
+    solved = []
+    for flight in flights(run):
+        hop = {"from": run.network.ids[flight.copy.sender], "to": run.network.ids[flight.copy.receiver]}
+        for action in actions:
+            scenario, result = attempt({**action, **hop, "message": flight.name, "nth": flight.nth})
+            assert result.state in ("solved", "refused")
+            if result.state == "solved":
+                assert schedule(scenario.model_dump(mode="json", by_alias=True, exclude_none=True)) == found
+                solved.append((flight.name, *action.values()))
+    assert solved == [("UNSUB", "delay-message", 1), ("SUB", "deliver-message")]
+
+
+@pytest.mark.parametrize(("name", "status"), [(NAME, 200), ("publish-subscribe", 404), ("nothing", 404)])
+def test_only_a_challenge_that_reorders_has_a_counterexample(server, name, status):
+    assert server.http.get(f"/api/lessons/{name}/counterexample").status_code == status
