@@ -34,7 +34,7 @@ WITHOUT_WEAK_LINKS = Remedy("", "with the unit-disk radio", {"radio": {"kind": "
 
 def check_measured(radio: Radio, network: Network) -> None:
     """Raises ScenarioError where the engine would start, but the radio would only pretend to lose what was measured."""
-    if radio.needs_quality and network.quality is None:
+    if radio.needs_quality and network.quality is None and not network.has_lossy_trace:
         raise ScenarioError("radio.kind", radio.kind, "another radio, or a map with qualities", NOT_MEASURED)
 
 

@@ -38,6 +38,9 @@ class NodeRegistry:
         self.router: dict[str, str] = {}  # of clients that changed it
         self.failed: set[str] = set()
         self.cut: set[tuple[str, str]] = set()  # failed links, directed
+        self.silent = {  # directions in which nothing arrives, according to the trace
+            (network.ids[v], network.ids[w]) for (v, w), ratio in network.first_ratios().items() if not ratio
+        }
         self.cables: set[tuple[str, str]] = set()  # links that were added, see `pair`
         self.removed: set[tuple[str, str]] = set()
         self.removed_nodes: set[str] = set()

@@ -7,6 +7,7 @@ from pydantic import Field
 from engine.commands.add_link import AddLink, RemoveLink
 from engine.commands.add_node import AddNode
 from engine.commands.attach import Attach
+from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.commands.corrupt import Corrupt
 from engine.commands.corrupt_messages import CorruptMessages
@@ -61,4 +62,4 @@ AnyCommand: TypeAlias = Annotated[
 ]
 """An event of a scenario document."""
 
-COMMANDS: tuple[type[Command], ...] = (*get_args(get_args(AnyCommand)[0]), LossBurstOver)
+COMMANDS: tuple[type[Command], ...] = (*get_args(get_args(AnyCommand)[0]), LossBurstOver, ChangeLinks)

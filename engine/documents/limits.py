@@ -21,6 +21,12 @@ MAX_ID = 64
 MAX_DOCUMENT = 5_000_000
 """Bytes of a scenario document or a network file."""
 
+MAX_TRACE = 40_000_000
+"""Bytes of a K7 trace, of which only one channel enters a document."""
+
+MAX_LINK_CHANGES = 200_000
+"""Changes in the trace of a network. So many fit into a document."""
+
 MAX_DEPTH = 32
 """Nesting of a JSON document; the deepest legal scenario needs about six."""
 
@@ -28,6 +34,7 @@ MAX_STATE = 1_000_000_000
 """Bytes of the state of all nodes of a run."""
 
 MAX_TIME_S = 1e6
+MAX_TRACE_S = 1e9
 MAX_COORDINATE = 1e7
 
 NODE_BYTES, LINK_BYTES = 1_500, 500

@@ -12,6 +12,7 @@ from engine.documents.field_types import Coordinate, Fraction, Id, Link, Metres,
 from engine.documents.limits import MAX_LINKS, MAX_NODES
 from engine.documents.wording import one_of
 from engine.networks.geo_origin import GeoOrigin
+from engine.networks.link_trace import LinkTrace, trace_of
 from engine.networks.network import Network, Pairs, linked_within
 from engine.networks.partial_layout import lay_out_rest
 from engine.networks.source import Source
@@ -65,7 +66,7 @@ class Explicit(Source):
         max_length=MAX_LINKS,
         description="per link: transmit quality there and back, 0 where not reported",
     )
-    # These two are left out of every dump unless they are set, so that older versions can read other documents.
+    # These three are left out of every dump unless they are set, so that older versions can read other documents.
     unit: Unit | None = Field(
         default=None,
         exclude_if=lambda unit: unit is None,
@@ -75,6 +76,11 @@ class Explicit(Source):
         default=None,
         exclude_if=lambda origin: origin is None,
         description="where x = 0, y = 0 is on the Earth; movement files in degrees are projected around this point",
+    )
+    trace: LinkTrace | None = Field(
+        default=None,
+        exclude_if=lambda trace: trace is None,
+        description="how the links appear, disappear and change their loss over time",
     )
 
     @model_validator(mode="after")
@@ -98,6 +104,11 @@ class Explicit(Source):
             raise invalid(
                 f"{len(self.quality):,} qualities for {len(self.links):,} links",
                 "one pair of qualities per link",
+            )
+        if self.trace is not None and len(self.trace.ratios) != len(self.links):
+            raise invalid(
+                f"a trace of {len(self.trace.ratios):,} links for {len(self.links):,} links",
+                "one list in trace.ratios per link",
             )
         return self
 
@@ -149,7 +160,8 @@ class Explicit(Source):
         if not drawn:
             given = [position or (0.0, 0.0) for position in given]
         x, y = lay_out_rest(given, links)
-        network = Network(ids, names, x, y, links, quality)
+        changes = () if self.trace is None else self.trace.changes(self.links, ids)
+        network = Network(ids, names, x, y, links, quality, changes=changes)
         if self.unit is None:
             return network
         return replace(network, metric=True, z=z, unit_m=UNITS_M[self.unit], origin=self.origin)
@@ -196,4 +208,5 @@ def to_explicit(network: Network) -> Explicit:
         quality=None if metric else network.quality,
         unit=None if metric else unit_of(network),
         origin=network.origin,
+        trace=trace_of(network),
     )

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import chain
 from math import sqrt
-from typing import Self
+from typing import NamedTuple, Self
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
@@ -16,6 +16,16 @@ from engine.networks.geo_origin import GeoOrigin
 Pairs = tuple[tuple[int, int], ...]
 Position = tuple[float, float, float]
 """x, y and height, in metres where the network is."""
+
+
+class LinkChange(NamedTuple):
+    """From second t on, the link a < b delivers these shares of its frames. With a share of 0, nothing arrives."""
+
+    t: float
+    a: int
+    b: int
+    there: float
+    back: float
 
 
 @dataclass(frozen=True)
@@ -31,6 +41,7 @@ class Network:
     access_links: whether clients and their routers are linked by radio.
     columns: of the lattice, where routers are one and come row by row; else 0.
     origin: where x = 0, y = 0 is on the Earth, if that is known.
+    changes: what a trace says about the links, in the order of time. `links` has every link that exists at some time.
     """
 
     ids: tuple[str, ...]
@@ -47,6 +58,7 @@ class Network:
     columns: int = 0
     unit_m: float = 1.0
     origin: GeoOrigin | None = None
+    changes: tuple[LinkChange, ...] = ()
 
     @property
     def n(self) -> int:
@@ -76,6 +88,20 @@ class Network:
         except ScenarioError:  # some nodes within that range have no link
             return None
         return longest
+
+    def first_ratios(self) -> dict[tuple[int, int], float]:
+        """The delivery ratio from one node to another at the start, where a trace gives it."""
+        ratios = {}
+        for t, a, b, there, back in self.changes:
+            if t > 0:
+                break
+            ratios[a, b], ratios[b, a] = there, back
+        return ratios
+
+    @cached_property
+    def has_lossy_trace(self) -> bool:
+        """Whether a trace makes some link lose a part of its frames. The links of a contact trace lose all or none."""
+        return any(0 < change.there < 1 or 0 < change.back < 1 for change in self.changes)
 
     def clients(self) -> list[str]:
         """The nodes that are attached to a router."""

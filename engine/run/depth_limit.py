@@ -34,7 +34,12 @@ def links_vary(simulation: Simulation) -> bool:
     """Whether nodes may come to use other links than those of the first network, without any command."""
     radio = simulation.radio
     is_reliable = radio.constant_delay_s is not None and not radio.loss and not simulation.losses.measured
-    return not is_reliable or simulation.by_use or simulation.movement is not None
+    return (
+        not is_reliable
+        or simulation.by_use
+        or simulation.movement is not None
+        or bool(simulation.network.ratios)
+    )
 
 
 def next_limit(simulation: Simulation, limit: int) -> int:

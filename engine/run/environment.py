@@ -1,7 +1,7 @@
 """What surrounds the nodes of a run: links, losses, movement and applications. Commands change it."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from engine.commands.world import Burst, Pair, directions
@@ -83,7 +83,7 @@ class Environment(ABC):
         self.radio, self.topics, self.movement = model.radio, model.topics, model.movement
         self.nodes_meet = model.nodes_meet
         self.inputs = Inputs(model.spec)
-        self.losses = Losses(model.radio.loss, model.measured)
+        self.losses = Losses(model.radio.loss, model.measured, ratios=model.network.ratios)
         self.cut: set[Pair] = set()  # directed links that a command failed
         self.corrupted: set[int] = set()  # by a fault, and still wrong
         self.interventions = Interventions()
@@ -92,6 +92,8 @@ class Environment(ABC):
         self.sync_inputs(range(self.sim.n))
         if self.losses.measured:
             self.losses.apply(self.sim, self.network.links)
+        if self.network.ratios:
+            self._apply_ratios(self.network.ratios)
         if self.nodes_meet:
             self._hear()
 
@@ -245,9 +247,19 @@ class Environment(ABC):
         works: dict[Pair, bool] = {}
         for a, b in links:
             near = self.network.can_link(a, b)
-            works |= {way: near and way not in self.cut for way in ((a, b), (b, a))}
+            for way in ((a, b), (b, a)):
+                works[way] = near and way not in self.cut and not self.network.is_silent(*way)
         self.sim.set_links(works)
         self.world_changed()
+
+    def set_ratios(self, ratios: Mapping[Pair, float]) -> None:
+        """The trace gives these directions new delivery ratios. Failures and losses that commands have set remain."""
+        self.network.set_ratios(ratios)
+        self._apply_ratios(ratios)
+
+    def _apply_ratios(self, ways: Collection[Pair]) -> None:
+        self.sim.set_link_losses({way: self.losses.of(*way) for way in ways})
+        self.refresh_links(ways)
 
     # --- messages
 

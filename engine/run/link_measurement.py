@@ -2,11 +2,13 @@
 
 On such radios the layers are judged by the links in use, so nodes that use no link yet count as correct. A poor link is
 never used, which looks the same as a link that is not used yet. The measurement therefore counts as running for the time
-that a good link needs, from the start and from each command that may have brought new links.
+that a good link needs, from the start and from each command that may have brought new links. The changes of a trace
+do not count, like the steps of mobile nodes: they may never end.
 """
 
 from math import log
 
+from engine.commands.change_links import ChangeLinks
 from engine.core.declare import Role
 from engine.core.promises import Promise
 from engine.layers.neighbourhood import STEP, WHOLE
@@ -38,6 +40,8 @@ def is_measuring(run: RunState) -> bool:
     for command in reversed(run.disturbances()):
         if command.t <= since:
             break
+        if isinstance(command, ChangeLinks):
+            continue
         if command.t <= run.now and command.effect != "fault" and set(command.promises) - {Promise.QUIET}:
             return True
     return since < 0

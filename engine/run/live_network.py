@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Sequence
+from collections.abc import Container, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -53,6 +53,7 @@ class LiveNetwork:
         self.cables: set[tuple[int, int]] = set()  # links that hold at any distance
         self.removed: set[tuple[int, int]] = set()  # links that are no more
         self.removed_nodes: set[int] = set()
+        self.ratios: dict[tuple[int, int], float] = {}  # from one node to another, as the trace says now
         self.chosen: dict[str, Container[int]] = {}
         """By parameter that chooses nodes: those that are meant."""
         self._index = {name: v for v, name in enumerate(ids)}
@@ -68,9 +69,11 @@ class LiveNetwork:
         z = None if network.z is None else list(network.z)
         columns = (list(network.ids), list(network.names), list(network.x), list(network.y))
         home = None if network.home is None else list(network.home)
-        return cls(
+        made = cls(
             *columns, list(network.links), network.range_m, z, link_quality, home, columns=network.columns
         )
+        made.ratios = network.first_ratios()
+        return made
 
     def index(self, node_id: str) -> int:
         """The node of this id. Raises KeyError."""
@@ -137,6 +140,20 @@ class LiveNetwork:
     def is_removed(self, link: tuple[int, int]) -> bool:
         """Whether a link is no more, given as in `links`."""
         return link in self.removed or not self.removed_nodes.isdisjoint(link)
+
+    def is_silent(self, v: int, w: int) -> bool:
+        """Whether the trace says that nothing from v reaches w now."""
+        return self.ratios.get((v, w)) == 0
+
+    def is_absent(self, link: tuple[int, int]) -> bool:
+        """Whether a link was removed, or its trace says that nothing arrives in either direction now."""
+        a, b = link
+        return self.is_removed(link) or (self.is_silent(a, b) and self.is_silent(b, a))
+
+    def set_ratios(self, ratios: Mapping[tuple[int, int], float]) -> None:
+        """The trace gives these directions new delivery ratios."""
+        self.ratios.update(ratios)
+        self.epoch += 1
 
     def can_link(self, a: int, b: int) -> bool:
         """Whether the link between two nodes works if nobody cut it."""
@@ -213,6 +230,7 @@ class LiveNetwork:
             "cables": sorted(map(list, self.cables)),
             "removed": sorted(map(list, self.removed)),
             "removed_nodes": sorted(self.removed_nodes),
+            "ratios": [[v, w, ratio] for (v, w), ratio in self.ratios.items()],
             "home": list(self.home),
             "columns": self.columns,
             "routers": self.routers,
@@ -235,6 +253,7 @@ class LiveNetwork:
         made.cables = {(a, b) for a, b in saved["cables"]}
         made.removed = {(a, b) for a, b in saved["removed"]}
         made.removed_nodes = set(saved["removed_nodes"])
+        made.ratios = {(v, w): ratio for v, w, ratio in saved.get("ratios", ())}
         return made
 
 

@@ -1,4 +1,4 @@
-"""How much each link loses: by the radio, as measured, as commands set it, and in bursts."""
+"""How much each link loses: by the radio, as measured, as a trace says, as commands set it, and in bursts."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -15,19 +15,21 @@ class Losses:
     measured: Mapping[Pair, float]
     by_link: dict[Pair, float] = field(default_factory=dict)  # where a command set it
     bursts: dict[int, Burst] = field(default_factory=dict)  # by the event that began it
+    ratios: Mapping[Pair, float] = field(default_factory=dict)  # those of the live network, from its trace
 
     def of(self, v: int, w: int) -> float:
         """The share that is lost from v to w now: what was set there, else what was measured; at least that of bursts."""
         own = self.by_link.get((v, w))
         if own is None:
-            own = max(self.base, self.measured.get((v, w), 0.0))
+            ratio = self.ratios.get((v, w))
+            own = max(self.base, self.measured.get((v, w), 0.0) if ratio is None else _lost(ratio))
         return max([own, *(burst.loss for burst in self.bursts.values() if burst.covers(v, w))])
 
     def apply(self, sim: Engine, links: Sequence[Pair]) -> None:
         """Give the engine the loss of all its links."""
         bursts = self.bursts.values()
         sim.set_loss(max([self.base, *(b.loss for b in bursts if b.is_everywhere)]))
-        special = {*self.measured, *self.by_link}
+        special = {*self.measured, *self.ratios, *self.by_link}
         for burst in bursts:
             special |= burst.links
             if burst.nodes:
@@ -35,3 +37,8 @@ class Losses:
                 special |= {*touched, *((w, v) for v, w in touched)}
         if special:
             sim.set_link_losses({(v, w): self.of(v, w) for v, w in special})
+
+
+def _lost(ratio: float) -> float:
+    """A direction with a ratio of 0 is closed, like a failed link, so it needs no random loss."""
+    return 1.0 - ratio if ratio else 0.0

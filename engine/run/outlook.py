@@ -129,7 +129,7 @@ def _needed(run: RunState, commands: list[Command], *, by_parts: bool) -> Iterat
     if moving := run.schedule.registry.moving:
         only_clients = all(_is_client(run, node) for node in moving)
         yield from (Promise.CLIENT_MOVES,) if only_clients else MoveNode.covered_by
-    cut = run.schedule.registry.cut
+    cut = run.schedule.registry.cut | run.schedule.registry.silent
     if any((b, a) not in cut for a, b in cut):
         yield Promise.ONE_WAY
     yield Promise.QUIET
@@ -155,7 +155,7 @@ def _is_lossy(run: RunState) -> bool:
     """Whether messages get lost with no end in sight."""
     losses = run.simulation.losses
     shares = losses.base, *losses.by_link.values(), *losses.measured.values()
-    return run.scenario.radio.shares_medium or any(shares)
+    return run.scenario.radio.shares_medium or any(shares) or run.schedule.registry.network.has_lossy_trace
 
 
 def _partitions_and_merges(run: RunState, commands: list[Command]) -> Iterator[Promise]:
@@ -181,8 +181,9 @@ def _parts(registry: NodeRegistry) -> int:
     routers = (node for node in registry.ids() if node not in registry.failed and registry.home(node) == node)
     index = {node: v for v, node in enumerate(routers)}
     neighbours: list[list[int]] = [[] for _ in index]
+    closed = registry.cut | registry.silent
     for a, b in registry.links():
-        if a in index and b in index and registry.cut.isdisjoint({(a, b), (b, a)}):
+        if a in index and b in index and closed.isdisjoint({(a, b), (b, a)}):
             neighbours[index[a]].append(index[b])
             neighbours[index[b]].append(index[a])
     return len(components(len(index), neighbours))

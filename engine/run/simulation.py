@@ -227,17 +227,17 @@ class Simulation(DeprecatedSimulation):
     def link_bytes(self) -> bytes:
         """A byte a link, bits: 0 works onwards, 1 works back, 2 second accepts first, 3 first accepts second.
 
-        Bit 4: the link was removed; or nodes move, and its ends are out of each other's reach. Such a link works unless a
-        command failed it.
+        Bit 4: the link was removed, or is absent from its trace now; or nodes move, and its ends are out of each other's
+        reach. Such a link works unless a command failed it.
         Where slots change hands there are no bytes: nobody looks at so many links.
         """
         if self.movement is not None and self.movement.slots is not None:
             return b""
         found, network = self.link_states(), self.network
-        if self.nodes_meet or not (network.removed or network.removed_nodes):
+        if self.nodes_meet or not (network.removed or network.removed_nodes or network.ratios):
             return found
         return bytes(
-            byte | network.is_removed(link) << 4 for byte, link in zip(found, network.links, strict=True)
+            byte | network.is_absent(link) << 4 for byte, link in zip(found, network.links, strict=True)
         )
 
     @abstractmethod

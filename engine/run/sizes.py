@@ -82,9 +82,8 @@ class ScenarioDemand:
     def crossing_s(self) -> float:
         """No way is longer than twice the depth of a tree. Where links change, it may pass every node."""
         scenario, hops = self._scenario, self.nodes + self.joins
-        if not scenario.mobility.moves and all(
-            isinstance(e, Request | Corrupt | Note) for e in scenario.events
-        ):
+        is_static = not scenario.mobility.moves and not self._network.changes
+        if is_static and all(isinstance(e, Request | Corrupt | Note) for e in scenario.events):
             hops = min(hops, 2 * max(depths(self._network.adjacency, [])))
         return (hops + ECHO_HOPS) * scenario.radio.slow_hop_s
 

@@ -152,6 +152,12 @@ class RunState:
         network, known, quality = self.network, self._setup.reported_quality, self.network.link_quality
         if self.scenario.mobility.moves:
             return []
+        if self._setup.first_network.has_lossy_trace:
+            ratios = network.ratios
+            return [
+                (ratios[a, b], ratios[b, a]) if (a, b) in ratios else known.get((a, b), (0.0, 0.0))
+                for a, b in network.links
+            ]
         if quality is None:
             return [known.get(link, (0.0, 0.0)) for link in network.links] if known else []
         return [

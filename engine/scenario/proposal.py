@@ -6,6 +6,7 @@ from engine.mobility.static import Static
 from engine.mobility.trace import Trace
 from engine.networks.topology import Topology
 from engine.radios.ideal import IdealRadio
+from engine.radios.measured import Measured
 from engine.scenario.scenario import ProtocolChoice, Scenario
 from engine.scenario.workload import Workload
 
@@ -28,14 +29,16 @@ def proposed_workload(nodes: int) -> Workload:
 
 
 def proposed_scenario(topology: Topology, mobility: Trace | None = None) -> Scenario:
-    """A run of five minutes with PSVR 2 on an ideal radio."""
-    nodes = topology.build(1, drawn=False).n
+    """A run of five minutes with PSVR 2 on an ideal radio. If a trace gives the links losses, the radio retransmits."""
+    network = topology.build(1, drawn=False)
     return Scenario(
         version=1,
         topology=topology,
-        radio=IdealRadio(delay_s=0.12),
+        radio=Measured(kind="measured", delay_s=0.12)
+        if network.has_lossy_trace
+        else IdealRadio(delay_s=0.12),
         mobility=mobility or Static(),
         protocol=ProtocolChoice(name=PROTOCOL),
-        workload=proposed_workload(nodes),
+        workload=proposed_workload(network.n),
         duration_s=DURATION_S,
     )

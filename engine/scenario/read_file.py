@@ -62,6 +62,7 @@ def open_file(
     columns: Sequence[str] = (),
     sheet: str = "",
     header: int | None = None,
+    channel: int | None = None,
 ) -> OpenedFile:
     """What is in a file. `format`: a name from `all_formats`; `columns`: what each column of a table is, in order.
 
@@ -69,7 +70,14 @@ def open_file(
     if no format fits, or several do.
     """
     content = Content(
-        data, shown_name(filename), max_size, columns, is_chosen=bool(format), sheet=sheet, header=header
+        data,
+        shown_name(filename),
+        max_size,
+        columns,
+        is_chosen=bool(format),
+        sheet=sheet,
+        header=header,
+        channel=channel,
     )
     if len(content.sheets) > 1 and not sheet:
         return _best_sheet(content, format)
@@ -208,7 +216,7 @@ def _meaning(opened: OpenedFile) -> object:
     """What two readings must share: nodes and links, in any order, and movements."""
     topology = opened.network.topology
     nodes = {(node.id, node.x, node.y, node.z) for node in topology.nodes}
-    return nodes, set(map(frozenset, topology.links)), topology.range_m, opened.mobility
+    return nodes, set(map(frozenset, topology.links)), topology.range_m, topology.trace, opened.mobility
 
 
 def _size(opened: OpenedFile) -> str:

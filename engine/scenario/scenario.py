@@ -100,6 +100,8 @@ class Scenario(Part):
 
         Raises: ScenarioError
         """
+        if getattr(self.topology, "trace", None) is not None:
+            self._check_trace()
         topology = self.topology.for_moving_nodes() if self.mobility.moves else self.topology
         network = topology.build(self.seed, drawn=drawn)
         if self.mobility.moves or self.radio.needs_metres:
@@ -108,6 +110,15 @@ class Scenario(Part):
             network = replace(network, range_m=network.implied_range())
         network = self.radio.linked(network, self.seed)
         return network if self.clients is None else self.clients.attached(network, self.seed)
+
+    def _check_trace(self) -> None:
+        """Refuse whatever would replace the links of the trace by links that follow from positions."""
+        problem = "the links of this network follow its trace, not its positions"
+        if self.radio.needs_metres:
+            allowed = "a radio that uses the links of the network: measured, ideal or unit-disk"
+            raise ScenarioError("radio.kind", self.radio.kind, allowed, problem)
+        if self.mobility.moves and self.clients is None:  # where there are clients, only the clients move
+            raise ScenarioError("mobility.kind", self.mobility.kind, "static", problem)
 
     def in_order(self) -> list[tuple[int, AnyCommand]]:
         """(document index, event) in the order they play: by time, equal times as written."""

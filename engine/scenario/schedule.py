@@ -1,18 +1,20 @@
-"""All commands of a run in the order they play: those of the document, and those that its workload, storms and loss bursts
-stand for, which are written out when their time comes.
+"""All commands of a run in the order they play: those of the document, and those that its workload, storms, loss bursts
+and trace of links stand for, which are written out when their time comes.
 
-Order: by time; at equal times what was written out comes before the document's, each in its own order. A live command comes
-after everything that is due by then, and is replayed in the same place. All follows from the document and its network, so a
-resumed run computes it again.
+Order: by time; at equal times the trace comes first, then what else was written out, then the document's, each in its own
+order. A live command comes after everything that is due by then, and is replayed in the same place. All follows from the
+document and its network, so a resumed run computes it again.
 """
 
 from collections import deque
 from collections.abc import Sequence
+from dataclasses import replace
 from heapq import heappop, heappush
 from math import inf
 from typing import NamedTuple, TypeVar
 
 from engine.commands.add_node import AddNode
+from engine.commands.change_links import ChangeLinks, changes_of
 from engine.commands.command import Command
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.subscribe import Subscribe, Unsubscribe
@@ -26,7 +28,7 @@ AnyOf = TypeVar("AnyOf", bound=Command)
 
 
 class Written(NamedTuple):
-    """A command that was written out. `of`: the event of the document it belongs to; None: the workload."""
+    """A command that was written out. `of`: the event of the document it belongs to; None: the workload or the trace."""
 
     of: int | None
     event: Command
@@ -50,6 +52,8 @@ class Schedule:
         self._taken = {event.id for event in scenario.events if isinstance(event, AddNode)}
         self._waiting: list[tuple[float, int, Written]] = []
         self._planned = 0
+        self._changes = changes_of(network)
+        self._plan_change()
         if scenario.workload is not None:
             self._plan(None, workload.expand(scenario.workload, network, scenario.seed, scenario.duration_s))
 
@@ -86,6 +90,8 @@ class Schedule:
         if index < 0:
             self.written.append(heappop(self._waiting)[2])
             event.follow(self.registry)
+            if isinstance(event, ChangeLinks):
+                self._plan_change()
         else:
             self.take(index, event)
             self._next += 1
@@ -96,6 +102,11 @@ class Schedule:
         self._plan(index, event.expand(self.registry, self._seed, index, self._taken))
         event.follow(self.registry)
         self.played[index] = event
+
+    def _plan_change(self) -> None:
+        """Only the next change of the trace waits, so a long trace costs nothing before its time."""
+        if (change := next(self._changes, None)) is not None:
+            heappush(self._waiting, (change.t, -1, Written(None, change)))
 
     def _plan(self, of: int | None, events: Sequence[Command]) -> None:
         total = self._planned + len(events)
@@ -117,7 +128,8 @@ def check_events(scenario: Scenario, network: Network, kept_s: float = 0.0) -> i
     Raises: ScenarioError
     """
     until, ended, most = dict[tuple[str, str], float](), deque[tuple[float, tuple[str, str]]](), 0
-    schedule = Schedule(scenario, network)
+    # A link exists for commands even while its trace says that nothing arrives.
+    schedule = Schedule(scenario, replace(network, changes=()) if network.changes else network)
     for k, added in scenario.in_order():
         if isinstance(added, AddNode):
             schedule.registry.later.setdefault(added.id, (k, added.t))

@@ -41,6 +41,8 @@ def check_routes(scenario: Scenario) -> None:
             raise _unsupported(f"protocol.params.{key}", value, f"{defaults.get(key)}, the default")
     if radio.constant_delay_s is None or radio.needs_quality:
         raise _unsupported("radio", radio.kind, "an ideal radio of order fifo")
+    if getattr(scenario.topology, "trace", None) is not None:
+        raise _unsupported("topology.trace", "links that change", "a network without a trace")
     if radio.loss:
         raise _unsupported("radio.loss", radio.loss, "0")
     for k, event in enumerate(scenario.events):

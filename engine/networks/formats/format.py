@@ -13,7 +13,7 @@ from typing import Any, NamedTuple, Self
 from engine.core.errors import ScenarioError
 from engine.documents.code import refuse_python
 from engine.documents.json_reader import parse_json
-from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.limits import MAX_DOCUMENT, MAX_TRACE
 from engine.documents.text import decoded
 from engine.documents.wording import one_of
 from engine.networks.formats.draft import NetworkFile
@@ -29,12 +29,28 @@ PACKED = {
     b"\xfd7zXZ": "xz",
     b"\x28\xb5\x2f\xfd": "zstd",
 }
-COLUMNS = ("id", "name", "x", "y", "z", "latitude", "longitude", "source", "target", "time", "-")
+COLUMNS = (
+    "id",
+    "name",
+    "x",
+    "y",
+    "z",
+    "latitude",
+    "longitude",
+    "source",
+    "target",
+    "time",
+    "start",
+    "end",
+    "-",
+)
 """What a column of a table may be; "-" leaves it out."""
 
+_K7_START = 20_000  # bytes in which the two header lines of a K7 trace end
 _BEGIN_LIKE_JSON = (".g6", ".graph6")  # with 28 or 60 nodes
 # `[General]` begins a configuration, `[(1, 2)]` is Python, `[[0 1]` is NumPy.
 _JSON = re.compile(r"\s*(\{|\[(?![A-Z(]|\[ *[\d.]+ +\d))")
+_K7 = re.compile(r'\s*+\{[^\n]*\}\s*\n[ "]*+(?:\w++[ "]*+,[ "]*+)*?datetime\b', re.IGNORECASE)
 _COMMENT = re.compile(rb"<!--.*?-->", re.DOTALL)
 _ROOT = re.compile(rb"<(?:[A-Za-z_][\w.-]*:)?([A-Za-z_][\w.-]*)")
 
@@ -71,6 +87,22 @@ def _unpacked(data: bytes, name: str, max_size: int) -> bytes:
     return found
 
 
+def _is_k7(start: bytes) -> bool:
+    """Whether a line of JSON is followed by the header of a K7 trace, in any encoding."""
+    text = start[:_K7_START].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff").replace(b"\r", b"\n")
+    return _K7.match(text.decode("latin-1")) is not None
+
+
+def _start_of(data: bytes) -> bytes:
+    """The first bytes of a file, unpacked if it is gzip. Nothing if it is damaged."""
+    if not data.startswith(GZIP):
+        return data
+    try:
+        return zlib.decompressobj(wbits=31).decompress(data, _K7_START)
+    except zlib.error:
+        return b""
+
+
 def _checked(columns: Sequence[str]) -> tuple[str, ...]:
     names = tuple(column.strip().lower() for column in columns)
     for k, name in enumerate(names):
@@ -87,7 +119,8 @@ class Content:
     `extension`: of the name, in lower case, such as ".csv"; empty where there is none. `columns`: what the user says each
     column of a table is, from COLUMNS. `is_chosen`: the user named the format, so its reader need not doubt it.
     `sheets`: the text of each sheet of a workbook; the content is that of `sheet`, by default the first. `header`: the line
-    of a table's header according to the user, or 0 if the table has no header.
+    of a table's header according to the user, or 0 if the table has no header. `channel`: the radio channel that the user
+    chose from a K7 trace. Such a trace may be larger than `max_size`, because most of it is about other channels.
 
     Raises: ScenarioError for what is too big, damaged, or packed otherwise.
     """
@@ -102,7 +135,13 @@ class Content:
         is_chosen: bool = False,
         sheet: str = "",
         header: int | None = None,
+        channel: int | None = None,
     ) -> None:
+        self.is_k7, self.channel = _is_k7(_start_of(data)), channel
+        if self.is_k7:
+            max_size = max_size * MAX_TRACE // MAX_DOCUMENT
+        elif channel is not None:
+            raise ScenarioError("channel", channel, "no channel, or a K7 trace", f"{name} has no channels")
         if len(data) > max_size:
             raise ScenarioError(name, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")
         if data.startswith(GZIP):
@@ -170,7 +209,7 @@ class Content:
     @cached_property
     def json(self) -> Any:
         """The JSON data; None where it is none. Raises ScenarioError for broken JSON."""
-        if self.is_xml or self.extension in _BEGIN_LIKE_JSON or not _JSON.match(self.text):
+        if self.is_xml or self.is_k7 or self.extension in _BEGIN_LIKE_JSON or not _JSON.match(self.text):
             return None
         return parse_json(self.text, self.name, self.max_size, finite=False)
 

@@ -550,5 +550,19 @@ export const COMMANDS = {
       "burst"
     ],
     "menu": null
+  },
+  "change-links": {
+    "title": "Links change",
+    "subject": "the links",
+    "present": "change",
+    "past": "changed",
+    "many": "changes of links",
+    "symbol": "move",
+    "effect": "change",
+    "service": false,
+    "fields": [
+      "ratios"
+    ],
+    "menu": null
   }
 } as const;

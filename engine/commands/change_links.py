@@ -1,0 +1,50 @@
+"""Links appear, disappear or change their loss, as the trace of the network says."""
+
+from collections.abc import Iterator
+from itertools import groupby
+from operator import attrgetter
+from typing import Literal
+
+from engine.commands.command import Command, Wording
+from engine.commands.node_registry import NodeRegistry
+from engine.commands.world import World
+from engine.core.promises import Promise
+from engine.networks.network import Network
+
+
+class ChangeLinks(Command):
+    """All changes of one moment in `topology.trace`. No document has this command; a schedule writes it."""
+
+    title = "Links change"
+    wording = Wording("the links", "change", "changed", "changes of links")
+    symbol, effect = "move", "change"
+    covered_by = (Promise.LINK_FAILS, Promise.JOIN)
+
+    do: Literal["change-links"]
+    ratios: tuple[tuple[str, str, float, float], ...]
+    """The two ends of each link that changes, and its new delivery ratios, there and back."""
+
+    @property
+    def promises(self) -> tuple[Promise, ...]:
+        is_one_way = any(bool(there) != bool(back) for _, _, there, back in self.ratios)
+        return (Promise.ONE_WAY, *self.covered_by) if is_one_way else self.covered_by
+
+    def follow(self, registry: NodeRegistry) -> None:
+        for a, b, there, back in self.ratios:
+            for direction, ratio in (((a, b), there), ((b, a), back)):
+                (registry.silent.discard if ratio else registry.silent.add)(direction)
+
+    def apply(self, simulation: World, index: int) -> None:
+        ratios = {}
+        for first, second, there, back in self.ratios:
+            a, b = simulation.network.index(first), simulation.network.index(second)
+            ratios[a, b], ratios[b, a] = there, back
+        simulation.set_ratios(ratios)
+
+
+def changes_of(network: Network) -> Iterator[ChangeLinks]:
+    """A command for each moment after the start at which links change, in the order of time."""
+    ids = network.ids
+    for t, changes in groupby(network.changes, key=attrgetter("t")):
+        if t > 0:
+            yield ChangeLinks.at(t, ratios=tuple((ids[c.a], ids[c.b], c.there, c.back) for c in changes))

@@ -1,0 +1,228 @@
+"""K7 connectivity traces, which the 6TiSCH Simulator and TSCH-Sim replay. Source: github.com/keomabrun/k7.
+
+A line of JSON describes the experiment. CSV rows follow, each with the delivery ratio of one direction on one channel.
+
+The nodes of a testbed take turns: one node sends a burst of frames, and every node that received any of them reports a
+row. A receiver without a row for a burst therefore received nothing, while a sender without any row keeps its links.
+The first round of bursts is the network at second 0, because the links existed before their turn came.
+"""
+
+import csv
+import math
+from collections import defaultdict
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from functools import cache
+from itertools import groupby
+from operator import attrgetter
+from typing import NamedTuple
+
+from engine.core.errors import ScenarioError
+from engine.documents.json_reader import parse_json
+from engine.documents.wording import listed
+from engine.networks.formats.cells import is_number
+from engine.networks.formats.draft import NetworkFile
+from engine.networks.formats.format import READ_AS, Content, Format
+from engine.networks.formats.traces.recording import Recording
+
+BURST_S = 60.0
+"""The rows of one burst are at most this far apart. Receivers stamp their rows themselves, some seconds apart."""
+DEAF_ROUNDS = 3
+"""A node that receives nothing for so many of the last rounds has probably stopped reporting."""
+
+_NEEDED = ("datetime", "src", "dst", "pdr")
+
+
+class Measurement(NamedTuple):
+    """One row. `t` counts seconds from the earliest row of the channel; `rssi` is in dBm, or None if it is not given."""
+
+    t: float
+    source: str
+    target: str
+    ratio: float
+    rssi: float | None
+
+
+class _Row(NamedTuple):
+    """The cells of a row that are read. `channels` is empty where the channel is unknown."""
+
+    line: int
+    channels: tuple[int, ...]
+    datetime: str
+    source: str
+    target: str
+    ratio: str
+    rssi: str
+
+
+def channels_in(content: Content) -> list[int]:
+    """The channels that have rows, in ascending order. Raises ScenarioError."""
+    return sorted({channel for row in _rows(content) for channel in row.channels})
+
+
+def measurements(content: Content, channel: int | None) -> list[Measurement]:
+    """The rows of a channel and those of an unknown channel, in the order of time. Raises ScenarioError."""
+    return _measurements(content, [row for row in _rows(content) if _is_on(row, channel) and _has_ends(row)])
+
+
+def _is_on(row: _Row, channel: int | None) -> bool:
+    return not row.channels or channel in row.channels
+
+
+def _has_ends(row: _Row) -> bool:
+    """A row without a sender or a receiver sums up several links."""
+    return bool(row.source and row.target) and row.source != row.target
+
+
+def _rows(content: Content) -> Iterator[_Row]:
+    first, *lines = content.text.lstrip().split("\n")
+    header_line = content.text.count("\n") + 1 - len(lines)
+    if not first.startswith("{") or not isinstance(parse_json(first, content.name), dict):
+        allowed = "a line of JSON, then datetime,src,dst,channel,mean_rssi,pdr,tx_count"
+        raise ScenarioError(f"{content.name}, line {header_line}", first[:40], allowed, "not a K7 trace")
+    reader = csv.reader(lines)
+    channels_of = cache(_channels)
+    try:
+        filled = (cells for cells in reader if "".join(cells).strip())
+        titles = [title.strip().lower() for title in next(filled, [])]
+        if missing := [title for title in _NEEDED if title not in titles]:
+            where, allowed = f"{content.name}, line {header_line + 1}", f"the columns {', '.join(_NEEDED)}"
+            raise ScenarioError(where, ",".join(titles)[:60], allowed, f"no column {missing[0]}")
+        when, source, target, ratio = map(titles.index, _NEEDED)
+        channel = next((k for k, title in enumerate(titles) if title in ("channel", "channels")), None)
+        rssi = titles.index("mean_rssi") if "mean_rssi" in titles else None
+        least = 1 + max(when, source, target, ratio, channel or 0, rssi or 0)
+        for cells in filled:
+            line = header_line + reader.line_num
+            if not least <= len(cells) <= len(titles):
+                allowed = f"{len(titles)} fields: {', '.join(titles)[:200]}"
+                problem = "too few fields" if len(cells) < least else "too many fields"
+                raise ScenarioError(f"{content.name}, line {line}", ",".join(cells)[:60], allowed, problem)
+            channels = () if channel is None else channels_of(cells[channel])
+            if channels is None:
+                where, allowed = f"{content.name}, line {line}", "a whole number such as 26, or nothing"
+                raise ScenarioError(where, cells[channel or 0][:60], allowed, "not a channel")
+            ends = cells[source].strip(), cells[target].strip()
+            yield _Row(line, channels, cells[when], *ends, cells[ratio], "" if rssi is None else cells[rssi])
+    except csv.Error as error:
+        where = f"{content.name}, line {header_line + reader.line_num}"
+        raise ScenarioError(where, str(error)[:60], "fields between commas", "not CSV") from None
+
+
+def _channels(cell: str) -> tuple[int, ...] | None:
+    """Early versions of the format write `[11]` or `[11;12]`, and pandas writes `11.0`. None: these are no channels."""
+    words = [
+        word.removesuffix(".0") for word in cell.strip(" []").replace(";", " ").replace(",", " ").split()
+    ]
+    is_whole = all(word.isascii() and word.isdigit() and len(word) < 6 for word in words)
+    return tuple(map(int, words)) if is_whole else None
+
+
+def _measurements(content: Content, rows: list[_Row]) -> list[Measurement]:
+    found = []
+    for row in rows:
+        where, ratio, rssi = f"{content.name}, line {row.line}", row.ratio.strip(), row.rssi.strip()
+        try:
+            moment = datetime.fromisoformat(row.datetime.strip())
+            t = moment.replace(tzinfo=moment.tzinfo or UTC).timestamp()
+        except (ValueError, OverflowError):
+            allowed = "a date and a time such as 2018-01-11T16:32:22"
+            raise ScenarioError(where, row.datetime[:60], allowed, "not a time") from None
+        if not is_number(ratio) or not 0 <= float(ratio) <= 1:
+            raise ScenarioError(where, ratio[:60], "a pdr from 0 to 1", "not a delivery ratio")
+        ends = (_node(row.source), _node(row.target))
+        found.append(Measurement(t, *ends, abs(float(ratio)), float(rssi) if is_number(rssi) else None))
+    found.sort(key=attrgetter("t"))
+    return [m._replace(t=round(m.t - found[0].t, 6)) for m in found]
+
+
+def _node(cell: str) -> str:
+    """pandas writes the id 3 as `3.0` if a column has empty cells."""
+    return cell[:-2] if cell.endswith(".0") and cell[:-2].isdigit() else cell
+
+
+def _bursts(measured: list[Measurement]) -> list[list[Measurement]]:
+    """The rows of each burst, in the order of time. A burst ends after `BURST_S`, or when a receiver reports again."""
+    by_sender = defaultdict(list)
+    for m in measured:
+        by_sender[m.source].append(m)
+    bursts: list[list[Measurement]] = []
+    for rows in by_sender.values():
+        start, heard = -math.inf, set[str]()
+        for t, group in groupby(rows, key=attrgetter("t")):
+            now = list(group)
+            receivers = {m.target for m in now}
+            if t - start > BURST_S or heard & receivers:
+                start, heard = t, set()
+                bursts.append([])
+            heard |= receivers
+            bursts[-1] += now
+    return sorted(bursts, key=lambda burst: burst[0].t)
+
+
+def _second_round_s(bursts: list[list[Measurement]]) -> float:
+    """When a node sends its second burst for the first time."""
+    senders = set()
+    for first, *_ in bursts:
+        if first.source in senders:
+            return first.t
+        senders.add(first.source)
+    return math.inf
+
+
+def _record(bursts: list[list[Measurement]], recording: Recording) -> None:
+    second_round_s = _second_round_s(bursts)
+    receivers: dict[str, set[str]] = {}
+    changes = []
+    for burst in bursts:
+        first, heard = burst[0], {m.target for m in burst}
+        gone = sorted(receivers.get(first.source, heard) - heard)
+        changes += [(first.t, first.source, target, 0.0) for target in gone]
+        changes += [(m.t if m.t >= second_round_s else 0.0, m.source, m.target, m.ratio) for m in burst]
+        receivers[first.source] = heard
+    for change in sorted(changes, key=lambda change: change[0]):
+        recording.set_ratio(*change)
+
+
+def _deaf_note(bursts: list[list[Measurement]], nodes: list[str]) -> list[str]:
+    """Names the nodes that are still heard, but no longer report anything. Their links look like one-way links."""
+    last_report = {m.target: burst[0].t for burst in bursts for m in burst}
+    unanswered: dict[str, int] = defaultdict(int)
+    for first, *_ in bursts:
+        unanswered[first.source] += first.t > last_report.get(first.source, math.inf)
+    deaf = [node for node in nodes if unanswered[node] > DEAF_ROUNDS]
+    if not deaf:
+        return []
+    return [f"nodes that stop receiving but are still heard, so their links work one way: {listed(deaf)}"]
+
+
+def _read(content: Content) -> NetworkFile:
+    channels = channels_in(content)
+    channel = max(channels, default=None) if content.channel is None else content.channel
+    if channels and channel not in channels:
+        allowed = ", ".join(map(str, channels[:40]))
+        raise ScenarioError("channel", channel, allowed, f"{content.name} has no rows for this channel")
+    rows = [row for row in _rows(content) if _is_on(row, channel)]
+    measured = _measurements(content, list(filter(_has_ends, rows)))
+    recording = Recording(content.name)
+    draft = recording.draft
+    lines = {
+        _node(end): row.line for row in reversed(rows) if _has_ends(row) for end in (row.source, row.target)
+    }
+    for node in sorted(lines, key=lambda node: (len(node), node)):  # 2 comes before 10
+        draft.node(node, f"{content.name}, line {lines[node]}")
+    which = f", channel {channel}" if channels else ""
+    draft.notes.append(f"{READ_AS}a K7 trace{which}: {len(measured):,} rows")
+    if len(channels) > 1 and content.channel is None:
+        draft.notes.append(
+            f"the trace has {len(channels)} channels from {channels[0]} to {channels[-1]}; "
+            "the highest was read, and --channel chooses another"
+        )
+    draft.without_end = len(rows) - len(measured)
+    bursts = _bursts(measured)
+    draft.notes += _deaf_note(bursts, draft.ids)
+    _record(bursts, recording)
+    return recording.finish("k7")
+
+
+K7 = Format("k7", "K7 connectivity trace", attrgetter("is_k7"), _read, None, (".k7",))

@@ -1,0 +1,81 @@
+"""Links that change over time: the delivery ratios that a trace has recorded for each link of an explicit network."""
+
+from collections.abc import Sequence
+from operator import attrgetter
+from typing import Annotated, Self, TypeAlias
+
+from pydantic import Field, model_validator
+
+from engine.documents.field_types import FieldType, Fraction, Number, Part, invalid
+from engine.documents.limits import MAX_LINK_CHANGES, MAX_LINKS, MAX_TIME_S, MAX_TRACE_S
+from engine.networks.network import LinkChange, Network
+
+TraceTime = Annotated[float, Number(0, MAX_TRACE_S, "seconds")]
+Ratios: TypeAlias = tuple[TraceTime, Fraction, Fraction]
+"""From this second on, the link delivers these shares of its frames, there and back."""
+
+
+class _History(FieldType):
+    """The ratios of one link, in the order of time."""
+
+    def allowed(self) -> str:
+        return "[seconds, there, back] for each change, in the order of time, such as [[0, 0.9, 0.7], [60, 0, 0]]"
+
+    def check(self, value: object) -> object:
+        if not isinstance(value, list | tuple):
+            raise invalid("not a list of changes", self.allowed())
+        before = 0.0
+        for row in value:
+            if not isinstance(row, list | tuple) or len(row) != 3:
+                raise invalid("not a list of changes", self.allowed())
+            if isinstance(row[0], int | float) and row[0] >= 0:  # the type of the field refuses anything else
+                if row[0] < before:
+                    raise invalid("a step back in time", self.allowed())
+                before = row[0]
+        return value
+
+
+class LinkTrace(Part):
+    """How the links change over time. The ratios apply on every radio, and a ratio of 0 means that nothing arrives."""
+
+    ratios: tuple[Annotated[tuple[Ratios, ...], _History()], ...] = Field(
+        max_length=MAX_LINKS,
+        description="per link: [seconds, delivery ratio there, delivery ratio back] for each change; "
+        "a link works until its first change",
+    )
+    start_s: TraceTime = Field(default=0.0, description="the second of the trace at which the run begins")
+    speed: Annotated[float, Number(0, 1e6)] = Field(
+        default=1.0,
+        description="seconds of the trace per second of the run; 0 keeps the links as they are at `start_s`",
+    )
+
+    @model_validator(mode="after")
+    def _not_too_long(self) -> Self:
+        if (count := sum(map(len, self.ratios))) > MAX_LINK_CHANGES:
+            raise invalid(f"{count:,} changes of links", f"at most {MAX_LINK_CHANGES:,}")
+        return self
+
+    def changes(self, links: Sequence[tuple[str, str]], ids: Sequence[str]) -> tuple[LinkChange, ...]:
+        """The changes in the time of the run. `links` and `ids` are those of the document."""
+        found, index = [], {node: v for v, node in enumerate(ids)}
+        for (first, second), history in zip(links, self.ratios, strict=True):
+            a, b = index[first], index[second]
+            by_time = {}  # the last of several rows with the same time counts
+            for t, there, back in history:
+                if t <= self.start_s:
+                    by_time[0.0] = there, back
+                elif t - self.start_s <= self.speed * MAX_TIME_S:
+                    by_time[round((t - self.start_s) / self.speed, 9)] = there, back
+            for t, (there, back) in by_time.items():
+                found.append(LinkChange(t, a, b, there, back) if a < b else LinkChange(t, b, a, back, there))
+        return tuple(sorted(found, key=attrgetter("t", "a", "b")))
+
+
+def trace_of(network: Network) -> LinkTrace | None:
+    """The trace that gives the links of a network their changes again; None if the network has none."""
+    if not network.changes:
+        return None
+    ratios: dict[tuple[int, int], list[tuple[float, float, float]]] = {link: [] for link in network.links}
+    for t, a, b, there, back in network.changes:
+        ratios[a, b].append((t, there, back))
+    return LinkTrace.model_construct(ratios=tuple(map(tuple, ratios.values())))
