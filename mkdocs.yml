@@ -37,6 +37,7 @@ nav:
       - command-line.md
       - Scenario and report: reference.md
       - data.md
+      - traces.md
       - traffic.md
       - faults.md
       - HTTP API and settings: api.md

@@ -17,6 +17,7 @@ from engine.networks.formats.pajek import PAJEK
 from engine.networks.formats.tables import TABLES
 from engine.networks.formats.topology_json import TOPOLOGY_JSON
 from engine.networks.formats.traces.k7 import K7
+from engine.networks.formats.traces.one import ONE
 from engine.networks.formats.zigbee2mqtt import ZIGBEE2MQTT
 from engine.networks.network import Network
 
@@ -35,6 +36,7 @@ FORMATS: tuple[Format, ...] = (
     GRAPH6,
     OTNS,
     K7,
+    ONE,
     *TABLES,
 )
 """Tables come last: a file that has the keywords of another format is no table."""

@@ -22,7 +22,7 @@ from engine.documents.json_reader import parse_json
 from engine.documents.wording import listed
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
-from engine.networks.formats.format import READ_AS, Content, Format
+from engine.networks.formats.format import Content, Format
 from engine.networks.formats.traces.recording import Recording
 
 BURST_S = 60.0
@@ -211,8 +211,6 @@ def _read(content: Content) -> NetworkFile:
     }
     for node in sorted(lines, key=lambda node: (len(node), node)):  # 2 comes before 10
         draft.node(node, f"{content.name}, line {lines[node]}")
-    which = f", channel {channel}" if channels else ""
-    draft.notes.append(f"{READ_AS}a K7 trace{which}: {len(measured):,} rows")
     if len(channels) > 1 and content.channel is None:
         draft.notes.append(
             f"the trace has {len(channels)} channels from {channels[0]} to {channels[-1]}; "
@@ -222,7 +220,8 @@ def _read(content: Content) -> NetworkFile:
     bursts = _bursts(measured)
     draft.notes += _deaf_note(bursts, draft.ids)
     _record(bursts, recording)
-    return recording.finish("k7")
+    which = f", channel {channel}" if channels else ""
+    return recording.finish("k7", f"read as a K7 trace{which}: {len(measured):,} rows")
 
 
 K7 = Format("k7", "K7 connectivity trace", attrgetter("is_k7"), _read, None, (".k7",))

@@ -2,14 +2,32 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.documents.limits import MAX_LINK_CHANGES, MAX_TRACE_S
+from engine.documents.limits import MAX_LINK_CHANGES, MAX_TIME_S, MAX_TRACE_S
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.link_trace import LinkTrace
 
 History = list[tuple[float, float, float]]
 _ABSENT = (0.0, 0.0, 0.0)
+
+
+class Contact(NamedTuple):
+    """Two nodes hear each other without loss from `start_s` until `end_s`. Without an end, they stay in contact."""
+
+    start_s: float
+    end_s: float | None
+    a: str
+    b: str
+
+
+def time_origin(first_s: float, notes: list[str]) -> float:
+    """The time in a file that becomes second 0. Times stay as they are, unless no run would reach the earliest."""
+    if first_s <= MAX_TIME_S:
+        return 0.0
+    notes.append(f"second 0 is the earliest time, {first_s:.15g}")
+    return first_s
 
 
 @dataclass
@@ -34,8 +52,8 @@ class Recording:
         if not history or history[-1][1:] != ratios:
             history.append((t, *ratios))
 
-    def add_contacts(self, contacts: Iterable[tuple[float, float | None, str, str]]) -> None:
-        """Link two nodes without loss from a start to an end, or for good. Contacts that overlap or touch are merged."""
+    def add_contacts(self, contacts: Iterable[Contact]) -> None:
+        """Link nodes while they are in contact. Contacts that overlap or touch are merged."""
         steps = []
         for start, end, a, b in contacts:
             if a == b:
@@ -51,7 +69,7 @@ class Recording:
             self.set_ratio(t, a, b, float(open_contacts[pair] > 0))
             self.set_ratio(t, b, a, float(open_contacts[pair] > 0))
 
-    def finish(self, kind: str) -> NetworkFile:
+    def finish(self, kind: str, read_as: str) -> NetworkFile:
         """The topology, with every link that delivers anything at some time. Raises ScenarioError."""
         histories = {link: history for link, history in self._histories.items() if history != [_ABSENT]}
         count = sum(map(len, histories.values()))
@@ -72,4 +90,4 @@ class Recording:
             )
         file = self.draft.finish(kind, self.name)
         trace = LinkTrace.model_construct(ratios=tuple(map(tuple, histories.values())))
-        return replace(file, topology=file.topology.model_copy(update={"trace": trace}))
+        return replace(file, read_as=read_as, topology=file.topology.model_copy(update={"trace": trace}))

@@ -1,0 +1,63 @@
+"""Connection events of the simulator The ONE, such as `12.5 CONN 3 7 up`.
+
+Source: `StandardEventsReader` in github.com/akeranen/the-one. Its `ConnectivityONEReport` writes the same lines.
+"""
+
+import re
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import is_number
+from engine.networks.formats.draft import NetworkFile
+from engine.networks.formats.format import Content, Format
+from engine.networks.formats.traces.recording import Contact, Recording, time_origin
+
+_CONNECTION = re.compile(r"(?m)^[ \t]*+[\d.eE+-]++[ \t]++CONN[ \t]++\S++[ \t]++\S++[ \t]++(?i:up|down)\b")
+_OF_MESSAGES = ("C", "S", "DE", "A", "DR", "R")
+_HOST = re.compile(r"\D*+0*(\d+)", re.ASCII)
+_ALLOWED = "seconds, CONN, two hosts, and up or down, such as 12.5 CONN 3 7 up"
+
+
+def _recognises(content: Content) -> bool:
+    return not content.is_xml and content.json is None and _CONNECTION.search(content.text) is not None
+
+
+def _host(word: str) -> str:
+    """The ONE ignores the letters before the address of a host, so `p3` and `3` are the same host."""
+    found = _HOST.fullmatch(word)
+    return found[1] if found else word
+
+
+def _read(content: Content) -> NetworkFile:
+    recording = Recording(content.name)
+    events, of_messages = [], 0
+    for number, line in enumerate(content.text.split("\n"), 1):
+        words, where = line.split(), f"{content.name}, line {number}"
+        if not words or words[0].startswith("#"):
+            continue
+        has_time = len(words) > 3 and is_number(words[0]) and 0 <= float(words[0]) < float("inf")
+        if has_time and words[1] in _OF_MESSAGES:
+            of_messages += 1
+            continue
+        if not has_time or words[1] != "CONN" or len(words) not in (5, 6):
+            raise ScenarioError(where, line.strip()[:60], _ALLOWED, "not an event of The ONE")
+        if words[4].lower() not in ("up", "down"):
+            raise ScenarioError(where, words[4][:60], "up or down", "unknown state of a connection")
+        a, b = (recording.draft.named(_host(word), where) for word in words[2:4])
+        events.append((float(words[0]), a, b, "".join(words[5:]), words[4].lower() == "up"))
+    events.sort(key=lambda event: event[0])
+    origin = time_origin(events[0][0] if events else 0.0, recording.draft.notes)
+    contacts: list[Contact] = []
+    since: dict[tuple[frozenset[str], str], Contact] = {}  # by the two hosts and their interface
+    for t, a, b, interface, is_up in events:
+        key, t = (frozenset((a, b)), interface), round(t - origin, 6)
+        if is_up:
+            since.setdefault(key, Contact(t, None, a, b))
+        elif key in since:
+            contacts.append(since.pop(key)._replace(end_s=t))
+    recording.add_contacts([*contacts, *since.values()])
+    if of_messages:
+        recording.draft.notes.append(f"events about messages left out: {of_messages:,}")
+    return recording.finish("one", f"read as connection events of The ONE: {len(events):,} lines")
+
+
+ONE = Format("one", "connection events of The ONE", _recognises, _read)

@@ -1,0 +1,212 @@
+"""Readers of traces. The expected ratios come from the matrices and intervals from which the tests write their files."""
+
+import gzip
+import json
+import random
+from datetime import datetime, timedelta
+from itertools import combinations, permutations
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_DOCUMENT, MAX_LINK_CHANGES, MAX_TRACE
+from engine.networks.formats.registry import write_network
+from engine.networks.formats.traces import recording
+from engine.networks.topology import load_topology
+from engine.scenario.proposal import proposed_scenario
+from engine.scenario.read_file import open_file
+
+HEADER = '{"location": "attic", "node_count": 5, "channels": [11, 26]}\n'
+TITLES = "datetime,src,dst,channel,mean_rssi,pdr,tx_count\n"
+ROUND_S = 1_000
+
+
+def read(text, name="x", **options):
+    return open_file(text if isinstance(text, bytes) else text.encode(), name, **options).network
+
+
+def ratios_at(file, t):
+    """What arrives at second t, from the document as it is stored and read again."""
+    document = json.loads(file.topology.model_dump_json(exclude_none=True))
+    document["trace"] |= {"start_s": t, "speed": 0}
+    network = load_topology(document).build(drawn=False)
+    ids = network.ids
+    return {(ids[v], ids[w]): ratio for (v, w), ratio in network.first_ratios().items() if ratio}
+
+
+def pairs_at(file, t):
+    found = ratios_at(file, t)
+    assert all(ratio == 1 == found[b, a] for (a, b), ratio in found.items())
+    return {"".join(sorted(pair)) for pair in found}
+
+
+def row(t, source, target, channel, ratio):
+    moment = datetime(2024, 2, 28, 23, 50) + timedelta(seconds=t)
+    return f"{moment.isoformat()}.0,{source},{target},{channel},-80.5,{ratio},100\n"
+
+
+def measured_testbed(seed):
+    """Rounds in which each node in turn sends on each channel: the file, and the ratios by channel and round."""
+    draw, nodes = random.Random(seed), [str(v) for v in range(5)]
+    rows, truth = [], {11: [], 26: []}
+    for k in range(4):
+        for offset, channel in enumerate(truth):
+            ratios = {pair: draw.choice((0, 0, 0.01, 0.37, 1.0)) for pair in permutations(nodes, 2)}
+            for turn, source in enumerate(nodes):
+                ratios[source, draw.choice([node for node in nodes if node != source])] = 0.9  # it is heard
+                t = k * ROUND_S + offset * 100 + turn * 11
+                rows += [
+                    row(t + draw.choice((0, 0, 3)), a, b, channel, ratio)
+                    for (a, b), ratio in ratios.items()
+                    if a == source and (ratio or draw.random() < 0.2)  # most zeros have no row
+                ]
+            truth[channel].append({pair: ratio for pair, ratio in ratios.items() if ratio})
+    draw.shuffle(rows)
+    return HEADER + TITLES + "".join(rows), truth
+
+
+@pytest.mark.parametrize("seed", range(10))
+def test_a_k7_trace_has_the_ratios_of_each_round_on_the_chosen_channel(seed):
+    text, truth = measured_testbed(seed)
+    for channel, rounds in truth.items():
+        file = read(gzip.compress(text.encode()), "x.k7.gz", channel=channel)
+        assert file.format == "k7"
+        assert f"channel {channel}" in file.read_as
+        assert ratios_at(file, 0) == rounds[0]
+        for k, ratios in enumerate(rounds):
+            assert ratios_at(file, k * ROUND_S + 100) == ratios == ratios_at(file, (k + 1) * ROUND_S - 10)
+
+
+def test_without_a_choice_the_highest_channel_is_read_and_a_note_says_so():
+    text, _ = measured_testbed(1)
+    file = read(text)
+    assert file.topology == read(text, channel=26).topology != read(text, channel=11).topology
+    assert any("--channel" in note for note in file.notes)
+    assert proposed_scenario(file.topology).radio.kind == "measured"
+
+
+def test_a_sender_without_rows_keeps_its_links_and_a_receiver_without_a_row_hears_nothing():
+    rows = [row(0, 0, 1, 26, 0.9), row(0, 0, 2, 26, 0.5), row(5, 1, 0, 26, 0.8), row(10, 0, 1, 26, 0.7)]
+    file = read(HEADER + TITLES + "".join(rows))
+    assert ratios_at(file, 0) == {("0", "1"): 0.9, ("0", "2"): 0.5, ("1", "0"): 0.8}
+    assert ratios_at(file, 10) == {("0", "1"): 0.7, ("1", "0"): 0.8}
+
+
+def test_a_pair_that_never_delivers_is_no_link():
+    file = read(HEADER + TITLES + row(0, 0, 1, 26, 1.0) + row(0, 0, 2, 26, 0.0) + row(0, 2, 0, 26, 0))
+    assert [node.id for node in file.topology.nodes] == ["0", "1", "2"]
+    assert file.topology.links == (("0", "1"),)
+
+
+def test_rows_of_an_unknown_channel_count_for_all_and_rows_without_ends_for_none():
+    rows = [
+        row(0, 0, 1, 11, 0.5),
+        row(0, 1, 0, "", 0.25),
+        row(0, "", "", 11, 0.7),
+        row(0, 2, 1, "[11;12]", 1),
+    ]
+    file = read(HEADER + TITLES + "".join(rows), channel=11)
+    assert ratios_at(file, 0) == {("0", "1"): 0.5, ("1", "0"): 0.25, ("2", "1"): 1}
+    assert "links without two ends left out: 1" in file.notes
+
+
+def test_a_node_that_stops_reporting_is_named():
+    rows = [row(k * ROUND_S, 0, 1, 26, 1) + row(k * ROUND_S, 2, 1, 26, 1) for k in range(6)]
+    rows += [row(k * ROUND_S, 1, 0, 26, 1) for k in range(6)] + [row(0, 1, 2, 26, 1)]
+    assert [note[-3:] for note in read(HEADER + TITLES + "".join(rows)).notes if "one way" in note] == [": 2"]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_a_k7_trace_from_windows_is_the_same(encoding):
+    text, _ = measured_testbed(2)
+    assert read(text.replace("\n", "\r\n").encode(encoding)).topology == read(text).topology
+
+
+@pytest.mark.parametrize(
+    ("text", "options", "path", "problem"),
+    [
+        (TITLES + row(0, 0, 1, 26, 1.5), {}, "x, line 3", "not a delivery ratio"),
+        (TITLES + row(0, 0, 1, 26, "nan"), {}, "x, line 3", "not a delivery ratio"),
+        (TITLES + row(0, 0, 1, "high", 1), {}, "x, line 3", "not a channel"),
+        (TITLES + "\nyesterday,0,1,26,-80,1,100", {}, "x, line 4", "not a time"),
+        (TITLES + "2024-01-01,0,1", {}, "x, line 3", "too few fields"),
+        (TITLES + row(0, 0, 1, 26, "0,5"), {}, "x, line 3", "too many fields"),
+        ("datetime,src,dst,rssi\n2024-01-01,0,1,-80", {}, "x, line 2", "no column pdr"),
+        (TITLES, {}, "x", "no network in this k7 file"),
+        (TITLES + row(0, 0, 1, 26, 1), {"channel": 12}, "channel", "x has no rows for this channel"),
+    ],
+)
+def test_a_broken_k7_trace_is_refused_with_its_line(text, options, path, problem):
+    with pytest.raises(ScenarioError) as refusal:
+        read(HEADER + text, **options)
+    assert (refusal.value.path, refusal.value.problem) == (path, problem)
+
+
+def test_only_a_k7_trace_has_channels():
+    with pytest.raises(ScenarioError, match="has no channels"):
+        read("a b\nb c\n", channel=26)
+
+
+def test_a_k7_trace_may_be_larger_than_other_files_but_not_without_limit():
+    most, line = 10_000, row(0, 0, 1, 11, 1)
+    most_k7 = most * MAX_TRACE // MAX_DOCUMENT
+    for pack in (bytes, gzip.compress):
+        fitting, too_large = (
+            pack((HEADER + TITLES + line * (size // len(line))).encode())
+            for size in (most_k7 - 200, most_k7 + 99)
+        )
+        assert open_file(fitting, "x", most).network.topology.links == (("0", "1"),)
+        with pytest.raises(ScenarioError, match="too big"):
+            open_file(too_large, "x", most)
+        with pytest.raises(ScenarioError, match="too big"):
+            open_file(pack(b"a b\n" * most), "x", most)
+
+
+def test_json_keeps_the_trace():
+    network = read(measured_testbed(3)[0]).topology.build()
+    assert read(write_network(network, "json")).topology.build() == network
+
+
+def random_contacts(seed):
+    """(start, end, a, b) in whole tens of seconds. Some contacts of a pair overlap or touch."""
+    draw, pairs = random.Random(seed), list(combinations("12345", 2))
+    starts = sorted(10 * draw.randrange(2, 30) for _ in range(40))
+    return [(t, t + 10 * draw.randrange(1, 5), *draw.sample(draw.choice(pairs), 2)) for t in starts]
+
+
+def assert_has_contacts(file, contacts):
+    for t in range(0, 360, 5):
+        assert pairs_at(file, t) == {
+            "".join(sorted(pair)) for start, end, *pair in contacts if start <= t < end
+        }
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_events_of_the_one_link_hosts_from_up_to_down(seed):
+    contacts = random_contacts(seed)
+    lines = ["# contacts", "15 C M1 p1 p2 100"]
+    for interface, (start, end, a, b) in enumerate(contacts):
+        lines += [f"{start}.00 CONN p{a} {b} up if{interface}", f"{end} CONN {b} {a} DOWN if{interface}"]
+    file = read("\n".join(lines))
+    assert (file.format, file.notes[0]) == ("one", "events about messages left out: 1")
+    assert_has_contacts(file, contacts)
+
+
+def test_the_one_ignores_a_repeated_up_and_a_down_without_an_up():
+    file = read("0 CONN 1 3 down\n1 CONN 1 2 up\n2 CONN 2 1 up\n3 CONN 1 2 down\n4 CONN 2 3 up\n")
+    assert [pairs_at(file, t) for t in (0, 1, 2, 3, 4, 1e6)] == [set(), {"12"}, {"12"}, set(), {"23"}, {"23"}]
+
+
+@pytest.mark.parametrize(
+    "line", ["5 CONN 1 2 sideways", "5 CONN 1 2", "-5 CONN 1 2 up", "1e999 CONN 1 2 up", "5 X 1 2 up"]
+)
+def test_a_broken_event_of_the_one_is_refused_with_its_line(line):
+    with pytest.raises(ScenarioError, match="x, line 2"):
+        read(f"0 CONN 1 2 up\n{line}\n")
+
+
+def test_a_trace_with_too_many_changes_is_refused(monkeypatch):
+    assert len(json.dumps([[123456.0, 1.0, 1.0]])) * MAX_LINK_CHANGES < MAX_DOCUMENT
+    monkeypatch.setattr(recording, "MAX_LINK_CHANGES", 2)
+    with pytest.raises(ScenarioError, match="cut the trace"):
+        read("1 CONN 1 2 up\n2 CONN 1 2 down\n")
