@@ -7,7 +7,7 @@ from argparse import ArgumentTypeError
 from math import ceil
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from engine.documents.limits import MAX_SEED, MAX_TIME_S
+from engine.documents.limits import MAX_COORDINATE, MAX_SEED, MAX_TIME_S
 
 if TYPE_CHECKING:
     from tqdm import tqdm
@@ -25,6 +25,16 @@ _lines: list[tqdm[NoReturn]] = []
 def count(text: str) -> int:
     """Argument type: a whole number from 1 on."""
     return _whole_number(text, 1, MAX_COUNT, f"{MAX_COUNT:,}")
+
+
+def index(text: str) -> int:
+    """Argument type: a whole number from 0 on."""
+    return _whole_number(text, 0, MAX_COUNT, f"{MAX_COUNT:,}")
+
+
+def metres(text: str) -> float:
+    """Argument type: a distance."""
+    return _positive(text, MAX_COORDINATE, "metres")
 
 
 def seed(text: str) -> int:

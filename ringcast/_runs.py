@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import warnings
 from collections.abc import Hashable
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Literal
@@ -10,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal
 from backend import examples as built_in
 from backend.python import graphs, notebook_picture
 from backend.python.documents import Source, read_scenario
+from backend.python.messages import warn
 from backend.python.played import DELIVERY_COLUMNS, Played
 
 if TYPE_CHECKING:
@@ -28,13 +28,15 @@ def run(
 ) -> Run:
     """Simulate a scenario to its end.
 
-    scenario: a dict, a file, a share link, the name of an example, or a NetworkX graph.
+    scenario: a dict, a file, a share link, the name of an example, or a network as a NetworkX graph or a DataFrame.
     fields: fields of a scenario, which replace those of the first argument. None removes a field.
-    Warns if the run breaks an assumption of the protocol. Raises: ScenarioError
+    `topology` and `mobility` may be files or DataFrames. The keywords `format`, `columns`, `sheet`, `header`, `channel` and
+    `range_m` say how they are read.
+    Issues a UserWarning for each warning of the run, and for each note on a file. Raises: ScenarioError
     """
     played = Played(lambda: read_scenario(scenario, fields), engine)
-    if broken := played.run.broken_assumption():
-        warnings.warn(broken, stacklevel=2)
+    for warning in played.run.warnings():
+        warn(warning)
     return Run(played)
 
 

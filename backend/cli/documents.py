@@ -3,22 +3,14 @@
 import argparse
 import json
 import sys
+from collections.abc import Iterable
 from typing import Any
 
 from backend.cli.files import read_file
+from backend.cli.input_options import add_options, by_file, lists_formats
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import text_of
 from engine.documents.limits import MAX_DOCUMENT
-
-COLUMNS_HELP = (
-    "the meaning of each column of a table, in order: id, name, x, y, z, latitude, longitude, "
-    "source, target, time, or - to skip a column; write --columns=-,x,y if the first is -"
-)
-
-
-def column_names(text: str) -> tuple[str, ...]:
-    """The value of --columns. An empty name leaves a column out, as - does."""
-    return tuple(name.strip().lower() or "-" for name in text.split(","))
 
 
 def add_to(commands: Any) -> None:
@@ -36,12 +28,7 @@ def add_to(commands: Any) -> None:
         metavar="FORMAT",
         help="print the network in this format, such as graphml or csv; `--to list` prints all formats",
     )
-    topology.add_argument(
-        "--format",
-        default="",
-        help="read the file in this format (default: detect the format from the content)",
-    )
-    topology.add_argument("--columns", type=column_names, default=(), metavar="A,B,…", help=COLUMNS_HELP)
+    add_options(topology)
     topology.set_defaults(run=_topology)
 
     text = "print the scenario in a share link"
@@ -70,15 +57,17 @@ def _dump(document: Any) -> None:
 
 def _topology(args: argparse.Namespace) -> int:
     from backend import networks
-    from backend.cli.networks import find_network, print_notes
+    from backend.cli.inputs import Input, load_network
     from engine.networks.formats.registry import write_network
 
-    if "list" in (args.to, args.format):
+    if args.to == "list" or lists_formats(args.options):
         list_formats()
         return 0
     if args.network is None:
         raise ScenarioError("NAME_OR_FILE", "nothing", "a built-in network or a file", "no network given")
-    topology, mobility, notes = find_network(args.network, args.format, args.columns)
+    given = Input(args.network, by_file(args.options, ["topology"])["topology"])
+    topology, mobility, notes, read_as = load_network(given)
+    print_reading(given.shown, read_as)
     network = topology.build()
     if args.to is not None:
         sys.stdout.write(write_network(network, args.to))
@@ -98,6 +87,17 @@ def _topology(args: argparse.Namespace) -> int:
     for note in notes:
         print(f"note        {note}")
     return 0
+
+
+def print_notes(notes: Iterable[str]) -> None:
+    """Print what a reader should know about a file on standard error."""
+    for note in notes:
+        print(f"ringcast: {note}", file=sys.stderr)
+
+
+def print_reading(name: str, read_as: str) -> None:
+    """Print the line that says how a table was read, if the file is a table, on standard error."""
+    print_notes([f"{name}: {read_as}"] if read_as else [])
 
 
 def list_formats() -> None:

@@ -7,14 +7,15 @@ import json
 import sys
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import ExitStack, redirect_stdout
 from io import StringIO
-from typing import Any, NamedTuple
+from typing import Any
 
-from backend.cli.documents import COLUMNS_HELP, column_names, list_formats
+from backend.cli.documents import list_formats, print_notes, print_reading
 from backend.cli.files import open_output, read_file
-from backend.cli.networks import find_network, print_notes
+from backend.cli.input_options import FileFlag, Given, add_options, by_file, lists_formats
+from backend.cli.inputs import Input, load_movements, load_network
 from backend.memory import available_bytes
 from backend.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
 from engine.core.errors import OutsideSubset, ScenarioError
@@ -22,8 +23,6 @@ from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.documents.locations import output_name
 from engine.documents.text import decoded
-from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
-from engine.mobility.formats.registry import read_movements
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.proposal import proposed_scenario
@@ -35,14 +34,6 @@ SILENT_S = 1.0
 """Shorter runs show no progress."""
 
 
-class Source(NamedTuple):
-    """The value of --topology or --mobility, and what the user says about that file."""
-
-    name: str
-    format: str = ""
-    columns: tuple[str, ...] = ()
-
-
 def add_to(commands: Any) -> None:
     """Add the two commands."""
     text = "simulate a scenario to its end and write its report"
@@ -50,6 +41,7 @@ def add_to(commands: Any) -> None:
     run.add_argument("file", nargs="?", help="a scenario document (- for standard input)")
     run.add_argument(
         "--topology",
+        action=FileFlag,
         metavar="NAME_OR_FILE",
         help="simulate this network (a built-in name or a file); without a scenario, it runs "
         "PSVR 2 with sample traffic",
@@ -69,20 +61,13 @@ def add_to(commands: Any) -> None:
     )
     run.add_argument(
         "--mobility",
+        action=FileFlag,
         metavar="FILE",
         help="let the scenario's nodes move as in this file: BonnMotion (.movements), ns-2 "
         "(setdest), Cooja, or a table of time, id, x, y; node 0 of the file is the first "
         "node of the network",
     )
-    run.add_argument(
-        "--format",
-        action="append",
-        default=[],
-        help="the format of the --topology or --mobility file, once for each; `--format list` prints all formats",
-    )
-    run.add_argument(
-        "--columns", action="append", type=column_names, default=[], metavar="A,B,…", help=COLUMNS_HELP
-    )
+    add_options(run)
     run.add_argument(
         "--engine",
         choices=("auto", "compiled", "interpreted"),
@@ -113,14 +98,15 @@ def add_to(commands: Any) -> None:
 
 
 def _run(args: argparse.Namespace) -> int:
-    if "list" in args.format:
+    if lists_formats(args.options):
         list_formats()
         return 0
     if args.trace == "-" and args.report == "-":
         allowed = "a file for one of them: --report F or --trace F.jsonl"
         raise ScenarioError("--trace", "-", allowed, "the report goes to standard output already")
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
-        run = _load(args.file, "all" if args.trace else "none", args.engine, *_sources(args))
+        scenario = _scenario(args.file, args.topology, args.mobility, args.options)
+        run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine")
         write_trace = _ignore
         if args.trace:
             out = files.enter_context(open_output(args.trace))
@@ -166,7 +152,7 @@ def _verdict(run: Run) -> list[str]:
 def _link(args: argparse.Namespace) -> int:
     from backend.http import share_links  # its models take a while to load
 
-    run = _load(args.file, "none", "auto")
+    run = start_run(_scenario(args.file), "none", "auto", "--engine")
     _play(run, args.until, _ignore)
     link = share_links.make_link(run)
     if args.question is not None:
@@ -175,36 +161,15 @@ def _link(args: argparse.Namespace) -> int:
     return 0
 
 
-def _sources(args: argparse.Namespace) -> tuple[Source | None, Source | None]:
-    """The movement file and the network. With both, the first gets a format of movements, and columns with a time."""
-    sources = {
-        option: Source(name)
-        for option in ("mobility", "topology")
-        if (name := getattr(args, option)) is not None
+def _scenario(
+    name: str | None, topology: str | None = None, mobility: str | None = None, options: Iterable[Given] = ()
+) -> Scenario:
+    """The scenario of this file, or without a file a proposed scenario, with the given network and movements."""
+    files = {
+        field: file for field, file in (("topology", topology), ("mobility", mobility)) if file is not None
     }
-    of_movements = {form.choice for form in MOVEMENT_FORMATS}
-    given = [
-        *(("format", name, name.lower() in of_movements) for name in args.format),
-        *(("columns", names, "time" in names) for names in args.columns),
-    ]
-    for field, value, moves in given:
-        if not sources:
-            raise ScenarioError(
-                f"--{field}",
-                value,
-                "with --topology or --mobility",
-                "there is no file that this option applies to",
-            )
-        option = next(iter(sources)) if len(sources) == 1 or moves else "topology"
-        if getattr(sources[option], field):
-            raise ScenarioError(f"--{field}", value, "one for each file", f"given twice for --{option}")
-        sources[option] = sources[option]._replace(**{field: value})
-    return sources.get("mobility"), sources.get("topology")
-
-
-def _scenario(name: str | None, network: Source | None) -> Scenario:
-    """The scenario of this file, on this network if one is given; without a file a proposed one."""
-    if name is None and network is None:
+    inputs = {field: Input(files[field], own) for field, own in by_file(options, files).items()}
+    if name is None and topology is None:
         raise ScenarioError(
             "file", "nothing", "a scenario document, or --topology NAME_OR_FILE", "nothing to simulate"
         )
@@ -214,28 +179,20 @@ def _scenario(name: str | None, network: Source | None) -> Scenario:
         text, note = decoded(read_file(name, MAX_DOCUMENT), what, MAX_DOCUMENT)
         print_notes([note] if note else [])
         scenario = load_scenario(text, what)
-    if network is None:
-        assert scenario is not None
-        return scenario
-    topology, mobility, notes = find_network(*network)
-    print_notes(notes)
-    if scenario is None:
-        return proposed_scenario(topology, mobility)
-    moves = {} if mobility is None else {"mobility": mobility}
-    return scenario.model_copy(update={"topology": topology, **moves})
-
-
-def _load(
-    name: str | None, trace: str, engine: str, movements: Source | None = None, network: Source | None = None
-) -> Run:
-    scenario = _scenario(name, network)
-    if movements is not None:
-        ids = scenario.topology.for_moving_nodes().build(scenario.seed, drawn=False).ids
-        data = read_file(movements.name, MAX_DOCUMENT)
-        file = read_movements(data, movements.name, ids, format=movements.format, columns=movements.columns)
-        print_notes(file.notes)
-        scenario = scenario.model_copy(update={"mobility": file.mobility})
-    return start_run(scenario, trace, engine, "--engine")
+    for field, given in inputs.items():
+        if field == "mobility" and scenario is not None:
+            loaded = load_movements(given, scenario.topology, scenario.seed)
+        else:
+            loaded = load_network(given)
+        print_reading(given.shown, loaded.read_as)
+        print_notes(loaded.notes)
+        if scenario is None:
+            scenario = proposed_scenario(loaded.topology, loaded.mobility)
+        else:
+            moves = loaded.mobility or scenario.mobility
+            scenario = scenario.model_copy(update={"topology": loaded.topology, "mobility": moves})
+    assert scenario is not None
+    return scenario
 
 
 def needs_layout(scenario: Scenario) -> bool:

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import os
 import re
-import warnings
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
 
 from backend import examples
 from backend.cli.files import read_file
+from backend.python.axes import base_and_axes
+from backend.python.frames import is_frame
 from backend.python.graphs import is_graph
-from backend.python.labels import Labels, builtin
-from backend.python.plain import Converter, in_order, is_list
+from backend.python.labels import Labels
+from backend.python.messages import warn
+from backend.python.plain import Converter, is_list
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
@@ -20,12 +22,20 @@ from engine.documents.wording import one_of
 from engine.run import sharing
 from engine.scenario import share_link
 from engine.scenario.scenario import Scenario, as_document, load_scenario
-from engine.sweeps import Sweep, load_sweep
+from engine.sweeps import Sweep, checks, load_sweep
 
 if TYPE_CHECKING:
     import networkx as nx
 
-Source: TypeAlias = "Mapping[str, Any] | str | os.PathLike[str] | nx.Graph[Any]"
+
+class Frame(Protocol):
+    """A pandas DataFrame, for type checkers: this package does not import pandas."""
+
+    def itertuples(self) -> Any:
+        """Its rows."""
+
+
+Source: TypeAlias = "Mapping[str, Any] | str | os.PathLike[str] | nx.Graph[Any] | Frame"
 LINK = re.compile(r"\s*(https?://|#|s\d+\.[\w-]{12})")
 
 
@@ -44,7 +54,9 @@ def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
     """
     document, end_s = _scenario_fields(source, "scenario")
     converter = Converter()
-    scenario = load_scenario(converter.scenario({**document, **fields}))
+    given = {**document, **fields}
+    inherited = given.pop("mobility", None) if "topology" in fields and "mobility" not in fields else None
+    scenario = load_scenario(converter.scenario(given, inherited))
     if end_s is None or "duration_s" in fields:
         end_s = scenario.duration_s
     return Request(scenario, end_s, converter.labels)
@@ -53,42 +65,31 @@ def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
 def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
     """The sweep of a source, with these fields replaced. Its base is any source of a scenario. Raises: ScenarioError"""
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
-    converter = Converter()
     document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
+    axes = document.get("axes")
+    base, converted = base_and_axes(
+        _scenario_fields(document.get("base"), "base")[0], axes if is_list(axes) else ()
+    )
     if "base" in document:
-        document["base"] = converter.scenario(_scenario_fields(document["base"], "base")[0])
-    if is_list(axes := document.get("axes")):
-        document["axes"] = [_axis(axis, converter) for axis in axes]  # type: ignore[union-attr]
-    return load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
-
-
-def _axis(axis: Any, converter: Converter) -> Any:
-    """Each value is converted like the field that it goes into."""
-    if not isinstance(axis, Mapping):
-        return axis
-    if is_list(axis.get("zip")):
-        return {**axis, "zip": [_axis(part, converter) for part in axis["zip"]]}
-    values = builtin(axis.get("values"))
-    if not is_list(values):
-        return axis
-    values = in_order(values)
-    converted = {**axis, "values": [converter.value(value, str(axis.get("path"))) for value in values]}
-    if "labels" not in axis and values and all(map(is_graph, values)):
-        names = [str(graph.name) for graph in values]
-        is_named = all(names) and len(set(names)) == len(names)
-        converted["labels"] = names if is_named else [f"graph {k}" for k in range(len(values))]
-    return converted
+        document["base"] = base
+    if is_list(axes):
+        document["axes"] = converted
+    converter = Converter()
+    sweep = load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
+    for warning in checks.warnings(sweep):
+        warn(warning)
+    return sweep
 
 
 def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float | None]:
     """The fields of a scenario, and the time at which it was shared."""
-    if is_graph(source):
+    if is_graph(source) or is_frame(source):
         return {"topology": source}, None
     if isinstance(source, str) and LINK.match(source) and not os.path.exists(source):
         shared = share_link.decode(source)
         sharing.require_plugins(shared)
         if note := sharing.differences(shared):
-            warnings.warn(note, stacklevel=2)
+            warn(note)
         return as_document(shared.scenario), shared.end_s if shared.digest else None
     return _document(source, what, examples.ORDER, examples.scenario), None
 

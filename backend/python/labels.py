@@ -25,10 +25,10 @@ def _hashable(label: Any) -> Any:
     return tuple(map(_hashable, label)) if isinstance(label, list | tuple) else label
 
 
-def _text(label: Any) -> str:
+def text_of(label: Any) -> str:
     """Equal labels give equal text, in every process."""
     if isinstance(label, frozenset):
-        return "{" + ", ".join(sorted(map(_text, label))) + "}"
+        return "{" + ", ".join(sorted(map(text_of, label))) + "}"
     return str(_hashable(label))
 
 
@@ -41,7 +41,7 @@ class Labels:
 
     def add(self, label: Hashable) -> str:
         """Remember a label, and return its id."""
-        self._ids[label] = node_id = _text(label)
+        self._ids[label] = node_id = text_of(label)
         self._labels.setdefault(node_id, label)
         return node_id
 
@@ -61,7 +61,7 @@ class Labels:
             return self._ids[label]
         if isinstance(label, bool) or not isinstance(label, int | tuple):
             return label
-        return self.add(label) if is_new and self._ids else _text(label)
+        return self.add(label) if is_new and self._ids else text_of(label)
 
     def label_of(self, node_id: str) -> Hashable:
         """The label of a node, or its id if it came from no graph."""

@@ -1,19 +1,19 @@
 """From what Python programs have to the JSON data of a document. It checks nothing that the document's loader checks.
 
-NumPy's numbers, arrays, ranges and sets become numbers and lists. A graph becomes a topology, and a protocol's name
-becomes its field. A label becomes an id only in a field that names nodes: elsewhere 5 is a number.
+NumPy's numbers, arrays, ranges and sets become numbers and lists, and a DataFrame becomes its rows. A graph becomes a
+topology, and a protocol's name becomes its field. A label becomes an id only in a field that names nodes: elsewhere 5 is
+a number.
 """
 
-import os
 import re
-import warnings
 from collections.abc import Collection, Iterator, Mapping
 from itertools import islice
 from typing import Any
 
-from backend.cli.networks import find_network
-from backend.errors import Refusal
+from backend.cli.input_options import OPTIONS
+from backend.python.frames import as_rows, is_frame
 from backend.python.graphs import as_topology, is_graph
+from backend.python.inputs import FIELDS, Inputs
 from backend.python.labels import Labels, builtin
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -35,15 +35,19 @@ class Converter:
 
     def __init__(self) -> None:
         self.labels = Labels()
+        self.inputs = Inputs(self.labels, self.value)
         self._protocol = ""  # the latest one, whose parameters follow
 
-    def scenario(self, fields: Mapping[str, Any]) -> dict[str, Any]:
-        """A scenario document. Raises: ScenarioError"""
-        document = {"version": 1, **{name: value for name, value in fields.items() if value is not None}}
-        if isinstance(name := document.get("topology"), str | os.PathLike):
-            document = _network_fields(name) | {k: v for k, v in document.items() if k != "topology"}
-        topology_first = sorted(document, key=lambda name: name != "topology")
-        return {name: self.value(document[name], str(name)) for name in topology_first}
+    def scenario(self, fields: Mapping[str, Any], inherited: Any = None) -> dict[str, Any]:
+        """A scenario document. `fields` may include options for files; for `inherited` see `Inputs.fields`.
+
+        Raises: ScenarioError
+        """
+        document = self.inputs.fields(fields, inherited)  # first, because it adds the labels of the nodes
+        for name, value in {"version": 1, **{k: x for k, x in fields.items() if x is not None}}.items():
+            if name not in (*FIELDS, *OPTIONS):
+                document[name] = self.value(value, str(name))
+        return document
 
     def value(self, value: Any, path: str) -> Any:
         """The value of the field at this path. Raises: ScenarioError"""
@@ -51,8 +55,8 @@ class Converter:
             raise ScenarioError(path[:80], "…", f"at most {MAX_DEPTH} levels of nesting", "nested too deeply")
         if is_graph(value) and path == "topology":
             return as_topology(value, self.labels, path)
-        if isinstance(value, str | os.PathLike) and path == "topology":
-            return _network_fields(value)["topology"]
+        if is_frame(value):
+            value = as_rows(value, path)
         value = self._named_protocol(value) if PROTOCOL.fullmatch(path) else builtin(value)
         if isinstance(value, Iterator):  # such as `graph.neighbors(1)`; it may have no end
             value = list(islice(value, MAX_LINKS + 1))
@@ -99,7 +103,8 @@ def is_list(value: object) -> bool:
     """Whether it is a list of any kind: also a tuple, a range, a set, or the nodes or edges of a graph."""
     if type(value).__name__.endswith(("NodeView", "EdgeView")):  # they are mappings, too
         return True
-    return isinstance(value, Collection) and not (isinstance(value, str | bytes | Mapping) or is_graph(value))
+    is_other = isinstance(value, str | bytes | Mapping) or is_graph(value) or is_frame(value)
+    return isinstance(value, Collection) and not is_other
 
 
 def in_order(values: Collection[Any]) -> list[Any]:
@@ -110,16 +115,3 @@ def in_order(values: Collection[Any]) -> list[Any]:
         return sorted(values)
     except TypeError:
         return sorted(values, key=repr)
-
-
-def _network_fields(name: str | os.PathLike[str]) -> dict[str, Any]:
-    """The topology of a built-in network or a file, and the mobility of a movement file."""
-    try:
-        topology, mobility, notes = find_network(os.fspath(name))
-    except Refusal as refusal:
-        allowed = f"a NetworkX graph, a dict, a file, or a built-in network: {refusal.error.allowed}"
-        raise ScenarioError("topology", os.fspath(name), allowed, "no such file or network") from None
-    for note in notes:
-        warnings.warn(f"{name}: {note}", stacklevel=2)
-    parts = {"topology": topology, "mobility": mobility}
-    return {k: x.model_dump(mode="json", by_alias=True, exclude_none=True) for k, x in parts.items() if x}

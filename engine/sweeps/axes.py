@@ -158,18 +158,17 @@ class Column:
         return whole
 
 
-def column(steps: Steps, at: str, *, first: bool = True) -> Column:
+def column(steps: Steps, at: str, *, first: bool = True, zipped: bool = False) -> Column:
     """The column of a field on an axis.
 
     Raises: ScenarioError for equal values or labels of the `first` field, which tells the points of a zip apart.
+    If it is `zipped` with other fields and has labels, the labels alone must differ.
     """
     if steps.values is not None:
         kind = "string" if steps.labels is not None else _type_of(steps.values) or "string"
         result = Column(steps.path, steps, len(steps.values), kind)
-        for what, entries in (
-            ("value", [_json(as_whole(v)) for v in steps.values]),
-            ("label", result.labels or ()),
-        ):
+        values = () if zipped and steps.labels else [_json(as_whole(v)) for v in steps.values]
+        for what, entries in (("value", values), ("label", result.labels or ())):
             if first and len(set(entries)) < len(entries):
                 duplicate = next(x for k, x in enumerate(entries) if x in entries[:k])
                 raise ScenarioError(f"{at}.{what}s", duplicate, f"each {what} once", f"{what} given twice")
@@ -260,7 +259,7 @@ def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
             at = f"axes[{k}].zip[{i}]" if isinstance(axis, Zip) else f"axes[{k}]"
             _check_path(steps.path, at, paths)
             paths[steps.path] = at
-            columns.append(column(steps, at, first=i == 0))
+            columns.append(column(steps, at, first=i == 0, zipped=len(parts) > 1))
         sizes = [c.size for c in columns]
         if len(set(sizes)) > 1:
             counted = " and ".join(f"{size:,}" for size in sizes)

@@ -114,9 +114,9 @@ def test_numpy_and_pandas_values_are_ordinary_input():
         (1, 2),
         nx.path_graph([1, 2]).nodes,
     ):
-        scenario = ringcast.run(LINE, workload={"subscribers": nodes, "publishers": np.int64(2)}).report[
-            "scenario"
-        ]
+        with pytest.warns(UserWarning, match="comes after the end"):
+            run = ringcast.run(LINE, workload={"subscribers": nodes, "publishers": np.int64(2)})
+        scenario = run.report["scenario"]
         assert (scenario["workload"]["subscribers"], scenario["workload"]["publishers"]) == (["1", "2"], 2)
 
 

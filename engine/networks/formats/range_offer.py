@@ -9,6 +9,9 @@ from engine.networks.explicit import NodeSpec
 from engine.networks.network import linked_within
 from engine.networks.random_networks import is_connected
 
+OFFER = "positions only: links follow from a range"
+"""The beginning of the note on the offered range."""
+
 
 def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
     """A range in metres for these positions, and what a reader should know about it."""
@@ -24,7 +27,7 @@ def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
     )
     if offer > MAX_COORDINATE:
         offer, reason = MAX_COORDINATE, "the longest range that is allowed"
-    return offer, f"positions only: links follow from a range, {offer:g} m to begin with ({reason})"
+    return offer, f"{OFFER}, {offer:g} m to begin with ({reason})"
 
 
 def _shortest(x: list[float], y: list[float], z: list[float]) -> tuple[float, bool]:

@@ -1,0 +1,113 @@
+"""The options that say how a network file or a movement file is read: flags of a command, and keywords in Python."""
+
+from argparse import Action, ArgumentParser, Namespace
+from collections.abc import Callable, Iterable
+from typing import Any, NamedTuple
+
+from backend.terminal import index, metres
+from engine.core.errors import ScenarioError
+from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
+from engine.networks.formats.format import COLUMNS
+
+
+class Option(NamedTuple):
+    """`parse` turns the text of a value into the value, and raises ArgumentTypeError."""
+
+    flag: str
+    metavar: str
+    parse: Callable[[str], Any]
+    help: str
+
+
+class Given(NamedTuple):
+    """An option with its value. `after`: the flag of the file that precedes it, "topology" or "mobility"."""
+
+    name: str
+    value: Any
+    after: str = "topology"
+
+
+def _column_names(text: str) -> tuple[str, ...]:
+    """An empty name leaves a column out, as - does."""
+    return tuple(name.strip().lower() or "-" for name in text.split(","))
+
+
+OPTIONS = {
+    "format": Option(
+        "--format",
+        "FORMAT",
+        str,
+        "read the file in this format (default: detect it from the content); `--format list` prints all formats",
+    ),
+    "columns": Option(
+        "--columns",
+        "A,B,…",
+        _column_names,
+        f"the meaning of each column of a table, in order: {', '.join(name for name in COLUMNS if name != '-')}, "
+        "or - to skip a column; write --columns=-,x,y if the first is -",
+    ),
+    "sheet": Option("--sheet", "NAME", str, "the sheet of a workbook to read"),
+    "header": Option("--header", "LINE", index, "the line of a table's header; 0 if it has no header"),
+    "channel": Option(
+        "--channel",
+        "N",
+        index,
+        "the radio channel to read from a K7 trace (default: the highest in the file)",
+    ),
+    "range_m": Option("--range", "METRES", metres, "link the nodes that are at most this far apart"),
+}
+"""By their names in Python. All but `range_m` are keywords of `engine.scenario.read_file.open_file`."""
+_OF_NETWORKS = ("channel", "range_m")
+
+
+class FileFlag(Action):
+    """--topology or --mobility. It records which of them came last, because options can follow either."""
+
+    def __call__(self, parser: ArgumentParser, args: Namespace, value: Any, flag: str | None = None) -> None:
+        setattr(args, self.dest, value)
+        args.last_file = self.dest
+
+
+class _OptionFlag(Action):
+    def __call__(self, parser: ArgumentParser, args: Namespace, value: Any, flag: str | None = None) -> None:
+        args.options = (*args.options, Given(self.const, value, args.last_file))
+
+
+def add_options(command: ArgumentParser) -> None:
+    """Add a flag for each option. The parsed arguments have them all in `options`."""
+    for name, (flag, metavar, parse, help) in OPTIONS.items():
+        command.add_argument(
+            flag, action=_OptionFlag, dest="options", const=name, type=parse, metavar=metavar, help=help
+        )
+    command.set_defaults(options=(), last_file="topology")
+
+
+def lists_formats(options: Iterable[Given]) -> bool:
+    """Whether `--format list` is among the options."""
+    return any((option.name, option.value) == ("format", "list") for option in options)
+
+
+def by_file(options: Iterable[Given], files: Iterable[str]) -> dict[str, dict[str, Any]]:
+    """The options of each of the `files`, which are among "topology" and "mobility". Raises ScenarioError."""
+    found: dict[str, dict[str, Any]] = {file: {} for file in files}
+    for option in options:
+        flag = OPTIONS[option.name].flag
+        file = _meant(option) if len(found) != 1 or option.name in _OF_NETWORKS else next(iter(found))
+        if file not in found:
+            allowed = "with --topology" if option.name in _OF_NETWORKS else "with --topology or --mobility"
+            raise ScenarioError(flag, option.value, allowed, "there is no file that this option applies to")
+        if option.name in found[file]:
+            raise ScenarioError(flag, option.value, "one for each file", f"given twice for --{file}")
+        found[file][option.name] = option.value
+    return found
+
+
+def _meant(option: Given) -> str:
+    """The file that an option applies to if there are two."""
+    if option.name == "format":
+        moves = option.value.lower() in {form.choice for form in MOVEMENT_FORMATS}
+    elif option.name == "columns":
+        moves = "time" in option.value and "source" not in option.value
+    else:
+        moves = option.name not in _OF_NETWORKS and option.after == "mobility"
+    return "mobility" if moves else "topology"

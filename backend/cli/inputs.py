@@ -1,0 +1,108 @@
+"""The loader of networks and movements that a user names. The command line and the Python package both use it."""
+
+import os
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from backend.cli.files import read_file
+from backend.cli.input_options import OPTIONS
+from backend.errors import Refusal
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_DOCUMENT, MAX_TRACE
+from engine.documents.wording import one_of
+from engine.mobility.formats.registry import read_movements
+from engine.mobility.trace import Trace
+from engine.networks.builtin import Builtin, catalogue
+from engine.networks.explicit import Explicit
+from engine.networks.formats.range_offer import OFFER
+from engine.networks.topology import Topology
+from engine.scenario.read_file import open_file
+
+
+class Input(NamedTuple):
+    """A file (- for standard input) or a built-in network, and options from `backend.cli.input_options`.
+
+    data: the content of the file, if it is in memory already.
+    """
+
+    name: str
+    options: Mapping[str, Any] = {}
+    data: bytes | None = None
+
+    @property
+    def shown(self) -> str:
+        """What messages call it."""
+        return "standard input" if self.name == "-" else Path(self.name).name
+
+
+class Loaded(NamedTuple):
+    """A network, how its nodes move if a file says that, and what the user should know about the file.
+
+    read_as: for a table, the line that says how it was read.
+    """
+
+    topology: Topology
+    mobility: Trace | None = None
+    notes: tuple[str, ...] = ()
+    read_as: str = ""
+
+
+def load_network(given: Input) -> Loaded:
+    """The network in a file, or the built-in network of this name. Raises ScenarioError, Refusal."""
+    name, options = given.name, dict(given.options)
+    range_m = options.pop("range_m", None)
+    entry = next((entry for entry in catalogue() if entry.name == name), None)
+    if (
+        given.data is not None
+        or name == "-"
+        or (os.path.exists(name) and not (entry and os.path.isdir(name)))
+    ):
+        data, most = _content(given, MAX_TRACE)
+        file, mobility = open_file(data, given.shown, most, **options)
+        if range_m is None:
+            return Loaded(file.topology, mobility, file.notes, file.read_as)
+        notes = tuple(note for note in file.notes if not note.startswith(OFFER))
+        return Loaded(with_range(file.topology, range_m), mobility, notes, file.read_as)
+    if entry is None:
+        raise _missing(name)
+    for option, value in options.items():
+        raise ScenarioError(OPTIONS[option].flag, value, "a file", f"{name} is a built-in network")
+    return Loaded(Builtin(kind="builtin", name=name, range_m=range_m or entry.range_m))
+
+
+def load_movements(given: Input, topology: Topology, seed: int) -> Loaded:
+    """The movements in a file, for the nodes of this network and on its map. Raises ScenarioError."""
+    network = topology.for_moving_nodes().build(seed, drawn=False)
+    data, most = _content(given, MAX_DOCUMENT)
+    file = read_movements(data, given.shown, network.ids, most, origin=network.origin, **given.options)
+    return Loaded(topology, file.mobility, file.notes, file.network.read_as)
+
+
+def with_range(topology: Explicit, range_m: float) -> Explicit:
+    """The same nodes, with links that follow from this range instead of their own. Raises ScenarioError."""
+    nodes = topology.nodes
+    if unplaced := next((node.id for node in nodes if node.x is None), None):
+        problem = f"the node {unplaced} has no position"
+        raise ScenarioError("--range", range_m, "a range only if all nodes have positions", problem)
+    if topology.unit == "km":
+        at = topology.build().in_metres()
+        nodes = tuple(
+            v.model_copy(update={"x": x, "y": y}) for v, x, y in zip(nodes, at.x, at.y, strict=True)
+        )
+    return Explicit(kind="explicit", nodes=nodes, range_m=range_m, origin=topology.origin)
+
+
+def _content(given: Input, most_read: int) -> tuple[bytes, int]:
+    """The bytes, and the size that the reader may accept. Data that is in memory already has no such limit."""
+    if given.data is None:
+        return read_file(given.name, most_read), MAX_DOCUMENT
+    return given.data, max(MAX_DOCUMENT, len(given.data))
+
+
+def _missing(name: str) -> ScenarioError | Refusal:
+    """A name with a folder or an extension means a file; any other may mean a built-in network too."""
+    if any(sign in name for sign in "./\\"):
+        return ScenarioError("file", name, "a file that exists, or - for standard input", "no such file")
+    names = [entry.name for entry in catalogue()]
+    return Refusal(404, "network", name, one_of(name, names), "no such file or built-in network")

@@ -1,0 +1,150 @@
+"""The base and the axes of a sweep. Each value on an axis is converted like the field that it goes into.
+
+A movement file sets two fields as a topology, and depends on the topology as a mobility. In both cases the axis
+`topology` gets a second column, `mobility`, so that each run is the same as `ringcast.run` with those values.
+"""
+
+import json
+import os
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from backend.cli.input_options import OPTIONS
+from backend.python import frames
+from backend.python.graphs import is_graph
+from backend.python.inputs import FIELDS, data_of, is_file
+from backend.python.labels import builtin
+from backend.python.plain import Converter, in_order, is_list
+from engine.core.errors import ScenarioError
+
+STATIC = {"kind": "static"}
+LONGEST_LABEL = 90
+
+
+def base_and_axes(base: Mapping[str, Any], axes: Sequence[Any]) -> tuple[dict[str, Any], list[Any]]:
+    """The fields `base` and `axes` of a sweep document. Raises: ScenarioError"""
+    converter, axes = Converter(), list(map(_with_lists, axes))
+    varied = {
+        part["path"]: (axis, part)
+        for axis in axes
+        for part in _parts(axis)
+        if _is_listed(part) and part["path"] in FIELDS
+    }
+    if not varied:
+        converted = converter.scenario(base)
+    else:
+        converted = converter.scenario(_own_fields(base, varied))
+        _read_inputs(base, converted, varied, converter)
+    for part in (part for axis in axes for part in _parts(axis) if _is_listed(part)):
+        if part["path"] not in FIELDS:
+            part["values"] = [converter.value(value, part["path"]) for value in part["values"]]
+    return converted, axes
+
+
+def _with_lists(axis: Any) -> Any:
+    """A copy of an axis that can be changed, in which the values are a list. The sweep's loader refuses the rest."""
+    if not isinstance(axis, Mapping):
+        return axis
+    if is_list(axis.get("zip")):
+        return {**axis, "zip": list(map(_with_lists, axis["zip"]))}
+    values = builtin(axis.get("values"))
+    if frames.is_frame(values):
+        values = frames.as_rows(values, "values")
+    return {**axis, "values": in_order(values)} if is_list(values) else dict(axis)
+
+
+def _parts(axis: Any) -> list[Any]:
+    return axis["zip"] if isinstance(axis, dict) and isinstance(axis.get("zip"), list) else [axis]
+
+
+def _is_listed(part: Any) -> bool:
+    if not isinstance(part, dict) or not isinstance(part.get("path"), str):
+        return False
+    return isinstance(part.get("values"), list) and bool(part["values"])
+
+
+def _own_fields(base: Mapping[str, Any], varied: Mapping[str, Any]) -> dict[str, Any]:
+    """The base without the files and options that can only be read together with the values of the axes."""
+    fields = dict(base)
+    if is_file(fields.get("mobility")):
+        del fields["mobility"]
+    if any(fields.get(name) is not None for name in OPTIONS):
+        fields = {name: value for name, value in fields.items() if name not in (*OPTIONS, "topology")}
+    return fields
+
+
+def _read_inputs(
+    base: Mapping[str, Any], converted: dict[str, Any], varied: Mapping[str, Any], converter: Converter
+) -> None:
+    """Convert the values of the axes `topology` and `mobility` in place, and complete the converted base."""
+    (network_axis, networks), (moving_axis, movements) = (varied.get(name, (None, None)) for name in FIELDS)
+    topologies = networks["values"] if networks else [base.get("topology")]
+
+    def read(topology: Any, mobility: Any = None) -> dict[str, Any]:
+        inherited = None if movements else base.get("mobility")
+        given = {**base, "topology": topology, "mobility": mobility}
+        if not any(map(is_file, (topology, mobility, inherited))):  # the options are for other values
+            given = {name: value for name, value in given.items() if name not in OPTIONS or name == "range_m"}
+        return converter.inputs.fields(given, inherited)
+
+    is_paired = network_axis is moving_axis and len(topologies) == len(movements["values"])
+    first = None if movements is None else movements["values"][0]
+    found = [read(x, movements["values"][k] if is_paired else first) for k, x in enumerate(topologies)]
+    if base.get("topology") is not None:
+        converted.setdefault("topology", found[0]["topology"])
+    mobilities = [fields.get("mobility", STATIC) for fields in found]
+    if movements and not is_paired:
+        mobilities = []
+        for value in movements["values"]:
+            if not is_file(value):
+                mobilities.append(converter.value(value, "mobility"))
+                continue
+            paths, *others = (read(topology, value)["mobility"] for topology in topologies)
+            if any(other != paths for other in others):
+                allowed = 'one axis {"zip": […]} that pairs each network with its movement file'
+                problem = "this file gives other movements on each network of the axis topology"
+                raise ScenarioError("mobility", _name(value, 0), allowed, problem)
+            mobilities.append(paths)
+    if movements:
+        _set_values(movements, mobilities)
+    if networks:
+        _set_values(networks, [fields.get("topology") for fields in found])
+    if networks and not movements and any(x != converted.get("mobility", STATIC) for x in mobilities):
+        labels = [_name(x, 0) if x.get("kind") != "trace" else "recorded" for x in mobilities]
+        parts = network_axis["zip"] if "zip" in network_axis else [dict(networks)]
+        network_axis.clear()
+        network_axis["zip"] = [*parts, {"path": "mobility", "values": mobilities, "labels": labels}]
+
+
+def _set_values(part: dict[str, Any], converted: list[Any]) -> None:
+    """Replace the values. Files, DataFrames and graphs get labels, because their content is too long for a row."""
+    pairs = zip(part["values"], converted, strict=True)
+    if "labels" not in part and any(_has_content(value, plain) for value, plain in pairs):
+        names = [_name(value, k)[:LONGEST_LABEL] for k, value in enumerate(part["values"])]
+        if all(map(is_graph, part["values"])):
+            is_named = all(graph.name for graph in part["values"]) and len(set(names)) == len(names)
+            names = names if is_named else [f"graph {k}" for k in range(len(names))]
+        part["labels"] = [f"{name} ({k})" if names.count(name) > 1 else name for k, name in enumerate(names)]
+    part["values"] = converted
+
+
+def _has_content(value: Any, plain: Any) -> bool:
+    return is_graph(data_of(value)) or (is_file(value) and plain["kind"] != "builtin")
+
+
+def _name(value: Any, k: int) -> str:
+    """The label of the k-th value: a name followed by the options, or else the value as JSON."""
+    data = data_of(value)
+    if isinstance(data, str | os.PathLike):
+        name = Path(data).name
+    elif frames.is_frame(data):
+        name = f"table {k}"
+    elif is_graph(data):
+        name = str(data.name) or f"graph {k}"
+    elif isinstance(data, Mapping) and data.keys() == {"kind"}:
+        name = str(data["kind"])
+    else:
+        name = json.dumps(data, ensure_ascii=False, separators=(",", ":"), default=str)[:LONGEST_LABEL]
+    options = [] if data is value else [f"{key}={x}" for key, x in value.items() if x is not data]
+    return " ".join([name, *options])

@@ -1,0 +1,123 @@
+"""pandas DataFrames as input: as a table that the readers of files understand, or as the rows of a field."""
+
+import csv
+import io
+import re
+import sys
+from collections.abc import Collection, Mapping
+from datetime import timedelta
+from typing import Any
+
+from backend.cli.inputs import Input
+from backend.python.labels import Labels, builtin, text_of
+from engine.core.errors import ScenarioError
+from engine.documents.field_types import as_whole
+from engine.networks.formats.titles import columns_of
+
+LISTS = {
+    re.compile(r"topology\.links"): ("source", "target"),
+    re.compile(r"topology\.quality"): ("there", "back"),
+    re.compile(r"mobility\.paths\..+"): ("time", "x", "y"),
+}
+"""The fields whose entries are lists instead of objects, with the meaning of each item."""
+
+
+def is_frame(value: object) -> bool:
+    """Whether it is a DataFrame. A program that has a DataFrame has imported pandas."""
+    return isinstance(value, getattr(sys.modules.get("pandas"), "DataFrame", ()))
+
+
+def as_rows(frame: Any, path: str) -> list[Any]:
+    """The entries of the field at this path. An empty cell leaves its field out. Raises: ScenarioError"""
+    items = next((items for pattern, items in LISTS.items() if pattern.fullmatch(path)), None)
+    if items is None or len(frame.columns) != len(items):
+        frame = _with_index(frame, "id" if path == "topology.nodes" and "id" not in frame.columns else "")
+    names, rows = list(map(str, frame.columns)), _cells(frame)
+    if items is None:
+        if twice := next((name for name in names if names.count(name) > 1), None):
+            raise ScenarioError(
+                path, twice, "a DataFrame whose columns have different names", "column given twice"
+            )
+        return [
+            {name: cell for name, cell in zip(names, row, strict=True) if cell is not None} for row in rows
+        ]
+    known = columns_of(names)
+    if set(items) <= known.keys():
+        return [[row[known[item]] for item in items] for row in rows]
+    if len(names) != len(items):
+        allowed = f"a DataFrame with the columns {', '.join(items)}"
+        raise ScenarioError(path, ", ".join(names), allowed, "unknown columns")
+    return rows
+
+
+def as_input(frame: Any, options: Mapping[str, Any]) -> Input:
+    """The DataFrame as a CSV file. Raises: ScenarioError"""
+    if frame.empty:
+        raise ScenarioError("DataFrame", "no rows", "a row for each link, node or position", "empty")
+    options = dict(options)
+    if _is_matrix(frame) and "columns" not in options:
+        options.setdefault("format", "matrix")
+        frame = frame.rename_axis(index=[""]).reset_index()
+    elif len(options.get("columns", ())) != len(frame.columns):
+        frame = _with_index(frame, _meaning_of_index(frame))
+    has_header = any(isinstance(name, str) for name in frame.columns)
+    rows = [list(frame.columns)] * has_header + _cells(frame)
+    text = io.StringIO()
+    csv.writer(text, quoting=csv.QUOTE_NONNUMERIC, lineterminator="\n").writerows(
+        [cell if type(cell) in (int, float) else "" if cell is None else text_of(cell) for cell in row]
+        for row in rows
+    )
+    data = text.getvalue().encode(errors="replace")
+    return Input("DataFrame", {"header": int(has_header), **options}, data)
+
+
+def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:
+    """Remember the values that became these node ids, so that results name the nodes as the DataFrame does."""
+    columns = [list(column) for column in zip(*_cells(frame), strict=True)]
+    for column in (*columns, frame.index.tolist()):
+        found = {text_of(cell): cell for cell in map(as_whole, column) if cell is not None}
+        if all(text in ids for text in found):
+            for label in found.values():
+                labels.add(tuple(label) if isinstance(label, list) else label)
+
+
+def _is_matrix(frame: Any) -> bool:
+    """As `networkx.to_pandas_adjacency` makes it. Two links between numbered nodes have the same shape."""
+    is_numbered_pair = list(frame.columns) == [0, 1] and frame.to_numpy().diagonal().any()
+    return bool(frame.index.equals(frame.columns)) and not is_numbered_pair
+
+
+def _meaning_of_index(frame: Any) -> str:
+    """What an index without a name holds: times, the ids of positions, or nothing but the numbers of the rows."""
+    known = columns_of(list(map(str, frame.columns)))
+    if frame.index.dtype.kind in "mM":
+        return "" if "time" in known else "time"
+    has_positions = {"x", "y"} <= known.keys() or {"latitude", "longitude"} <= known.keys()
+    if not has_positions or {"id", "source", "time"} & known.keys():
+        return ""
+    return "id" if len(known) == len(frame.columns) or frame.index.dtype.kind not in "iu" else ""
+
+
+def _with_index(frame: Any, name: str) -> Any:
+    """The DataFrame with its index as the first columns, if the index has names or gets this `name`."""
+    names = frame.index.names
+    if all(level is not None for level in names):
+        return frame if set(names) & set(frame.columns) else frame.reset_index()
+    if not name:
+        return frame
+    return frame.set_axis(frame.index.to_flat_index().rename(name)).reset_index()
+
+
+def _cells(frame: Any) -> list[list[Any]]:
+    """The rows in Python's own types: None for a missing value, and seconds for a duration."""
+    columns = []
+    for column in (frame.iloc[:, k] for k in range(len(frame.columns))):
+        # Through text, a float32 of 1.2 stays 1.2 instead of becoming 1.2000000476837158.
+        values = column.astype(str).tolist() if column.dtype == "float32" else column.tolist()
+        convert = float if column.dtype == "float32" else _cell
+        columns.append([None if gap else convert(x) for x, gap in zip(values, column.isna(), strict=True)])
+    return list(map(list, zip(*columns, strict=True)))
+
+
+def _cell(value: Any) -> Any:
+    return value.total_seconds() if isinstance(value, timedelta) else builtin(value)

@@ -1,0 +1,149 @@
+"""The values of `topology` and `mobility` that the loader reads: names, files and DataFrames, with their options."""
+
+import os
+from argparse import ArgumentTypeError
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from backend.cli.input_options import OPTIONS, Given, by_file
+from backend.cli.inputs import Input, Loaded, load_movements, load_network, with_range
+from backend.errors import Refusal
+from backend.python import frames
+from backend.python.graphs import is_graph
+from backend.python.labels import Labels, builtin
+from backend.python.messages import errors_with_keywords, warn, with_keywords
+from engine.core.errors import ScenarioError
+from engine.documents.field_types import as_whole
+from engine.documents.wording import one_of
+from engine.networks.explicit import Explicit
+from engine.networks.topology import load_topology
+
+DATA = "data"
+"""In a dict of options, the key of the file, DataFrame or graph that they apply to."""
+FIELDS = ("topology", "mobility")
+
+
+def data_of(value: Any) -> Any:
+    """The value of a field without the options around it."""
+    return value[DATA] if isinstance(value, Mapping) and DATA in value else value
+
+
+def is_file(value: Any) -> bool:
+    """Whether the loader reads this value of a field. That includes a DataFrame and the name of a built-in network."""
+    return isinstance(data := data_of(value), str | os.PathLike) or frames.is_frame(data)
+
+
+class Inputs:
+    """Reads the networks and movements of one document. `convert(value, field)` converts the other values."""
+
+    def __init__(self, labels: Labels, convert: Callable[[Any, str], Any]) -> None:
+        self._labels, self._convert = labels, convert
+        self._warned: set[str] = set()
+
+    def fields(self, given: Mapping[str, Any], inherited: Any = None) -> dict[str, Any]:
+        """`topology` and `mobility` of a document, from these two fields and the options in `given`.
+
+        inherited: the mobility of the scenario whose topology is being replaced. The movements in a file replace it too,
+        unless it is a model such as random waypoint.
+        Raises: ScenarioError
+        """
+        mobility = given.get("mobility")
+        if mobility is None and is_file(inherited):
+            mobility = inherited
+        values = {"topology": given.get("topology"), "mobility": mobility}
+        with errors_with_keywords():
+            options = _options(values, given)
+            found = self._network(data_of(values["topology"]), options.get("topology", {}))
+            if is_file(mobility):
+                topology = load_topology(found.get("topology", {}))
+                seed = as_whole(builtin(given.get("seed")))
+                file = self._input(data_of(mobility), options["mobility"])
+                loaded = load_movements(file, topology, seed if isinstance(seed, int) else 1)
+                return found | {"mobility": self._plain(loaded, file)["mobility"]}
+        if mobility is None and inherited is not None:
+            is_model = isinstance(inherited, Mapping) and inherited.get("kind") not in (
+                None,
+                "static",
+                "trace",
+            )
+            if "mobility" in found and is_model:
+                self._warn(
+                    "the movements in the file of the topology were left out: the scenario has a mobility model"
+                )
+            if "mobility" not in found or is_model:
+                mobility = inherited
+        return found if mobility is None else found | {"mobility": self._convert(mobility, "mobility")}
+
+    def _network(self, value: Any, options: Mapping[str, Any]) -> dict[str, Any]:
+        """The topology, and the mobility of a movement file."""
+        if not is_file(value):
+            plain = self._convert(value, "topology")
+            if "range_m" in options:
+                topology = load_topology(plain)
+                assert isinstance(topology, Explicit)
+                plain = _dump(with_range(topology, options["range_m"]))
+            return {} if value is None else {"topology": plain}
+        file = self._input(value, options)
+        try:
+            loaded = load_network(file)
+        except Refusal as refusal:
+            allowed = f"a NetworkX graph, a DataFrame, a dict, a file, or a built-in network: {refusal.error.allowed}"
+            raise ScenarioError("topology", file.name, allowed, "no such file or network") from None
+        if frames.is_frame(value) and isinstance(loaded.topology, Explicit):
+            frames.add_labels(value, {node.id for node in loaded.topology.nodes}, self._labels)
+        return self._plain(loaded, file)
+
+    @staticmethod
+    def _input(value: Any, options: Mapping[str, Any]) -> Input:
+        return frames.as_input(value, options) if frames.is_frame(value) else Input(os.fspath(value), options)
+
+    def _plain(self, loaded: Loaded, file: Input) -> dict[str, Any]:
+        for note in loaded.notes:
+            self._warn(f"{file.name}: {with_keywords(note)}")
+        parts = {"topology": loaded.topology, "mobility": loaded.mobility}
+        return {name: _dump(part) for name, part in parts.items() if part is not None}
+
+    def _warn(self, text: str) -> None:
+        """A sweep may read a file once for each value of an axis."""
+        if text not in self._warned:
+            self._warned.add(text)
+            warn(text)
+
+
+def _dump(part: Any) -> Any:
+    return part.model_dump(mode="json", by_alias=True, exclude_none=True)
+
+
+def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+    """The options of each field that takes some: the keywords, and those in a dict around the field's value."""
+    keywords = [_parsed(name, given[name]) for name in OPTIONS if given.get(name) is not None]
+    of_files = [option for option in keywords if option.name != "range_m"]
+    found = by_file(of_files, [field for field, value in values.items() if is_file(value)])
+    if is_graph(data_of(values["topology"])):
+        found["topology"] = {}
+    for field, options in by_file([option for option in keywords if option not in of_files], found).items():
+        found[field] |= options
+    for field, value in values.items():
+        if data_of(value) is value:
+            continue
+        if field not in found:
+            allowed = "a file or a DataFrame; for the topology, also a graph"
+            raise ScenarioError(f"{field}.{DATA}", type(value[DATA]).__name__, allowed)
+        own = [_parsed(name, x, f"{field}.") for name, x in value.items() if name != DATA and x is not None]
+        if not is_file(value):
+            by_file([option for option in own if option.name != "range_m"], [])  # a graph takes only a range
+        before = [Given(*option) for option in found[field].items()]
+        found |= by_file([*before, *own], [field])
+    return found
+
+
+def _parsed(name: str, value: Any, prefix: str = "") -> Given:
+    """An option, checked as the text of its flag is."""
+    if name not in OPTIONS:
+        raise ScenarioError(f"{prefix}{name}", value, one_of(str(name), [DATA, *OPTIONS]), "unknown option")
+    value = builtin(value)
+    text = ",".join(str(x or "-") for x in value) if isinstance(value, list | tuple) else str(value)
+    try:
+        return Given(name, OPTIONS[name].parse(text))
+    except ArgumentTypeError as error:
+        raise ScenarioError(f"{prefix}{name}", value, str(error).rpartition("; ")[2]) from None

@@ -1,0 +1,61 @@
+"""Messages for a Python program: warnings that point at the caller's line, and keywords instead of flags."""
+
+import inspect
+import re
+import shlex
+import warnings
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from backend.cli.input_options import OPTIONS
+from engine.core.errors import ScenarioError
+from engine.networks.formats.format import COLUMNS
+from engine.scenario.read_file import all_formats
+
+_OWN_PACKAGES = ("backend", "ringcast")
+_KEYWORDS = {option.flag: name for name, option in OPTIONS.items()} | {
+    "--topology": "topology",
+    "--mobility": "mobility",
+}
+_FLAG = re.compile(rf"""(?<![\w-])({"|".join(_KEYWORDS)})\b(?:[ =]((?:'[^']*'|"'")+|[\w,.-]*[\w-]))?""")
+
+
+def warn(text: str) -> None:
+    """Issue a UserWarning for the line that called Ringcast."""
+    frame, level = inspect.currentframe(), 1
+    while frame is not None and frame.f_globals.get("__name__", "").partition(".")[0] in _OWN_PACKAGES:
+        frame, level = frame.f_back, level + 1
+    warnings.warn(text, stacklevel=level)
+
+
+def with_keywords(text: str) -> str:
+    """The text with `columns="id,x,y"` for `--columns id,x,y`, and so on."""
+    return _FLAG.sub(_as_keyword, text)
+
+
+def _as_keyword(found: re.Match[str]) -> str:
+    name, word = _KEYWORDS[found[1]], found[2] or ""
+    match name:
+        case "format" if word == "list":
+            return "`ringcast topology --format list`"
+        case "format" if word in {form.name for form in all_formats()}:
+            return f'{name}="{word}"'
+        case "columns" if set(word.split(",")) <= set(COLUMNS):
+            return f'{name}="{word}"'
+        case "sheet" if word:
+            return f"{name}={shlex.split(word)[0]!r}"
+        case "header" | "channel" if word.isdigit():
+            return f"{name}={word}"
+    return f"{name}={found[0].removeprefix(found[1])}"
+
+
+@contextmanager
+def errors_with_keywords() -> Iterator[None]:
+    """Reword the errors of the loader, which name the flags of the command line."""
+    try:
+        yield
+    except ScenarioError as error:
+        error.path = _KEYWORDS.get(error.path, error.path)
+        error.allowed, error.problem = with_keywords(error.allowed), with_keywords(error.problem)
+        error.args = (str(error),)
+        raise
