@@ -1,6 +1,6 @@
 """The binary frames of a session: the state of its run, complete or as changes, and the messages that are in flight."""
 
-from collections import deque
+from collections import Counter, deque
 from typing import Any
 
 from backend.live import binary_frames, run_messages
@@ -8,6 +8,7 @@ from backend.live.binary_frames import Drop, Send, State
 from backend.live.messages import MAX_SENDS, World
 from backend.live.trace_reader import TRAFFIC, TraceBatch
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, Record
+from engine.core.underlay import access_slot
 from engine.run import views
 from engine.run.hunt import hunt_of
 from engine.run.run import Run
@@ -105,10 +106,29 @@ class Frames:
             state, path = self.state, self._latest_path()
             drawn = set(path)
             flying = [row for row in self._in_flight if row[0] + row[1] >= state.t and row not in drawn]
+            flying += self._not_among([*path, *flying])
             samples = self.run.samples[-1:] if self.run is not self._present else []
             events = binary_frames.events(self._layers, self._with_delayed([*path, *flying]), samples=samples)
             self._newcomers = self._frame(True, [*state.full(), *events], 0)
         return self._newcomers
+
+    def _not_among(self, rows: list[Send]) -> list[Send]:
+        """The traffic in flight that these rows lack, because a replay sends no frames. Only for the interpreted engine."""
+        if self._takes_off == AIRBORNE or self.run.simulation.compiled:
+            return []
+
+        def arrival(row: Send) -> tuple[float, ...]:
+            return round(row[0] + row[1], 6), *row[2:]
+
+        sim, known = self.run.simulation.readable(), Counter(map(arrival, rows))
+        missing: list[Send] = []
+        for due, _, v, j, kind, m in sim.frames_in_flight:
+            if kind in self.traffic and len(missing) < MAX_SENDS:
+                to = sim.peers[v][j] if j >= 0 else access_slot(j)  # of a broadcast: -1
+                for row in self._rows(due - self._delay_s, self._delay_s, v, to, kind, m):
+                    known[arrival(row)] -= 1
+                    missing += [row] * (known[arrival(row)] < 0)
+        return missing
 
     def _with_delayed(self, rows: list[Send]) -> list[Send]:
         """These rows, with the traffic that commands have delayed in flight until it is due."""
@@ -120,7 +140,7 @@ class Frames:
                     rows.remove(sent)
                 start = (sent or row)[0]
                 delayed.append((start, due - start, *row[2:]))
-        return sorted([*rows, *delayed], key=lambda row: row[0]) if delayed else rows
+        return sorted([*rows, *delayed], key=lambda row: row[0])
 
     def _latest_path(self) -> list[Send]:
         """The messages that carried the latest publication so far; none where the radio decides how long they take."""

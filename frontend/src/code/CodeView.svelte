@@ -75,6 +75,16 @@
     min-height: 130px;
     border-top: 1px solid var(--line-2);
   }
+  /* A phone has no room for both the code and the list. */
+  @media (max-width: 640px), (max-height: 499px) {
+    .list {
+      flex: 1;
+      border-top: 0;
+    }
+    :global(#app .code-view:has(> .list) > :not(.list, .edge, .tracks)) {
+      display: none;
+    }
+  }
   .tracks {
     --around: 4px 12px;
     flex: none;

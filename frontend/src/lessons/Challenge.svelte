@@ -35,6 +35,8 @@
   const isSolved = $derived(result?.state === 'solved')
   const isRefused = $derived(result?.state === 'refused')
   const hasEnded = $derived(isSolved || isRefused)
+  /** A student who lets the messages arrive without reordering them has made an attempt, too. */
+  const hasBegun = $derived(shown || session.diverged || (challenge.reorders && run.state?.playing === true))
 
   // Only the solution is known to be long.
   $effect(() => {
@@ -49,7 +51,7 @@
 
   // Look at the run from time to time, as long as the student acts. The first answer may take a second.
   $effect(() => {
-    if (hasEnded || restarts || !run.live || run.edited || (!shown && !session.diverged)) return
+    if (hasEnded || restarts || !run.live || run.edited || !hasBegun) return
     const id = run.session
     let timer = 0
     async function look(): Promise<void> {

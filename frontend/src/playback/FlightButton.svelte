@@ -15,9 +15,14 @@
 </button>
 
 <style>
-  /* Beside a lesson and in the past, the row has room only for the icon. */
+  /* Beside a lesson, in the past and on a phone, the row has room only for the icon. */
   @media (max-width: 1439px) {
     :global(:is(.learning .transport, .strip)) span {
+      display: none;
+    }
+  }
+  @media (max-width: 640px) {
+    :global(.transport) span {
       display: none;
     }
   }

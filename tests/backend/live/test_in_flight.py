@@ -77,6 +77,19 @@ def test_an_action_in_the_past_continues_from_there(server):
         assert [row[0] for row in summary(listed(server, session["id"]))] == ["C", "E"]
 
 
+def test_the_map_gets_the_subscriptions_in_flight_after_a_jump(server):
+    events = [
+        {"t": t, "do": do, "node": "1", "channel": "c"}
+        for t, do in ((20, "subscribe"), (20.25, "unsubscribe"))
+    ]
+    session = server.create(**document_of("sf", {"kind": "line", "n": 2}, events, 60, radio={"delay_s": 0.5}))
+    with server.viewer(session) as viewer:
+        play_to(viewer, 22)
+        viewer.send(type="seek", t=20.375)
+        shown(viewer, 20.375)
+        assert [send[:4] for send in viewer.frames()[-1].sends] == [(20, 0.5, 1, 0), (20.25, 0.5, 1, 0)]
+
+
 def test_pages_cover_thousands_of_messages_exactly_once(server):
     events = [publish("0", 10)] * 40
     session = server.create(**document_of("flooding", {"kind": "star", "n": 60}, events, 20))
