@@ -387,7 +387,7 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
             if routes.next[v][s] != parent:  # the hops were those of the old way
                 turn(st, v, s, parent)
                 routes.h[v][s] = st.env.n
-                if leads_back:
+                if leads_back and s != st.overlay.peer[v][parent]:
                     routes.dead_end[v][s] = parent
             routes.waits[v][s] = 1
     net.unicast(v, parent, Bmig(0, own, size, routes.listed[v]))

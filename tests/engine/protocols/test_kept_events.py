@@ -82,6 +82,15 @@ def test_a_client_publishes_while_its_broker_waits_for_the_leader(seed):
     assert failures(run_of(["AB"], events, 45, clients={"count": 1, "at": ["B"]}, seed=seed), "A") == []
 
 
+def test_an_event_for_the_new_parent_itself_is_not_kept():
+    """C was a child of E, and leads after A and B have failed. The route from E to C cannot lead back."""
+    faults = [{"t": t, "do": "fail-node", "node": node} for t, node in ((25, "A"), (31, "B"))]
+    events = [subscribe("C"), *faults, publish("E", 41)]
+    run = run_of(["AC", "AD", "BD", "CE", "DE"], events, 70, seed=6002)
+    assert failures(run, "C") == []
+    assert run.counts["REP"] == 0
+
+
 def store(size):
     return SimpleNamespace(latest=[0], kept=[[NONE] * size], topic=[[0] * size], owed=[[NONE] * size])
 
