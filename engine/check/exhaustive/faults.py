@@ -7,7 +7,7 @@ from typing import NamedTuple, TypeAlias
 from engine.check.case import Case, Event
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
-from engine.check.exhaustive.orders import LINE, MOST_CASES, PAIR, TRIANGLE, order_of_messages, subscribed
+from engine.check.exhaustive.orders import LINE, MOST_CASES, PAIR, TRIANGLE, X, order_of_messages, subscribed
 from engine.check.exhaustive.referee import Referee, Setting, extended, request
 from engine.check.generate import NEED_CYCLES
 from engine.core.promises import Promise
@@ -26,7 +26,7 @@ class Plan(NamedTuple):
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """A job for each kind of fault that the protocol is checked for."""
+    """Jobs for each kind of fault that the protocol is checked for."""
     parts = []
     for promise in () if short else setting.promises:
         if promise is Promise.CLIENT_MOVES:
@@ -35,11 +35,14 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
             continue
         else:
             start, first, last = setting.network(TRIANGLE if promise in NEED_CYCLES else LINE), "A", "C"
-        script = Script(start, firings=1)
+        scripts = [Script(start, firings=1)]
         if setting.publishes:
-            script = Script(subscribed(subscribed(start, [first]), [last], CHANNELS[1]), (last,), 1)
+            scripts = [
+                Script(subscribed(subscribed(start, [first]), [last], CHANNELS[1]), (last,), 1),
+                Script(start, (last,), 1, filters=X, contents=X),
+            ]
         if faults := tuple(_faults(promise, start)):
-            parts.append(Part(len(start.nodes), promise, Plan(script, faults)))
+            parts += [Part(len(start.nodes), promise, Plan(script, faults)) for script in scripts]
     return parts
 
 
@@ -82,13 +85,14 @@ def _faults(promise: Promise, case: Case) -> Iterator[Fault]:
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """What the faults cover."""
-    kinds = [str(part.promise) for part in parts]
+    kinds = list(dict.fromkeys(str(part.promise) for part in parts))
     step = "one change of a subscription" if setting.publishes else "one firing of a timer"
     traffic = ", or followed by publications" if setting.publishes else ""
     corruption = " Each corruption draws one set of random values." if Promise.CORRUPTION in kinds else ""
+    ending = " or ends its only subscription" * setting.unsubscribes
     actor = (
-        " Only the last node changes its subscriptions. It already has one subscription, and either ends it or adds "
-        "a second, so a node's first subscription is not tested here."
+        " Only the last node changes its subscriptions. It makes the first subscription of the network; or, if the "
+        f"first and the last node are already subscribers, it adds a second subscription{ending}."
     ) * setting.publishes
     return Scope(
         "Faults at every moment",
@@ -110,10 +114,8 @@ def search(referee: Referee, job: Plan) -> Iterator[None]:
     steps = [step for step in space.steps(space.states[0]) if step.do != "deliver-message"]
     moments: list[tuple[Case, Fault]] = [(space.case(state), ()) for state in space.states[:MOST_CASES]]
     moments[1:1] = [(job.script.start, ({**space.event(step, []), "t": LATER_S},)) for step in steps]
-    if setting.publishes:
-        ends = [
-            event["node"] for event in job.script.start.events
-        ]  # each has one channel, on which the other publishes
+    if ends := [event["node"] for event in job.script.start.events]:
+        # Each end has one channel, on which the other end publishes.
         traffic = (
             request(t, "publish", *pair)
             for t in (0, LATER_S)

@@ -350,6 +350,28 @@ def test_a_fault_is_tried_while_a_subscription_is_in_flight():
     assert sorted(actions(last.found)) == ["fail-link", "publish", "restore-link", "subscribe"]
 
 
+@pytest.mark.parametrize(("repeated_from", "fails"), [(2, [False, True]), (1, [False, False])])
+def test_a_fault_is_tried_at_the_first_subscription_of_a_node(repeated_from, fails):
+    """The plug-in repeats what it knows of a node only from a certain version on. The first subscription is version 1."""
+    repeat = (
+        "def repeat(st, net, v):\n"
+        "    for w in range(st.env.n):\n"
+        f"        if st.known.version[v][w] >= {repeated_from}:\n"
+        "            net.broadcast(v, Wants(w, st.known.version[v][w], st.known.wants[v][w]))\n"
+    )
+    name = telling(
+        ("RULES = {", f"{repeat}\n\nRULES = {{"),
+        ("import ProtocolSpec,", "import Period, ProtocolSpec,"),
+        ("params=(CHANNELS,)", "every={repeat: 'repeat_s'}, params=(CHANNELS, Period('repeat_s', 1.0))"),
+    )
+    jobs = [job for job in exhaustive.jobs(name, Task(promises=(Promise.MERGE,))) if job.family == "faults"]
+    found = [finish(job).found for job in jobs]
+    assert [x is not None for x in found] == fails
+    for x in filter(None, found):
+        assert x.failure.kind is Kind.MISSED
+        assert sorted(actions(x)) == ["fail-link", "publish", "restore-link", "subscribe"]
+
+
 def test_merged_timer_phases_keep_the_deadline_of_the_earlier_subscription():
     """B announces a subscription only when its timer fires, so the moment of subscribing leaves no trace in the state."""
     name = telling(
