@@ -14,6 +14,7 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.origin import Origin
 from engine.plugins import blame, loops, node_names, places
+from engine.plugins.added_state import completed
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
 from engine.plugins.parts import digest_of, own_functions
@@ -127,4 +128,4 @@ def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
     """The protocol with this origin and its hash. Raises PluginError for a mistake that shows without a run."""
     check_declaration(spec, origin)
     check_determinism(spec)
-    return replace(spec, origin=replace(origin, digest=digest_of(spec, origin.text)))
+    return replace(completed(spec), origin=replace(origin, digest=digest_of(spec, origin.text)))

@@ -25,6 +25,7 @@ from engine.layers.neighbourhood import NEIGHBOURHOOD, HoodState
 
 LARGEST = (1 << 31) - 1  # publication number
 MOST = 1024  # publications remembered
+FOR_EVER = 1e9  # a time after the end of every run: an entry with this time never expires
 
 
 class Flood(NamedTuple):
@@ -83,7 +84,7 @@ def is_known(st: FloodState, v: int, publication: int, now: float = 0.0) -> bool
     return False
 
 
-def remember(st: FloodState, v: int, publication: int, now: float = 0.0) -> None:
+def remember(st: FloodState, v: int, publication: int, now: float = FOR_EVER) -> None:
     """In place of the oldest."""
     k = st.flood.next[v] % st.par.memory
     st.flood.seen[v][k] = publication

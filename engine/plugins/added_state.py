@@ -1,0 +1,109 @@
+"""Keeps plug-ins working that declare their own state, but import rules or helpers from a built-in protocol.
+
+Version 2.2.0 gave some of these functions new variables and a new parameter. A plug-in that was written before cannot have
+declared them, so the loader adds the declarations that the imported functions need.
+"""
+
+import sys
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from functools import cache, partial
+from types import FunctionType, ModuleType
+from typing import Annotated, Any, NamedTuple, get_type_hints
+
+from engine.core.declare import LARGEST, Input, Layer, ProtocolSpec, Table
+from engine.core.deprecation import deprecated
+from engine.core.source import names, names_read, reachable
+from engine.plugins.parts import is_built_in
+from engine.protocols import brokers, flooding, mft, psvr, psvr2, rb, shen, single_tree, spine
+from engine.protocols import hash as hashing
+
+ADDED: dict[ModuleType, tuple[Layer, tuple[str, ...]]] = {
+    brokers: (brokers.LEASED_FILTERS, ("handled",)),
+    flooding: (flooding.FLOOD, ("seen_at", "remember_s")),
+    hashing: (hashing.BROKER, ("served_at", "remember_s")),
+    mft: (mft.ROUTES, ("dead_end", "highest", "turned_after", "was_child")),
+    psvr: (psvr.PUBSUB, ("relayed", "unpaid")),
+    psvr2: (psvr2.PUBSUB, ("unpaid",)),
+    rb: (rb.RENDEZVOUS, ("served_at", "remember_s")),
+    shen: (shen.PUBSUB, ("handled", "relayed")),
+    single_tree: (single_tree.BRANCHES, ("handled",)),
+    spine: (spine.PATHS, ("served_at", "remember_s")),
+}
+"""For each module: its layer, and the fields and parameters that the layer has gained."""
+COUNTERS = ("relayed", "unpaid")
+"""A timer resets these counts of `storm_limits`. A plug-in with its own timer would reach the limits and stay there."""
+UNLIMITED = Annotated[
+    Table[int], "1", Input("a count that never reaches its limit", -LARGEST, LARGEST, -LARGEST)
+]
+
+
+def completed(spec: ProtocolSpec) -> ProtocolSpec:
+    """The protocol with the declarations that its imported functions need. A DeprecationWarning names them."""
+    used = _functions(spec)
+    own_names = {name for f in used if not is_built_in(f) for name in names(f.__code__)}
+    for module, (model, added) in ADDED.items():
+        read = {name for f in used if f.__module__ == module.__name__ for name in names_read(f)}
+        layer = next((x for x in spec.layers if x.key == model.key), None)
+        if layer is None or read.isdisjoint(added):
+            continue
+        is_reset = own_names.union(*(names_read(timer) for timer in model.every if timer in used))
+        needed, hints = [name for name in added if name in read], _hints(model.state)
+        fields = {
+            name: UNLIMITED if is_unlimited else hints[name]
+            for name in needed
+            if (is_unlimited := name in COUNTERS and name not in is_reset)
+            or (name in hints and name not in _hints(layer.state))
+        }
+        declared = {p.name for p in spec.all_params()}
+        params = tuple(p for p in model.params if p.name in needed and p.name not in declared)
+        if fields or params:
+            missing = ", ".join([*fields, *(p.name for p in params)])
+            deprecated(
+                f"Importing functions of {module.__name__} without {missing}", "them as that module does"
+            )
+            state = _extended(layer.state, tuple(fields.items())) if fields else layer.state
+            new = replace(layer, state=state, params=(*layer.params, *params))
+            spec = replace(spec, layers=tuple(new if x is layer else x for x in spec.layers))
+    return spec
+
+
+def _functions(spec: ProtocolSpec) -> set[FunctionType]:
+    """The rules and all that they call. The interpreted engine also allows calls through a module or a closure."""
+    found: set[FunctionType] = set()
+    ahead: list[Any] = list(spec.rules)
+    while ahead:
+        new = set(reachable(f.func if isinstance(f, partial) else f for f in ahead)) - found
+        found |= new
+        ahead = [thing for f in new if not is_built_in(f) for thing in _held_by(f)]
+    return found
+
+
+def _held_by(f: FunctionType) -> Iterator[object]:
+    read = names(f.__code__)
+    held = [*(f.__globals__.get(name) for name in read), *(f.__defaults__ or ())]
+    for cell in f.__closure__ or ():
+        with suppress(ValueError):  # the variable has no value yet
+            held.append(cell.cell_contents)
+    for thing in held:
+        yield from map(vars(thing).get, read) if isinstance(thing, ModuleType) else (thing,)
+
+
+def _hints(state: type) -> dict[str, Any]:
+    return get_type_hints(state, include_extras=True)
+
+
+@cache
+def _extended(state: type, fields: tuple[tuple[str, Any], ...]) -> type:
+    """A state with further fields. They come last, so that a corruption draws the same values for the other fields."""
+    name = "_".join([state.__name__, *(field + "_unlimited" * (hint is UNLIMITED) for field, hint in fields)])
+    make: Any = NamedTuple
+    extended: type = make(name, list((_hints(state) | dict(fields)).items()))
+    extended.__module__, extended.__doc__ = state.__module__, state.__doc__
+    for key, method in vars(state).items():
+        if isinstance(method, FunctionType) and not key.startswith("_"):
+            setattr(extended, key, method)
+    if state.__module__ in sys.modules:  # numba's cache finds a class by its module and name
+        setattr(sys.modules[state.__module__], name, extended)
+    return extended

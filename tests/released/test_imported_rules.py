@@ -1,0 +1,98 @@
+"""A plug-in of 2.1.0 may declare the state of a built-in protocol itself, and import that protocol's functions."""
+
+import ast
+import warnings
+
+import pytest
+
+from backend import originals
+from engine.plugins.load import from_source
+from engine.registry import BUILT_IN, add
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of, publish, reached, subscribe
+from tests.released.support import frozen
+
+TEXTS = frozen("2.1.0", "originals.json")
+CHANGED = ["brokers", "flooding", "hash", "mft", "psvr", "psvr2", "rb", "shen", "single-tree", "spine"]
+GRID = {"kind": "grid", "rows": 2, "cols": 3}
+EVENTS = [subscribe("0"), subscribe("5"), {"t": 40, "do": "fail-node", "node": "1"}, publish("3", 130)]
+
+pytestmark = pytest.mark.usefixtures("own_registry")
+
+
+def released(name):
+    return originals.read(name, TEXTS[name]["checksum"])
+
+
+def importing(name, *own):
+    """The released text, with imports in place of its messages and of all functions that are not `own`."""
+    tree, state = ast.parse(released(name)), BUILT_IN[name].layers[-1].state.__name__
+    module = f"engine.protocols.{name.replace('-', '_')}"
+    for k, node in enumerate(tree.body):
+        if isinstance(node, ast.FunctionDef | ast.ClassDef) and node.name not in (state, *own):
+            tree.body[k] = ast.ImportFrom(module, [ast.alias(node.name)], 0)
+    return ast.unparse(tree)
+
+
+def simulated(text, name, events=EVENTS, engine="interpreted", **params):
+    renamed = f"{text}\nfrom dataclasses import replace\nMINE = replace({name.upper().replace('-', '_')}, name='mine')"
+    add(from_source("mine.py", renamed, BUILT_IN.values())[-1:])
+    run = Run(
+        load_scenario(document_of("mine", GRID, events, 135, params=params)), engine=engine, judged=False
+    )
+    run.advance(135)
+    return run
+
+
+@pytest.mark.parametrize("name", sorted(TEXTS.keys() & BUILT_IN.keys() - {"token-ring"}))
+def test_imported_functions_give_the_result_of_their_released_text(name):
+    expected = simulated(released(name), name)
+    with warnings.catch_warnings(record=True, action="always") as caught:
+        run = simulated(importing(name), name)
+    assert {w.category for w in caught} == ({DeprecationWarning} if name in CHANGED else set())
+    assert run.digest == expected.digest
+
+
+@pytest.mark.slow
+def test_the_completed_state_compiles():
+    with pytest.deprecated_call(match="engine.protocols.psvr without relayed, unpaid"):
+        run = simulated(importing("psvr", "clean"), "psvr", engine="compiled")
+    assert run.digest == simulated(released("psvr"), "psvr").digest
+
+
+@pytest.mark.parametrize(("name", "timer"), [("psvr", "clean"), ("shen", "exchange")])
+def test_a_timer_that_resets_no_count_does_not_stop_the_subscriptions(name, timer):
+    """Node 2 subscribes more often than a node forwards SUBs in one period."""
+    changes = [
+        {"t": 20 + k / 10, "do": "unsubscribe" if k % 2 else "subscribe", "node": "2", "channel": "x"}
+        for k in range(901)
+    ]
+    events = [*changes, {"t": 130, "do": "publish", "node": "3", "channel": "x"}]
+    with pytest.deprecated_call():
+        run = simulated(importing(name, timer), name, events)
+    assert reached(run) == [["2"]]
+    assert run.digest == simulated(released(name), name, events).digest
+
+
+@pytest.mark.parametrize("own", [["on_publish"], ["on_pub"], ["on_publish", "on_pub"]])
+def test_own_rules_of_flooding_work_beside_imported_rules(own):
+    events = [subscribe("3"), *EVENTS]
+    with pytest.deprecated_call():
+        run = simulated(importing("flooding", *own), "flooding", events)
+    assert run.digest == simulated(released("flooding"), "flooding", events).digest
+
+
+@pytest.mark.parametrize(
+    "route",
+    [
+        "import engine.protocols.psvr as base\ndef route(*arguments):\n    base.route(*arguments)",
+        "from engine.protocols.psvr import route\nroute = (lambda f: lambda *arguments: f(*arguments))(route)",
+    ],
+    ids=["module", "closure"],
+)
+def test_a_function_that_is_called_indirectly_gets_its_state(route):
+    own = [x.name for x in ast.parse(released("psvr")).body if isinstance(x, ast.FunctionDef)]
+    with pytest.deprecated_call(match="without unpaid"):
+        run = simulated(f"{importing('psvr', *own)}\n{route}", "psvr")
+    assert reached(run) == [["0", "5"]]
