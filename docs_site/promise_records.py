@@ -115,10 +115,10 @@ def _record_runs(spec: ProtocolSpec, *, anew: bool) -> Iterator[str]:
     for limit in limits(spec):
         try:
             kept = None if anew else replayed(spec, limit)
-            runs[limit] = kept or smallest_run(spec, limit)
+            runs[spec.name, limit] = kept or smallest_run(spec, limit)
         except LookupError as error:
             yield str(error)
-    counterexamples.store(spec, runs)
+    counterexamples.store(runs, only=spec.name)
 
 
 def _record_bounds(spec: ProtocolSpec, nodes: int | None) -> Iterator[str]:

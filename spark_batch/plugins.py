@@ -2,8 +2,7 @@
 
 import json
 
-from engine import registry
-from engine.plugin_transfer import packed, unpack
+from engine import plugin_transfer, registry
 
 
 def pack(document: str) -> str:
@@ -11,11 +10,13 @@ def pack(document: str) -> str:
     names = json.loads(document).get("plugins") if document else None
     if not names:
         return ""
-    return json.dumps([packed(registry.protocol(name), "pyspark.cloudpickle") for name in names])
+    return json.dumps(
+        [plugin_transfer.packed(registry.protocol(name), "pyspark.cloudpickle") for name in names]
+    )
 
 
-def adopt(plugins: str) -> None:
+def adopt(packed: str) -> None:
     """Register what the driver has packed, unless this process has the same already. Raises ScenarioError."""
-    for plugin in json.loads(plugins or "[]"):
+    for plugin in json.loads(packed or "[]"):
         if registry.digest_of(plugin["name"]) != plugin["digest"]:
-            unpack(plugin)
+            plugin_transfer.unpack(plugin)

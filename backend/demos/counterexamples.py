@@ -15,6 +15,7 @@ from engine.check.case import Case
 from engine.check.counterexample import LEAD_S, Counterexample
 from engine.check.failure import Failure, Kind
 from engine.core.declare import ProtocolSpec
+from engine.core.deprecation import renamed_argument
 from engine.core.promises import Assumption, Promise
 from engine.registry import BUILT_IN
 
@@ -31,6 +32,7 @@ def _all() -> dict[str, dict[str, Any]]:
     return found
 
 
+@renamed_argument("promise", "limit")
 def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
     """The stored case, if there is one."""
     data = _all().get(f"{spec.name} {limit}")
@@ -42,6 +44,7 @@ def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
     return Counterexample({"name": spec.name}, Case(**fields), failure)
 
 
+@renamed_argument("promise", "limit")
 def demo(spec: ProtocolSpec, limit: Limit) -> Demo | None:
     """The stored case as a demo, if the protocol declares this limit and there is such a case."""
     promised = spec.promised
@@ -57,13 +60,14 @@ def demo(spec: ProtocolSpec, limit: Limit) -> Demo | None:
     )
 
 
-def store(spec: ProtocolSpec, found: Mapping[Limit, Counterexample]) -> None:
-    """Replace all cases of one protocol."""
+def store(found: Mapping[tuple[str, Limit], Counterexample], *, only: str = "") -> None:
+    """Replace all cases, or `only` those of the protocol with this name. A key is a protocol's name and a limit."""
     _all.cache_clear()
-    cases = {key: data for key, data in _all().items() if key.split()[0] != spec.name}
-    for limit, one in found.items():
-        cases[f"{spec.name} {limit}"] = asdict(one.case) | {"failure": asdict(one.failure)}
-    keys = [key for name in BUILT_IN for key in cases if key.split()[0] == name]
+    cases = {key: data for key, data in _all().items() if only and key.split()[0] != only}
+    for (name, limit), one in found.items():
+        cases[f"{name} {limit}"] = asdict(one.case) | {"failure": asdict(one.failure)}
+    names = dict.fromkeys([*BUILT_IN, *(key.split()[0] for key in cases)])
+    keys = [key for name in names for key in cases if key.split()[0] == name]
     lines = [f' "{key}": {json.dumps(cases[key])}' for key in keys]
     FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
     _all.cache_clear()

@@ -44,10 +44,10 @@ class State:
     """What chats have shown for short links lately: words and pictures."""
     page_policies: dict[str, str] = field(default_factory=dict)
     """The content security policy of each page that plays its runs itself, by file, once their folder is written."""
+    writes_page: asyncio.Lock = field(default_factory=asyncio.Lock)
     files: StaticFiles = field(default_factory=StaticFiles)
     networks: dict[str, BuiltinNetwork] = field(default_factory=dict)
     """The built-in networks that have been requested, at their default ranges."""
-    writes_page: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     async def close(self) -> None:
         """Put all sessions on disk, and end all other processes."""

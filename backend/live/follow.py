@@ -165,8 +165,8 @@ class Comparison:
 
     # --- which tracks
 
-    async def open(self) -> None:
-        """Begin with those of the main track's document."""
+    async def open(self) -> list[str]:
+        """Begin with those of the main track's document. Returns the `problems`."""
         variants = () if self.followers or self._unavailable else self.main.present.scenario.compare
         for index, (variant, number) in enumerate(
             zip_longest(variants, self._numbers.compared[: len(variants)])
@@ -176,6 +176,7 @@ class Comparison:
             except ScenarioError as error:
                 self._unavailable[index] = Unavailable(number or self._new_number(), variant, str(error))
         self._write()
+        return self.problems
 
     async def choose(self, variants: Sequence[Variant]) -> list[Track]:
         """Compare these from now on; the tracks that have ended. Raises ScenarioError, and then changes nothing.

@@ -27,10 +27,10 @@ class TraceBatch:
     records: list[Record] = field(default_factory=list)
     traffic: list[Record] = field(default_factory=list)
     deliveries: list[Delivery] = field(default_factory=list)
-    rescheduled: list[Record] = field(default_factory=list)
     commands: list[int] = field(default_factory=list)
     samples: list[tuple[float, tuple[int, ...]]] = field(default_factory=list)
     lines: list[Line] = field(default_factory=list)
+    rescheduled: list[Record] = field(default_factory=list)
 
 
 class TraceReader:

@@ -1,10 +1,16 @@
-"""What 2.0.1 had beside its documented names."""
+"""What 2.0.1 and 2.1.0 had beside its documented names."""
 
+import json
+import shutil
 from pkgutil import resolve_name
 
 import pytest
 
+from backend.demos import counterexamples
+from engine.check.failure import Kind
 from engine.core.declare import Input
+from engine.core.promises import Promise
+from engine.registry import BUILT_IN
 from engine.run.run import Run
 from engine.run.views import node_columns
 from engine.scenario.scenario import load_scenario
@@ -33,3 +39,46 @@ def test_the_wire_has_the_channels_of_each_node(name):
     run = Run(load_scenario({**document, "protocol": {"name": name}}))
     run.advance(1)
     assert node_columns(run.simulation)["wants"] == [3, 0, 2]
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("backend.database:MOST_ROWS_SKIPPED", 2**20),
+        ("backend.http.admission:TRY_AGAIN_LATER", 1013),
+        ("docs_site.promises:SEARCHED", 40),
+        ("docs_site.promises:SHRUNK", 3),
+        ("docs_site.promises:WRONG_DELIVERIES", (Kind.MISSED, Kind.TWICE, Kind.UNWANTED)),
+    ],
+)
+def test_a_constant_of_2_1_0_stays_with_a_warning(name, value):
+    with pytest.deprecated_call():
+        assert resolve_name(name) == value
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "backend.demos.counterexamples:stored",
+        "backend.demos.counterexamples:demo",
+        "docs_site.promises:stored",
+        pytest.param("docs_site.promises:search", marks=pytest.mark.slow),
+    ],
+)
+def test_a_weakness_can_be_given_as_a_promise(name):
+    with pytest.deprecated_call():
+        assert resolve_name(name)(spec=BUILT_IN["simple-routing"], promise=Promise.REBOOT) is not None
+
+
+def test_counterexamples_are_stored_for_all_protocols_or_for_one(tmp_path, monkeypatch, request):
+    found = {
+        (x, Promise.REBOOT): counterexamples.stored(BUILT_IN[x], Promise.REBOOT) for x in ("sf", "phoenix")
+    }
+    file = shutil.copy(counterexamples.FILE, tmp_path / "cases.json")
+    monkeypatch.setattr(counterexamples, "FILE", file)
+    request.addfinalizer(counterexamples._all.cache_clear)
+    counterexamples.store(found)
+    assert list(json.loads(file.read_text())) == ["sf reboot", "phoenix reboot"]
+    counterexamples.store({}, only="sf")
+    assert list(json.loads(file.read_text())) == ["phoenix reboot"]
+    assert counterexamples.stored(BUILT_IN["phoenix"], Promise.REBOOT) == found["phoenix", Promise.REBOOT]
