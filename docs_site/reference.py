@@ -58,7 +58,10 @@ def _kind(kind: Model, earlier: list[Model]) -> str:
             rows = [row for row in rows if row not in shared]
             inherited = f"It has all the fields of [`{_tag(other)}`](#{_tag(other)}), and also these fields:"
     entries = [
-        blocks(f"Each entry of `{name}` has these fields:", _table(_rows(model)))
+        blocks(
+            f"{'Each entry of ' * bool(_step(field.annotation))}`{name}` has these fields:",
+            _table(_rows(model)),
+        )
         for name, field in fields(kind).items()
         for model in models(field)
     ]
@@ -101,4 +104,4 @@ def _step(annotation: object) -> str:
     if NoneType in get_args(annotation):
         annotation = get_args(annotation)[0]
     origin = get_origin(annotation)
-    return "[]" if origin is list else ".*" if origin is dict else ""
+    return "[]" if origin in (list, tuple) else ".*" if origin is dict else ""

@@ -27,6 +27,12 @@ FILES = {
     "bare-walk.csv": "b,10,0,0\nb,5000,0,5\n",
     "neighbours.csv": "node,neighbor,rssi\na,c,-60\nc,b,-70\n",
     "lists.txt": "a c d\nd b\n",
+    "trace.k7": '{"channels": [11, 26]}\ndatetime,src,dst,channel,mean_rssi,pdr,tx_count\n'
+    + "".join(
+        f"2018-01-11 16:32:22,{a},{b},{channel},-60,1.0,100\n"
+        for channel, pairs in ((11, ("ac", "ca", "bc", "cb")), (26, ("ab", "ba")))
+        for a, b in pairs
+    ),
     "walk.movements": "0 0 0 5 0 0\n0 10 0 5 5000 0\n",
 }
 
@@ -67,6 +73,8 @@ def hops(run):
             {"topology": "sites.csv", "mobility": Path("track.csv")},
             {"west": 1, "east": 2},
         ),
+        (PAIR, "--topology trace.k7", {"topology": "trace.k7"}, {"a": 1}),
+        (PAIR, "--topology trace.k7 --channel 11", {"topology": "trace.k7", "channel": 11}, {"a": 2}),
         (PAIR, "--topology walk.csv", {"topology": "walk.csv"}, {}),
         (PAIR, "--topology pair.csv --range 9", {"topology": "pair.csv", "range_m": 9}, {}),
         (

@@ -37,6 +37,8 @@ SCHEMA = schema("scenario")
 PLACES = {
     "Clients": "`clients`",
     "Expectation": "`expect`",
+    "GeoOrigin": "`explicit`",
+    "LinkTrace": "`explicit`",
     "NodeSpec": "`explicit`",
     "NodesByRole": "Roles",
     "ProtocolChoice": "`protocol`",
