@@ -47,3 +47,8 @@ def one_of(name: object, known: Sequence[str], limit: int = 8) -> str:
     """What is allowed where a known name is asked for, the nearest first."""
     question = did_you_mean(name, known)
     return (f"{question}Known: " if question else "one of: ") + listed(known, limit)
+
+
+def plural(count: int, noun: str) -> str:
+    """`1 row` or `1,200 rows`."""
+    return f"{count:,} {noun}{'' if count == 1 else 's'}"

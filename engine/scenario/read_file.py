@@ -1,33 +1,36 @@
 """Network files. A format is recognised, never assumed.
 
-Every format that fits a file reads it. The extension decides between them; otherwise they must agree, or the user must
-choose. A scenario gives the network that it starts on, a movement file that of its first places.
+This module lists the readings of all formats that fit a file, and `engine.networks.formats.choice` compares them.
+A scenario gives the network that it starts on, a movement file that of its first places.
 """
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
-from itertools import takewhile
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.mobility.formats import registry as movements
+from engine.mobility.formats.draft import Draft
 from engine.mobility.formats.format import Format as MovementFormat
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit, to_explicit
+from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format, UnclearFormat, shown_name
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables import TABLES
-from engine.networks.formats.tables.evidence import weigh
+from engine.networks.formats.tables.readings import readings_of
+from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.unread import refuse_unread
 from engine.scenario.scenario import load_scenario
 
 _KNOWN = (
     "GraphML, GML, GEXF, Pajek, DOT, JSON, a table of links or positions, movements; --format list names all"
 )
+_TABLES = {form.name for form in TABLES}
 
 
 class OpenedFile(NamedTuple):
@@ -79,9 +82,14 @@ def open_file(
         header=header,
         channel=channel,
     )
-    if len(content.sheets) > 1 and not sheet:
-        return _best_sheet(content, format)
-    return _with_notes(_opened(content, format), content.notes)
+    form = _named(format) if format else None
+    if form and content.columns and not form.has_columns:
+        allowed, problem = "no columns, or the format of a table", f"{form.title} has no columns to name"
+        raise ScenarioError("columns", ",".join(content.columns), allowed, problem)
+    if format in ("", "json") and not content.columns and (scenario := _scenario_in(content)):
+        return _with_notes(scenario, content.notes)
+    opened, notes = settled(content, partial(_listed, form), _read)
+    return _with_notes(opened, [*notes, *content.notes])
 
 
 def read_network_file(data: bytes, filename: str = "", max_size: int = MAX_DOCUMENT) -> NetworkFile:
@@ -106,14 +114,7 @@ def _of_movements(form: MovementFormat) -> FileFormat:
 
 
 def _moving(form: MovementFormat, content: Content) -> OpenedFile:
-    found = movements.read_movements(
-        content.text.encode(),
-        content.name,
-        None,
-        4 * content.max_size,
-        format=form.choice,
-        columns=content.columns,
-    )
+    found = movements.read_with(form, content, Draft())
     note = f"this is a movement file, {form.title}: its nodes start at their initial positions"
     return _with_notes(OpenedFile(found.network, found.mobility), [note])
 
@@ -122,19 +123,13 @@ def _with_notes(opened: OpenedFile, notes: Sequence[str]) -> OpenedFile:
     return opened._replace(network=replace(opened.network, notes=(*notes, *opened.network.notes)))
 
 
-def _opened(content: Content, chosen: str) -> OpenedFile:
-    forms = [_named(chosen)] if chosen else list(all_formats())
-    if content.columns:
-        if chosen and not forms[0].has_columns:
-            allowed, problem = (
-                "no columns, or the format of a table",
-                f"{forms[0].title} has no columns to name",
-            )
-            raise ScenarioError("columns", ",".join(content.columns), allowed, problem)
-        forms = [form for form in forms if form.has_columns]
-    elif chosen in ("", "json") and (scenario := _scenario_in(content)):
-        return scenario
-    return forms[0].read(content) if chosen else _agreed(_fitting(forms, content), content)
+def _read(name: str, content: Content) -> OpenedFile:
+    form = _named(name)
+    opened = form.read(content)
+    if opened.network.read_as or not (form.has_columns or name in _TABLES):
+        return opened
+    table = table_of(content)
+    return opened._replace(network=replace(opened.network, read_as=table.read_as(form.title, table.columns)))
 
 
 def _named(name: str) -> FileFormat:
@@ -154,97 +149,51 @@ def _scenario_in(content: Content) -> OpenedFile | None:
     return OpenedFile(NetworkFile(explicit, "scenario"))
 
 
-def _fitting(forms: list[FileFormat], content: Content) -> list[FileFormat]:
-    """The formats that fit, or those of them that the extension speaks for. Raises ScenarioError if there is none."""
+def _listed(chosen: FileFormat | None, content: Content) -> list[Reading]:
+    """The readings of one sheet or text, or at least the reason why there is none. Raises ScenarioError."""
+    if chosen:
+        return chosen_readings(chosen.name, _of_tables(content) if chosen.has_columns else [])
     if not content.columns:
         refuse_unread(content, _KNOWN)
     is_tree = content.is_xml or content.json is not None
-    tables = {form.name for form in TABLES}
-    found: list[FileFormat] = []
-    for form in forms:
-        if form.name in tables and (is_tree or any(other.name not in tables for other in found)):
-            continue  # a format with keywords of its own is no table
-        try:
-            if form.fits(content):
-                found.append(form)
-        except ScenarioError:
-            if form.name not in tables and not form.has_columns:
-                raise
-        if found and is_tree:  # the dialects of JSON and XML come before the general readers
-            break
-    if not found:
-        raise _unrecognised(content, is_tree)
-    return [form for form in found if content.extension in form.extensions] or found
+    found: list[Reading] = []
+    for form in () if content.columns else FORMATS:
+        if not form.has_columns and form.name not in _TABLES and form.recognises(content):
+            found.append(Reading(form.name))
+            if is_tree:  # the dialects of JSON and XML come before the general readers
+                break
+    if not found and (content.columns or not is_tree):  # a format with keywords of its own is no table
+        found = _of_tables(content)
+    if not is_tree and not content.columns:
+        found += [
+            r
+            for form in movements.FORMATS
+            if not form.has_columns
+            for r in movements.readings_of(form, content)
+        ]
+    names = [form.name for form in all_formats() if content.extension in form.extensions]
+    if not any(reading.fit or reading.doubt for reading in found):
+        raise _unrecognised(content, [name for name in names if not _named(name).has_columns])
+    return by_extension(found, names)
 
 
-def _unrecognised(content: Content, is_tree: bool) -> ScenarioError:
-    doubt = None if is_tree else weigh(content).doubt
+def _of_tables(content: Content) -> list[Reading]:
+    """The readings as a table of a static network, of contacts or of movements."""
+    if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
+        return []
+    try:
+        found = readings_of(content)
+        fit = Fit.BY_HEADER if table_of(content).has("source", "target") else Fit.BY_VALUES
+        others = [form for form in FORMATS if form.has_columns and form.name not in _TABLES]
+        found += [Reading(form.name, fit) for form in others if form.recognises(content)]
+        return found + movements.readings_of(movements.TABLE, content)
+    except ScenarioError as error:
+        return [Reading("", Fit.POSSIBLE, doubt=error)]
+
+
+def _unrecognised(content: Content, suggested: list[str]) -> ScenarioError:
     if content.columns:
         allowed = "source and target; x and y; latitude and longitude; or time, id, x and y"
         return ScenarioError("columns", ",".join(content.columns), allowed, "these columns make no network")
-    suggested = [
-        form for form in all_formats() if content.extension in form.extensions and not form.has_columns
-    ]
-    if doubt:
-        return doubt
-    names = [form.name for form in suggested]
     start = content.text.strip()[:40]
-    return UnclearFormat(f"{content.name}, line 1", start, _KNOWN, "no network format recognised", names)
-
-
-def _agreed(forms: list[FileFormat], content: Content) -> OpenedFile:
-    """The network, if all formats that can read the file find the same."""
-    readings: dict[FileFormat, OpenedFile] = {}
-    errors = []
-    for form in forms:
-        try:
-            readings[form] = form.read(content)
-        except ScenarioError as error:
-            errors.append(error)
-    if not readings:
-        raise errors[0]
-    first, *others = readings.values()
-    if all(_meaning(other) == _meaning(first) for other in others):
-        return first
-    allowed = " or ".join(f"--format {form.name} for {_size(opened)}" for form, opened in readings.items())
-    problem = f"ambiguous: it may be {' or '.join(form.title for form in readings)}"
-    names = [form.name for form in readings]
-    raise UnclearFormat(content.name, content.text.strip()[:40], allowed, problem, names)
-
-
-def _meaning(opened: OpenedFile) -> object:
-    """What two readings must share: nodes and links, in any order, and movements."""
-    topology = opened.network.topology
-    nodes = {(node.id, node.x, node.y, node.z) for node in topology.nodes}
-    return nodes, set(map(frozenset, topology.links)), topology.range_m, topology.trace, opened.mobility
-
-
-def _size(opened: OpenedFile) -> str:
-    topology = opened.network.topology
-    if opened.mobility is not None:
-        return f"{len(topology.nodes):,} mobile nodes"
-    links = "their positions" if opened.network.needs_range else f"{len(topology.links):,} links"
-    return f"{len(topology.nodes):,} nodes and {links}"
-
-
-def _best_sheet(book: Content, chosen: str) -> OpenedFile:
-    """The first sheet of a workbook that has links; else the first that has a network."""
-    readings: dict[str, OpenedFile] = {}
-    errors = []
-    for title, text in book.sheets.items():
-        sheet = Content(text.encode(), book.name, 4 * book.max_size, book.columns, is_chosen=book.is_chosen)
-        try:
-            readings[title] = _opened(sheet, chosen)
-        except ScenarioError as error:
-            errors.append(error)
-    if not readings:
-        book.sheets.check()
-        raise errors[0]
-    best = max(readings, key=lambda title: bool(readings[title].network.topology.links))
-    if not readings[best].network.topology.links:
-        # Without its error value, an earlier sheet of positions would have been chosen.
-        for title in takewhile(lambda title: title != best, book.sheets):
-            book.sheets.check(title)
-    book.sheets.check(best)
-    others = ", ".join(title for title in book.sheets if title != best)
-    return _with_notes(readings[best], [f"the sheet {best} was read; sheets left out: {others}"])
+    return UnclearFormat(f"{content.name}, line 1", start, _KNOWN, "no network format recognised", suggested)

@@ -54,6 +54,7 @@ class Draft:
         self.stops: defaultdict[int, list[Stop]] = defaultdict(list)
         self.notes: list[str] = []
         self.jumps = False
+        self.read_as = ""  # for a table: which columns and rows were read
         self.names: dict[int, str] = {}  # of a file that names its nodes, without a given network
 
     def node(self, cell: str, where: str) -> int:

@@ -1,6 +1,8 @@
 """The formats of movement files. A new one is a file beside this one, and a name here."""
 
 from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
@@ -10,7 +12,8 @@ from engine.mobility.formats.cooja import COOJA
 from engine.mobility.formats.draft import Draft, MovementFile
 from engine.mobility.formats.format import Format
 from engine.mobility.formats.ns2 import NS2
-from engine.mobility.formats.table import TABLE
+from engine.mobility.formats.table import TABLE, table_readings
+from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 from engine.networks.geo_origin import GeoOrigin
 
@@ -38,11 +41,32 @@ def read_movements(
     content = Content(
         data, shown_name(filename), max_size, columns, is_chosen=bool(format), sheet=sheet, header=header
     )
-    forms = [_named(format)] if format else _candidates(content)
-    if columns and not forms[0].has_columns:
+    form = _named(format) if format else None
+    if form and columns and not form.has_columns:
         allowed = "no columns, or the format of a table"
-        raise ScenarioError("columns", ",".join(columns), allowed, f"{forms[0].title} has no columns to name")
-    return _agreed(forms, content, nodes, origin)
+        raise ScenarioError("columns", ",".join(columns), allowed, f"{form.title} has no columns to name")
+    found, notes = settled(
+        content,
+        partial(_listed, form),
+        lambda name, sheet: read_with(_named(name), sheet, Draft(nodes, origin)),
+    )
+    notes += content.notes
+    network = replace(found.network, notes=(*notes, *found.network.notes))
+    return replace(found, network=network, notes=(*notes, *found.notes))
+
+
+def readings_of(form: Format, content: Content) -> list[Reading]:
+    """The readings in this format that fit, also where the file might be a network. Raises ScenarioError."""
+    if form is TABLE:
+        return table_readings(content)
+    return [Reading(form.choice)] if form.is_certain(content.sample) else []
+
+
+def read_with(form: Format, content: Content, draft: Draft) -> MovementFile:
+    """The movements in this format. Raises ScenarioError."""
+    form.read(content, draft)
+    found = draft.finish(form.name, content.name)
+    return replace(found, network=replace(found.network, read_as=draft.read_as))
 
 
 def _named(name: str) -> Format:
@@ -53,46 +77,19 @@ def _named(name: str) -> Format:
     raise ScenarioError("format", name, allowed, "not a movement format")
 
 
-def _candidates(content: Content) -> list[Format]:
-    """The formats that fit the file. If none does, the one that it resembles: its reader says what is wrong."""
-    if content.columns:
-        return [form for form in FORMATS if form.has_columns]
-    certain = [form for form in FORMATS if form.is_certain(content.sample)]
-    found = certain or [form for form in FORMATS if form.recognises(content)]
-    found = [form for form in found if content.extension in form.extensions] or found
+def _listed(chosen: Format | None, content: Content) -> list[Reading]:
+    """The readings that fit. If none is certain, also the format that the file resembles: its reader says what is wrong."""
+    if chosen or content.columns:
+        form = chosen or TABLE
+        return chosen_readings(form.choice, readings_of(form, content) if form.has_columns else [])
+    found = [reading for form in FORMATS for reading in readings_of(form, content)]
+    named = [form.choice for form in FORMATS if content.extension in form.extensions]
+    if not any(reading.fit >= Fit.BY_VALUES for reading in found):
+        similar = [form.choice for form in FORMATS if form.recognises(content)]
+        similar = [name for name in similar if name in named] or similar
+        found += [Reading(name) for name in similar[:1] if all(r.format != name for r in found)]
     if not found:
         allowed = ", ".join(form.title for form in FORMATS) + "; --columns names the columns of a table"
         start = content.text.strip()[:40]
         raise UnclearFormat(f"{content.name}, line 1", start, allowed, "no movements recognised")
-    return found if certain else found[:1]
-
-
-def _agreed(
-    forms: list[Format], content: Content, nodes: Sequence[str] | None, origin: GeoOrigin | None
-) -> MovementFile:
-    """The movements, if all formats that can read the file find the same."""
-    readings: dict[Format, MovementFile] = {}
-    errors = []
-    for form in forms:
-        try:
-            readings[form] = _read(form, content, Draft(nodes, origin))
-        except ScenarioError as error:
-            errors.append(error)
-    if not readings:
-        raise errors[0]
-    first, *others = readings.values()
-    if any(other.mobility != first.mobility for other in others):
-        allowed = " or ".join(f"--format {form.choice} for {form.title}" for form in readings)
-        problem = "ambiguous: several formats fit, with different movements"
-        names = [form.choice for form in readings]
-        raise UnclearFormat(content.name, content.text.strip()[:40], allowed, problem, names)
-    return first
-
-
-def _read(form: Format, content: Content, draft: Draft) -> MovementFile:
-    draft.notes += content.notes
-    if len(content.sheets) > 1:
-        content.sheets.check()
-        draft.notes.append(f"sheets after the first left out: {len(content.sheets) - 1:,}")
-    form.read(content, draft)
-    return draft.finish(form.name, content.name)
+    return by_extension(found, named)

@@ -3,20 +3,26 @@
 Nodes wait at their first place, and then go straight from one to the next. The rows may come in any order.
 """
 
+import re
 from collections import Counter
-from itertools import pairwise
+from itertools import pairwise, product
 
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.cooja import COOJA
 from engine.mobility.formats.draft import Draft, Stop
 from engine.mobility.formats.format import Format
 from engine.mobility.formats.times import date_column, seconds_in, time_column
-from engine.networks.formats.cells import is_name, number_in
-from engine.networks.formats.format import SAMPLE, Content
+from engine.networks.formats.cells import are_alike, is_name, number_in
+from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats.format import Content
 from engine.networks.formats.tables.positions import places_in, positions_in, with_degrees, with_row_of_units
-from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.tables.table import Table, roles_at, table_of
+from engine.networks.formats.titles import is_id
 
+_STEP = re.compile(r"(?i)(time.?)?(step|frame|tick|epoch|round|iteration)s?")
 UNTITLED = {"time": 0, "id": 1, "x": 2, "y": 3}
+MOST_COLUMNS = 16
+"""Times and ids are looked for in this many columns, if the header does not name them."""
 
 
 def _columns(content: Content, table: Table) -> dict[str, int] | None:
@@ -24,12 +30,12 @@ def _columns(content: Content, table: Table) -> dict[str, int] | None:
     if not table.titles and not content.columns:
         return UNTITLED if content.is_chosen or _are_snapshots(table) else None
     time = table.columns.get("time") if content.columns else time_column(table.titles)
-    if time is None or not (table.has("x", "y") or table.has("latitude", "longitude")):
+    if time is None or not table.is_placed:
         return None
     place = ("x", "y") if table.has("x", "y") else ("latitude", "longitude")
     columns = {"time": time} | {name: table.columns[name] for name in place}
     date = date_column(table.titles)
-    if date is not None and date not in table.columns.values():
+    if date is not None and date != time and date not in table.columns.values():
         columns["date"] = date
     ids = [table.columns[name] for name in ("id", "name") if table.has(name)]
     if not ids and not content.columns:  # such as `vehicle` or `bus_id`
@@ -56,30 +62,102 @@ def _are_snapshots(table: Table) -> bool:
     )
 
 
-def _found(content: Content) -> tuple[Table, dict[str, int]] | None:
-    """The table and its columns, if the file is such a table."""
-    try:
-        table = table_of(content)
-    except ScenarioError:
-        return None
-    columns = _columns(content, table)
-    return None if columns is None or table.has("source", "target") else (table, columns)
-
-
 def _recognises(content: Content) -> bool:
-    return _found(content) is not None
+    try:
+        return _columns(content, table_of(content)) is not None
+    except ScenarioError:
+        return False
 
 
 def _is_certain(content: Content) -> bool:
-    """Some node has several rows. Cooja's files often name their columns in a comment, and remain Cooja's."""
-    if (found := _found(content)) is None:
-        return False
-    table, columns = found
-    if not content.columns and (columns["id"], columns["time"]) == (0, 1) and COOJA.is_certain(content):
-        return False
-    ids = [row.cells[columns["id"]] for row in table.rows if len(row.cells) > columns["id"]]
-    may_come_later = content.text.count("\n") >= SAMPLE
-    return bool(content.columns) or may_come_later or len(set(ids)) < len(ids)
+    return any(reading.fit >= Fit.BY_VALUES for reading in table_readings(content))
+
+
+def table_readings(content: Content) -> list[Reading]:
+    """A reading for each pair of a time column and an id column by which some node has several positions."""
+    try:
+        table = with_row_of_units(table_of(content))
+    except ScenarioError:
+        return []
+    usual = _columns(content, table)
+    if content.columns:
+        return [Reading(TABLE.name)] if usual else []
+    # Cooja's files often name their columns in a comment, and remain Cooja's.
+    if usual and (usual["id"], usual["time"]) == (0, 1) and COOJA.is_certain(content.sample):
+        return []
+    if not table.is_placed or any(len(row.cells) <= max(table.columns.values()) for row in table.rows):
+        return [Reading(TABLE.name)] if usual else []
+    tracks = _tracks(table, usual)
+    if usual and tracks == {(usual["time"], usual["id"]): Fit.BY_HEADER}:
+        return [Reading(TABLE.name, Fit.BY_HEADER)]
+    place = with_degrees(table, table.columns, True, []) if table.has("x", "y") else table.columns
+    axes = {
+        name: place[name]
+        for name in (("x", "y") if "x" in place and "y" in place else ("latitude", "longitude"))
+    }
+    doubt = table.error(None, "", "ambiguous: the rows may be positions of mobile nodes")
+    return [
+        Reading(
+            TABLE.name,
+            fit,
+            roles_at(time=time, id=node, **axes),
+            doubt=doubt if fit == Fit.DOUBTFUL else None,
+        )
+        for (time, node), fit in tracks.items()
+    ]
+
+
+def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int], Fit]:
+    """The evidence for each pair of a time column and an id column."""
+    taken = {k for name, k in table.columns.items() if name not in ("id", "name", "time")}
+    columns = {
+        k: table.column(k)
+        for k in range(len(table.titles))
+        if k < MOST_COLUMNS or k in table.columns.values()
+    }
+    columns = {k: cells for k, cells in columns.items() if k not in taken and len(cells) == len(table.rows)}
+    named = time_column(table.titles)
+    times = [named] if named is not None else [k for k in columns if table.has_times(k)]
+    counters = [
+        k for k, cells in columns.items() if not is_id(table.title(k)) and None not in map(number_in, cells)
+    ]
+    repeated = [k for k, cells in columns.items() if k not in times and len(set(cells)) < len(cells)]
+    own = [k for k in repeated if k in (table.columns.get("id"), table.columns.get("name"))]
+    has_own_ids = table.has("id") and table.columns["id"] not in repeated
+    found: dict[tuple[int, int], Fit] = {}
+    for time, node in product(times or counters, own if table.has("id") and not has_own_ids else repeated):
+        moments, ids = table.column(time), columns[node]
+        if time == node or any(t == time and are_alike(ids, columns[other]) for t, other in found):
+            continue
+        visits, is_named = len(set(zip(moments, ids, strict=True))), is_id(table.title(node))
+        is_grid = visits == len(ids) == len(set(moments)) * len(set(ids)) and len(set(ids)) > 1
+        is_usual = usual is not None and node == usual["id"]
+        if node == table.columns.get("id") and time == named:
+            found[time, node] = Fit.BY_HEADER
+        elif visits < 0.9 * len(ids) or any("." in cell and number_in(cell) is not None for cell in ids[:20]):
+            continue
+        elif times and (is_named or is_grid or (is_usual and None in map(number_in, ids))):
+            found[time, node] = Fit.BY_HEADER if is_named or is_usual or not has_own_ids else Fit.DOUBTFUL
+        elif has_own_ids and named is None:
+            is_step = _STEP.fullmatch(table.title(time)) is not None and _are_in_order(moments, ids)
+            found |= {(time, node): Fit.DOUBTFUL} if is_step or (is_grid and is_named) else {}
+        elif (is_named or len(set(ids)) > 1) and (times or is_named or len(set(moments)) < len(moments)):
+            found |= {(time, node): Fit.DOUBTFUL} if _are_in_order(moments, ids) else {}
+    return found
+
+
+def _are_in_order(moments: list[str], ids: list[str]) -> bool:
+    """Whether the rows are a log: the nodes have two rows or more on average, and time runs one way for each node."""
+    latest: dict[str, tuple[float, str]] = {}
+    directions = set()
+    for cell, node in zip(moments, ids, strict=True):
+        moment = number_in(cell) or 0.0, cell
+        if node in latest:
+            directions.add(moment >= latest[node])
+        if len(directions) > 1:
+            return False
+        latest[node] = moment
+    return 2 * len(latest) <= len(ids)
 
 
 def _read(content: Content, draft: Draft) -> None:
@@ -93,7 +171,7 @@ def _read(content: Content, draft: Draft) -> None:
     if columns is UNTITLED:
         draft.notes.append("no header: the columns were read as time, id, x, y")
     cells = [table.cells(row, columns)["id"] for row in table.rows]
-    ids = table.ids(cells)
+    ids = table.ids(cells, draft.notes)
     wheres = [table.where(row) for row in table.rows]
     nodes = draft.named([ids[cell] for cell in cells], wheres)
     times = seconds_in(table, columns, nodes, draft.notes)
@@ -105,6 +183,7 @@ def _read(content: Content, draft: Draft) -> None:
     if len(places) < len(table.rows):
         draft.notes.append(f"rows without a position left out: {len(table.rows) - len(places):,}")
     draft.notes += table.left_out(columns.values())
+    draft.read_as = table.read_as("movements", columns)
 
 
 def _places(

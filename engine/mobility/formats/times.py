@@ -26,6 +26,7 @@ _TIME = re.compile(
 )
 _DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localdate")
 _SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
+_SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
 _CLOCK = re.compile(r"(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
 
 
@@ -69,6 +70,8 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
         _check_days(table, columns["date"], times)
     first = min(times)
     scale = _scale(table, columns["time"], first, notes) if parse is number_in else 1.0
+    if parse is number_in and not _unit(table.title(columns["time"])):
+        _check_serial_days(table, columns["time"], cells, times)
     if parse is number_in and first * scale <= MAX_TIME_S:
         return [t * scale for t in times]
     notes.append(f"second 0 is the earliest time, {cells[times.index(first)]}")
@@ -86,6 +89,20 @@ def _days(table: Table, column: int) -> list[float]:
             )
         days.append(day)
     return days
+
+
+def _check_serial_days(table: Table, column: int, cells: list[str], times: list[float]) -> None:
+    """Raises ScenarioError where the numbers may be dates as a spreadsheet counts them, in days since 1900."""
+    is_fine = any(re.search(r"[.,]\d{4}", cell) for cell in cells) or max(times) - min(times) < 1
+    if (
+        is_fine
+        and all(_SERIAL_DAYS[0] <= t < _SERIAL_DAYS[1] for t in times)
+        and 0 < max(times) - min(times) < 400
+    ):
+        title = table.title(column)
+        allowed = f'the column name "{title} (d)" for days, or "{title} (s)" for seconds'
+        problem = "ambiguous: seconds, or the day numbers of a spreadsheet"
+        raise ScenarioError(table.where(table.rows[0]), cells[0][:60], allowed, problem)
 
 
 def _check_days(table: Table, column: int, times: list[float]) -> None:

@@ -2,6 +2,8 @@
 
 import json
 import re
+import unicodedata
+from collections.abc import Sequence
 
 COUNTED = "(?:links|edges|nodes|rows|records|entries|connections|devices|sensors)"
 """A pattern for what the line below a table counts."""
@@ -21,6 +23,23 @@ NO_VALUE = ("n/a", "#n/a", "n.a.", "-", "--", "–", "—", "?", "(none)", "(nul
 NO_ENTRY = ("-", "inf", "+inf", "-inf", "infinity", "∞", "nan")
 """What a matrix has where there is no link, besides 0."""
 
+ERRORS = ("#REF!", "#NAME?", "#VALUE!", "#DIV/0!", "#NUM!", "#NULL!", "#SPILL!", "#CALC!")
+"""What a spreadsheet shows for a formula that has failed."""
+
+UNCOMPUTED = "=formula without a stored value"
+"""The text that stands for such a cell of a workbook. Programs other than spreadsheets write formulas so."""
+
+FAILED = (*ERRORS, "#N/A", UNCOMPUTED)
+"""What is never the id of a node. Where a cell may be empty, `#N/A` counts as empty."""
+
+FLAGS = dict.fromkeys(("yes", "y", "true", "ja", "wahr"), 1.0) | dict.fromkeys(
+    ("no", "n", "false", "nein", "falsch"), 0.0
+)
+"""Words for yes and no, in lower case, with their values."""
+
+MOMENT = re.compile(r"\d{4}-\d\d-\d\d(?:[T ].*)?|\d\d?([./])\d\d?\1\d{4}(?: .*)?|\d\d?:\d\d:\d\d(?:[.,]\d+)?")
+"""A date or a time of day."""
+
 METRES = {"m": 1.0, "km": 1000.0, "cm": 0.01, "mm": 0.001, "ft": 0.3048, "feet": 0.3048}
 
 _NUMBER = re.compile(r"[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,3})?", re.ASCII)
@@ -32,6 +51,7 @@ _ANGLE = re.compile(
 _PLAIN = str.maketrans(",\u2212－．０１２３４５６７８９", ".--.0123456789")
 _INTEGER = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
 _TUPLE = re.compile(r"\(-?\d+(, ?-?\d+)+\)")
+_IPV6_PREFIX = re.compile(r"(?:[0-9a-fA-F]{1,4}:){1,7}:")
 _SYNTAX = re.compile(
     r"[=<>{}\[\];$`|→←↔]|\w\(|^[*(!]|^/[/*]|[:,!?]$|: |\w{4}\.$|^\W+$|^\d\d:\d\d:\d\d(\.\d+)?$"
 )
@@ -78,16 +98,31 @@ def degrees_in(cell: str) -> float | None:
 
 def is_name(cell: str) -> bool:
     """Whether it looks like the name of a node, not like a piece of a sentence, a program or a log."""
-    if cell.isalnum() or _TUPLE.fullmatch(cell):
+    if cell.isalnum() or _TUPLE.fullmatch(cell) or _IPV6_PREFIX.fullmatch(cell):
         return True
     return 0 < len(cell) <= 200 and cell.count(" ") < 5 and _SYNTAX.search(cell) is None
+
+
+def spelling_of(name: str) -> str:
+    """The same text for names that differ only in letter case, spaces, invisible characters or the encoding of accents."""
+    if not name.isascii():
+        name = "".join(c for c in unicodedata.normalize("NFKC", name) if unicodedata.category(c) != "Cf")
+    return " ".join(name.casefold().split()) if len(name) > 2 else name
+
+
+def are_alike(these: Sequence[str], those: Sequence[str]) -> bool:
+    """Whether two columns are two names for the same nodes."""
+    pairs = set(zip(these, those, strict=False))
+    return len(these) == len(those) and len(pairs) == len(set(these)) == len(set(those))
 
 
 def _is_changed_by_spreadsheets(text: str) -> bool:
     bare = text.lstrip("'")
     if _INTEGER.fullmatch(bare):
         return False
-    return bare.startswith(("=", "+", "-", "@")) or is_number(bare) or TOTAL.fullmatch(bare) is not None
+    return (
+        bare.startswith(("=", "+", "-", "@", *FAILED)) or is_number(bare) or TOTAL.fullmatch(bare) is not None
+    )
 
 
 def as_cell(text: str) -> str:

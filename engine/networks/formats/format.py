@@ -7,6 +7,7 @@ the command line and the page's list follow from there.
 import re
 import zlib
 from collections.abc import Callable, Sequence
+from copy import copy
 from functools import cached_property
 from typing import Any, NamedTuple, Self
 
@@ -153,6 +154,8 @@ class Content:
         self.sheet, self.header = self.sheets.title(sheet, name), header
         if self.sheets:
             data = self.sheets[self.sheet].encode()
+        if header is not None and header < 0:
+            raise ScenarioError("header", header, "the number of a line, or 0 for no header", "no such line")
         if data.startswith(OLD_WORKBOOK):
             raise ScenarioError(
                 name, "xls", "the sheet saved as CSV or xlsx", "an old or encrypted Excel workbook"
@@ -166,6 +169,28 @@ class Content:
         self.columns, self.is_chosen = _checked(columns), is_chosen
         _, dot, extension = name.lower().removesuffix(".gz").rpartition(".")
         self.extension = dot + extension if dot else ""
+        self.has_chosen_sheet = bool(sheet)
+        self.tables: dict[int | None, Any] = {}  # by the line of the header; `table_of` fills it
+
+    def each_sheet(self) -> list[Self]:
+        """The content of each visible sheet of a workbook, unless the user chose a sheet; otherwise only this content."""
+        contents = [self]
+        for title, text in () if self.has_chosen_sheet else self.sheets.items():
+            if text and title != self.sheet:
+                other = type(self)(
+                    text.encode(), self.name, 4 * self.max_size, self.columns, header=self.header
+                )
+                other.sheets, other.sheet, other.is_chosen = self.sheets, title, self.is_chosen
+                contents.append(other)
+        return contents
+
+    def chosen(self, columns: Sequence[str], header: int | None, *, is_chosen: bool = True) -> Self:
+        """The same content as if the user had also given these options."""
+        other = copy(self)
+        vars(other).pop("sample", None)
+        other.columns, other.is_chosen = tuple(columns) or self.columns, is_chosen
+        other.header = self.header if header is None else header
+        return other
 
     @cached_property
     def is_xml(self) -> bool:
@@ -203,7 +228,12 @@ class Content:
             return self
         data = "\n".join([*lines[:SAMPLE], ""]).encode()
         return type(self)(
-            data, self.name, max(self.max_size, len(data)), self.columns, is_chosen=self.is_chosen
+            data,
+            self.name,
+            max(self.max_size, len(data)),
+            self.columns,
+            is_chosen=self.is_chosen,
+            header=self.header,
         )
 
     @cached_property

@@ -1,7 +1,10 @@
 """What the titles of columns mean, in the many words that programs and people have for the same thing."""
 
 import re
+from collections import Counter
 from collections.abc import Sequence
+from functools import lru_cache
+from itertools import product
 
 from engine.networks.formats.cells import METRES
 from engine.networks.formats.geography import LATITUDE, LONGITUDE
@@ -27,7 +30,7 @@ _ENDS = (
     ("quelle", "ziel"),
 )
 _NUMBERED_END = re.compile(
-    r"(node|vertex|end|endpoint|device|host|router|sensor|mote|station|site|id)([12ab])"
+    r"(node|vertex|end|endpoint|device|host|router|sensor|mote|station|site|id)([12abz])"
 )
 _OF_A_NODE = ("", "id", "node", "nodeid", "name")
 _OF_AN_AXIS = ("", "pos", "position", "loc", "location", "coord", "coordinate", "coordinates")
@@ -53,18 +56,38 @@ _WORDS = {
     "easting": "x",
     "northing": "y",
 }
+_WITH_UNITS = tuple(word for word, role in _WORDS.items() if role not in ("source", "target"))
+_PAIRED = {
+    pair for a, b in _ENDS for more in _OF_A_NODE for pair in ((a + more, b + more), (more + a, more + b))
+}
+_MEASURE = re.compile(
+    r"tx|rx|start|end|cost|weight|dist(ance)?|length|rssi|count|sent|lost|no|nr|year|min|max|width|height|hops"
+)
+_MOVER = re.compile(
+    r".*id|vehicle|bus|car|taxi|ship|mmsi|agent|user|person|animal|robot|drone|uav|tag|track(er)?|mac|knoten"
+)
+_RATIO = re.compile(
+    r"(mean|avg)?(pdr|prr|psr|(packet)?(delivery|reception|success)(ratio|rate|probability)?)(pct|percent)?"
+)
+_WEIGHT = re.compile(
+    r"^(w|p|tq|lqi?|up|value|count|n)$|weight|ratio$|qual|prob|strength|capacity|receiv|deliver|connect|link(ed)?$|active"
+)
 _BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
 
 
 def word_and_unit(title: str) -> tuple[str, str]:
     """`Pos X (km)` and `pos_x_km` as ("posx", "km"); the unit is empty where the title names none."""
-    title = title[:100].lower()
+    return _word_and_unit(title[:100].lower())
+
+
+@lru_cache(maxsize=4_096)
+def _word_and_unit(title: str) -> tuple[str, str]:
     bracket = _BRACKETS.search(title)
     word = "".join(c for c in _BRACKETS.sub("", title) if c.isalnum())
     if bracket:
         unit = bracket[1].strip().removeprefix("in ")
         return word, _UNITS.get(unit, unit)
-    for written, unit in _UNITS.items():
+    for written, unit in _UNITS.items() if word.startswith(_WITH_UNITS) else ():
         for suffix in (written, "in" + written):
             if word not in _WORDS and _WORDS.get(word.removesuffix(suffix)) not in (None, "source", "target"):
                 return word.removesuffix(suffix), unit
@@ -74,18 +97,66 @@ def word_and_unit(title: str) -> tuple[str, str]:
 def columns_of(titles: Sequence[str]) -> dict[str, int]:
     """Where id, name, x, y, z, latitude, longitude, source, target and time are."""
     words = [word_and_unit(title)[0] for title in titles[:200]]
-    columns: dict[str, int] = {}
-    for pair in _ENDS[:3]:  # `Start` and `End` beside `Source` and `Target` are times
-        if set(pair) <= set(words) and not columns:
-            columns = {"source": words.index(pair[0]), "target": words.index(pair[1])}
-    is_pair = sum(re.fullmatch(r"[a-z]+\d+", word) is not None for word in words) <= 2  # more are nodes
+    columns = dict(zip(("source", "target"), next(iter(pairs_of(titles)), ()), strict=False))
     for column, word in enumerate(words):
         if word in _WORDS:
             columns.setdefault(_WORDS[word], column)
-        elif is_pair and (end := _NUMBERED_END.fullmatch(word)):
-            columns.setdefault("source" if end[2] in "1a" else "target", column)
     ids = sorted((_IDS.index(word), column) for column, word in enumerate(words) if word in _IDS)
     return columns | {name: column for name, (_, column) in zip(("id", "name"), ids, strict=False)}
+
+
+def pairs_of(titles: Sequence[str]) -> list[tuple[int, int]]:
+    """Every pair of columns whose names may mean the source and the target of links, the likeliest pair first."""
+    words = [word_and_unit(title)[0] for title in titles[:200]]
+    numbered = {k: end for k, word in enumerate(words) if (end := _NUMBERED_END.fullmatch(word))}
+    stems = Counter(word.rstrip("0123456789") for word in words if word[-1:].isdigit())
+    ends = {k: _WORDS.get(word) for k, word in enumerate(words)}
+    ends |= {k: "source" if end[2] in "1a" else "target" for k, end in numbered.items() if stems[end[1]] <= 2}
+
+    def unlikeliness(pair: tuple[int, int]) -> tuple[bool, bool, bool]:
+        a, b = (words[k] for k in pair)
+        belong = (a, b) in _PAIRED or (pair[0] in numbered and a[:-1] == b[:-1])
+        return not belong, may_be_measures(titles, pair), (a, b) not in _ENDS[:3]
+
+    sources, targets = ([k for k, end in ends.items() if end == name][:20] for name in ("source", "target"))
+    pairs: list[tuple[int, int]] = []
+    for pair in sorted(product(sources, targets), key=unlikeliness):
+        if not any(k in other for other in pairs for k in pair):
+            pairs.append(pair)
+    return sorted(pairs, key=lambda pair: unlikeliness(pair)[1:])
+
+
+def may_be_measures(titles: Sequence[str], columns: Sequence[int]) -> bool:
+    """Whether one of these columns has the name of a counter, a time or another value, such as `tx`, `end` or `cost`."""
+    return any(_MEASURE.fullmatch(word_and_unit(titles[k])[0]) for k in columns if k < len(titles))
+
+
+def are_paired(titles: Sequence[str]) -> bool:
+    """Whether two unknown names were made for each other, as `V1` and `V2`, `mac_a` and `mac_b`, or `u` and `v`."""
+    a, b = (word_and_unit(title)[0] for title in [*titles, "", ""][:2])
+    return a[:-1] == b[:-1] and a[-1:] + b[-1:] in ("01", "12", "ab", "uv", "ij", "st", "vw")
+
+
+def is_time(title: str) -> bool:
+    """Whether it is the name of a column of times."""
+    word = word_and_unit(title)[0]
+    return _WORDS.get(word) == "time" or word in ("datetime", "zeit", "zeitstempel", "unixtime", "ts")
+
+
+def is_id(title: str) -> bool:
+    """Whether it is the name of a column that tells nodes apart, such as `device`, `uid` or `vehicle`."""
+    word = word_and_unit(title)[0]
+    return word in _IDS or _MOVER.fullmatch(word) is not None
+
+
+def is_delivery_ratio(title: str) -> bool:
+    """Whether it is the name of the share of frames that arrive."""
+    return _RATIO.fullmatch(word_and_unit(title)[0]) is not None
+
+
+def is_weight(title: str) -> bool:
+    """Whether it is the name of a value whose 0 may mean that there is no link."""
+    return _WEIGHT.search(word_and_unit(title)[0]) is not None
 
 
 def stem_of(title: str) -> str:

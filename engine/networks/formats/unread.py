@@ -69,6 +69,10 @@ def _name(content: Content) -> str | None:
         return name
     if _is_other_yaml(content, start):
         return "YAML, but not an OTNS topology"
+    if re.match(r"% *bip\b", start) and _share_ids(content):
+        return "a bipartite graph of KONECT that uses the same ids on both sides"
+    if _is_lgl(content, start):
+        return "a file for the Large Graph Layout (LGL)"
     return "a file in the Trivial Graph Format (TGF)" if _is_tgf(content) else None
 
 
@@ -77,6 +81,21 @@ def _is_other_yaml(content: Content, start: str) -> bool:
     if not _YAML.match(start) or OTNS.recognises(content):
         return False
     return content.extension in OTNS.extensions or _YAML_BLOCK.search(start) is not None
+
+
+def _share_ids(content: Content) -> bool:
+    """Whether an id stands in both of the first two columns."""
+    rows = [line.split() for line in content.text.splitlines() if not line.startswith("%")]
+    return not {row[0] for row in rows if row}.isdisjoint(row[1] for row in rows if row[1:])
+
+
+def _is_lgl(content: Content, start: str) -> bool:
+    """Each node stands after a `#`, and its neighbours follow in lines of their own, perhaps with weights."""
+    lines = [line.split() for line in start.splitlines()[:200] if line.strip()]
+    nodes = [line[1] for line in lines if line[0] == "#" and len(line) == 2]
+    if not nodes or lines[0][0] != "#" or any(len(line) > 2 for line in lines):
+        return False
+    return content.extension == ".lgl" or (len(nodes) > 1 and any(line[0] in nodes for line in lines))
 
 
 def _is_tgf(content: Content) -> bool:

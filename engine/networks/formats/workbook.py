@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
+from engine.networks.formats import cells as cell_texts
 from engine.networks.formats import workbook_parts
 from engine.networks.formats.cells import TOTAL
 from engine.networks.formats.titles import columns_of
@@ -21,10 +22,8 @@ if TYPE_CHECKING:
 MOST_SHEETS = 20
 MOST_ROWS_ABOVE = 50
 
-NO_VALUE = "=formula without a stored value"
-"""The text of such a cell: neither a number nor a name. Programs other than spreadsheets write formulas so."""
-ERRORS = frozenset(("#REF!", "#NAME?", "#VALUE!", "#DIV/0!", "#NUM!", "#NULL!", "#SPILL!", "#CALC!"))
-"""What a formula that has failed shows. `#N/A` is not listed, because people use it for a missing value."""
+NO_VALUE = cell_texts.UNCOMPUTED
+ERRORS = frozenset(cell_texts.ERRORS)
 
 
 class Sheets(dict[str, str]):
@@ -35,7 +34,7 @@ class Sheets(dict[str, str]):
         self.failed: dict[str, ScenarioError] = {}
 
     def title(self, wanted: str, name: str) -> str:
-        """The title of the sheet that the user named, by default the first. Raises ScenarioError if there is no such sheet."""
+        """The title of the sheet that the user named, by default the first. Raises ScenarioError for an unknown title."""
         titles = [title for title, text in self.items() if text]
         if not wanted or wanted in titles:
             return wanted or next(iter(titles), "")

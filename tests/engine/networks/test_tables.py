@@ -180,10 +180,6 @@ def test_notes_name_every_line_and_column_that_is_left_out():
         ("item,shop\nmilk,aldi\neggs,aldi\nbread,baker\n", ("edgelist",)),
         ('node,neighbours\na,"b,c"\nb,"a,c"\n', ("edgelist",)),
         ("source,target\na,b\nb,c\nExported by Bob, 2024-03-01\n", ("edgelist",)),
-        ("source,target\na,b\nc,NULL\n", ("edgelist",)),
-        ("source,target\na,b;c\nb,c\n", ("edgelist",)),
-        ("source,target\na,b c\nb,c\n", ("edgelist",)),
-        ("from,to\na,\"['b', 'c']\"\n", ("edgelist",)),
         ("12 40\n55 71\n80 23\n", ("edgelist", "csv")),
         ("5 4\n1 2\n2 3\n3 4\n1 3\n", ("edgelist",)),
         ("10.0.0.2 printer\n10.0.0.1 gateway\n", ("edgelist",)),
@@ -202,6 +198,24 @@ def test_an_unclear_table_names_its_candidates(text, candidates):
     with pytest.raises(UnclearFormat) as caught:
         read(text)
     assert sorted(caught.value.candidates) == sorted(candidates)
+
+
+@pytest.mark.parametrize(
+    ("text", "node"),
+    [
+        ("source,target\na,b\nc,NULL\n", "NULL"),
+        ("source,target\na,b;c\nb,c\n", "b;c"),
+        ("source,target\na,b c\nb,c\n", "b c"),
+        ("from,to\na,\"['b', 'c']\"\n", "['b', 'c']"),
+        ("child,parent\n1,-1\n2,1\n3,1\n5,-1\n6,5\n", "-1"),
+        ("child,parent\n1,0\n2,1\n5,0\n", "0"),
+        ("Source,Destination\na,b\nb,Broadcast\n", "Broadcast"),
+    ],
+)
+def test_below_a_header_a_doubtful_name_is_a_node_with_a_note(text, node):
+    found = read(text)
+    assert node in [node.id for node in found.topology.nodes]
+    assert f"read as nodes, not as missing values or lists: {node}" in found.notes
 
 
 def test_the_format_the_columns_or_the_extension_settle_it():

@@ -1,8 +1,10 @@
 """Adjacency lists: a node and its neighbours in a line, or NetworkX's multiline form with a line a neighbour."""
 
 import re
+from dataclasses import replace
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import is_name
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.tables.rows import BLANK, DATA, Row
@@ -19,6 +21,19 @@ def lists_in(table: Table) -> list[Row]:
         ]
         rows.append(Row(row.line, cells or [first]))
     return rows
+
+
+def are_lists(table: Table) -> bool:
+    """Whether each node has one line, and its neighbours have theirs; or lines of whole numbers differ in length."""
+    rows = [row.cells for row in lists_in(table)]
+    nodes, widths = {row[0] for row in rows}, {len(row) for row in rows}
+    has_colons = all(re.search(r":( |$)", " ".join(row.cells[:2])) for row in table.rows)
+    if len(nodes) < len(rows) or len(rows) < 2 or max(widths) < (2 if has_colons else 3):
+        return False
+    if not all(len(set(row)) == len(row) and all(map(is_name, row[:50])) for row in rows):
+        return False
+    is_ragged = len(widths - {1}) > 1 or (has_colons and max(widths) > 2)
+    return all(map(nodes.issuperset, rows)) or (is_ragged and all("".join(row).isdigit() for row in rows))
 
 
 def blocks_in(table: Table) -> list[Row] | None:
@@ -43,9 +58,7 @@ def blocks_in(table: Table) -> list[Row] | None:
 
 def read_lists(content: Content) -> NetworkFile:
     """A line a node."""
-    table = table_of(content)
-    notes = [f"header left out: {', '.join(table.titles)[:60]}"] if table.titles else []
-    return _network(table, lists_in(table), "adjlist", notes)
+    return _network(table_of(content), lists_in(table_of(content)), "adjlist", [])
 
 
 def read_blocks(content: Content) -> NetworkFile:
@@ -61,11 +74,11 @@ def read_blocks(content: Content) -> NetworkFile:
 
 def _network(table: Table, rows: list[Row], kind: str, notes: list[str]) -> NetworkFile:
     draft = Draft(notes=[*table.notes, *notes])
-    ids = table.ids(cell for row in rows for cell in row.cells)
+    ids = table.ids((cell for row in rows for cell in row.cells), draft.notes)
     for row in rows:
         draft.named(ids[row.cells[0]], table.where(row))
     for row in rows:
         where = table.where(row)
         for cell in row.cells[1:]:
             draft.link(ids[row.cells[0]], draft.named(ids[cell], where), where)
-    return draft.finish(kind, table.name)
+    return replace(draft.finish(kind, table.name), read_as=table.read_as("an adjacency list", {}))

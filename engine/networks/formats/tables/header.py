@@ -1,24 +1,99 @@
-"""Whether a row at the top of a table is its titles, a caption, or already data."""
+"""Whether a row of a table is a header, a caption, or data."""
 
 import re
+from collections import Counter
+from itertools import pairwise
 
-from engine.networks.formats.cells import NO_ENTRY, TOTAL, degrees_in, is_number, metres_in, number_in
+from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
 from engine.networks.formats.tables.rows import BLANK, Row
 from engine.networks.formats.titles import columns_of, stem_of
 
+MOST_CAPTIONS = 20
+
 _PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
+_MEASURES = (metres_in, degrees_in)
+_TITLE = re.compile(r"\D+(\d{1,2}\D*)?")
+_UNIT = re.compile(r"(?m)\n(?=[(\[][^\d\n]*[)\]]$)")
 _SYNTAX = re.compile(r"[*=<>{}$]")
+
+
+def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row | None, int]:
+    """The header, if the user has `chosen` its line or if it is evident, and the line where the table begins."""
+    said = [row for row in rows if not row.is_comment]
+    if chosen:
+        if (header := next((row for row in rows if row.line == chosen), None)) is None:
+            raise ScenarioError("header", chosen, "a line that has cells, or 0", "no such line")
+        return _uncommented(header, said[-1]), chosen
+    top = rows[: 10 * MOST_CAPTIONS]
+    for k, row in enumerate(said[:MOST_CAPTIONS] if chosen is None else ()):
+        below = [other for other in top if other.line > row.line] or said[k + 1 :]
+        if are_known_titles(with_units(row.cells, divider), below, divider, is_first=k == 0):
+            return row, row.line
+    for row in [row for row in rows if row.line < said[0].line and chosen is None][-1:]:
+        header = _uncommented(row, said[0])  # NumPy and SNAP write the header as a comment
+        if len(header.cells) == len(said[0].cells) and are_known_titles(header.cells, said, divider, False):
+            return header, header.line
+    for k, row in enumerate(said[:4]):
+        if k and all(number_in(cell) is not None for other in said[k:] for cell in other.cells[1:2] or [""]):
+            return None, row.line
+        is_indexed = row.cells == ["0", "1"] and len(said) > 2 and not header_in(row, said[1:], divider)[0]
+        if chosen is None and (is_indexed or are_other_titles(row.cells, said[k + 1 :])):
+            return row, row.line
+        if not is_caption(row.cells, divider):
+            break
+    return None, 0
+
+
+def header_in(header: Row, rows: list[Row], divider: str) -> list[str]:
+    """The names of the columns. With blanks between cells, R and pandas count the rows in a column without a name."""
+    titles = with_units(header.cells, divider)
+    counts = [row.cells[0] for row in rows if len(row.cells) == len(titles) + 1]
+    return ["", *titles] if divider == BLANK and rows and counts_rows(counts, len(rows)) else titles
+
+
+def counts_rows(cells: list[str], size: int) -> bool:
+    """Whether the cells count that many rows, from 0 or from 1."""
+    return [*map(number_in, cells)] in ([*range(size)], [*range(1, size + 1)])
+
+
+def _uncommented(row: Row, data: Row) -> Row:
+    cells = [row.cells[0].lstrip("#%/ "), *row.cells[1:]] if row.is_comment else row.cells
+    is_spaced = row.is_comment and (len(cells) == 1 or (not cells[0] and len(cells) > len(data.cells)))
+    return Row(row.line, " ".join(cells).split() if is_spaced else cells)
+
+
+def later_headers(rows: list[Row], is_placed: bool) -> list[Row]:
+    """The rows that begin another table: after a gap, or where positions follow links or links follow positions."""
+    counts, found = Counter(row.cells[0] for row in rows), []
+    for above, row in pairwise(rows):
+        if counts[row.cells[0]] == 1 and all(number_in(cell) is None for cell in row.cells):
+            names, has_gap = set(columns_of(row.cells)), row.line > above.line + 1
+            has_pair, has_id = any(map(names.issuperset, _PAIRS)), "id" in names and len(names) > 1
+            is_apart = is_placed or (has_gap and not stem_of(row.cells[0]))
+            found += [row] * ((has_pair and (is_apart or has_id)) or (has_gap and has_id))
+    return found
+
+
+def may_be_header(rows: list[Row], divider: str) -> bool:
+    """Whether the first row has two names that never recur, and that are not formed like the names below."""
+    first, others = rows[0].cells, {cell for row in rows[1:] for cell in row.cells[:2]}
+    if len(first) < 2 or not others or not others.isdisjoint(first[:2]) or divider == "->":
+        return False
+    if first == [str(k) for k in range(len(first))]:  # pandas counts its columns
+        is_crowded = divider != BLANK and len(rows) > 3 and len(others) <= len(rows)
+        return is_crowded or not any(map(str.isdigit, others))
+    if any(number_in(cell) is not None for cell in first) or not all(map(_TITLE.fullmatch, first[:2])):
+        return False
+    if all(len(cell) == 1 for cell in (*first[:2], *others)):
+        return "".join(first[:2]).lower() in ("uv", "ij", "st", "vw")
+    forms = {re.sub(r"\d+", "0", cell) for cell in others}
+    return not any(re.sub(r"\d+", "0", cell) in forms for cell in first[:2])
 
 
 def with_units(cells: list[str], divider: str) -> list[str]:
     """Blanks do not part `x` from `(m)`."""
-    titles: list[str] = []
-    for cell in cells:
-        if divider == BLANK and titles and re.fullmatch(r"[(\[][^\d]*[)\]]", cell):
-            titles[-1] += BLANK + cell
-        else:
-            titles.append(cell)
-    return titles
+    return _UNIT.sub(BLANK, "\n".join(cells)).split("\n") if divider == BLANK else cells
 
 
 def are_known_titles(cells: list[str], below: list[Row], divider: str, is_first: bool) -> bool:
@@ -28,31 +103,22 @@ def are_known_titles(cells: list[str], below: list[Row], divider: str, is_first:
     if pair is None or any(_SYNTAX.search(cell) or cell.count("(") != cell.count(")") for cell in cells):
         return False
     at = [columns[name] for name in pair]
-    rows = [
-        row.cells for row in below[:50] if row.cells != cells and not re.fullmatch(r"\W+", row.cells[0][:2])
-    ]
+    rows = [r.cells for r in below[:50] if r.cells != cells and not re.fullmatch(r"\W+", r.cells[0][:2])]
     complete = [row for row in rows if len(row) > max(at)]
     if pair != _PAIRS[0]:  # nodes may be called x and y
-        is_placed = any(all(_is_measure(row[column]) for column in at) for row in complete)
+        is_placed = any(None not in (read(row[k]) for k in at) for row in complete for read in _MEASURES)
         return is_placed or (is_first and (pair != _PAIRS[1] or "id" in columns))
     if not complete:
         return is_first and len(cells) == 2
     if stem := stem_of(cells[at[0]]):  # and node1 and node2
-        is_data = any(row[column].lower().startswith(stem) for row in complete for column in at)
-        return (
-            is_first
-            and not is_data
-            and len(complete[0]) == len(cells)
-            and bool(cells[0] or len(complete) > 2)
-        )
+        is_data = any(row[k].lower().startswith(stem) for row in complete for k in at)
+        is_data &= all(number_in(cell) is None for cell in complete[0])
+        is_row = len(complete[0]) == len(cells) and all(number_in(cell) is None for cell in cells)
+        return is_first and is_row and not is_data and bool(cells[0] or len(complete) > 2)
     if divider == BLANK and any(len(row) < len(cells) for row in rows[:2]):  # a sentence with "from" and "to"
         return False
     is_usual = [cells[column].lower() for column in at] == ["source", "target"]
     return is_usual or not any(cells[column] in row for row in complete for column in at)
-
-
-def _is_measure(cell: str) -> bool:
-    return metres_in(cell) is not None or degrees_in(cell) is not None
 
 
 def are_other_titles(cells: list[str], below: list[Row]) -> bool:
@@ -62,15 +128,14 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
         return False
     if not cells[0]:
         return all(cells[1:]) and all(row[0] for row in rows)
-    if any(number_in(cell) is not None for cell in cells) or any(set(cells) & set(row) for row in rows):
+    words = {cell for cell in cells if any(map(str.isalnum, cell))}
+    if any(number_in(cell) is not None for cell in cells) or not all(map(words.isdisjoint, rows)):
         return False
-    return any(
-        all(len(row) > column and number_in(row[column]) is not None for row in rows)
-        for column in range(min(len(cells), 3))
-    )
+    named = [k for k, cell in enumerate(cells[:20]) if cell in words and cell.lower() not in NO_VALUE]
+    return any(all(len(row) > k and number_in(row[k]) is not None for row in rows) for k in named)
 
 
 def is_caption(cells: list[str], divider: str) -> bool:
-    if any(map(_SYNTAX.search, cells)) or all(is_number(cell) or cell.lower() in NO_ENTRY for cell in cells):
-        return False
-    return len(cells) > 2 and not is_number(cells[2]) if divider == BLANK else not any(cells[1:])
+    has_words = any(number_in(cell) is None and cell.lower() not in NO_ENTRY for cell in cells)
+    is_sentence = len(cells) > 2 and number_in(cells[2]) is None if divider == BLANK else not any(cells[1:])
+    return has_words and is_sentence and not any(map(_SYNTAX.search, cells))

@@ -4,85 +4,78 @@ Titles such as Source and Target say which columns have the two ids.
 """
 
 import re
+from dataclasses import replace
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_VALUE, as_field, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.rows import DATA, OUR_EDGE_LIST
+from engine.networks.formats.tables.evidence import first_end, has_counts
+from engine.networks.formats.tables.header import may_be_header
+from engine.networks.formats.tables.rows import OUR_EDGE_LIST
 from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.titles import is_delivery_ratio, is_weight
 from engine.networks.network import Network
 
-
-def first_end(table: Table) -> int:
-    """The column where the two ids begin if no title says so: 1 after an index, as pandas writes it, else 0."""
-    if not table.rows or any(len(row.cells) < 3 for row in table.rows):
-        return 0
-    if table.titles:
-        return 0 if table.titles[0] else 1
-    is_counted = all(row.cells[0] == str(k) for k, row in enumerate(table.rows))
-    has_names = all(number_in(row.cells[2]) is None and row.cells[2] not in ("", DATA) for row in table.rows)
-    return 1 if is_counted and has_names and table.divider in ",;\t" else 0
+_NO_NODE = re.compile(r"(?i)-1|nan?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]")
 
 
 def read_links(content: Content) -> NetworkFile:
     """The nodes are the ids that appear, in order of appearance."""
     table = table_of(content)
-    draft = Draft(notes=list(table.notes))
-    if table.has("source", "target"):
-        at = {end: table.columns[end] for end in ("source", "target")}
-        ends = [
-            [row.cells[0]] if len(row.cells) == 1 else [*table.cells(row, at).values()] for row in table.rows
-        ]
-        draft.notes += table.left_out(at.values())
-    elif content.columns:
+    draft, is_named = Draft(notes=list(table.notes)), table.has("source", "target")
+    if content.columns and not is_named:
         raise ScenarioError("columns", ",".join(content.columns), "source and target", "no ends of links")
-    else:
-        start = first_end(table)
-        ends = [row.cells[start : start + 2] for row in table.rows]
-        draft.notes += _untitled_notes(table, start)
-    if not table.is_ours and (
-        marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}
-    ):
-        ends = [[cell for cell in cells if cell not in marks] for cells in ends]
-        draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
-    ids = table.ids(cell for cells in ends for cell in cells)
+    start = first_end(table)
+    at = {end: table.columns[end] if is_named else start + k for k, end in enumerate(("source", "target"))}
+    ends = [row.cells[start : start + 2] for row in table.rows]
+    if is_named:
+        ends = [[*table.cells(row, at).values()] if row.cells[1:] else row.cells for row in table.rows]
+    if table.titles or is_named or at["source"]:
+        draft.notes += table.left_out(at.values())
+    elif extra := sum(any(row.cells[2:]) for row in table.rows):
+        draft.notes.append(f"weights were left out ({extra:,} lines)")
+    if not table.is_ours:
+        if marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}:
+            ends = [["" if cell in marks else cell for cell in cells] for cells in ends]
+            draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
+        draft.notes += _doubts(table, ends, is_header_known=bool(table.titles) or content.header is not None)
+    ids = table.ids((cell for cells in ends for cell in cells), draft.notes)
+    silent = _without_delivery(table, set(at.values()), draft.notes)
     for row, cells in zip(table.rows, ends, strict=True):
         where = table.where(row)
         nodes = [draft.named(ids[cell], where) for cell in cells if cell]
-        if len(nodes) == 2:
+        if len(nodes) == 2 and row.line not in silent:
             draft.link(nodes[0], nodes[1], where)
-        elif table.columns and table.has("source"):
-            draft.without_end += 1
-    return draft.finish("edgelist", content.name)
+        draft.without_end += len(nodes) < 2 and table.has("source")
+    return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", at))
 
 
-def _untitled_notes(table: Table, start: int) -> list[str]:
-    if table.titles or start:
-        read = f"{table.title(start)} and {table.title(start + 1)} were read as the ends of links"
-        return [read, *table.left_out((start, start + 1))]
-    notes = []
-    if extra := sum(any(row.cells[2:]) for row in table.rows):
-        notes.append(f"weights were left out ({extra:,} lines)")
-    if begins_with_counts(table):
-        notes.append(f"line {table.rows[0].line} was read as ids; delete it if it counts the nodes and links")
+def _doubts(table: Table, ends: list[list[str]], is_header_known: bool) -> list[str]:
+    """Notes on cells that are read as nodes, although they may mean something else."""
+    left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
+    nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
+    odd = {cell for cell in left ^ right if _NO_NODE.fullmatch(cell) or (has_parents and cell == "0")}
+    odd |= {node for node in nodes if len(ids := re.split(r"[,;|\s]+", node)) > 1 and nodes.issuperset(ids)}
+    listed = ", ".join(sorted(odd))[:100]
+    notes = [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
+    if table.rows and not is_header_known and (has_counts(table) or may_be_header(table.rows, table.divider)):
+        line = table.rows[0].line
+        notes.append(f"line {line} was read as ids; if it is a header or a count, add --header {line}")
     return notes
 
 
-def begins_with_counts(table: Table) -> bool:
-    """Whether the first row may say how many nodes and links follow. Some of the nodes may have no link."""
-    if len(table.rows) < 3 or table.is_ours or table.titles:
-        return False
-    first, *others = (row.cells for row in table.rows)
-    if len(first) > 2 or not all(re.fullmatch(r"[0-9]{1,9}", cell) for cell in first):
-        return False
-    nodes = {cell for row in others for cell in row[:2]}
-    if len(first) == 1:
-        return int(first[0]) in (len(nodes), len(others)) and all(len(row) > 1 for row in others)
-    largest = max((number_in(node) or 0 for node in nodes), default=0)
-    return int(first[1]) == len(others) and (
-        int(first[0]) == len(nodes) or int(first[0]) >= max(len(nodes), largest)
-    )
+def _without_delivery(table: Table, ends: set[int], notes: list[str]) -> set[int]:
+    """The lines with a delivery ratio of 0, which are no links. Other weights of 0 may be distances, and get a note."""
+    silent: set[int] = set()
+    for k, title in enumerate(table.titles[:40] or ["weight"] * 3):
+        if k not in ends and (is_delivery_ratio(title) or is_weight(title)):
+            cells = ((row.line, row.cells[k].rstrip(" %").lower()) for row in table.rows if row.cells[k:])
+            if zeros := {line for line, cell in cells if number_in(cell) == 0 or cell in ("no", "false")}:
+                effect = "give no link" if is_delivery_ratio(title) else "are links nevertheless"
+                notes.append(f"rows in which {table.title(k)} is 0 {effect}: {len(zeros):,}")
+                silent |= zeros if is_delivery_ratio(title) else set()
+    return silent
 
 
 def write_links(network: Network) -> str:

@@ -1,39 +1,30 @@
 """Adjacency matrices: a row and a column a node, perhaps with names. Every entry other than 0 is a link."""
 
 import math
-from typing import NamedTuple
+from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import NO_ENTRY, is_name, number_in
+from engine.networks.formats.cells import FLAGS, NO_ENTRY, NO_VALUE, is_name, number_in
+from engine.networks.formats.choice import Fit
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.tables.table import Table, table_of
 
-_MARKS = dict.fromkeys(("", "0", "false", *NO_ENTRY), 0.0) | dict.fromkeys(("1", "true", "x"), 1.0)
+_MARKS = dict.fromkeys(("", "0", *NO_ENTRY, *NO_VALUE, "na"), 0.0) | {"1": 1.0, "x": 1.0} | FLAGS
 
 
-class Matrix(NamedTuple):
-    """`names`: empty where the file has none."""
+class Matrix:
+    """A square of numbers. `names` is empty where the file has none."""
 
-    names: list[str]
-    entries: list[list[float]]
-
-    @property
-    def is_symmetric(self) -> bool:
-        """Whether both directions of each link have the same entry."""
-        return all(
-            value == self.entries[j][i] for i, row in enumerate(self.entries) for j, value in enumerate(row)
-        )
-
-    @property
-    def is_binary(self) -> bool:
-        """Whether all entries are 0 or 1."""
-        return all(value in (0, 1) for row in self.entries for value in row)
-
-    @property
-    def has_empty_diagonal(self) -> bool:
-        """Whether no node has a link to itself."""
-        return not any(row[k] for k, row in enumerate(self.entries))
+    def __init__(self, names: list[str], entries: list[list[float]]) -> None:
+        self.names, self.entries, size = names, entries, len(entries)
+        self.is_symmetric = entries == [list(column) for column in zip(*entries, strict=True)]
+        self.is_binary = all(value in (0, 1) for row in entries for value in row)
+        self.has_empty_diagonal = not any(row[k] for k, row in enumerate(entries))
+        is_regular = self.is_binary or (self.is_symmetric and (size > 3 or self.has_empty_diagonal))
+        self.is_certain = bool(names) or (size > 2 and is_regular)
+        is_plausible = size > 2 and (self.is_binary or self.is_symmetric or self.has_empty_diagonal)
+        self.fit = Fit.BY_HEADER if names else Fit.BY_VALUES if is_plausible else Fit.POSSIBLE
 
 
 def matrix_in(table: Table) -> Matrix | None:
@@ -46,7 +37,8 @@ def matrix_in(table: Table) -> Matrix | None:
     if len(set(left)) == len(left) > 1 and sorted(left) in (sorted(above[1:]), sorted(above)):
         names = top[-len(left) :]
         by_name = {row[0].casefold(): row[1:] for row in body}
-        has_corner = len(top) == len(left) or number_in(top[0]) is None
+        is_entry = number_in(top[1] if top[0].lower() in (*NO_ENTRY, *NO_VALUE) else top[0]) is not None
+        has_corner = len(top) == len(left) or not is_entry
         if has_corner and (found := _square(names, [by_name[name.casefold()] for name in names])):
             may_be_links = len(names) <= 3 and all(name.isdigit() for name in names)  # pandas counts columns
             return found if found.has_empty_diagonal or found.is_binary or not may_be_links else None
@@ -69,7 +61,7 @@ def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
         entries.append([value for value in values if value is not None and math.isfinite(value)])
         if len(entries[-1]) < len(row):
             return None
-    is_marked = any(cell.lower() == "x" for row in rows for cell in row)
+    is_marked = any(cell.lower() in ("x", "y", "n") for row in rows for cell in row)
     return Matrix(names, entries) if all(map(is_name, names)) and (names or not is_marked) else None
 
 
@@ -78,14 +70,13 @@ def read_matrix(content: Content) -> NetworkFile:
     table = table_of(content)
     matrix = matrix_in(table)
     if matrix is None:
-        size = (
-            f"{len(table.rows):,} rows of {max((len(row.cells) for row in table.rows), default=0):,} fields"
-        )
+        table.ids(cell for row in table.rows for cell in row.cells if cell != "#N/A")  # names an error value
+        size = f"{len(table.rows):,} rows of {max((len(r.cells) for r in table.rows), default=0):,} fields"
         allowed = "as many rows as columns of numbers, perhaps with the same names above and at the left"
         raise ScenarioError(content.name, size, allowed, "not an adjacency matrix")
     draft = Draft(notes=list(table.notes))
     names = matrix.names or [str(k) for k in range(len(matrix.entries))]
-    ids = table.ids(names)
+    ids = table.ids(names, draft.notes)
     nodes = [draft.node(ids[name], content.name) for name in names]
     for i, row in enumerate(matrix.entries):
         for j, value in enumerate(row):
@@ -97,4 +88,4 @@ def read_matrix(content: Content) -> NetworkFile:
         draft.notes.append("weights were left out: every entry other than 0 is a link")
     if not matrix.is_symmetric:
         draft.notes.append("the matrix is not symmetric: an entry in either direction is a link")
-    return draft.finish("matrix", content.name)
+    return replace(draft.finish("matrix", content.name), read_as=table.read_as("an adjacency matrix", {}))

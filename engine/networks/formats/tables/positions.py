@@ -10,8 +10,9 @@ from dataclasses import replace
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import METRES, as_cell, degrees_in, metres_in, number_in
+from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import Draft, NetworkFile
-from engine.networks.formats.format import Content, UnclearFormat
+from engine.networks.formats.format import Content
 from engine.networks.formats.geography import Place
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
@@ -20,13 +21,11 @@ from engine.networks.network import Network
 
 _AXES = ("x", "y", "z")
 _DEGREES = {"latitude": (-90, 90), "longitude": (-180, 360)}  # maps of the Pacific count to 360
+_PREFIXES = {"": 1.0, "kilo": 1000.0, "centi": 0.01, "milli": 0.001}
+_METRE_WORDS = ("meter", "meters", "metre", "metres")
 _LENGTHS = {
     **METRES,
-    **{
-        prefix + word: metres
-        for prefix, metres in (("", 1.0), ("kilo", 1000.0), ("centi", 0.01), ("milli", 0.001))
-        for word in ("meter", "meters", "metre", "metres")
-    },
+    **{prefix + word: metres for prefix, metres in _PREFIXES.items() for word in _METRE_WORDS},
     **dict.fromkeys(("in", "inch", "inches"), 0.0254),
     **dict.fromkeys(("yd", "yds", "yard", "yards"), 0.9144),
     **dict.fromkeys(("mi", "mile", "miles"), 1609.344),
@@ -46,21 +45,31 @@ _UNKNOWN = ("", "-", "na", "n/a", "nan", "null", "none")
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
 
-def untitled_columns(table: Table) -> tuple[str, ...] | None:
-    """What the columns are if the rows are positions; None where they cannot be."""
-    rows = [row.cells for row in table.rows]
-    width = len(rows[0]) if rows else 0
-    if width not in (2, 3, 4) or any(len(row) != width for row in rows):
-        return None
-    if any(degrees_in(cell) is None for row in rows for cell in row[1:]):
-        return None
-    first = [row[0] for row in rows]
-    are_numbers = all(degrees_in(cell) is not None for cell in first)
-    is_counted = [degrees_in(cell) for cell in first] in ([*range(len(rows))], [*range(1, len(rows) + 1)])
-    are_ids = not are_numbers or all(cell.isdigit() for cell in first) or (width == 4 and is_counted)
+def untitled_columns(table: Table) -> tuple[str, ...]:
+    """What the columns are if the rows are positions; nothing where they cannot be."""
+    first, widths = table.column(0), {len(row.cells) for row in table.rows}
+    width = widths.pop() if len(widths) == 1 else 0
+    if width not in (2, 3, 4) or any(
+        degrees_in(cell) is None for row in table.rows for cell in row.cells[1:]
+    ):
+        return ()
+    are_numbers = None not in map(degrees_in, first)
+    are_ids = not are_numbers or all(map(str.isdigit, first)) or (width == 4 and table.is_counted(0))
     if width > 2 and are_ids and len(set(first)) == len(first):
         return ("id", *_AXES[: width - 1])
-    return _AXES[:width] if are_numbers and width < 4 else None
+    return _AXES[:width] if are_numbers and width < 4 else ()
+
+
+def position_readings(table: Table, columns: tuple[str, ...]) -> list[Reading]:
+    """The readings of positions without a header. Degrees may come in either order."""
+    try:
+        with_degrees(table, {name: k for k, name in enumerate(columns)}, False, [])
+    except ScenarioError as error:
+        orders = ("latitude", "longitude"), ("longitude", "latitude"), ("x", "y")
+        return [
+            Reading("csv", Fit.DOUBTFUL, columns[: columns.index("x")] + at, None, error) for at in orders
+        ]
+    return [Reading("csv")]
 
 
 def read_positions(content: Content) -> NetworkFile:
@@ -69,14 +78,15 @@ def read_positions(content: Content) -> NetworkFile:
     draft = Draft(notes=list(table.notes))
     columns = _columns(content, table, draft.notes)
     rows = [(row, table.cells(row, columns)) for row in table.rows]
-    ids = table.ids(cells["id"] for _, cells in rows if "id" in cells)
+    ids = table.ids((cells["id"] for _, cells in rows if "id" in cells), draft.notes)
     positions = positions_in(table, columns) if "x" in columns else [[] for _ in rows]
     places = [None for _ in rows] if "x" in columns else places_in(table, columns)
     for number, (row, cells) in enumerate(rows):
         node = ids[cells["id"]] if "id" in cells else str(number)
         draft.node(node, table.where(row), cells.get("name"), positions[number], places[number])
     draft.notes += table.left_out(columns.values())
-    return draft.finish("csv", content.name, positions_only=True)
+    found = draft.finish("csv", content.name, positions_only=True)
+    return replace(found, read_as=table.read_as("positions", columns))
 
 
 def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
@@ -129,22 +139,21 @@ def _unit(title: str) -> str:
 def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]:
     """The columns that are read."""
     known = dict(table.columns)
-    is_told = table.has("x", "y") or table.has(*_DEGREES)
-    if not is_told:
-        names = None if content.columns else untitled_columns(table)
-        if names is None:
+    if not table.is_placed:
+        names = () if content.columns else untitled_columns(table)
+        if not names:
             found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
             allowed = "columns called x and y, or latitude and longitude, by a header or by --columns"
             raise ScenarioError(content.name, found[:60], allowed, "not a table of positions")
         known = {name: k for k, name in enumerate(names)}
         notes.append(f"no header: the columns were read as {', '.join(names)}")
     if "x" in known and "y" in known and not content.columns:
-        known = with_degrees(table, known, is_told, notes)
+        known = with_degrees(table, known, table.is_placed, notes)
     place = _AXES if "x" in known and "y" in known else tuple(_DEGREES)
     columns = {name: column for name, column in known.items() if name in ("id", "name", *place)}
     if "id" not in columns and "name" in columns:
         columns["id"] = columns.pop("name")
-    if is_told and "id" not in columns:
+    if table.is_placed and "id" not in columns:
         first = {row.cells[0] for row in table.rows} - {""}
         if 0 not in known.values() and len(first) == len(table.rows) and not content.columns:
             columns["id"] = 0
@@ -176,10 +185,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
         allowed = (
             "a header or --columns that says which is latitude and which longitude, or x and y for metres"
         )
-        row = table.rows[0]
-        raise UnclearFormat(
-            table.where(row), " ".join(row.cells)[:60], allowed, "degrees without a header", ["csv"]
-        )
+        raise table.error(table.rows[0], allowed, "degrees without a header")
     east, north = (y, x) if far_y > 90 else (x, y)
     notes.append(f"degrees: {table.title(east)} was read as longitude, {table.title(north)} as latitude")
     others = {name: column for name, column in known.items() if name not in _AXES}
@@ -230,7 +236,8 @@ def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, fl
             where = f"{table.where(row)}, {table.title(columns[name])}"
             allowed = f"degrees from {least} to {most}, such as 48.1"
             raise ScenarioError(where, cell[:60], allowed, f"not a {name}")
-        angles.append(angle * scales[name])
+        is_opposite = row.cells[columns[name] + 1 :][:1] == ["S" if name == "latitude" else "W"]  # as in NMEA
+        angles.append((-abs(angle) if is_opposite else angle) * scales[name])
     north, east = angles
     return (north, east - 360 if east > 180 else east) if any(angles) else None
 

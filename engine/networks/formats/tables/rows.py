@@ -10,7 +10,7 @@ import re
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import is_name, number_in
+from engine.networks.formats.cells import FAILED, is_name, number_in
 from engine.networks.formats.format import SAMPLE, Content
 
 OUR_EDGE_LIST = "# edge list"
@@ -29,6 +29,8 @@ _ENCLOSED = re.compile(r'"[^"]*"|\([^()]*\)')
 _PAIR = re.compile(r"[(\[][^()\[\],]*,[^()\[\]]*[)\]],?")
 _ARROW = re.compile(r"<?[-=]{1,3}>|<-{1,3}|-{2,3}|[→←↔⇒⇔⟶—–]|\s-\s|(?<=^\w)-(?=\w$)|(?<=\d)-(?=\d+$)")
 _WEIGHT = re.compile(r"(.*\S)(?:: ?[\d.]+| \d*\.\d+)|(\d+) \d+")
+_BARS_IN_NAMES = re.compile(r"\w++\|\w++[,;\s]++\w++\|\w++(?:[,;\s].*)?")
+_FAILED = re.compile("|".join(map(re.escape, FAILED)))
 _SPECIAL = re.compile(r'[",;#(]')
 _RULE = re.compile(r"(?=.*[-=_~*─━═]{2})[-=_~*+|:,;\s\u2500-\u257f]+")
 _TUPLE = re.compile(r"(?<![^,])\(-?\d+(?:, ?-?\d+)+\)(?![^,])")
@@ -47,32 +49,36 @@ class Row(NamedTuple):
     is_comment: bool = False
 
 
-class Rows(NamedTuple):
-    """All rows that say something, and what divides their cells."""
+def rows_in(content: Content) -> tuple[list[Row], str]:
+    """All rows that say something, without empty margins, and what divides their cells. Raises ScenarioError."""
+    rows, divider, with_data = _divided(content)
+    filled = {k for row in rows if not row.is_comment for k, cell in enumerate(row.cells) if cell} or {0}
+    left, right = min(filled), max(filled) + 1
+    for line, cells, is_comment in rows:
+        cells[:] = [*cells[0 if is_comment else left : right], *filter(None, cells[right:])]
+        cells += [DATA] if line in with_data else []
+    return [row for row in rows if any(row.cells)], divider
 
-    rows: list[Row]
-    divider: str
 
-
-def rows_in(content: Content) -> Rows:
-    """The rows of a text. Raises ScenarioError for broken quotes and endless lines."""
+def _divided(content: Content) -> tuple[list[Row], str, set[int]]:
+    """The rows, the divider, and the lines that had NetworkX's attributes."""
     lines = content.text.split("\n")
     if content.text.lstrip().startswith("[("):  # print(graph.edges)
         lines = re.sub(r"\), *(?=\()", ")\n", content.text.strip()[1:].removesuffix("]")).split("\n")
     elif _ARRAY.fullmatch(content.text):  # print(array), which wraps long rows
-        lines = [_in_one_line(row.replace("[", "")) for row in content.text.split("]")]
+        lines = [BLANK.join(row.replace("[", "").split()) for row in content.text.split("]")]
     declared = _SEP.fullmatch(lines[0].rstrip(BLANK))
     if declared:
         lines[0] = ""
     _check_lengths(content, lines)
     if content.text.startswith(OUR_EDGE_LIST):
-        return Rows(_by_blanks(content, lines, set()), BLANK)
+        return _by_blanks(content, lines), BLANK, set()
     lines = ["" if _RULE.fullmatch(line) else line for line in lines]
     said = [line.strip() for line in lines if line.strip() and not _is_comment(line)]
     if said and not declared and all(map(_PAIR.fullmatch, said)):
         lines = [line if _is_comment(line) else _unwrapped(line) for line in lines]
     elif not declared and (drawn := _by_arrows(lines)):
-        return Rows(drawn, "->")
+        return drawn, "->", set()
     said = [line.strip(BLANK) for line in lines if line.strip() and not _is_comment(line)][:SAMPLE]
     said = [line[: found.end()] if (found := _DATA.search(line)) else line for line in said]
     with_data = _cut_data(lines)
@@ -80,22 +86,20 @@ def rows_in(content: Content) -> Rows:
     if divider in (",", BLANK) and not declared and _has_decimal_commas(said):
         lines, divider = [re.sub(r"(?<=\d),(?=\d)", ".", line) for line in lines], BLANK
     if divider in (BLANK, '"'):
-        return Rows(_by_blanks(content, lines, with_data), BLANK)
-    return Rows(_by_divider(content, lines, divider, with_data), divider)
+        return _by_blanks(content, lines), BLANK, with_data
+    return _by_divider(content, lines, divider), divider, with_data
 
 
 def _check_lengths(content: Content, lines: list[str]) -> None:
     """Rows of a matrix or an adjacency list may be long; a text of one endless line is no table."""
-    if len(lines) > 3:
-        return
-    for number, line in enumerate(lines, 1):
+    for number, line in enumerate(lines if len(lines) <= 3 else (), 1):
         if len(line) > MAX_LINE:
             allowed = f"lines of at most {MAX_LINE:,} characters"
             raise ScenarioError(f"{content.name}, line {number}", line[:30] + "…", allowed, "line too long")
 
 
 def _is_comment(line: str) -> bool:
-    return line.lstrip().startswith(("#", "%", "//"))
+    return line.lstrip().startswith(("#", "%", "//")) and not line.lstrip().startswith(FAILED)
 
 
 def _unwrapped(line: str) -> str:
@@ -144,7 +148,7 @@ def _divider(lines: list[str]) -> str:
     best, most = BLANK, 0
     for mark in "\t;|,":
         has_mark = [mark in (line.removesuffix(";") if line.count(";") == 1 else line) for line in bare]
-        if True not in has_mark[:20]:
+        if True not in has_mark[:20] or (mark == "|" and all(map(_BARS_IN_NAMES.fullmatch, bare))):
             continue
         start, count = has_mark.index(True), sum(has_mark)
         cells = {cell.strip() for line in bare if mark in line for cell in line.split(mark)}
@@ -169,30 +173,27 @@ def _has_decimal_commas(lines: list[str]) -> bool:
     )
 
 
-def _by_divider(content: Content, lines: list[str], divider: str, with_data: set[int]) -> list[Row]:
+def _by_divider(content: Content, lines: list[str], divider: str) -> list[Row]:
     # A quote in a comment opens nothing.
     lines = [line.replace('"', "") if _COMMENT.match(line.lstrip()) else line for line in lines]
     if divider == ",":  # NetworkX writes the node (0, 1) without quotes
         lines = [line if '"' in line else _TUPLE.sub(r'"\g<0>"', line) for line in lines]
     try:
-        return _csv_rows(content, lines, divider, with_data, None)
+        return _csv_rows(content, lines, divider, None)
     except ScenarioError:  # some programs write \" for a quote, and people a blank after one
         tidy = [re.sub(rf'" +(?={re.escape(divider)}|$)', '"', line) for line in lines]
-        return _csv_rows(content, tidy, divider, with_data, "\\")
+        return _csv_rows(content, tidy, divider, "\\")
 
 
-def _csv_rows(
-    content: Content, lines: list[str], divider: str, with_data: set[int], escape: str | None
-) -> list[Row]:
+def _csv_rows(content: Content, lines: list[str], divider: str, escape: str | None) -> list[Row]:
     ended = (line + "\n" for line in lines)
     reader = csv.reader(ended, delimiter=divider, skipinitialspace=True, strict=True, escapechar=escape)
     rows, number = [], 1
     try:
         for row in reader:
-            cells = [_in_one_line(cell) if "\n" in cell else cell.strip() for cell in row]
+            cells = [BLANK.join(cell.split()) if "\n" in cell else cell.strip() for cell in row]
             if any(cell.strip("-:=") for cell in cells):  # neither empty nor a rule
-                data = [DATA] if number in with_data else []
-                rows.append(Row(number, cells + data, _is_comment(lines[number - 1])))
+                rows.append(Row(number, cells, _is_comment(lines[number - 1])))
             number = reader.line_num + 1
     except csv.Error:
         where, allowed = f"{content.name}, line {number}", 'text in double quotes, "" for a quote inside'
@@ -200,20 +201,13 @@ def _csv_rows(
     return rows
 
 
-def _in_one_line(cell: str) -> str:
-    return BLANK.join(cell.split())
-
-
-def _by_blanks(content: Content, lines: list[str], with_data: set[int]) -> list[Row]:
+def _by_blanks(content: Content, lines: list[str]) -> list[Row]:
     rows = []
     for number, line in enumerate(lines, 1):
         body, is_comment = line.strip(), _is_comment(line)
-        if is_comment or not _SPECIAL.search(body):
-            cells = body.split()
-        else:
-            cells = _fields(body, f"{content.name}, line {number}")
-        if cells:
-            rows.append(Row(number, cells + ([DATA] if number in with_data else []), is_comment))
+        is_plain = is_comment or not _SPECIAL.search(_FAILED.sub("", body))
+        if cells := body.split() if is_plain else _fields(body, f"{content.name}, line {number}"):
+            rows.append(Row(number, cells, is_comment))
     return rows
 
 

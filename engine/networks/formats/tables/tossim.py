@@ -1,6 +1,5 @@
 """Topologies of TOSSIM, the simulator of TinyOS: `gain 1 2 -60.5` for a link in dB, `noise 1 -105.0 4.0` for a node."""
 
-from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
@@ -20,7 +19,7 @@ def read_gains(content: Content) -> NetworkFile:
     for row in table.rows:
         if not is_tossim(row.cells):
             allowed = "gain, two nodes and dB; or noise, a node and two numbers"
-            raise ScenarioError(table.where(row), " ".join(row.cells)[:60], allowed, "not a line of TOSSIM")
+            raise table.error(row, allowed, "not a line of TOSSIM")
     gains = [row for row in table.rows if row.cells[0].lower() == "gain"]
     noises = [row for row in table.rows if row.cells[0].lower() == "noise"]
     floors = {row.cells[1]: number_in(row.cells[2]) or 0.0 for row in noises}

@@ -1,0 +1,182 @@
+"""Every reading of a table that fits: by its header if that names the columns, and otherwise by its values.
+
+Nothing is chosen here. `engine.networks.formats.choice` compares the readings, and asks the user if they differ.
+"""
+
+import re
+from dataclasses import replace
+from itertools import islice, pairwise
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats.format import Content
+from engine.networks.formats.tables import evidence
+from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
+from engine.networks.formats.tables.evidence import NAMES, Ends, first_end
+from engine.networks.formats.tables.header import may_be_header
+from engine.networks.formats.tables.matrix import matrix_in
+from engine.networks.formats.tables.positions import position_readings, untitled_columns
+from engine.networks.formats.tables.rows import BLANK, DATA
+from engine.networks.formats.tables.table import Table, roles_at, table_of
+from engine.networks.formats.tables.tossim import is_tossim
+from engine.networks.formats.titles import are_paired, is_time, may_be_measures, pairs_of
+
+LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
+LIST_EXTENSIONS = (".adjlist",)
+MOST_COLUMNS = 8  # in which the ends of links are looked for
+
+_NETWORKX = re.compile(r"#.*\n# GMT ")
+_NO_TABLES = re.compile(r"\.(py|js|ts|c|h|cc|cpp|java|go|rs|sh|sql|log|md|rst|ini|cfg|conf|toml|ya?ml)")
+
+
+def readings_of(content: Content) -> list[Reading]:
+    """The readings as a static network. Raises ScenarioError where the text cannot be divided into one table."""
+    table = table_of(content)
+    if content.columns and not table.has("source", "target"):
+        return [Reading("csv")] if table.is_placed and not table.has("time", "id") else []
+    if content.columns or table.is_ours:
+        has_times = table.has("time") or table.has("start")
+        return [Reading("edgelist", Fit.POSSIBLE if has_times else Fit.BY_VALUES)]
+    matrix = matrix_in(table) if content.extension not in LINK_EXTENSIONS else None
+    as_matrix = [Reading("matrix", matrix.fit)] if matrix and matrix.fit else []
+    if table.has("source", "target") or table.is_placed:  # the nodes of a matrix may be called x and y
+        return as_matrix if as_matrix and not table.titles[0] else _by_header(table) + as_matrix
+    if not table.rows or _NO_TABLES.fullmatch(content.extension):
+        return []
+    if (declared := _declared(content, table)) or not any(any(row.cells[1:]) for row in lists_in(table)):
+        return declared
+    if matrix and matrix.is_certain:
+        return as_matrix
+    return (_by_unknown_header(table) if table.titles else _by_values(content, table)) + as_matrix
+
+
+def _links(table: Table, ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
+    """The edge list between two columns. A column of times, or another doubt, lowers its fit."""
+    if fit > Fit.DOUBTFUL and any(map(is_time, table.titles)):
+        allowed = "--columns with time, source and target, if the links change over time"
+        fit, doubt = Fit.POSSIBLE, table.error(None, allowed, "ambiguous: links with a time")
+    elif fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(table, ends)):
+        fit = Fit.DOUBTFUL
+    columns = roles_at(source=ends.at[0], target=ends.at[1]) if table.titles or ends.at[0] else ()
+    return Reading("edgelist", fit, columns, doubt=doubt)
+
+
+def _other_ends(table: Table, *taken: int) -> list[Ends]:
+    """The pairs of adjacent columns, except these columns, that could hold the ends of links; the likeliest first."""
+    width = min(MOST_COLUMNS, *(len(row.cells) for row in table.rows)) if table.rows else 0
+    found = (Ends(table, k, k + 1) for k in range(width - 1) if k not in taken and k + 1 not in taken)
+    usable = [ends for ends in found if ends.pairs and not ends.are_values]
+    return sorted(usable, key=lambda ends: (not ends.is_graph, not ends.is_tight, ends.has_loops))
+
+
+def _by_header(table: Table) -> list[Reading]:
+    """The positions, and each pair of columns that the header names as ends. `tx, rx` and `start, end` need evidence."""
+    pairs = [Ends(table, *at) for at in pairs_of(table.titles)[:MOST_COLUMNS]]
+    named = [ends for k, ends in enumerate(pairs) if not any(map(ends.renames, pairs[:k]))]
+    ids = set(table.column(table.columns["id"])) if table.has("id") else set()
+    plain = [ends for ends in named if not may_be_measures(table.titles, ends.at)]
+    plain = [ends for ends in plain if not ends.are_values] or ([] if ids and table.is_placed else plain[:1])
+    known, fit = plain[0].nodes if plain else ids, Fit.BY_HEADER if table.rows else Fit.BY_VALUES
+    found = [_links(table, ends, fit) for ends in plain]
+    for ends in (ends for ends in named if ends not in plain and ends.pairs and not ends.are_values):
+        may_count = bool(ids) and ends.are_numbers and not ends.is_dense
+        if not ends.are_numbers or ends.nodes <= known or (ends.is_tight and not (plain or ends.has_loops)):
+            found.append(_links(table, ends, Fit.DOUBTFUL if may_count else fit))
+    # Even `from` and `to` may be times, while the ends have names that we do not know.
+    if found and all(ends.are_values or (ends.are_numbers and not ends.is_tight) for ends in plain):
+        found += _rivals(table, *table.columns.values())
+    if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):
+        found.append(_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
+    return found or _by_unknown_header(table)
+
+
+def _rivals(table: Table, *taken: int) -> list[Reading]:
+    """The links between other columns, where the values form a graph although no name says so."""
+    others = [ends for ends in _other_ends(table, *taken) if not may_be_measures(table.titles, ends.at)]
+    return [_links(table, ends, Fit.DOUBTFUL) for ends in others if ends.is_graph and ends.is_tight]
+
+
+def _positions(table: Table, fit: Fit) -> Reading:
+    """Rows that have a time but no id may be the track of a node."""
+    times = [k for k in range(len(table.titles)) if table.has_times(k)]
+    if not times or table.has("id") or (table.is_key(0) and 0 not in (*times, *table.columns.values())):
+        return Reading("csv", fit)
+    doubt = table.error(None, "--columns with time and id", "ambiguous: positions with a time")
+    return Reading("csv", Fit.POSSIBLE, doubt=doubt)
+
+
+def _by_unknown_header(table: Table) -> list[Reading]:
+    """The first two columns are links if they form a graph, and if nothing suggests that each row is a node."""
+    start, width = first_end(table), min(MOST_COLUMNS, len(table.titles))
+    ends, numeric = Ends(table, start, start + 1), list(filter(table.is_numeric, range(width)))
+    is_paired = are_paired(table.titles[start:])
+    if of_nodes := table.columns.get("id") == 0 and not table.has("target"):
+        fits = table.title(1).lower() == "parent" and bool(ends.pairs) and ends.right <= set(table.column(0))
+    else:
+        texts = [k for k in range(width) if k not in (*ends.at, *numeric) and not table.has_times(k)]
+        has_keys = any(map(table.is_key, texts)) or (width > start + 3 and table.is_key(start))
+        is_simple = len(set(ends.pairs)) == len(ends.pairs) and (ends.is_tight or len(ends.pairs) >= 20)
+        fits = ends.is_graph and (is_paired or (is_simple and not has_keys))
+    if fits and not may_be_measures(table.titles, ends.at):
+        return [_links(table, ends, Fit.BY_VALUES), *([] if is_paired or of_nodes else _rivals(table, start))]
+    problem = "a table of nodes without links or positions" if of_nodes else "unknown column names"
+    doubt = table.error(None, f"{NAMES} or id, latitude, longitude; or other --columns", problem)
+    found = [_links(table, other, Fit.POSSIBLE, doubt) for other in _other_ends(table)[:3] or [ends]]
+    for x, y in islice(pairwise(numeric[1:] if numeric[:3] == [0, 1, 2] else numeric), 2):
+        found.append(Reading("csv", Fit.POSSIBLE, roles_at(id=0, x=x, y=y) if x else roles_at(x=x, y=y)))
+    return found
+
+
+def _declared(content: Content, table: Table) -> list[Reading]:
+    """The format that keywords, NetworkX's comment or the extension declare."""
+    if all(is_tossim(row.cells) for row in table.rows):
+        return [Reading("tossim")]
+    is_networkx, blocks = _NETWORKX.match(content.text) is not None, blocks_in(table)
+    has_data = any(row.cells[-1] == DATA for row in table.rows)
+    if blocks and (has_data or (is_networkx and len(blocks) == len(table.rows))):
+        return [Reading("multiline-adjlist")]
+    rows = lists_in(table) if is_networkx or content.extension in LIST_EXTENSIONS else []
+    nodes, problem = {row.cells[0] for row in rows}, "ambiguous: neighbours or parts of names"
+    for row in rows:  # NetworkX gives each node a line of its own. If a node has none, names were cut apart.
+        if DATA in row.cells or (is_networkx and not nodes.issuperset(row.cells)):
+            return [Reading("adjlist", Fit.DOUBTFUL, doubt=table.error(row, "another delimiter", problem))]
+    return [Reading("adjlist")] if rows else []
+
+
+def _by_values(content: Content, table: Table) -> list[Reading]:
+    """A table without an evident header. Its first row may still be a header, or count the nodes and links."""
+    found, first, has_counts = _of_rows(content, table), table.rows[0], evidence.has_counts(table)
+    may_be = content.extension not in LINK_EXTENSIONS or are_paired(first.cells)
+    may_be = may_be and any(reading.format for reading in found) and may_be_header(table.rows, table.divider)
+    if content.header is not None or not (has_counts or may_be):
+        return found
+    doubt = table.error(first, "", f"ambiguous: {'counts' if has_counts else 'a header'} or a link")
+    choices = {first.line: _of_rows(content, replace(table, rows=table.rows[1:])), 0: found}
+    return [reading.doubted(line, doubt) for line, readings in choices.items() for reading in readings]
+
+
+def _of_rows(content: Content, table: Table) -> list[Reading]:
+    """Rows of data as neighbours, as positions, and as links between the first two columns or between later columns."""
+    is_edge_list, start = content.extension in LINK_EXTENSIONS, first_end(table)
+    found = [Reading("adjlist")] if not is_edge_list and are_lists(table) else []
+    widths = {len(row.cells) for row in table.rows}
+    if found and len(widths) > 2:
+        return found
+    ends, columns = Ends(table, start, start + 1), untitled_columns(table)
+    are_places, are_links = (False, True) if is_edge_list else evidence.places_or_links(table, ends, columns)
+    found += position_readings(table, columns) if are_places else []
+    if odd := evidence.odd_row(table, start):
+        is_wide = not found and ends.are_numbers and ends.is_graph  # such as contacts with their times
+        fit, others = Fit.DOUBTFUL if is_wide else Fit.POSSIBLE, _other_ends(table) if len(widths) < 2 else []
+        found += [_links(table, e, fit, odd) for e in others[:3] if e.pairs[1:] and (e.overlap or e.is_tight)]
+        is_ragged = len(widths) > 1 and BLANK not in content.text
+        return [*found, Reading("adjlist" if is_ragged else "", Fit.POSSIBLE, doubt=odd)]
+    if not are_links:
+        doubt = table.error(table.rows[0], f"{NAMES}; or --columns", "these numbers may mean several things")
+        return found or [Reading(name, Fit.POSSIBLE, doubt=doubt) for name in ("edgelist", "csv")]
+    if not is_edge_list and evidence.are_words(table, ends):
+        problem = "no network format recognised: words, perhaps not links"
+        return [*found, _links(table, ends, Fit.POSSIBLE, table.error(table.rows[0], NAMES, problem))]
+    if min(widths) > 2 and not start and not is_edge_list and evidence.are_ends_later(table, ends):
+        found.append(_links(table, Ends(table, 1, 2), Fit.DOUBTFUL))
+    return [_links(table, ends, Fit.BY_VALUES, evidence.two_tables(table, ends)), *found]

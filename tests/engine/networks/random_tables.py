@@ -1,0 +1,195 @@
+"""Random tables whose network is known: with extra columns, unknown column names, captions and several sheets."""
+
+import csv
+import io
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+import networkx as nx
+import openpyxl
+
+WORDS = (
+    *("mill", "barn", "well", "gate", "hall", "attic", "porch", "yard"),
+    *("shed", "roof", "cellar", "kitchen", "pond", "field", "tower", "dock"),
+)
+NAMES = (
+    str,
+    lambda k: str(k + 1),
+    lambda k: str(1000 + 37 * k),
+    lambda k: f"n{k}",
+    lambda k: f"node{k + 1}",
+    lambda k: f"10.0.0.{k}",
+    lambda k: f"02:11:22:33:44:{k:02x}",
+    lambda k: WORDS[k % 16] + "s" * (k // 16),
+    lambda k: "abcdefghijklmnopqrstuvwxyz"[k],
+)
+KNOWN_ENDS = (
+    "source,target",
+    "From,To",
+    "src,dst",
+    "node1,node2",
+    "sender,receiver",
+    "tx,rx",
+    "Node A,Node B",
+)
+UNKNOWN_ENDS = ("V1,V2", "u,v", "Column1,Column2", "_c0,_c1", "mac1,mac2", "here,there", "origen,destino")
+
+
+class Truth(NamedTuple):
+    """The ids, and the links, the positions or the number of waypoints of each node."""
+
+    nodes: set
+    links: set = frozenset()
+    positions: dict | None = None
+    waypoints: int = 0
+
+
+def truth_of(opened):
+    topology = opened.network.topology
+    nodes = {node.id for node in topology.nodes}
+    if opened.mobility:
+        return Truth(nodes, waypoints=max(map(len, opened.mobility.paths.values())))
+    if opened.network.needs_range:
+        return Truth(nodes, positions={node.id: (node.x, node.y) for node in topology.nodes})
+    return Truth(nodes, set(map(frozenset, topology.links)))
+
+
+def link_rows(r):
+    """The links of a connected graph, in the order of their ends or in any order."""
+    n, name = r.choice([4, 5, 8, 12, 24]), r.choice(NAMES)
+    graph = nx.gnm_random_graph(n, r.choice([0, 1, n]), seed=r.randrange(10**6))
+    graph.add_edges_from((r.randrange(k), k) for k in range(1, n))
+    rows = [[name(a), name(b)] for a, b in graph.edges]
+    if r.random() < 0.5:
+        r.shuffle(rows)
+    return rows, Truth({node for row in rows for node in row}, set(map(frozenset, rows)))
+
+
+def position_rows(r, ids=None):
+    name, digits = r.choice(NAMES), r.choice([0, 1, 2])
+    ids = ids or [name(k) for k in range(r.choice([4, 6, 12, 24]))]
+    rows = [[node, *(round(r.uniform(0, 500), digits or None) for _ in "xy")] for node in ids]
+    return rows, Truth(set(ids), positions={node: (x, y) for node, x, y in rows})
+
+
+def extra_columns(r, count):
+    """A block of columns that have nothing to do with the network, with its header."""
+    start = datetime(2024, 1, 1)
+    header, row = r.choice(
+        [
+            ("rssi", lambda k: [-r.randint(40, 95)]),
+            ("weight", lambda k: [round(r.uniform(0.1, 1), 2)]),
+            ("cost", lambda k: [r.randint(1, 9)]),
+            ("kind", lambda k: [r.choice(["wifi", "cable", "vpn"])]),
+            ("remark", lambda k: [r.choice(["", "", "check again", "#N/A"])]),
+            ("No.", lambda k: [k + 1]),
+            ("tx,rx", lambda k: [r.randint(50, 400), r.randint(50, 400)]),
+            ("sent,lost", lambda k: [r.randint(1, 20), r.randint(0, 9)]),
+            ("indoor,powered", lambda k: [r.choice(["yes", "no"]), r.choice(["yes", "no"])]),
+            ("installed", lambda k: [f"{start + timedelta(r.randrange(300)):%Y-%m-%d}"]),
+        ]
+    )
+    return header.split(","), [row(k) for k in range(count)]
+
+
+def with_extras(r, header, rows, most=2):
+    for _ in range(r.randint(0, most)):
+        names, block = extra_columns(r, len(rows))
+        if set(names).isdisjoint(header):
+            is_after = r.random() < 0.5
+            header, *rows = (
+                a + b if is_after else b + a for a, b in zip([header, *rows], [names, *block], strict=True)
+            )
+    return [header, *rows]
+
+
+def named_links(r):
+    rows, truth = link_rows(r)
+    return with_extras(r, r.choice(KNOWN_ENDS).split(","), rows), truth
+
+
+def unknown_links(r):
+    rows, truth = link_rows(r)
+    return with_extras(r, r.choice(UNKNOWN_ENDS).split(","), rows), truth
+
+
+def bare_links(r):
+    rows, truth = link_rows(r)
+    weight = r.choice([list, lambda: [r.randint(1, 9)], lambda: [round(r.uniform(0.1, 1), 2)]])
+    return [row + weight() for row in rows], truth
+
+
+def named_positions(r):
+    rows, truth = position_rows(r)
+    return with_extras(
+        r, r.choice(["id,x,y", "Node,Pos X,Pos Y", "name,x (m),y (m)"]).split(","), rows
+    ), truth
+
+
+def unknown_positions(r):
+    rows, truth = position_rows(r)
+    return with_extras(r, r.choice(["Ding,Ost,Nord", "mote,u,v", "V1,V2,V3"]).split(","), rows), truth
+
+
+def bare_positions(r):
+    return position_rows(r)
+
+
+def movements(r):
+    name, steps = r.choice(NAMES), r.randint(2, 5)
+    ids = [name(k) for k in range(r.randint(2, 5))]
+    time = r.choice(["time", "timestamp", "datetime", "Step", "frame", "recorded"])
+    moment = (lambda t: f"2024-01-01 10:00:{t:02}") if time in ("datetime", "recorded") else (lambda t: t)
+    rows = [[moment(t), *row] for t in range(steps) for row in position_rows(r, ids)[0]]
+    header = [time, r.choice(["node", "uid", "device_id", "vehicle", "who"]), "x", "y"]
+    if r.random() < 0.3:
+        header, rows = ["id", *header], [[k + 1, *row] for k, row in enumerate(rows)]
+    return with_extras(r, header, rows, most=1), Truth(set(ids), waypoints=steps)
+
+
+KINDS = (
+    named_links,
+    unknown_links,
+    bare_links,
+    named_positions,
+    unknown_positions,
+    bare_positions,
+    movements,
+)
+
+
+def as_text(r, rows):
+    """The rows with any separator, perhaps below a caption."""
+    is_plain = all(
+        cell != "" and " " not in str(cell) and "#" not in str(cell) for row in rows for cell in row
+    )
+    out, separator = io.StringIO(), r.choice(",;\t " if is_plain else ",;\t")
+    out.write(r.choice(["", "", "", "# measured in March\n"]))
+    csv.writer(out, delimiter=separator, lineterminator=r.choice(["\n", "\r\n"])).writerows(rows)
+    return out.getvalue().encode()
+
+
+def as_workbook(**sheets):
+    book, out = openpyxl.Workbook(), io.BytesIO()
+    book.remove(book.active)
+    for title, rows in sheets.items():
+        sheet = book.create_sheet(title)
+        for row in rows:
+            sheet.append(row)
+    book.save(out)
+    return out.getvalue()
+
+
+def random_workbook(r):
+    """The sheet with the network, among sheets of settings, of text and of the nodes' positions."""
+    rows, truth = r.choice(KINDS[:4])(r)
+    others = {
+        "Settings": [["Range", 30], ["Nodes", r.randint(3, 9)], ["Seed", r.randint(3, 9)]],
+        "Read me": [["The network of the farm"], ["Ask Ann for details"]],
+        "Stock": [["part", "count", "price"], *([word, r.randint(1, 9), 2.5] for word in WORDS[:4])],
+    }
+    if truth.links:
+        others["Nodes"] = [["id", "x", "y"], *position_rows(r, sorted(truth.nodes))[0]]
+    sheets = [("Data", rows), *r.sample(sorted(others.items()), r.randint(1, 3))]
+    r.shuffle(sheets)
+    return as_workbook(**dict(sheets)), truth

@@ -1,0 +1,333 @@
+"""The rule for tables: all readings that fit are compared, and the user is asked if they give different networks."""
+
+import shlex
+from copy import deepcopy
+from random import Random
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.mobility.formats.registry import read_movements
+from engine.networks.formats.choice import Question
+from engine.scenario.read_file import open_file
+from tests.engine.networks import random_tables
+from tests.engine.networks.random_tables import KINDS, as_text, as_workbook, truth_of
+
+
+def opened(data, name="x.csv", **options):
+    return open_file(data if isinstance(data, bytes) else data.encode(), name, **options)
+
+
+def links(file):
+    return " ".join(sorted("~".join(sorted(link)) for link in file.network.topology.links))
+
+
+def ids(file):
+    return [node.id for node in file.network.topology.nodes]
+
+
+def question(data, name="x.csv", **options):
+    with pytest.raises(Question) as caught:
+        opened(data, name, **options)
+    return caught.value
+
+
+def answers(data, name="x.csv", **options):
+    """The file as each candidate reads it, by the options that the question prints."""
+    asked, found = question(data, name, **options), {}
+    for candidate in asked.readings:
+        assert f"{candidate.options} for {candidate.size}" in str(asked)
+        words = [part for word in shlex.split(candidate.options) for part in word.split("=", 1)]
+        given = {flag[2:]: value for flag, value in zip(words[::2], words[1::2], strict=True)}
+        given |= {"columns": given["columns"].split(",")} if "columns" in given else {}
+        given |= {"header": int(given["header"])} if "header" in given else {}
+        found[candidate.options] = file = opened(data, name, **given)
+        assert candidate.size.startswith(f"{len(ids(file))} ")
+        assert file.network.read_as == candidate.read_as
+    return found
+
+
+def is_read(data, name, truth):
+    """Whether the table is read without a question. Fails if it is misread, or if an answer does not work."""
+    try:
+        found = opened(data, name)
+    except Question:
+        assert answers(data, name)
+        return False
+    except ScenarioError:
+        return False
+    assert truth_of(found) == truth, data
+    assert found.network.read_as.startswith("read as ")
+    return True
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_random_table_is_read_correctly_or_asked_about(kind):
+    read = 0
+    for seed in range(100):
+        r = Random(f"{kind.__name__} {seed}")
+        rows, truth = kind(r)
+        read += is_read(as_text(r, rows), r.choice(["x.csv", "x.txt"]), truth)
+    if kind.__name__.startswith(("named", "bare")):
+        assert read >= 90
+
+
+def test_a_random_workbook_is_read_correctly_or_asked_about():
+    books = [random_tables.random_workbook(Random(seed)) for seed in range(40)]
+    assert sum(is_read(data, "x.xlsx", truth) for data, truth in books) >= 25
+
+
+@pytest.mark.parametrize("shape", ["source,target", "id,x,y", "two bare columns"])
+def test_the_common_shapes_need_no_option(shape):
+    for seed in range(150):
+        r = Random(seed)
+        rows, truth = random_tables.position_rows(r) if shape == "id,x,y" else random_tables.link_rows(r)
+        if "," in shape:
+            rows = random_tables.with_extras(r, shape.split(","), rows)
+        elif rows[0] == [str(len(truth.nodes)), str(len(rows) - 1)]:  # the first row counts the other rows
+            continue
+        assert truth_of(opened(as_text(r, rows))) == truth, rows
+
+
+ENDS = ["source", "target"]
+ROW_NUMBERS = "id,device_id,timestamp,x,y\n1,d0,0,0,0\n2,d1,0,9,0\n3,d0,5,1,1\n4,d1,5,9,1\n"
+NAMES_AND_IDS = "Source Name,Source ID,Target Name,Target ID\nLamp,1,Plug,2\nLamp,3,Hub,4\nPlug,2,Hub,4\n"
+ROADS = "Init node,Term node,Capacity,Length,;\n1,2,2500.5,6,;\n2,3,1800.25,4,;\n3,1,900.5,5,;\n"
+ROOMS = "kitchen,hall\nhall,attic\nhall,porch\n"
+
+
+@pytest.mark.parametrize(
+    ("text", "options", "expected"),
+    [
+        (NAMES_AND_IDS, "--format edgelist --columns=-,source,-,target", "1~2 2~4 3~4"),
+        *(
+            (f"{header}\n{ROOMS}", "--format edgelist --header 1", "attic~hall hall~kitchen hall~porch")
+            for header in ("V1,V2", "u,v", "Column1,Column2", "_c0,_c1", "mac1,mac2", "0,1")
+        ),
+        ("u v\na b\nb c\n", "--format edgelist --header 1", "a~b b~c"),
+        ("alice bob\ncarol dave\ndave erin\n", "--format edgelist --header 0", "alice~bob carol~dave dave~erin"),
+        ("4 3\n1 2\n2 3\n3 4\n", "--format edgelist --header 1", "1~2 2~3 3~4"),
+        ("4 4 3\n1 2 1\n1 3 1\n3 4 1\n", "--format edgelist --header 1", "1~2 1~3 3~4"),
+        ("20 11 12\n20 13 14\n40 11 12\n40 12 15\n", "--format edgelist --columns=-,source,target", "11~12 12~15 13~14"),
+        ("1 2 100 200 1 0\n1 3 150 260 1 0\n2 3 300 400 1 0\n", "--format edgelist", "1~2 1~3 2~3"),
+        ("e 1 2\ne 2 3\ne 3 1\n", "--format edgelist --columns=-,source,target", "1~2 1~3 2~3"),
+        (ROADS, "--format edgelist --columns source,target", "1~2 1~3 2~3"),
+        ("node,neighbor,rssi\nA,B,-60\nA,C,-70\n", "--format edgelist --columns source,target", "A~B A~C"),
+        ("a,b,from,to\n1,2,10,20\n2,3,15,26\n3,1,30,40\n", "--format edgelist --columns source,target", "1~2 1~3 2~3"),
+        ("id,x,y\na,0,0\nb,5,5\n\nsource,target\na,b\n", "--format edgelist --columns source,target --header 5", "a~b"),
+        ("a;b;c;d\nb;d\nc;e\n", "--format adjlist", "a~b a~c a~d b~d c~e"),
+    ],
+)  # fmt: skip
+def test_a_question_offers_the_right_reading(text, options, expected):
+    assert links(answers(text, "x.txt")[options]) == expected
+
+
+def test_a_question_shows_each_candidate_with_its_size_and_its_options():
+    asked = question(f"V1,V2\n{ROOMS}")
+    assert str(asked) == (
+        'x.csv, line 1: ambiguous: a header or a link (found "V1, V2"); allowed: '
+        "--format edgelist --header 1 for 4 nodes and 3 links (kitchen – hall, hall – attic, hall – porch); or "
+        "--format edgelist --header 0 for 6 nodes and 4 links (V1 – V2, kitchen – hall, hall – attic, …)"
+    )
+    assert deepcopy(asked).readings == asked.readings
+
+
+def test_rival_columns_are_asked_about_even_with_a_format():
+    assert len(answers(NAMES_AND_IDS, format="edgelist")) == 2
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Source Name,Source ID,Target Name,Target ID\nLamp,1,Plug,2\nPlug,2,Hub,4\n", "Hub~Plug Lamp~Plug"),
+        ("tx,rx,node1,node2\n120,98,a,b\n87,101,b,c\n", "a~b b~c"),
+        ("source,target,tx,rx\na,b,120,98\nb,c,87,101\n", "a~b b~c"),
+        ("tx,rx,rssi\n1,2,-60\n1,3,-70\n", "1~2 1~3"),
+        ("Node A,Node Z,km\nBonn,Ulm,350\nUlm,Hof,270\n", "Bonn~Ulm Hof~Ulm"),
+        ("source,target\nint,int\n1,2\n", "1~2"),
+        (",a,b,c\na,no,yes,no\nb,yes,no,yes\nc,no,yes,no\n", "a~b b~c"),
+        (",gw,hall\ngw,#N/A,1\nhall,1,#N/A\n", "gw~hall"),
+        ("#N/A,1,0\n1,#N/A,1\n0,1,#N/A\n", "0~1 1~2"),
+        ("source,target\na,b\n#N/A,c\n", "a~b"),
+        ("source,target\nEU,NA\nNA,Nan\n", "EU~NA NA~Nan"),
+        ('source,target\nAnn,"Lee, Jr."\nAnn,Lee\n', "Ann~Lee Ann~Lee, Jr."),
+        ("source,target\na|1,b|2\nb|2,c|3\n", "a|1~b|2 b|2~c|3"),
+        ("a|1,b|2\nb|2,c|3\n", "a|1~b|2 b|2~c|3"),
+        ("2001:db8:: 2001:db8::1\n2001:db8::1 2001:db8::2\n", "2001:db8::1~2001:db8::2 2001:db8::~2001:db8::1"),
+        ("source,target\na,b\nb,c\nNew York,Boston\n", "Boston~New York a~b b~c"),
+    ],
+)  # fmt: skip
+def test_one_reading_needs_no_question(text, expected):
+    assert links(opened(text)) == expected
+
+
+@pytest.mark.parametrize("rivals", ["tx,rx", "start,end"])
+def test_counters_do_not_beat_positions(rivals):
+    found = opened(f"id,x,y,{rivals}\n1,0,0,120,98\n2,10,0,87,101\n3,20,0,64,77\n")
+    assert truth_of(found).positions == {"1": (0, 0), "2": (10, 0), "3": (20, 0)}
+
+
+@pytest.mark.parametrize(
+    ("text", "note", "expected"),
+    [
+        ("source,target\na,b\n#b,c\nb,d\n", "2.0.1 skipped all rows that begin with #", "a~b b~d"),
+        ("source,target\n#a,#b\n#b,c\n", "2.1.0 read them all", "#a~#b #b~c"),
+        ("source,target\n1.0,2.0\n2.0,3.0\n", "1.0 were read as 1, unlike in Ringcast 2.0.1", "1~2 2~3"),
+        ("src,dst,pdr\n1,2,0.98\n1,3,0\n3,1,0\n3,2,0.92\n", "pdr is 0 give no link: 2", "1~2 2~3"),
+        ("src,dst,weight\n1,2,1\n1,3,0\n", "weight is 0 are links nevertheless: 1", "1~2 1~3"),
+        ("1 2 0.5\n1 3 0\n", "column 3 is 0 are links nevertheless: 1", "1~2 1~3"),
+        ("source,target\nRoof A,Yard\nRoof\u00a0A,Yard\n", "look alike", "Roof A~Yard Roof\u00a0A~Yard"),
+        ("source,target\nCaf\u00e9,Yard\nCafe\u0301,Yard\n", "look alike", "Cafe\u0301~Yard Caf\u00e9~Yard"),
+    ],
+)
+def test_a_note_names_what_could_be_meant_otherwise(text, note, expected):
+    found = opened(text)
+    assert links(found) == expected
+    assert note in "\n".join(found.network.notes)
+
+
+def test_columns_leave_a_doubtful_first_row_to_the_header_option():
+    text = "here,there\nmill,barn\nbarn,well\nwell,mill\n"
+    assert "add --header 1" in opened(text, columns=ENDS).network.notes[0]
+    found = opened(text, columns=ENDS, header=1)
+    assert (links(found), found.network.notes) == ("barn~mill barn~well mill~well", ())
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ("#REF!,a\na,b\n", "the error #REF!"),
+        ("a b\nb #REF!\n", "the error #REF!"),
+        ("source,target\na,b\nb,#VALUE!\n", "the error #VALUE!"),
+        ("id,x,y\na,0,0\n#N/A,5,5\n", "the error #N/A"),
+        ("time,id,x,y\n0,a,0,0\n5,a,1,1\n5,#N/A,2,2\n", "the error #N/A"),
+        ("# n0\nn1 1\nn4 1\n# n1\nn2 2\n", "LGL"),
+        ("% bip unweighted\n1\t1\n1\t2\n2\t1\n", "same ids on both sides"),
+        ("4 3\n0 520 310\n1 140 905\n2 777 62\n3 301 488\n0 1 706\n0 2 357\n1 3 447\n", "nodes and links in one"),
+        ("0 520 310\n1 140 905\n2 777 62\n0 1\n1 2\n", "nodes and links in one"),
+        ("4 3\n2\n1 3\n2 4\n3\n", "counts or a link"),
+        ("name,indoor,powered\na,yes,no\nb,no,yes\nc,yes,no\n", "not a line of an edge list"),
+        ("wins,losses,team\n1,2,Ajax\n2,3,Roma\n3,1,Lyon\n", "unknown column names"),
+        ("time,x,y\n0,1,1\n5,2,2\n", "positions with a time"),
+        ("time,id,x,y\n45356.4166667,a,0,0\n45356.4173611,a,100,0\n", "day numbers of a spreadsheet"),
+    ],
+)  # fmt: skip
+def test_what_would_be_misread_is_refused(text, problem):
+    with pytest.raises(ScenarioError, match=problem):
+        opened(text)
+
+
+def test_links_with_a_time_are_never_static_without_a_question():
+    text = "time,source,target\n0,a,b\n20,a,b\n20,b,c\n"
+    try:
+        assert opened(text).network.topology.trace is not None
+    except Question as asked:
+        assert "edgelist" in asked.candidates  # noqa: PT017
+
+
+def test_day_numbers_are_read_once_the_header_has_their_unit():
+    found = opened("time (d),id,x,y\n45356.4166667,a,0,0\n45356.4173611,a,100,0\n")
+    assert found.mobility.paths["a"][1] == pytest.approx((60, 100, 0), abs=0.01)
+
+
+def test_a_column_beside_the_latitude_gives_the_hemisphere():
+    south, north = opened("id,lat,NS,lon,EW\na,0.001,S,9,E\nb,0.001,N,9,E\n").network.topology.nodes
+    assert south.y - north.y == pytest.approx(222.4, abs=0.2)
+
+
+@pytest.mark.parametrize(
+    "header",
+    ["time,uid,x,y,speed", "time,vehicle,x,y,speed", "datetime,uid,x,y,speed", "recorded,who,x,y,speed"],
+)
+def test_nodes_that_recur_over_time_are_mobile(header):
+    moment = "2024-01-01 10:00:0{}".format if header.startswith(("date", "rec")) else str
+    text = header + "".join(f"\n{moment(t)},{k},{10 * k},{t},1.5" for t in (0, 5) for k in (0, 1))
+    for found in (opened(text), read_movements(text.encode())):
+        assert found.mobility.paths == {"0": ((0, 0, 0), (5, 0, 5)), "1": ((0, 10, 0), (5, 10, 5))}
+
+
+@pytest.mark.parametrize(
+    ("text", "options"),
+    [
+        (ROW_NUMBERS, "--format movement-table --columns=-,id,time,x,y"),
+        ("Step,AgentID,x,y\n0,d0,0,0\n0,d1,9,0\n5,d0,1,1\n5,d1,9,1\n", "--format movement-table --columns time,id,x,y"),
+    ],
+)  # fmt: skip
+def test_a_row_number_or_a_step_leads_to_a_question(text, options):
+    found = answers(text)
+    assert found[options].mobility.paths == {"d0": ((0, 0, 0), (5, 1, 1)), "d1": ((0, 9, 0), (5, 9, 1))}
+    assert len(ids(found["--format csv"])) == 4
+
+
+NODES = [["id", "x", "y"], ["EU", 0, 0], ["NA", 10, 0], ["AS", 20, 0]]
+LINKS = [ENDS, ["EU", "NA"], ["EU", "AS"]]
+SETTINGS = [["Range", 30], ["Nodes", 4], ["Seed", 4]]
+
+
+@pytest.mark.parametrize("other", [NODES, SETTINGS])
+def test_a_sheet_of_links_may_have_companions(other):
+    for data in (as_workbook(Other=other, Links=LINKS), as_workbook(Links=LINKS, Other=other)):
+        assert links(opened(data)) == "AS~EU EU~NA"
+
+
+def test_sheets_with_different_links_are_asked_about():
+    found = answers(as_workbook(**{"Old links": [ENDS, ["a", "b"]], "New": LINKS}))
+    assert {options: links(file) for options, file in found.items()} == {
+        "--format edgelist --columns source,target --sheet 'Old links'": "a~b",
+        "--format edgelist --columns source,target --sheet New": "AS~EU EU~NA",
+    }
+    assert links(opened(as_workbook(Links=LINKS, Copy=LINKS))) == "AS~EU EU~NA"
+
+
+def test_positions_do_not_replace_links_that_cannot_be_read():
+    with pytest.raises(ScenarioError, match="sheet Links, line 4: reserved id"):
+        opened(as_workbook(Nodes=NODES, Links=[*LINKS, ["EU", "*"]]))
+
+
+def test_positions_do_not_replace_links_below_unknown_names():
+    found = answers(
+        as_workbook(Nodes=NODES, Cables=[["here", "there", "km"], ["EU", "NA", 7], ["EU", "AS", 9]])
+    )
+    assert links(found["--format edgelist --columns source,target --sheet Cables"]) == "AS~EU EU~NA"
+
+
+def test_an_error_value_is_refused_in_a_sheet_without_a_header():
+    with pytest.raises(ScenarioError, match="the error #REF!"):
+        opened(as_workbook(Links=[["#REF!", "a"], ["a", "b"]]))
+
+
+def test_movements_come_from_the_sheet_that_has_them():
+    data = as_workbook(About=[["Read me"]], Walk=[["time", "id", "x", "y"], [0, "a", 0, 0], [5, "a", 3, 4]])
+    found = read_movements(data)
+    assert found.mobility.paths == {"a": ((0, 0, 0), (5, 3, 4))}
+    assert "sheet Walk" in found.network.read_as
+
+
+@pytest.mark.parametrize(
+    ("data", "line"),
+    [
+        ("A farm\nNo.,From,To\n1,a,b\n2,b,c\n", "links: header in line 2, source = From, target = To, 2 rows"),
+        ("a b\n", "links: no header, source = column 1, target = column 2, 1 row"),
+        (as_workbook(Nodes=NODES), "positions: sheet Nodes, header in line 1, id = id, x = x, y = y, 3 rows"),
+        ("0 1 0\n1 0 1\n0 1 0\n", "an adjacency matrix: no header, 3 rows"),
+        ("t,node,x,y\n0,a,0,0\n5,a,1,1\n", "movements: header in line 1, time = t, id = node, x = x, y = y, 2 rows"),
+    ],
+    ids=["links", "bare", "sheet", "matrix", "movements"],
+)  # fmt: skip
+def test_one_line_says_how_a_table_was_read(data, line):
+    assert opened(data).network.read_as == f"read as {line}"
+
+
+@pytest.mark.parametrize(
+    ("data", "options", "problem"),
+    [
+        (b"a b\n", {"sheet": "Links"}, "has no sheets"),
+        (as_workbook(Links=LINKS), {"sheet": "Link"}, "did you mean 'Links'"),
+        (b"a b\n", {"header": 7}, "no such line"),
+        (b"a b\n", {"header": -1}, "no such line"),
+    ],
+    ids=["no workbook", "unknown sheet", "late header", "negative header"],
+)
+def test_a_sheet_or_a_header_that_does_not_exist_is_named(data, options, problem):
+    with pytest.raises(ScenarioError, match=problem):
+        opened(data, **options)
