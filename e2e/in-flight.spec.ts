@@ -86,7 +86,7 @@ test('the list covers nothing, alone and in the Code view @slow', async ({ page 
   await page.goto('/')
   await live(page)
   await newRun(page, () => button(page, 'See PSVR').click())
-  await button(page, 'Act on the network').click()
+  await button(page, 'Act').click()
   await button(page, 'Deliver, hold or drop a message…').click()
   await list(page).getByLabel('Which messages').selectOption('only PUB')
   await button(page, 'Next message').click()

@@ -30,7 +30,7 @@
       <Icon name="fork" />Continue from here
     </button>
     <span class="jump"><JumpMenu /></span>
-    {#if !playing}<span class="jump"><FlightButton /></span>{/if}
+    {#if !playing}<span class="jump flight"><FlightButton /></span>{/if}
     <span class="grow"></span>
     <button class="now" onclick={() => session.seek(null)}>Back to now, {momentText(run.present)}</button>
   {/if}
@@ -89,6 +89,10 @@
     .strip {
       height: 44px;
     }
+  }
+  /* Between a lesson and the inspector, the menu Act leads to the messages in flight. */
+  :global(.learning.docked) .flight {
+    display: none;
   }
   /* Between a lesson and the inspector. The keys still jump. */
   @media (max-width: 1439px) {
