@@ -1,6 +1,5 @@
 """What a radio and a protocol make of the links of a network: partitions, weak routes, and the wait for neighbours."""
 
-from dataclasses import replace
 from math import ceil, log
 
 from engine.core.declare import NONE, Role
@@ -8,27 +7,10 @@ from engine.layers.neighbourhood import NEIGHBOURHOOD, STEP
 from engine.layers.truth import parts, structure
 from engine.networks.network import Network
 from engine.run.setup import Setup
+from engine.run.weak_links import LUCK as LUCK
+from engine.run.weak_links import USABLE, usable
 
-LUCK = 0.2
-"""The share of hellos heard is a moving average, which now and then exceeds the true share by this much."""
-USABLE = 0.5
-"""A link that a radio makes from positions counts if it delivers this share of frames."""
 NOTICEABLE_S = 10.0
-
-
-def usable(made: Setup) -> Network:
-    """The network with those links only that the protocol can be expected to use."""
-    network, radio = made.first_network, made.scenario.radio
-    quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
-    losses = radio.link_losses(network)
-
-    def is_usable(k: int, a: int, b: int) -> bool:
-        arrives = network.quality[k][0] if radio.needs_metres and network.quality else 1.0
-        lost = max(radio.loss, losses.get((a, b), 0.0), losses.get((b, a), 0.0))
-        return arrives >= USABLE and lost < 1.0 and arrives * (1.0 - lost) >= quality_in - LUCK
-
-    links = tuple(link for k, link in enumerate(network.links) if is_usable(k, *link))
-    return replace(network, links=links, quality=None)
 
 
 def warnings(made: Setup, own: Network) -> list[str]:
@@ -83,7 +65,7 @@ def waiting_note(made: Setup) -> list[str]:
 
 def _why_unusable(made: Setup, network: Network) -> str:
     """`network` has only the usable links."""
-    if not made.scenario.radio.needs_quality:
+    if not made.scenario.radio.needs_quality and not network.has_lossy_trace:
         return "Too few links are good enough with these settings."
     total = len(made.first_network.links)
     return (

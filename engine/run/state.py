@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cached_property
 from math import inf
 
 from engine.commands.command import Command
@@ -15,6 +16,7 @@ from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries
 from engine.run.setup import Setup
 from engine.run.simulation import Simulation
+from engine.run.weak_links import threshold_warnings
 from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
@@ -171,10 +173,25 @@ class RunState:
         """What the document and its parameters do to this network as it is now that one might not expect: in words."""
         of_network = views.warnings(self.simulation, fixed_depth=not self._setup.automatic_depth)
         removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
-        of_document = removed + document_warnings(self.scenario, self.protocol, self.now)
-        of_parameters = warnings(self.protocol, self.params) + self.sizes.warnings()
+        of_document = removed + document_warnings(self.scenario, self.protocol, self.now) + self._of_trace()
+        of_parameters = warnings(self.protocol, self.params) + self.sizes.warnings() + self._of_weak_links
         of_order = [broken] if (broken := self.broken_assumption()) else []
         return of_document + of_parameters + of_network + of_order + self._without_effect()
+
+    @cached_property
+    def _of_weak_links(self) -> list[str]:
+        return threshold_warnings(self._setup)
+
+    def _of_trace(self) -> list[str]:
+        """A warning if the run ends before the trace changes any link."""
+        changes = self._setup.first_network.changes
+        first_s = next((change.t for change in changes if change.t > 0), 0.0)
+        if first_s <= max(self.scenario.duration_s, self.now):
+            return []
+        return [
+            f"topology.trace: the links first change at {first_s:,.7g} s, after the end of the run. "
+            "Begin later in the trace, or raise its speed"
+        ]
 
     def broken_assumption(self, since: float = 0.0) -> str:
         """What the protocol needs and this run does not provide; empty: nothing. Commands count from time `since` on."""

@@ -51,7 +51,10 @@ _K7_START = 20_000  # bytes in which the two header lines of a K7 trace end
 _BEGIN_LIKE_JSON = (".g6", ".graph6")  # with 28 or 60 nodes
 # `[General]` begins a configuration, `[(1, 2)]` is Python, `[[0 1]` is NumPy.
 _JSON = re.compile(r"\s*(\{|\[(?![A-Z(]|\[ *[\d.]+ +\d))")
-_K7 = re.compile(r'\s*+\{[^\n]*\}\s*\n[ "]*+(?:\w++[ "]*+,[ "]*+)*?datetime\b', re.IGNORECASE)
+_K7 = re.compile(  # a line of JSON and the header of a table; or the header that the format prescribes, alone
+    r'\s*+(?:\{[^\n]*\}\s*\n[ "]*+(?:\w++[ "]*+,[ "]*+)*?datetime\b|datetime,src,dst,channel,mean_rssi,pdr\b)',
+    re.IGNORECASE,
+)
 _COMMENT = re.compile(rb"<!--.*?-->", re.DOTALL)
 _ROOT = re.compile(rb"<(?:[A-Za-z_][\w.-]*:)?([A-Za-z_][\w.-]*)")
 
@@ -89,7 +92,7 @@ def _unpacked(data: bytes, name: str, max_size: int) -> bytes:
 
 
 def _is_k7(start: bytes) -> bool:
-    """Whether a line of JSON is followed by the header of a K7 trace, in any encoding."""
+    """Whether these bytes begin a K7 trace, in any encoding."""
     text = start[:_K7_START].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff").replace(b"\r", b"\n")
     return _K7.match(text.decode("latin-1")) is not None
 

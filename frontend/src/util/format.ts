@@ -68,8 +68,8 @@ export function warningText(text: string, params: readonly { name: string; title
   return capitalise(named) + (/[.!?…]$/.test(named) ? '' : '.')
 }
 
-/** The settings that a warning of the server's is about; null: it is about a command or the workload. */
+/** The settings that a warning of the server's is about; null: it is about a command, the workload or a trace. */
 export function causeOf(warning: string): 'protocol' | 'radio' | null {
   if (warning.includes('this radio reorders')) return 'radio'
-  return /events\[\d+\]|workload\.\w|a command has reordered/.test(warning) ? null : 'protocol'
+  return /events\[\d+\]|workload\.\w|topology\.trace|a command has reordered/.test(warning) ? null : 'protocol'
 }

@@ -142,6 +142,11 @@ def test_a_broken_k7_trace_is_refused_with_its_line(text, options, path, problem
     assert (refusal.value.path, refusal.value.problem) == (path, problem)
 
 
+def test_the_rows_of_a_k7_trace_are_read_without_its_first_line():
+    text, _ = measured_testbed(4)
+    assert read(text.removeprefix(HEADER), "x.csv").topology == read(text).topology
+
+
 def test_only_a_k7_trace_has_channels():
     with pytest.raises(ScenarioError, match="has no channels"):
         read("a b\nb c\n", channel=26)

@@ -203,3 +203,11 @@ def test_a_trace_that_cannot_be_simulated_is_refused(ratios, more, path):
 def test_static_kernels_refuse_a_trace():
     with pytest.raises(ScenarioError, match=r"topology\.trace"):
         check_routes(scenario({"ab": [[5, 0, 0]]}, "psvr"))
+
+
+def test_a_run_that_ends_before_the_first_change_has_a_warning():
+    late = {"ab": [[0, 0, 0], [9_000, 1, 1]]}
+    (warning,) = Run(scenario(late)).warnings()
+    assert "first change at 9,000 s" in warning
+    for trace in ({"speed": 300}, {"speed": 0}, {"start_s": 8_990}):
+        assert Run(scenario(late, trace=trace)).warnings() == []

@@ -75,25 +75,26 @@ def _has_ends(row: _Row) -> bool:
 
 
 def _rows(content: Content) -> Iterator[_Row]:
-    first, *lines = content.text.lstrip().split("\n")
-    header_line = content.text.count("\n") + 1 - len(lines)
-    if not first.startswith("{") or not isinstance(parse_json(first, content.name), dict):
-        allowed = "a line of JSON, then datetime,src,dst,channel,mean_rssi,pdr,tx_count"
-        raise ScenarioError(f"{content.name}, line {header_line}", first[:40], allowed, "not a K7 trace")
+    lines = content.text.lstrip().split("\n")
+    if lines[0].startswith("{"):
+        parse_json(
+            lines.pop(0), content.name
+        )  # nothing in it is needed, but damage shows that the file is broken
+    skipped = content.text.count("\n") + 1 - len(lines)
     reader = csv.reader(lines)
     channels_of = cache(_channels)
     try:
         filled = (cells for cells in reader if "".join(cells).strip())
         titles = [title.strip().lower() for title in next(filled, [])]
         if missing := [title for title in _NEEDED if title not in titles]:
-            where, allowed = f"{content.name}, line {header_line + 1}", f"the columns {', '.join(_NEEDED)}"
+            where, allowed = f"{content.name}, line {skipped + 1}", f"the columns {', '.join(_NEEDED)}"
             raise ScenarioError(where, ",".join(titles)[:60], allowed, f"no column {missing[0]}")
         when, source, target, ratio = map(titles.index, _NEEDED)
         channel = next((k for k, title in enumerate(titles) if title in ("channel", "channels")), None)
         rssi = titles.index("mean_rssi") if "mean_rssi" in titles else None
         least = 1 + max(when, source, target, ratio, channel or 0, rssi or 0)
         for cells in filled:
-            line = header_line + reader.line_num
+            line = skipped + reader.line_num
             if not least <= len(cells) <= len(titles):
                 allowed = f"{len(titles)} fields: {', '.join(titles)[:200]}"
                 problem = "too few fields" if len(cells) < least else "too many fields"
@@ -105,7 +106,7 @@ def _rows(content: Content) -> Iterator[_Row]:
             ends = cells[source].strip(), cells[target].strip()
             yield _Row(line, channels, cells[when], *ends, cells[ratio], "" if rssi is None else cells[rssi])
     except csv.Error as error:
-        where = f"{content.name}, line {header_line + reader.line_num}"
+        where = f"{content.name}, line {skipped + reader.line_num}"
         raise ScenarioError(where, str(error)[:60], "fields between commas", "not CSV") from None
 
 
