@@ -27,6 +27,9 @@ class FilePreview(BaseModel):
     candidates: list[str] = Field(
         description="format names from GET /api/formats; for a file that was read, its format"
     )
+    channels: list[int] = Field(
+        default=[], description="the radio channels of a K7 trace, in ascending order"
+    )
 
 
 class ErrorBody(BaseModel):

@@ -12,6 +12,7 @@ from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables.table import table_of
+from engine.networks.formats.traces.k7 import channels_in
 from engine.scenario.read_file import all_formats
 
 LINES, LINE_LENGTH = 8, 200
@@ -66,7 +67,9 @@ def preview(data: bytes, filename: str, max_size: int, candidates: list[str]) ->
         content = Content(data, shown_name(filename), max_size)
         lines = islice(io.StringIO(content.text, newline=None), LINES)
         found.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]
-        if not content.is_xml and not content.text.lstrip().startswith("{"):
+        if content.is_k7:
+            found.channels = channels_in(content)
+        elif not content.is_xml and not content.text.lstrip().startswith("{"):
             table = table_of(content.sample)
             rows = [table.titles] * bool(table.titles) + [row.cells for row in table.rows[:ROWS]]
             found.first_rows = [[_shortened(cell, CELL_LENGTH) for cell in row[:COLUMNS]] for row in rows]

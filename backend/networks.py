@@ -102,10 +102,12 @@ def read(
     most_bytes: int,
     format: str = "",
     columns: Sequence[str] = (),
+    *,
+    channel: int | None = None,
 ) -> UploadedNetwork:
     """The network in a file, and how its nodes move. Raises RefusedFile."""
     try:
-        opened = open_file(data, filename, most_bytes, format=format, columns=columns)
+        opened = open_file(data, filename, most_bytes, format=format, columns=columns, channel=channel)
         return _described(opened, most_nodes, preview(data, filename, most_bytes, [_choice(opened)]))
     except ScenarioError as error:
         raise RefusedFile(error, data, filename, most_bytes) from error

@@ -72,6 +72,10 @@ def _topology(args: argparse.Namespace) -> int:
     if args.to is not None:
         sys.stdout.write(write_network(network, args.to))
         print_notes(notes)
+        if network.changes and args.to != "json":
+            print_notes(
+                ["the trace was left out: this format has each link that exists at some time, and no changes"]
+            )
         if mobility is not None:
             print_notes(["the movements were left out: --to writes the nodes at their initial positions"])
         return 0

@@ -1,12 +1,13 @@
 """The options that say how a network file or a movement file is read: flags of a command, and keywords in Python."""
 
-from argparse import Action, ArgumentParser, Namespace
+from argparse import Action, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
 from backend.terminal import index, metres
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
+from engine.networks.formats.cells import is_number
 from engine.networks.formats.format import COLUMNS
 
 
@@ -32,6 +33,13 @@ def _column_names(text: str) -> tuple[str, ...]:
     return tuple(name.strip().lower() or "-" for name in text.split(","))
 
 
+def _from_zero(text: str) -> float:
+    """The trace itself checks the upper limits."""
+    if not is_number(text) or float(text) < 0:
+        raise ArgumentTypeError(f"{text!r}; use a number that is 0 or more")
+    return float(text)
+
+
 OPTIONS = {
     "format": Option(
         "--format",
@@ -54,10 +62,22 @@ OPTIONS = {
         index,
         "the radio channel to read from a K7 trace (default: the highest in the file)",
     ),
+    "start_s": Option(
+        "--start",
+        "SECONDS",
+        _from_zero,
+        "the second of a trace of links at which the run begins (default: 0)",
+    ),
+    "speed": Option(
+        "--speed",
+        "FACTOR",
+        _from_zero,
+        "replay a trace of links this many times as fast as it was recorded; 0 keeps the links of the start",
+    ),
     "range_m": Option("--range", "METRES", metres, "link the nodes that are at most this far apart"),
 }
-"""By their names in Python. All but `range_m` are keywords of `engine.scenario.read_file.open_file`."""
-_OF_NETWORKS = ("channel", "range_m")
+"""By their names in Python. All but `start_s`, `speed` and `range_m` are keywords of `engine.scenario.read_file.open_file`."""
+_OF_NETWORKS = ("channel", "start_s", "speed", "range_m")
 
 
 class FileFlag(Action):

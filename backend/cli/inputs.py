@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -10,12 +11,14 @@ from backend.cli.input_options import OPTIONS
 from backend.errors import Refusal
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT, MAX_TRACE
+from engine.documents.validation import load_part
 from engine.documents.wording import one_of
 from engine.mobility.formats.registry import read_movements
 from engine.mobility.trace import Trace
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import Explicit
 from engine.networks.formats.range_offer import OFFER
+from engine.networks.link_trace import LinkTrace
 from engine.networks.topology import Topology
 from engine.scenario.read_file import open_file
 
@@ -59,7 +62,10 @@ def load_network(given: Input) -> Loaded:
         or (os.path.exists(name) and not (entry and os.path.isdir(name)))
     ):
         data, most = _content(given, MAX_TRACE)
+        timing = {option: options.pop(option) for option in ("start_s", "speed") if option in options}
         file, mobility = open_file(data, given.shown, most, **options)
+        if timing:
+            file = replace(file, topology=_with_timing(file.topology, timing, given.shown))
         if range_m is None:
             return Loaded(file.topology, mobility, file.notes, file.read_as)
         notes = tuple(note for note in file.notes if not note.startswith(OFFER))
@@ -91,6 +97,17 @@ def with_range(topology: Explicit, range_m: float) -> Explicit:
             v.model_copy(update={"x": x, "y": y}) for v, x, y in zip(nodes, at.x, at.y, strict=True)
         )
     return Explicit(kind="explicit", nodes=nodes, range_m=range_m, origin=topology.origin)
+
+
+def _with_timing(topology: Explicit, timing: dict[str, float], name: str) -> Explicit:
+    """The same network with `start_s` or `speed` set in its trace. Raises ScenarioError."""
+    if topology.trace is None:
+        option, value = next(iter(timing.items()))
+        raise ScenarioError(
+            OPTIONS[option].flag, value, "a trace of links", f"the links of {name} never change"
+        )
+    load_part(LinkTrace, {"ratios": [], **timing}, "topology.trace")
+    return topology.model_copy(update={"trace": topology.trace.model_copy(update=timing)})
 
 
 def _content(given: Input, most_read: int) -> tuple[bytes, int]:

@@ -190,7 +190,7 @@ class RunState:
             return []
         return [
             f"topology.trace: the links first change at {first_s:,.7g} s, after the end of the run. "
-            "Begin later in the trace, or raise its speed"
+            "Raise start_s or speed of the trace, which the command line sets with --start and --speed"
         ]
 
     def broken_assumption(self, since: float = 0.0) -> str:

@@ -114,13 +114,17 @@ async def read_network(
             description="the meaning of each column of a table, in order, such as `id,-,x,y`",
         ),
     ] = "",
+    channel: Annotated[
+        int | None,
+        Query(ge=0, description="the radio channel of a K7 trace; default: the highest in the file"),
+    ] = None,
 ) -> networks.UploadedNetwork:
     """Read a network file, in any format of GET /api/formats."""
     data = await request.body()
     limits = server.settings
     names = [name or "-" for name in columns.split(",")] if columns else []
     return await asyncio.to_thread(
-        networks.read, data, filename, limits.max_nodes, limits.max_body, format, names
+        networks.read, data, filename, limits.max_nodes, limits.max_body, format, names, channel=channel
     )
 
 

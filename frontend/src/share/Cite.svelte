@@ -39,11 +39,15 @@
     }
   }
 
+  /** With indentation, a long trace would exceed the size of a document that can be opened again. */
+  const MOST_INDENTED = 2_000_000
+
   async function download(what: 'scenario' | 'report'): Promise<void> {
     try {
       const found = await api[what](run.session)
       const saved = what === 'scenario' && session.diverged ? withoutExpectation(found as Scenario) : found
-      const content = `${JSON.stringify(saved, null, 2)}\n`
+      const indented = JSON.stringify(saved, null, 2)
+      const content = `${indented.length > MOST_INDENTED ? JSON.stringify(saved) : indented}\n`
       save(new Blob([content], { type: 'application/json' }), `${what}.json`)
       problem = null
     } catch (error) {

@@ -5,9 +5,11 @@ import { opening } from './open.svelte'
 import { radioModels, radioOf } from '../run/radios'
 import { run } from '../run/run.svelte'
 
-/** Whether the network was measured, and the run loses nothing of it. */
+/** Whether the network was measured, and the run loses nothing of it. The losses of a trace apply on every radio. */
 export const losesTooLittle = (): boolean =>
-  run.world.quality !== null && radioOf(run.scenario).kind === 'ideal'
+  run.world.quality !== null &&
+  radioOf(run.scenario).kind === 'ideal' &&
+  !(run.scenario && 'trace' in run.scenario.topology)
 
 /** Starts the present run anew on this radio. */
 export async function loseAsMeasured(): Promise<void> {

@@ -195,6 +195,8 @@ export const isLoopback = (hostname: string): boolean =>
 export interface FileChoice {
   format: string
   columns: string[]
+  /** Of a K7 trace. */
+  channel?: number
 }
 
 export const api = {
@@ -265,9 +267,10 @@ export const api = {
   shorten: (fragment: string) => json<ShortLink>('/api/links', post({ fragment })),
   stored: (hash: string) => json<StoredLink>(`/api/links/${part(hash)}`, {}, always),
   /** Reads a network file; its name helps to detect the format. */
-  upload: (file: File, { format, columns }: FileChoice = { format: '', columns: [] }) =>
+  upload: (file: File, { format, columns, channel }: FileChoice = { format: '', columns: [] }) =>
     json<UploadedNetwork>(
-      `/api/networks?filename=${part(file.name)}&format=${part(format)}&columns=${part(columns.join(','))}`,
+      `/api/networks?filename=${part(file.name)}&format=${part(format)}&columns=${part(columns.join(','))}` +
+        (channel === undefined ? '' : `&channel=${channel}`),
       {
         method: 'POST',
         headers: { 'Content-Type': 'application/octet-stream' },

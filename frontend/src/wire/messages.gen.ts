@@ -556,6 +556,8 @@ export interface FilePreview {
   columns: string[];
   /** format names from GET /api/formats; for a file that was read, its format */
   candidates: string[];
+  /** the radio channels of a K7 trace, in ascending order */
+  channels: number[];
 }
 
 /** Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message. */

@@ -85,9 +85,8 @@ class Recording:
             self.draft.link(a, b, self.name)
         later = [history[1][0] for history in histories.values() if len(history) > 1]
         if later:
-            self.draft.notes.append(
-                f"the links change {count - len(histories):,} times from {min(later):,.10g} s to {last_s:,.10g} s"
-            )
+            changes = count - len(histories)
+            read_as += f"; links change {changes:,} times from {min(later):,.10g} s to {last_s:,.10g} s"
         file = self.draft.finish(kind, self.name)
         trace = LinkTrace.model_construct(ratios=tuple(map(tuple, histories.values())))
         return replace(file, read_as=read_as, topology=file.topology.model_copy(update={"trace": trace}))

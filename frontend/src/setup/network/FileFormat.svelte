@@ -19,6 +19,8 @@
     ['source', 'link from'],
     ['target', 'link to'],
     ['time', 'time'],
+    ['start', 'contact from'],
+    ['end', 'contact until'],
     ['x', 'x'],
     ['y', 'y'],
     ['z', 'z'],
@@ -28,6 +30,7 @@
 
   const lines = $derived(reading.preview?.first_lines ?? [])
   const rows = $derived(reading.preview?.first_rows ?? [])
+  const channels = $derived(reading.preview?.channels ?? [])
   const candidates = $derived(formats.filter(({ name }) => reading.preview?.candidates.includes(name)))
   const recognised = $derived(reading.network && !reading.choice.format ? candidates[0] : undefined)
   const format = $derived(formats.find(({ name }) => name === reading.choice.format) ?? recognised)
@@ -80,6 +83,19 @@
         {/each}
       </select>
     </div>
+    {#if channels.length > 1}
+      <div class="field">
+        <label for="{id}-channel">Radio channel</label>
+        <select
+          id="{id}-channel"
+          class="input"
+          value={reading.choice.channel ?? channels.at(-1)}
+          onchange={(e) => void reading.read({ ...reading.choice, channel: Number(e.currentTarget.value) })}
+        >
+          {#each channels as channel (channel)}<option value={channel}>{channel}</option>{/each}
+        </select>
+      </div>
+    {/if}
     {#if lines.length}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
       <pre role="region" aria-label="First lines of the file" tabindex="0">{lines.join('\n')}</pre>

@@ -7,7 +7,9 @@
 
 {#if notes.length}
   <ul class="help" aria-label="Notes on this file">
-    {#each notes as note, k (k)}<li>{capitalise(note)}.</li>{/each}
+    {#each notes as note, k (k)}<li>
+        {capitalise(note.replace('--channel', 'the list of channels'))}.
+      </li>{/each}
   </ul>
 {/if}
 

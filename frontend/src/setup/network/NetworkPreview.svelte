@@ -14,6 +14,8 @@
   import type { Scenario } from '../../run/scenario'
   import type { UploadedNetwork } from '../../wire/messages.gen'
   import FileNotes from './FileNotes.svelte'
+  import { isLossy, TRACE_SPEED, TRACE_START } from './linkTrace'
+  import TraceFields from './TraceFields.svelte'
   import NetworkPicture from './NetworkPicture.svelte'
   import NumberField from '../../ui/NumberField.svelte'
   import { submit } from '../../util/forms'
@@ -35,6 +37,10 @@
   let range = $derived(offered)
   let subscribers = $derived<number | null>(Number(network.workload['subscribers'] ?? 1))
   let publishers = $derived<number | null>(Number(network.workload['publishers'] ?? 1))
+  let start = $derived<number | null>(topology.trace?.start_s ?? 0)
+  let speed = $derived<number | null>(topology.trace?.speed ?? 1)
+  /** The losses of a trace always apply, so the radio should retransmit and the protocol should avoid weak links. */
+  const hasLossyTrace = $derived(topology.trace !== undefined && isLossy(topology.trace))
   let measured = $state(false)
   let largestOnly = $state(false)
   let startNetwork = $state.raw<ReturnType<typeof StartNetwork>>()
@@ -56,6 +62,8 @@
   const all = $derived({ lo: 0, hi: largestOnly ? largest.length : nodes, integer: true })
   const invalid = $derived(
     (offered !== null && checkNumber(RADIO_RANGE, range) !== null) ||
+      checkNumber(TRACE_START, start) !== null ||
+      checkNumber(TRACE_SPEED, speed) !== null ||
       checkNumber(all, subscribers) !== null ||
       checkNumber(all, publishers) !== null,
   )
@@ -64,7 +72,9 @@
 
   function scenario(): Scenario {
     const ranged = range === offered ? topology : { ...topology, range_m: range ?? 0 }
-    const chosen = largestOnly ? keepNodes(ranged, largest) : ranged
+    const trace = topology.trace && { ...topology.trace, start_s: start ?? 0, speed: speed ?? 1 }
+    const timed = trace ? { ...ranged, trace } : ranged
+    const chosen = largestOnly ? keepNodes(timed, largest) : timed
     const { mobility, workload } = network
     const made: Scenario = {
       ...withTopology(chosen, name.replace(/(\.[^.]*)?(\.gz)?$/i, '')),
@@ -73,7 +83,7 @@
     }
     if (subscribers || publishers)
       made['workload'] = { ...workload, subscribers, publishers, end_s: TRAFFIC_S }
-    return measured && known ? onMeasuredRadio(made, known) : made
+    return (measured || hasLossyTrace) && known ? onMeasuredRadio(made, known) : made
   }
 </script>
 
@@ -88,6 +98,9 @@
     {/if}
   </p>
   <FileNotes notes={network.notes} />
+  {#if topology.trace}
+    <TraceFields trace={topology.trace} duration={TRAFFIC_S} bind:start bind:speed />
+  {/if}
   <div class="fields">
     {#if offered !== null}
       <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={range} />
@@ -101,7 +114,7 @@
       <span>Only the largest partition, {plural(largest.length, 'node')}</span>
     </label>
   {/if}
-  {#if network.weak_links !== null && known}
+  {#if network.weak_links !== null && known && !hasLossyTrace}
     <label class="check">
       <input type="checkbox" bind:checked={measured} />
       <span>

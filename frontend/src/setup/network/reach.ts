@@ -1,6 +1,7 @@
 /** Links that follow from a range, to show a network before the server builds it. */
 
 import type { Topology } from '../../run/scenario'
+import type { LinkTrace } from './linkTrace'
 
 export interface Positions {
   x: readonly number[]
@@ -49,6 +50,7 @@ export interface Written extends Topology {
   nodes: { id: string; z?: number }[]
   links?: [string, string][]
   quality?: [number, number][]
+  trace?: LinkTrace
   range_m?: number
 }
 
@@ -59,5 +61,12 @@ export function keepNodes(topology: Written, kept: readonly number[]): Written {
   const stays = (topology.links ?? []).map((link) => link.every((id) => ids.has(id)))
   const only = <T>(list: readonly T[] | undefined): T[] | undefined => list?.filter((_, k) => stays[k])
   const [links, quality] = [only(topology.links), only(topology.quality)]
-  return { ...topology, nodes, ...(links ? { links } : {}), ...(quality ? { quality } : {}) }
+  const trace = topology.trace && { ...topology.trace, ratios: only(topology.trace.ratios) ?? [] }
+  return {
+    ...topology,
+    nodes,
+    ...(links ? { links } : {}),
+    ...(quality ? { quality } : {}),
+    ...(trace ? { trace } : {}),
+  }
 }
