@@ -76,7 +76,7 @@ OPTIONS = {
     ),
     "range_m": Option("--range", "METRES", metres, "link the nodes that are at most this far apart"),
 }
-"""By their names in Python. All but `start_s`, `speed` and `range_m` are keywords of `engine.scenario.read_file.open_file`."""
+"""By their names in Python. Those up to `channel` are keywords of `engine.scenario.read_file.open_file`."""
 _OF_NETWORKS = ("channel", "start_s", "speed", "range_m")
 
 

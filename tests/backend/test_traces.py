@@ -1,0 +1,67 @@
+"""A trace from a file gives the same run on the command line, in Python and in a sweep, with the same warnings."""
+
+import gzip
+import json
+
+import pytest
+
+import ringcast
+from backend import networks
+from backend.cli import main
+from engine.core.errors import ScenarioError
+from engine.run.batch import play_one
+from engine.sweeps.document import load_sweep
+from tests.engine.networks.test_traces import measured_testbed
+
+WEAK = "Better values: hello_timeout_s = 19.2, quality_in = 0.7, quality_out = 0.2"
+SCENARIO = {
+    "version": 1,
+    "topology": {"kind": "line", "n": 2},
+    "protocol": {"name": "psvr"},
+    "radio": {"kind": "measured"},
+    "duration_s": 30,
+}
+
+
+@pytest.fixture
+def trace(tmp_path):
+    path = tmp_path / "attic.k7.gz"
+    path.write_bytes(gzip.compress(measured_testbed(1)[0].encode()))
+    return path
+
+
+def test_the_command_line_and_python_replay_the_same_part_and_warn_of_weak_links(trace, tmp_path, capsys):
+    (scenario := tmp_path / "scenario.json").write_text(json.dumps(SCENARIO))
+    options = ["--channel", "11", "--start", "900", "--speed", "100"]
+    assert main(["run", str(scenario), "--topology", str(trace), *options]) == 0
+    out, err = capsys.readouterr()
+    report = json.loads(out)
+    assert WEAK in err
+    changes = [x["event"]["t"] for x in report["written_out"] if x["event"]["do"] == "change-links"]
+    assert {round(t) for t in changes} == {1, 11, 21}
+    with pytest.warns(UserWarning, match=WEAK):
+        run = ringcast.run(SCENARIO, topology=trace, channel=11, start_s=900, speed=100)
+    assert run.digest == report["digest"]
+
+
+def test_a_sweep_varies_the_start_in_a_trace(trace):
+    topology = networks.read(trace.read_bytes(), trace.name, 10, 10_000).topology
+    axes = [{"path": "topology.trace.start_s", "values": [0, 500, 990, 1500]}]
+    sweep = load_sweep(
+        {"version": 1, "base": SCENARIO | {"topology": topology}, "axes": axes, "repetitions": 1}
+    )
+    digests = [play_one(sweep.document(k), {}, "interpreted")["digest"] for k in range(sweep.runs)]
+    assert digests[0] == digests[1]  # both runs lie within the first round
+    assert len(set(digests)) == 3
+
+
+def test_only_a_trace_has_a_speed(tmp_path):
+    (path := tmp_path / "links.csv").write_text("source,target\na,b\n")
+    with pytest.raises(ScenarioError, match="never change"):
+        ringcast.run(SCENARIO, topology=path, speed=2)
+
+
+def test_an_upload_lists_the_channels_and_reads_the_chosen_channel(trace):
+    first, second = (networks.read(trace.read_bytes(), trace.name, 10, 10_000, channel=c) for c in (None, 11))
+    assert first.preview.channels == second.preview.channels == [11, 26]
+    assert first.topology["trace"] != second.topology["trace"]
