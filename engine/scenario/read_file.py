@@ -183,9 +183,12 @@ def _of_tables(content: Content) -> list[Reading]:
         return []
     try:
         found = readings_of(content)
-        fit = Fit.BY_HEADER if table_of(content).has("source", "target") else Fit.BY_VALUES
+        fit = Fit.BY_HEADER if table_of(content).titles or content.columns else Fit.BY_VALUES
         others = [form for form in FORMATS if form.has_columns and form.name not in _TABLES]
-        found += [Reading(form.name, fit) for form in others if form.recognises(content)]
+        contacts = [Reading(form.name, fit) for form in others if form.recognises(content)]
+        if contacts and fit == Fit.BY_HEADER:  # an edge list would leave out the times that the header names
+            found = [r._replace(fit=Fit.POSSIBLE) if r.format == "edgelist" else r for r in found]
+        found += contacts
         return found + movements.readings_of(movements.TABLE, content)
     except ScenarioError as error:
         return [Reading("", Fit.POSSIBLE, doubt=error)]

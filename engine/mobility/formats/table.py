@@ -11,12 +11,12 @@ from engine.core.errors import ScenarioError
 from engine.mobility.formats.cooja import COOJA
 from engine.mobility.formats.draft import Draft, Stop
 from engine.mobility.formats.format import Format
-from engine.mobility.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.cells import are_alike, is_name, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.tables.positions import places_in, positions_in, with_degrees, with_row_of_units
 from engine.networks.formats.tables.table import Table, roles_at, table_of
+from engine.networks.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.titles import is_id
 
 _STEP = re.compile(r"(?i)(time.?)?(step|frame|tick|epoch|round|iteration)s?")

@@ -16,6 +16,7 @@ from engine.networks.formats.otns import OTNS
 from engine.networks.formats.pajek import PAJEK
 from engine.networks.formats.tables import TABLES
 from engine.networks.formats.topology_json import TOPOLOGY_JSON
+from engine.networks.formats.traces.contacts import CONTACTS
 from engine.networks.formats.traces.k7 import K7
 from engine.networks.formats.traces.one import ONE
 from engine.networks.formats.zigbee2mqtt import ZIGBEE2MQTT
@@ -38,6 +39,7 @@ FORMATS: tuple[Format, ...] = (
     K7,
     ONE,
     *TABLES,
+    *CONTACTS,
 )
 """Tables come last: a file that has the keywords of another format is no table."""
 

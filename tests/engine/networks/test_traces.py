@@ -10,6 +10,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT, MAX_LINK_CHANGES, MAX_TRACE
+from engine.networks.formats.format import UnclearFormat
 from engine.networks.formats.registry import write_network
 from engine.networks.formats.traces import recording
 from engine.networks.topology import load_topology
@@ -215,3 +216,99 @@ def test_a_trace_with_too_many_changes_is_refused(monkeypatch):
     monkeypatch.setattr(recording, "MAX_LINK_CHANGES", 2)
     with pytest.raises(ScenarioError, match="cut the trace"):
         read("1 CONN 1 2 up\n2 CONN 1 2 down\n")
+
+
+def sightings(contacts):
+    return sorted((t, a, b) for start, end, a, b in contacts for t in range(start, end, 10))
+
+
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize(
+    ("header", "line", "options"),
+    [
+        ("", "{t} {a} {b}", {"format": "contacts"}),
+        ("", "{t}\t{a}\t{b}\t1A\t2B", {"format": "contacts"}),
+        ("", "{a},{b},{t}", {"columns": ("source", "target", "time")}),
+        ("t i j\n", "{t} {a} {b}", {}),
+        ("time,a,b\n", "{t},{a},{b}", {}),
+        ("Source;Target;Time (ms)\n", "{a};{b};{t}000", {}),
+    ],
+)
+def test_a_sighting_links_two_nodes_for_one_sampling_period(seed, header, line, options):
+    contacts = random_contacts(seed)
+    file = read(header + "\n".join(line.format(t=t, a=a, b=b) for t, a, b in sightings(contacts)), **options)
+    assert file.format == "contacts"
+    assert "contacts of 10 s each" in file.read_as
+    assert_has_contacts(file, contacts)
+
+
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize(
+    ("header", "line", "options"),
+    [
+        ("", "{2} {3} {0} {1} 1 0", {"format": "contact-intervals"}),
+        ("", "{0} {1} {2} {3}", {"columns": ("start", "end", "source", "target")}),
+        ("source,target,start,end\n", "{2},{3},{0},{1}", {}),
+        ("start_time,end_time,node1,node2\n", "{0},{1},{2},{3}", {}),
+    ],
+)
+def test_an_interval_links_two_nodes_from_its_start_to_its_end(seed, header, line, options):
+    contacts = random_contacts(seed)
+    file = read(header + "\n".join(line.format(*contact) for contact in reversed(contacts)), **options)
+    assert file.format == "contact-intervals"
+    assert_has_contacts(file, contacts)
+
+
+@pytest.mark.parametrize(
+    ("text", "name", "nodes", "links"),
+    [
+        ("20 11 12\n20 13 14\n40 11 12\n40 12 15\n60 13 15\n80 11 13\n80 14 15\n", "contacts", 5, 6),
+        ("1 2 100 200 1 0\n1 3 150 260 1 0\n2 3 300 400 1 0\n", "contact-intervals", 3, 3),
+    ],
+)
+def test_contacts_without_a_header_are_read_or_offered(text, name, nodes, links):
+    try:
+        file = read(text)
+    except UnclearFormat as question:
+        file = read(text, format=next(offered for offered in question.candidates if offered == name))
+    assert (file.format, len(file.topology.nodes), len(file.topology.links)) == (name, nodes, links)
+
+
+@pytest.mark.parametrize("text", ["1 2 5\n1 3 7\n2 3 5\n3 4 9\n", "source,target,start\na,b,5\nb,c,7\n"])
+def test_links_with_weights_are_no_contacts(text):
+    assert read(text).topology.trace is None
+
+
+def test_delivery_ratios_of_several_channels_are_not_mixed():
+    with pytest.raises(ScenarioError, match="several channels"):
+        read(measured_testbed(1)[0].removeprefix(HEADER).replace(",", ";"))
+
+
+def test_dates_count_from_the_earliest_and_a_contact_without_a_length_lasts_a_second():
+    file = read(
+        "from,to,start,end\n"
+        "a,b,2024-03-01 00:00:30,2024-03-01 00:00:30\n"
+        "b,c,2024-02-29 23:59:00,2024-03-01 00:00:00\n"
+    )
+    assert [pairs_at(file, t) for t in (0, 59, 60, 90, 91)] == [{"bc"}, {"bc"}, set(), {"ab"}, set()]
+
+
+def test_a_table_with_delivery_ratios_sets_each_direction_and_zero_is_nothing():
+    file = read("time,src,dst,pdr\n0,a,b,0.9\n0,b,a,0.5\n0,b,c,0.7\n0,a,c,0\n60,b,a,0\n")
+    assert len(file.topology.links) == 2
+    assert ratios_at(file, 59) == {("a", "b"): 0.9, ("b", "a"): 0.5, ("b", "c"): 0.7, ("c", "b"): 0.7}
+    assert ratios_at(file, 60) == {("a", "b"): 0.9, ("b", "c"): 0.7, ("c", "b"): 0.7}
+
+
+@pytest.mark.parametrize(
+    ("text", "problem"),
+    [
+        ("source,target,start,end\na,b,5,9\nb,c,9,5\n", "a contact ends before it starts"),
+        ("time,source,target\n5,a,b\nsoon,b,c\n", "not a time"),
+        ("time,source,target\n5,a,b\n-5,b,c\n", "not a time"),
+        ("time,source,target,pdr\n5,a,b,1\n9,b,c,80\n", "not a delivery ratio"),
+    ],
+)
+def test_a_broken_contact_is_refused_with_its_line(text, problem):
+    with pytest.raises(ScenarioError, match=f"x, line 3.*{problem}"):
+        read(text)

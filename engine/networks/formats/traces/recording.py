@@ -1,7 +1,9 @@
 """A network whose links change, while its trace is being read."""
 
-from collections.abc import Iterable
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
+from operator import itemgetter
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
@@ -14,12 +16,13 @@ _ABSENT = (0.0, 0.0, 0.0)
 
 
 class Contact(NamedTuple):
-    """Two nodes hear each other without loss from `start_s` until `end_s`. Without an end, they stay in contact."""
+    """Two nodes hear each other from `start_s` until `end_s`. Without an end, they stay in contact."""
 
     start_s: float
     end_s: float | None
     a: str
     b: str
+    ratio: float = 1.0
 
 
 def time_origin(first_s: float, notes: list[str]) -> float:
@@ -52,22 +55,33 @@ class Recording:
         if not history or history[-1][1:] != ratios:
             history.append((t, *ratios))
 
+    def add_ratios(self, rows: Sequence[tuple[float, str, str, float]]) -> None:
+        """`set_ratio` for rows in any order. A pair that has rows for one direction only is the same both ways."""
+        measured = {(source, target) for _, source, target, _ in rows}
+        for t, source, target, ratio in sorted(rows, key=itemgetter(0)):
+            self.set_ratio(t, source, target, ratio)
+            if (target, source) not in measured:
+                self.set_ratio(t, target, source, ratio)
+
     def add_contacts(self, contacts: Iterable[Contact]) -> None:
-        """Link nodes while they are in contact. Contacts that overlap or touch are merged."""
+        """Link nodes while they are in contact. Where contacts overlap, the highest ratio counts."""
         steps = []
-        for start, end, a, b in contacts:
+        for start_s, end_s, a, b, ratio in contacts:
             if a == b:
                 self.draft.to_themselves += 1
                 continue
-            steps.append((start, 1, a, b))
-            if end is not None:
-                steps.append((end, -1, a, b))
-        open_contacts: dict[frozenset[str], int] = {}
-        for t, step, a, b in sorted(steps, key=lambda step: step[0]):
-            pair = frozenset((a, b))
-            open_contacts[pair] = open_contacts.get(pair, 0) + step
-            self.set_ratio(t, a, b, float(open_contacts[pair] > 0))
-            self.set_ratio(t, b, a, float(open_contacts[pair] > 0))
+            steps.append((start_s, 1, a, b, ratio))
+            if end_s is not None:
+                steps.append((end_s, -1, a, b, ratio))
+        open_contacts: dict[frozenset[str], Counter[float]] = defaultdict(Counter)
+        for t, step, a, b, ratio in sorted(steps, key=itemgetter(0)):
+            counts = open_contacts[frozenset((a, b))]
+            counts[ratio] += step
+            if not counts[ratio]:
+                del counts[ratio]
+            best = max(counts, default=0.0)
+            self.set_ratio(t, a, b, best)
+            self.set_ratio(t, b, a, best)
 
     def finish(self, kind: str, read_as: str) -> NetworkFile:
         """The topology, with every link that delivers anything at some time. Raises ScenarioError."""

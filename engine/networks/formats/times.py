@@ -1,0 +1,169 @@
+"""The column of times in a table: numbers in the unit of its title, times of day, or dates as ISO 8601 writes them."""
+
+import re
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from itertools import pairwise
+
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_TIME_S
+from engine.networks.formats.cells import number_in
+from engine.networks.formats.tables.table import Table
+from engine.networks.formats.titles import columns_of, word_and_unit
+
+SECONDS = {
+    **dict.fromkeys(("s", "sec", "secs", "second", "seconds"), 1.0),
+    **dict.fromkeys(("ms", "msec", "millis", "milliseconds"), 1e-3),
+    **dict.fromkeys(("us", "µs", "microseconds"), 1e-6),
+    **dict.fromkeys(("ns", "nanoseconds"), 1e-9),
+    **dict.fromkeys(("min", "mins", "minute", "minutes"), 60.0),
+    **dict.fromkeys(("h", "hr", "hrs", "hour", "hours"), 3600.0),
+    **dict.fromkeys(("d", "day", "days"), 86_400.0),
+}
+DAY_S = 86_400
+_TIME = re.compile(
+    rf"(?:time|timestamp|zeit|uhrzeit|zeitstempel|t(?=_))(?:_(?:in_)?(?:{'|'.join(SECONDS)}))?"
+)
+_DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localdate")
+_SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
+_SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
+_CLOCK = re.compile(r"(\d{1,3}):([0-5]\d):([0-5]\d(?:[.,]\d{1,9})?)", re.ASCII)
+
+
+def time_column(titles: Sequence[str]) -> int | None:
+    """Where the times are, also under titles such as `Zeit` and `time_min`."""
+    words = ["_".join(re.findall(r"[^\W_]+", re.split(r"[(\[]", title[:100].lower())[0])) for title in titles]
+    return columns_of(titles).get(
+        "time", next((k for k, word in enumerate(words) if _TIME.fullmatch(word)), None)
+    )
+
+
+def date_column(titles: Sequence[str]) -> int | None:
+    """Where the days are, if they have a column of their own."""
+    return next((k for k, title in enumerate(titles) if word_and_unit(title)[0] in _DATES), None)
+
+
+def is_in_seconds(title: str) -> bool:
+    """Whether the title of the times names no other unit."""
+    return SECONDS.get(_unit(title) or "s") == 1
+
+
+def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], notes: list[str]) -> list[float]:
+    """The time of each row, in seconds of the run. Dates and times of day count from the earliest.
+
+    `columns`: where time and perhaps date are; `nodes`: the node of each row. Raises ScenarioError.
+    """
+    cells = [row.cells[columns["time"]] for row in table.rows]
+    parse = number_in if number_in(cells[0]) is not None else _clock if _CLOCK.fullmatch(cells[0]) else _date
+    times = []
+    for row, cell in zip(table.rows, cells, strict=True):
+        if (t := parse(cell)) is None:
+            allowed = "in all rows seconds such as 12.5, or 14:05:30, or 2024-03-01 14:05:30"
+            raise ScenarioError(table.where(row), cell[:60], allowed, "not a time")
+        times.append(t)
+    has_days = "date" in columns and len({row.cells[columns["date"]] for row in table.rows}) > 1
+    if parse is _clock and has_days:
+        times = [day + t for day, t in zip(_days(table, columns["date"]), times, strict=True)]
+    elif parse is _clock and "date" not in columns:
+        _check_midnight(table, cells, times, nodes, notes)
+    elif parse is number_in and has_days:
+        _check_days(table, columns["date"], times)
+    first = min(times)
+    scale = _scale(table, columns["time"], first, notes) if parse is number_in else 1.0
+    if parse is number_in and not _unit(table.title(columns["time"])):
+        _check_serial_days(table, columns["time"], cells, times)
+    if parse is number_in and first * scale <= MAX_TIME_S:
+        return [t * scale for t in times]
+    notes.append(f"second 0 is the earliest time, {cells[times.index(first)]}")
+    return [round((t - first) * scale, 6) for t in times]
+
+
+def _days(table: Table, column: int) -> list[float]:
+    """The second at which the day of each row begins."""
+    days = []
+    for row in table.rows:
+        cell = row.cells[column]
+        if (day := _date(cell)) is None or day % DAY_S:
+            raise ScenarioError(
+                table.where(row), cell[:60], "year, month and day, such as 2024-03-01", "not a date"
+            )
+        days.append(day)
+    return days
+
+
+def _check_serial_days(table: Table, column: int, cells: list[str], times: list[float]) -> None:
+    """Raises ScenarioError where the numbers may be dates as a spreadsheet counts them, in days since 1900."""
+    is_fine = any(re.search(r"[.,]\d{4}", cell) for cell in cells) or max(times) - min(times) < 1
+    if (
+        is_fine
+        and all(_SERIAL_DAYS[0] <= t < _SERIAL_DAYS[1] for t in times)
+        and 0 < max(times) - min(times) < 400
+    ):
+        title = table.title(column)
+        allowed = f'the column name "{title} (d)" for days, or "{title} (s)" for seconds'
+        problem = "ambiguous: seconds, or the day numbers of a spreadsheet"
+        raise ScenarioError(table.where(table.rows[0]), cells[0][:60], allowed, problem)
+
+
+def _check_days(table: Table, column: int, times: list[float]) -> None:
+    """Raises ScenarioError where the numbers begin anew each day."""
+    dates = [row.cells[column] for row in table.rows]
+    days = [_date(cell) or number_in(cell) or 0.0 for cell in dates]
+    for a, b in pairwise(sorted(range(len(times)), key=lambda k: (times[k], days[k]))):
+        if days[b] < days[a]:
+            allowed = "times that count on from day to day, or times of day such as 14:05:30"
+            raise ScenarioError(
+                table.where(table.rows[a]), dates[a][:60], allowed, "a later day with an earlier time"
+            )
+
+
+def _check_midnight(
+    table: Table, cells: list[str], times: list[float], nodes: Sequence[int], notes: list[str]
+) -> None:
+    """Rows may come in any order, so a clock that goes far back may show the same day or the next. Raises ScenarioError."""
+    latest: dict[int, float] = {}
+    goes_back = False
+    for row, cell, t, node in zip(table.rows, cells, times, nodes, strict=True):
+        if latest.get(node, times[0]) - t > DAY_S / 2:
+            allowed = "times with their dates, such as 2024-03-01 00:00:10; or, for one day, rows in the order of time"
+            raise ScenarioError(table.where(row), cell, allowed, "ambiguous: the same day, or after midnight")
+        goes_back |= t < latest.get(node, t)
+        latest[node] = t
+    if goes_back:
+        notes.append("the rows are not in time order; all times were read as times of the same day")
+
+
+def _unit(title: str) -> str:
+    """`ms` for `time (ms)` and `time_ms`; empty where the title names no unit."""
+    last = re.split(r"[\W_]", title.lower())[-1]
+    return word_and_unit(title)[1] or (last if last in SECONDS else "")
+
+
+def _scale(table: Table, column: int, first: float, notes: list[str]) -> float:
+    """The seconds in the unit that the title names. Without one, the size tells how a time since 1970 is counted."""
+    title, allowed = table.title(column), "s, ms, us, ns, min or h"
+    if unit := _unit(title):
+        if unit not in SECONDS:
+            raise ScenarioError(table.name, title, allowed, "unknown unit of time")
+        return SECONDS[unit]
+    if first < 1e10:
+        return 1.0
+    for name, scale in _SINCE_1970.items():
+        if 5e8 <= first * scale < 5e9:  # the years 1985 to 2128
+            notes.append(f"the times were read as {name} since 1970")
+            return scale
+    allowed = f"a column name such as time (ms), with {allowed}; or dates such as 2024-03-01 14:05:30"
+    raise ScenarioError(table.name, f"{first:.0f}"[:60], allowed, "unknown unit of time")
+
+
+def _clock(cell: str) -> float | None:
+    found = _CLOCK.fullmatch(cell)
+    return int(found[1]) * 3600 + int(found[2]) * 60 + float(found[3].replace(",", ".")) if found else None
+
+
+def _date(cell: str) -> float | None:
+    try:
+        moment = datetime.fromisoformat(cell)
+    except ValueError:
+        return None
+    return (moment.replace(tzinfo=moment.tzinfo or UTC) - datetime(1970, 1, 1, tzinfo=UTC)).total_seconds()

@@ -1,0 +1,203 @@
+"""Contact traces as tables: a row for each sighting (`time a b`), or for each contact (`a b start end`).
+
+SocioPatterns publishes the first shape, and the Haggle project the second. Without a header, both look like an edge list
+with weights, so these formats fit only if the values give evidence of times.
+"""
+
+from dataclasses import replace
+from itertools import pairwise
+
+from engine.core.errors import ScenarioError
+from engine.networks.formats.cells import is_name, number_in
+from engine.networks.formats.draft import NetworkFile
+from engine.networks.formats.format import Content, Format
+from engine.networks.formats.tables.rows import Row
+from engine.networks.formats.tables.table import Table, table_of
+from engine.networks.formats.times import seconds_in, time_column
+from engine.networks.formats.titles import are_paired, is_delivery_ratio, is_time, pairs_of, word_and_unit
+from engine.networks.formats.traces.recording import Contact, Recording
+
+SHORTEST_S = 1.0
+"""The length of a contact whose file gives it none."""
+
+Columns = dict[str, int]
+_SIGHTING = {"time": 0, "source": 1, "target": 2}
+_INTERVAL = {"source": 0, "target": 1, "start": 2, "end": 3}
+_BOUNDS = {
+    role: {
+        spelling
+        for word in words
+        for spelling in (word, f"{word}time", f"time{word}", f"t{word}", f"{word}s")
+    }
+    for role, words in (
+        ("start", ("start", "begin", "onset", "up")),
+        ("end", ("end", "stop", "terminus", "down")),
+    )
+}
+_EXTENSIONS = (".csv", ".tsv", ".xlsx")
+
+
+def _named(content: Content, table: Table, roles: Columns) -> Columns | None:
+    """The columns with these roles according to the user or to the header; None if a role is missing."""
+    if content.columns:
+        return {role: table.columns[role] for role in roles} if table.has(*roles) else None
+    words = [word_and_unit(title)[0] for title in table.titles]
+    found = {role: k for role, names in _BOUNDS.items() for k, word in enumerate(words) if word in names}
+    time = next((k for k, title in enumerate(table.titles) if is_time(title)), time_column(table.titles))
+    found = {
+        role: k for role, k in (found | ({} if time is None else {"time": time})).items() if role in roles
+    }
+    others = ["" if k in found.values() else title for k, title in enumerate(table.titles)]
+    paired = ((k, k + 1) for k in range(len(others)) if are_paired(others[k : k + 2]))
+    found |= dict(
+        zip(("source", "target"), next(iter(pairs_of(others)), None) or next(paired, ()), strict=False)
+    )
+    return found if len(found) == len(roles) else None
+
+
+def _numbers(table: Table, column: int) -> list[float]:
+    """The values of a column, or nothing unless every row has a number of 0 or more."""
+    numbers = [n for n in map(number_in, table.column(column)) if n is not None and n >= 0]
+    return numbers if len(numbers) == len(table.rows) else []
+
+
+def _are_ends(table: Table, columns: Columns) -> bool:
+    """Whether the two columns of a table without a header name different nodes in every row."""
+    a, b = table.column(columns["source"]), table.column(columns["target"])
+    is_full = len(a) == len(b) == len(table.rows) > 1 and all(map(str.__ne__, a, b))
+    return is_full and all(is_name(cell) and not ("." in cell and number_in(cell)) for cell in {*a, *b})
+
+
+def _overlap(table: Table, j: int, k: int) -> float:
+    """The share of the values of two columns that both have."""
+    a, b = set(table.column(j)), set(table.column(k))
+    return len(a & b) / len(a | b)
+
+
+def _are_sightings(content: Content) -> bool:
+    table = table_of(content)
+    if columns := _named(content, table, _SIGHTING):
+        if content.columns or _named(content, table, _INTERVAL):
+            return bool(content.columns)
+        # A column `time` after the ends of links that appear once each may be their latency or their age.
+        pairs = list(zip(table.column(columns["source"]), table.column(columns["target"]), strict=False))
+        is_log = columns["time"] < columns["source"] or len(set(pairs)) < len(pairs)
+        return is_log and any(table.column(columns["time"]))
+    if content.columns or table.titles or not _are_ends(table, _SIGHTING):
+        return False
+    times = _numbers(table, 0)
+    goes_on = len(set(times)) > 1 and all(a <= b for a, b in pairwise(times))
+    return goes_on and _overlap(table, 1, 2) > 2 * _overlap(table, 0, 1)
+
+
+def _are_intervals(content: Content) -> bool:
+    table = table_of(content)
+    if columns := _named(content, table, _INTERVAL):
+        return bool(content.columns) or all(any(table.column(columns[role])) for role in _BOUNDS)
+    if content.columns or table.titles or not _are_ends(table, _INTERVAL):
+        return False
+    lengths = [end - start for start, end in zip(_numbers(table, 2), _numbers(table, 3), strict=False)]
+    if not lengths or min(lengths) < 0 or max(lengths) == 0:
+        return False
+    return _overlap(table, 0, 1) > 2 * max(_overlap(table, 1, 2), _overlap(table, 1, 3))
+
+
+class _Rows:
+    """The rows of a table, with their ends as the nodes of a recording. Raises ScenarioError."""
+
+    def __init__(self, content: Content, roles: Columns) -> None:
+        self.table = table = table_of(content)
+        found = _named(content, table, roles)
+        if found is None and (content.columns or table.has("source", "target")):
+            given = ", ".join(content.columns or table.titles)[:60]
+            allowed = f"{', '.join(roles)}, named by a header or by --columns"
+            raise ScenarioError(table.name, given, allowed, "not a table of contacts")
+        self.columns = dict(found or roles)
+        ratio = next((k for k, title in enumerate(table.titles) if is_delivery_ratio(title)), None)
+        if ratio is not None and ratio not in self.columns.values():
+            self.columns["ratio"] = ratio
+        channels = [k for k, title in enumerate(table.titles) if word_and_unit(title)[0] == "channel"]
+        if "ratio" in self.columns and any(len(set(table.column(k))) > 1 for k in channels):
+            allowed = (
+                "the rows of one channel; or a K7 trace, with its line of JSON and with commas between fields"
+            )
+            raise table.error(None, allowed, "delivery ratios of several channels")
+        self.recording = Recording(table.name)
+        draft = self.recording.draft
+        draft.notes += table.notes
+        self.cells = [table.cells(row, self.columns) for row in table.rows]
+        if not self.cells:
+            raise ScenarioError(table.name, "0 rows", "at least one contact", "no contacts")
+        ids = table.ids((cells[end] for cells in self.cells for end in ("source", "target")), draft.notes)
+        self.ends = [
+            (draft.named(ids[cells["source"]], where), draft.named(ids[cells["target"]], where))
+            for cells, where in zip(self.cells, map(table.where, table.rows), strict=True)
+        ]
+
+    def seconds(self, *roles: str) -> list[float]:
+        """The times in these columns, one column after the other and with the same origin."""
+        table, notes = self.table, self.recording.draft.notes
+        rows = [Row(row.line, [row.cells[self.columns[role]]]) for role in roles for row in table.rows]
+        stacked = replace(table, rows=rows, titles=[table.title(self.columns[roles[0]])])
+        times = seconds_in(stacked, {"time": 0}, [0] * len(rows), notes)
+        for row, t in zip(rows, times, strict=True):
+            if not 0 <= t < float("inf"):
+                raise ScenarioError(table.where(row), row.cells[0][:60], "0 or more seconds", "not a time")
+        return times
+
+    def ratios(self) -> list[float]:
+        """The delivery ratio of each row, which is 1 in a table without such a column."""
+        ratios = []
+        for row, cells in zip(self.table.rows, self.cells, strict=True):
+            ratio = number_in(cells.get("ratio", "1"))
+            if ratio is None or not 0 <= ratio <= 1:
+                where = self.table.where(row)
+                raise ScenarioError(where, cells["ratio"][:60], "a share from 0 to 1", "not a delivery ratio")
+            ratios.append(abs(ratio))
+        return ratios
+
+    def finish(self, kind: str, what: str) -> NetworkFile:
+        """The network of the recording."""
+        self.recording.draft.notes += self.table.left_out(self.columns.values())
+        return self.recording.finish(kind, self.table.read_as(what, self.columns))
+
+
+def _read_sightings(content: Content) -> NetworkFile:
+    rows = _Rows(content, _SIGHTING)
+    times = rows.seconds("time")
+    if "ratio" in rows.columns:
+        measured = zip(times, rows.ends, rows.ratios(), strict=True)
+        rows.recording.add_ratios([(t, a, b, ratio) for t, (a, b), ratio in measured])
+        return rows.finish("contacts", "delivery ratios over time")
+    period_s = min((round(b - a, 6) for a, b in pairwise(sorted(set(times)))), default=0) or SHORTEST_S
+    rows.recording.add_contacts(
+        Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in zip(times, rows.ends, strict=True)
+    )
+    return rows.finish("contacts", f"contacts of {period_s:g} s each")
+
+
+def _read_intervals(content: Content) -> NetworkFile:
+    rows = _Rows(content, _INTERVAL)
+    times, contacts = rows.seconds("start", "end"), []
+    for k, (row, ends, ratio) in enumerate(zip(rows.table.rows, rows.ends, rows.ratios(), strict=True)):
+        start, end = times[k], times[len(rows.ends) + k]
+        if end < start:
+            allowed = "an end at or after the start; a duration is not an end"
+            raise rows.table.error(row, allowed, "a contact ends before it starts")
+        contacts.append(Contact(start, end if end > start else start + SHORTEST_S, *ends, ratio))
+    rows.recording.add_contacts(contacts)
+    return rows.finish("contact-intervals", "contact intervals")
+
+
+CONTACTS = (
+    Format("contacts", "contacts (time, a, b)", _are_sightings, _read_sightings, None, _EXTENSIONS, True),
+    Format(
+        "contact-intervals",
+        "contact intervals (a, b, start, end)",
+        _are_intervals,
+        _read_intervals,
+        None,
+        _EXTENSIONS,
+        True,
+    ),
+)
