@@ -5,7 +5,7 @@ from collections.abc import Callable, Generator, Sequence
 from contextlib import closing
 from dataclasses import asdict
 from hashlib import sha256
-from typing import Any, Literal
+from typing import Any, Literal, TypeVar
 
 from pydantic import BaseModel, Field
 
@@ -14,6 +14,7 @@ from engine.check import budget, exhaustive
 from engine.check.counterexample import Counterexample
 from engine.check.jobs import CaseJob, Job, Result, Runner, Worker, in_this_process
 from engine.check.leases import lasting_routes
+from engine.check.long_routes import long_routes
 from engine.check.model import Model
 from engine.check.search import Checker
 from engine.check.task import Task
@@ -21,6 +22,8 @@ from engine.core.declare import ProtocolSpec
 from engine.core.promises import TITLES, Promise
 from engine.scenario.share_link import decode
 
+S = TypeVar("S")
+R = TypeVar("R")
 Outcome = Literal["passed", "failed", "over budget", "error", "timeout"]
 Stage = Literal["cases", "search", "budget", "shrinking"]
 DECLARE_FIFO = (
@@ -183,9 +186,11 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     if tally.last is None and task.example is not None:
         yield tally.progress("budget")
         checker.stray = ""
-        if failure := checker.examine(task.example)[0]:
-            found = Counterexample(checker.protocol, task.example, failure)
-        elif task.budget is not None:
+        for case in (task.example, *long_routes(task.seed, spec.promised.settle_s, trees=task.trees)):
+            if failure := checker.examine(case)[0]:
+                found = Counterexample(checker.protocol, case, failure)
+                break
+        if found is None and task.budget is not None:
             sent = budget.messages(task.example, checker.protocol, spec.promised.deliver_s)
             count = MessageCount(sent=sent, budget=task.budget)
         error = checker.stray
@@ -292,15 +297,15 @@ def unchecked(
     )
 
 
-def finished(steps: Steps, on_progress: Callable[[CheckProgress], None] = lambda step: None) -> CheckReport:
-    """Take all steps of a check, and return its report."""
+def finished(steps: Generator[S, None, R], on_progress: Callable[[S], None] = lambda step: None) -> R:
+    """Take all steps of a check or of one of its jobs, and return the result."""
     with closing(steps):  # ends the worker processes if `on_progress` is interrupted
         while True:
             try:
                 on_progress(next(steps))
             except StopIteration as end:
-                report: CheckReport = end.value
-                return report
+                result: R = end.value
+                return result
 
 
 def _failing_run(found: Counterexample) -> FailingRun:

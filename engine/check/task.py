@@ -19,7 +19,7 @@ class Task:
 
     times: `settle_s` and `deliver_s` of an exercise. With them, the protocol's promises and judges do not count.
     trees: whether the networks have no cycle.
-    example: one more case, which is played last.
+    example: one more case. It is simulated after the random cases, and before the cases of `long_routes`.
     budget: the most messages that the example may take.
     leases: whether the routes of the example must end when they are not renewed.
     exhaustive: whether the full search of schedules and networks replaces the short search. `cases` may then be 0.

@@ -1,4 +1,4 @@
-"""The grader rejects every one-line mutant of an exercise's solution, except right answers and the known misses."""
+"""The grader rejects every one-line mutant of an exercise's solution, except right answers."""
 
 import pytest
 
@@ -74,17 +74,9 @@ RIGHT = {
     },
 }
 """For each exercise: why mutants are right, and their names."""
-MISSED = {
-    # It counts too many hops, so the limit might end a long route early.
-    PASSED + "max(2, (goal - cur) % length)",
-    # It can skip a renewal, so a route lapses if the timers drift unluckily.
-    "is_wanted: if k != j and st.routes.behind[v][c][k] > 0 and is_tree(st, v, k): => "
-    "if k != j and st.routes.behind[v][c][k] > 1 and is_tree(st, v, k):",
-}
-"""Mutants that the grader accepts although they are not known to be right."""
 
 
 @pytest.mark.parametrize("exercise", [title.name for title in lessons.exercise_titles()])
 def test_the_mutants_that_pass_are_accounted_for(exercise, own_registry):
     passing = {name for name, text in mutants(exercise).items() if verdict(exercise, text) == "passed"}
-    assert passing - MISSED == {name for names in RIGHT[exercise].values() for name in names}
+    assert passing == {name for names in RIGHT[exercise].values() for name in names}

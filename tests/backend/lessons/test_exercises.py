@@ -7,6 +7,7 @@ import pytest
 
 from backend import lessons
 from engine import registry
+from engine.check.long_routes import long_routes
 from engine.check.report import check, finished
 from engine.check.search import Checker
 from engine.core.promises import Promise
@@ -374,6 +375,29 @@ def test_an_exercise_imports_only_from_one_module(name, part):
     imports = [x for x in ast.walk(ast.parse(code(name, part))) if isinstance(x, ast.Import | ast.ImportFrom)]
     assert {getattr(x, "module", None) for x in imports} == {"ringcast.declare"}
     assert {alias.name for x in imports for alias in x.names} <= set(declare.__all__)
+
+
+@pytest.mark.parametrize(
+    "answer",
+    [
+        (RULE, "solution", "passed = max(1,", "passed = max(2,"),
+        (LEASES, "solution", "behind[v][c][k] > 0", "behind[v][c][k] > 1"),
+        (FLOOD, "solution", "k != j", "k != j and v < 12"),
+    ],
+    ids=["counts too many hops", "skips a renewal", "works only in small networks"],
+)
+def test_an_answer_that_fails_only_on_long_routes_is_caught(answer):
+    task = lessons.exercise(answer[0]).task
+    checker = Checker(registered(code(*answer)), task.promises, task.params, task.times)
+    assert checker.examine(task.example)[0] is None
+    cases = long_routes(task.seed, task.times.settle_s, trees=task.trees)
+    assert next(filter(None, (checker.examine(case)[0] for case in cases))).kind == "missed"
+
+
+def test_the_grader_shrinks_a_failure_on_a_long_route():
+    report = judged(FLOOD, code(FLOOD, "solution", "k != j", "k != j and v < 12"), cases=3)
+    assert (report.outcome, report.failure.kind) == ("failed", "missed")
+    assert len(report.failure.scenario["events"]) == 2
 
 
 def test_routes_that_never_end_are_no_leases():

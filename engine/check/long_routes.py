@@ -1,0 +1,44 @@
+"""Cases with long routes, for exercises. Their few random cases have only small networks, in which every route is short.
+
+On a long line, a hop limit can be too low, and a renewal that one node skips is missing at all later nodes. Such a route
+lapses only briefly and rarely, so the ends of the line publish for a long time. On a cycle with leaves, a route can go the
+long way round, and can take a link outside the spanning tree before it climbs that tree.
+"""
+
+from collections.abc import Iterator
+from itertools import pairwise, product
+
+from engine.check.case import Case, Event
+from engine.check.generate import CHANNELS
+from engine.check.networks import NAMES
+
+NODES = 17  # as in the largest random cases
+CYCLE = 9
+GAP_S = 0.25  # between two publications; this rate is not a burst
+STEADY_S = 150
+
+
+def long_routes(seed: int, settle_s: float, *, trees: bool) -> Iterator[Case]:
+    """The cases, none of which has a fault. `trees`: no network may have a cycle."""
+    nodes = tuple(NAMES[:NODES])
+
+    def events(subscribers: tuple[str, ...], publications: list[tuple[str, int]]) -> tuple[Event, ...]:
+        begin = 2 * settle_s  # a settling time that suits small networks is not to fail here
+        return (
+            *({"t": 0, "do": "subscribe", "node": v, **CHANNELS[k]} for k, v in enumerate(subscribers)),
+            *(
+                {"t": begin + i * GAP_S, "do": "publish", "node": v, **CHANNELS[k]}
+                for i, (v, k) in enumerate(publications)
+            ),
+        )
+
+    if not trees:
+        # The leaves come first, so that a virtual ring visits a leaf just before the nodes further down the cycle.
+        leaves, cycle = nodes[:-CYCLE], nodes[-CYCLE:]
+        links = tuple(sorted([*pairwise(cycle), (cycle[0], cycle[-1]), *zip(leaves, cycle, strict=False)]))
+        for first in range(0, len(leaves), len(CHANNELS)):
+            subscribers = leaves[first : first + len(CHANNELS)]
+            everyone = list(product(nodes, range(len(subscribers))))
+            yield Case(seed, nodes, links, events=events(subscribers, everyone))
+    in_turn = [(nodes[-1], 0), (nodes[0], 1)] * int(STEADY_S / GAP_S / 2)
+    yield Case(seed, nodes, tuple(pairwise(nodes)), events=events((nodes[0], nodes[-1]), in_turn))
