@@ -1,5 +1,7 @@
 """Small networks, a fake `net`, and a stack to poke at."""
 
+import json
+import pathlib
 from collections.abc import Iterable
 from itertools import product
 from typing import Any
@@ -200,3 +202,9 @@ class Guarded(list[Any]):
 def slow_unless(fast, value):
     """A test's parameter, which belongs to `./test` if `fast` is true, and otherwise to `./test all`."""
     return pytest.param(value, marks=() if fast else pytest.mark.slow)
+
+
+def schedule(name: str, **changes: Any) -> dict[str, Any]:
+    """A scenario document from protocols/schedules, in which `changes` replace whole fields."""
+    file = pathlib.Path(__file__).parent / "protocols" / "schedules" / f"{name}.json"
+    return json.loads(file.read_text("utf-8")) | changes

@@ -23,6 +23,7 @@ from types import CodeType, FunctionType
 
 from engine.check import exhaustive
 from engine.check.failure import Kind
+from engine.check.report import finished
 from engine.check.search import Checker
 from engine.check.task import Task
 from engine.core.loop_fusion import fuse
@@ -207,17 +208,9 @@ def first_failure(mutant, numbers=range(Task.cases), *, judged=True, schedules=T
                 if found:
                     return {"protocol": name, "case": number, "kind": str(found.failure.kind)}
         for job in exhaustive.jobs(names[0], Task(), short=True) if schedules else ():
-            if found := _result(exhaustive.run(job)).found:
+            if found := finished(exhaustive.run(job)).found:
                 return {"protocol": names[0], "case": None, "kind": str(found.failure.kind)}
     return None
-
-
-def _result(steps):
-    while True:
-        try:
-            next(steps)
-        except StopIteration as end:
-            return end.value
 
 
 def main():

@@ -3,17 +3,13 @@
 from dataclasses import replace
 
 from engine.check import exhaustive
+from engine.check.report import finished
 from engine.check.task import Task
 from engine.registry import PROTOCOLS
 
 
 def finish(job):
-    steps = exhaustive.run(job)
-    while True:
-        try:
-            next(steps)
-        except StopIteration as end:
-            return end.value
+    return finished(exhaustive.run(job))
 
 
 def search(name, *families, task=None, **options):

@@ -75,6 +75,10 @@ def test_mft_renews_a_subscription_that_was_lost_unnoticed(faults, repair, expec
     # After the restart, a still knows s. Without repair the event is stored, and the brokers keep looking for s.
     retries = ["REP", "BQUERY"] if repair == "none" and faults[0]["do"] == "fail-node" else []
     assert [name for name in before if run.counts[name] != before[name]] == [*retries, "HB"]
+    if retries:  # a hands the event to b once, and b asks for s once in each period of 10 s
+        run.advance(170)
+        assert run.counts["REP"] == 1
+        assert run.counts["BQUERY"] <= (170 - 40) / 9
 
 
 def test_mft_heals_when_a_migration_ends_at_a_link_that_comes_back():

@@ -3,34 +3,27 @@
 The claims are that no subscriber is skipped, and that the tables are consistent again within T_wb.
 """
 
-import json
 from itertools import product
-from pathlib import Path
 
 from engine.core.promises import Promise
 from engine.registry import protocol
-from tests.engine.support import converge, document_of, legitimate, play, reached, subscribe
+from tests.engine.support import converge, document_of, legitimate, play, reached, schedule, subscribe
 
-SCHEDULES = Path(__file__).with_name("schedules")
 T_WB = 25.0
 
 
-def schedule(name, as_protocol):
-    return json.loads((SCHEDULES / f"{name}.json").read_text("utf-8")) | {"protocol": {"name": as_protocol}}
-
-
 def test_psvr_skips_a_subscriber_and_says_so():
-    assert reached(play(schedule("psvr-skips-a-subscriber", "psvr"))) == [[]]
+    assert reached(play(schedule("psvr-skips-a-subscriber", protocol={"name": "psvr"}))) == [[]]
     assert "§4.3" in protocol("psvr").promised.weaknesses[Promise.CHURN]
 
 
 def test_psvr2_does_not_skip_that_subscriber():
-    assert reached(play(schedule("psvr-skips-a-subscriber", "psvr2"))) == [["D"]]
+    assert reached(play(schedule("psvr-skips-a-subscriber", protocol={"name": "psvr2"}))) == [["D"]]
     assert Promise.CHURN in protocol("psvr2").promised.made
 
 
 def time_to_consistency(name):
-    document = schedule("psvr-outlasts-t-wb", name)
+    document = schedule("psvr-outlasts-t-wb", protocol={"name": name})
     left = document["events"][-1]["t"]
     run = play(document)
     assert legitimate(run)

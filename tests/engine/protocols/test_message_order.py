@@ -1,38 +1,31 @@
 """SF and the token ring fail on links that reorder messages, and declare that they need FIFO links."""
 
-import json
-from pathlib import Path
-
 import pytest
 
 from engine.core.promises import Assumption
 from engine.registry import protocol
 from tests.engine.protocols.test_token_ring import holders
-from tests.engine.support import play, reached
+from tests.engine.support import play, reached, schedule
 
-SCHEDULES = Path(__file__).with_name("schedules")
-
-
-def schedule(name, in_order):
-    document = json.loads((SCHEDULES / f"{name}.json").read_text("utf-8"))
-    return document | ({"radio": {"kind": "ideal"}} if in_order else {})
+RADIO = {True: {"radio": {"kind": "ideal"}}, False: {}}
+"""By whether messages keep their order. The documents have radios that reorder them."""
 
 
 @pytest.mark.parametrize(("in_order", "receivers"), [(True, ["B"]), (False, [])])
 def test_in_sf_a_late_unsub_ends_the_new_subscription(in_order, receivers):
-    assert reached(play(schedule("sf-reordered-unsub", in_order))) == [receivers]
+    assert reached(play(schedule("sf-reordered-unsub", **RADIO[in_order]))) == [receivers]
     assert Assumption.FIFO in protocol("sf").promised.assumptions
 
 
 @pytest.mark.parametrize("name", ["psvr", "psvr2", "ringps", "shen", "single-tree", "source-trees", "sb"])
 def test_protocols_that_repeat_their_state_recover_from_that_order(name):
-    assert reached(play(schedule("sf-reordered-unsub", False) | {"protocol": {"name": name}})) == [["B"]]
+    assert reached(play(schedule("sf-reordered-unsub", protocol={"name": name}))) == [["B"]]
     assert not protocol(name).promised.assumptions
 
 
 @pytest.mark.parametrize("in_order", [True, False])
 def test_a_late_value_creates_a_second_token(in_order):
-    run, counts = play(schedule("token-ring-two-tokens", in_order), 100), set()
+    run, counts = play(schedule("token-ring-two-tokens", **RADIO[in_order]), 100), set()
     for step in range(200):
         run.advance(100 + step / 4)
         counts.update(holders(run))

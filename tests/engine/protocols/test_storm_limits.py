@@ -7,7 +7,6 @@ import json
 from collections import Counter, deque
 from itertools import combinations
 from math import ceil
-from pathlib import Path
 from random import Random
 
 import pytest
@@ -17,9 +16,17 @@ from engine.layers import storm_limits
 from engine.layers.application import Publish
 from engine.protocols import psvr
 from engine.registry import protocol
-from tests.engine.support import FakeNet, document_of, play, publish, reached, slow_unless, stack, subscribe
-
-SCHEDULES = Path(__file__).with_name("schedules")
+from tests.engine.support import (
+    FakeNet,
+    document_of,
+    play,
+    publish,
+    reached,
+    schedule,
+    slow_unless,
+    stack,
+    subscribe,
+)
 
 
 def scrambled(r, spec, n):
@@ -215,7 +222,7 @@ def test_a_corrupted_unsubscription_does_not_block_a_later_subscription_in_sb():
 
 
 def test_the_storm_of_a_corrupted_ring_is_a_few_messages():
-    run = play(json.loads((SCHEDULES / "psvr-publication-storm.json").read_text("utf-8")))
+    run = play(schedule("psvr-publication-storm"))
     assert 0 < run.counts["PUB"] <= 2 * 7
 
 
