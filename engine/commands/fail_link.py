@@ -7,6 +7,7 @@ from pydantic import Field
 from engine.commands.command import Command, Menu, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World, directions
+from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.documents.field_types import Boolean, Link
 
@@ -47,6 +48,12 @@ class RestoreLink(Command):
 
     def follow(self, registry: NodeRegistry) -> None:
         registry.cut -= directions(self.link, self.oneway)
+
+    def check_live(self, simulation: World, path: str) -> None:
+        a, b = map(simulation.network.index, self.link)
+        if simulation.is_down_by_trace_alone(directions((a, b), self.oneway)):
+            allowed, problem = "a link that was cut", "the trace of the network keeps this link down"
+            raise ScenarioError(f"{path}.link", list(self.link), allowed, problem)
 
     def apply(self, simulation: World, index: int) -> None:
         a, b = map(simulation.network.index, self.link)

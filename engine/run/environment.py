@@ -121,6 +121,10 @@ class Environment(ABC):
         """Whether node v is switched on."""
         return self.sim.alive[v]
 
+    def is_down_by_trace_alone(self, ways: set[Pair]) -> bool:
+        """Whether the trace closes any of these directions, while no command has cut any of them."""
+        return self.cut.isdisjoint(ways) and any(self.network.is_silent(*way) for way in ways)
+
     def serves(self, v: int) -> bool:
         """Whether the protocol takes requests from an application on node v."""
         return not self.inputs.only_peers or self.network.is_peer(v)

@@ -211,3 +211,12 @@ def test_a_run_that_ends_before_the_first_change_has_a_warning():
     assert "first change at 9,000 s" in warning
     for trace in ({"speed": 300}, {"speed": 0}, {"start_s": 8_990}):
         assert Run(scenario(late, trace=trace)).warnings() == []
+
+
+def test_a_live_command_cannot_restore_what_only_the_trace_keeps_down():
+    run = Run(scenario({"ab": [[0, 1, 0]]}))
+    with pytest.raises(ScenarioError, match="keeps this link down"):
+        run.command({"do": "restore-link", "link": ["a", "b"]})
+    run.command({"do": "fail-link", "link": ["a", "b"]})
+    run.command({"do": "restore-link", "link": ["a", "b"]})
+    assert [run.simulation.receivers(v) for v in (0, 1)] == [[1], []]
