@@ -62,7 +62,7 @@ def load_network(given: Input) -> Loaded:
         or (os.path.exists(name) and not (entry and os.path.isdir(name)))
     ):
         data, most = _content(given, MAX_TRACE)
-        timing = {option: options.pop(option) for option in ("start_s", "speed") if option in options}
+        timing: dict[str, float] = {key: options.pop(key) for key in ("start_s", "speed") if key in options}
         file, mobility = open_file(data, given.shown, most, **options)
         if timing:
             file = replace(file, topology=_with_timing(file.topology, timing, given.shown))
