@@ -10,7 +10,18 @@ from dataclasses import dataclass, field
 from backend.live import event_log
 from backend.live.binary_frames import Delivery
 from backend.live.messages import MAX_LINES, Line
-from engine.core.trace import AIRBORNE, COMMAND, DELIVER, DROP, FILTERED, RECV, RESCHEDULE, SEND, Record
+from engine.core.trace import (
+    AIRBORNE,
+    COMMAND,
+    DEAD_LINK,
+    DELIVER,
+    DROP,
+    FILTERED,
+    RECV,
+    RESCHEDULE,
+    SEND,
+    Record,
+)
 from engine.run.run import Run
 
 TRAFFIC = ("publication", "subscription")
@@ -60,7 +71,8 @@ class TraceReader:
                     batch.traffic.append(record)
             elif code == DROP:
                 # What spreads over an overlay reaches others too, who were not meant: no loss.
-                if record[5] in traffic and not (record[6] == FILTERED and record[5] in self.spread):
+                is_overheard = record[6] == FILTERED and record[5] in self.spread
+                if record[5] in traffic and not is_overheard and not self._is_out_of_contact(record):
                     batch.traffic.append(record)
             elif code == DELIVER:
                 batch.traffic.append(record)
@@ -77,6 +89,11 @@ class TraceReader:
             self._sampled = 1
         batch.lines = [*self._layers.read(batch.samples), *self._traffic_lines(batch.traffic)]
         return batch
+
+    def _is_out_of_contact(self, drop: Record) -> bool:
+        """Whether a frame missed a node that a trace of links keeps apart from the sender. The map shows no such link."""
+        network, (w, v) = self.run.network, drop[3:5]
+        return drop[6] == DEAD_LINK and network.is_silent(v, w) and network.is_silent(w, v)
 
     def _traffic_lines(self, records: list[Record]) -> list[Line]:
         """Lines of the most informative records: deliveries, then losses, publications, subscriptions."""

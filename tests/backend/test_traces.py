@@ -8,10 +8,14 @@ import pytest
 import ringcast
 from backend import networks
 from backend.cli import main
+from backend.live.trace_reader import TraceReader
 from engine.core.errors import ScenarioError
+from engine.core.trace import DROP
 from engine.run.batch import play_one
+from engine.run.run import Run
 from engine.sweeps.document import load_sweep
 from tests.engine.networks.test_traces import measured_testbed
+from tests.engine.run.test_link_traces import scenario as traced
 
 WEAK = "Better values: hello_timeout_s = 19.2, quality_in = 0.7, quality_out = 0.2"
 SCENARIO = {
@@ -65,3 +69,10 @@ def test_an_upload_lists_the_channels_and_reads_the_chosen_channel(trace):
     first, second = (networks.read(trace.read_bytes(), trace.name, 10, 10_000, channel=c) for c in (None, 11))
     assert first.preview.channels == second.preview.channels == [11, 26]
     assert first.topology["trace"] != second.topology["trace"]
+
+
+def test_viewers_see_losses_only_on_links_that_the_map_shows():
+    events = [{"t": 5, "do": "publish", "node": "a", "channel": "c"}]
+    run = Run(traced({"ab": [[0, 0, 0]], "ac": [[0, 0, 1]]}, events=events))
+    run.advance(6)
+    assert [run.network.ids[r[3]] for r in TraceReader(run).read().traffic if r[0] == DROP] == ["c"]

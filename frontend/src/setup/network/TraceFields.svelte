@@ -16,7 +16,7 @@
 
 <div class="fields">
   <NumberField label="Start in the trace" unit="s" {...TRACE_START} bind:value={start} />
-  <NumberField label="Speed of the trace" unit="×" {...TRACE_SPEED} bind:value={speed} />
+  <NumberField label="Speed of the trace" {...TRACE_SPEED} bind:value={speed} />
 </div>
 <p class="help" data-testid="trace-changes">{changesText(trace, start ?? 0, speed ?? 1, duration)}</p>
 

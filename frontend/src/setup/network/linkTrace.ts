@@ -21,7 +21,8 @@ export function changesText({ ratios }: LinkTrace, start: number, speed: number,
   if (!times.length) return 'The links of this trace never change.'
   const seconds = (t: number): string => `${count(Math.round(t))}\u00a0s`
   const [first, last] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))]
-  const span = `The links change between ${seconds(first)} and ${seconds(last)} of the trace.`
+  const when = first === last ? `at ${seconds(first)}` : `between ${seconds(first)} and ${seconds(last)}`
+  const span = `The links change ${when} of the trace.`
   if (speed === 0) return `${span} At speed 0, they stay as they are at the start.`
   const seen = times.filter((t) => t > start && t <= start + speed * duration).length
   if (seen) return `${span} The first ${seconds(duration)} of the run have ${plural(seen, 'change')}.`
