@@ -224,7 +224,7 @@ test('long names and a warning are uncovered, and do not follow into a lesson @s
 
   await newRun(page, () => lesson.click())
   await expect(page.getByTestId('editor')).toBeHidden()
-  expect(await page.getByText('Check these settings').count()).toBe(0)
+  expect(await page.getByText('A warning about this run').count()).toBe(0)
 })
 
 test('the past, the lists and a hint are uncovered @slow', async ({ page }) => {

@@ -26,7 +26,7 @@
     for (const text of fresh) said.add(text)
     untrack(() => {
       const [remedy] = session.owner ? remediesFor(fresh) : []
-      notices.warn('Check these settings', fresh.map(worded).join(' '), remedy)
+      notices.warn('A warning about this run', fresh.map(worded).join(' '), remedy)
     })
   })
 
