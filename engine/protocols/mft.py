@@ -387,8 +387,8 @@ def migrate(st: MftState, net: Net, v: int, parent: int) -> None:
             if routes.next[v][s] != parent:  # the hops were those of the old way
                 turn(st, v, s, parent)
                 routes.h[v][s] = st.env.n
-                if leads_back and s != st.overlay.peer[v][parent]:
-                    routes.dead_end[v][s] = parent
+                if leads_back:  # except for the route to the parent itself
+                    routes.dead_end[v][s] = NONE if s == st.overlay.peer[v][parent] else parent
             routes.waits[v][s] = 1
     net.unicast(v, parent, Bmig(0, own, size, routes.listed[v]))
     net.after(v, 0.0, Resend(0, 0))
