@@ -20,6 +20,12 @@ MODULES = {
     ),
     "backend.figures.psvr_8": Moved(f"{_FIGURES}.psvr_8"),
     "backend.figures.psvr_11": Moved(f"{_FIGURES}.psvr_11"),
+    "backend.cli.networks": Moved(
+        "backend.cli.inputs",
+        find_network="backend.cli.deprecated:find_network",
+        FoundNetwork="backend.cli.deprecated:FoundNetwork",
+        print_notes="backend.cli.documents:print_notes",
+    ),
     "backend.wire": Moved("backend.live.messages", Repair="backend.live.messages:Recovery"),
     "backend.http.players.player": Moved("backend.http.player"),
     "backend.live.comparison": Moved("backend.live.follow"),

@@ -28,7 +28,7 @@ class Given(NamedTuple):
     after: str = "topology"
 
 
-def _column_names(text: str) -> tuple[str, ...]:
+def column_names(text: str) -> tuple[str, ...]:
     """An empty name leaves a column out, as - does."""
     return tuple(name.strip().lower() or "-" for name in text.split(","))
 
@@ -50,7 +50,7 @@ OPTIONS = {
     "columns": Option(
         "--columns",
         "A,B,…",
-        _column_names,
+        column_names,
         f"the meaning of each column of a table, in order: {', '.join(name for name in COLUMNS if name != '-')}, "
         "or - to skip a column; write --columns=-,x,y if the first is -",
     ),

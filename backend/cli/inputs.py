@@ -96,7 +96,7 @@ def with_range(topology: Explicit, range_m: float) -> Explicit:
         nodes = tuple(
             v.model_copy(update={"x": x, "y": y}) for v, x, y in zip(nodes, at.x, at.y, strict=True)
         )
-    return Explicit(kind="explicit", nodes=nodes, range_m=range_m, origin=topology.origin)
+    return Explicit(kind="explicit", nodes=nodes, range_m=range_m, quality=None, origin=topology.origin)
 
 
 def _with_timing(topology: Explicit, timing: dict[str, float], name: str) -> Explicit:

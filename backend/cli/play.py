@@ -12,12 +12,14 @@ from contextlib import ExitStack, redirect_stdout
 from io import StringIO
 from typing import Any
 
+from backend.cli.deprecated import Source as ReleasedSource
 from backend.cli.documents import list_formats, print_notes, print_reading
 from backend.cli.files import open_output, read_file
 from backend.cli.input_options import FileFlag, Given, add_options, by_file, lists_formats
 from backend.cli.inputs import Input, load_movements, load_network
 from backend.memory import available_bytes
 from backend.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
+from engine.core.deprecation import keep_constants
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
@@ -257,3 +259,6 @@ def _play(run: Run, until: float | None, write_trace: Callable[[list[Record]], N
                 show_progress(f"{run.now:,.1f} of {end:,.1f} s ({run.now / end:.0%}), {run.events:,} events ")
     write_trace(run.drain())
     clear_progress()
+
+
+keep_constants(__name__, "backend.cli.inputs.Input", Source=ReleasedSource)

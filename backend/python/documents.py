@@ -66,7 +66,7 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
     """The sweep of a source, with these fields replaced. Its base is any source of a scenario. Raises: ScenarioError"""
     given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
     document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
-    axes = document.get("axes")
+    axes: Any = document.get("axes")
     base, converted = base_and_axes(
         _scenario_fields(document.get("base"), "base")[0], axes if is_list(axes) else ()
     )

@@ -1,6 +1,7 @@
 """Files and DataFrames in Python: the same networks, movements and options as on the command line."""
 
 import json
+import sys
 import warnings
 from pathlib import Path
 
@@ -339,3 +340,15 @@ def test_advice_names_the_keywords_with_their_values():
     advice = "--columns=-,source,target --sheet 'It'\"'\"'s new' --header 0, --format adjlist or --columns names them"
     expected = 'columns="-,source,target" sheet="It\'s new" header=0, format="adjlist" or columns= names them'
     assert with_keywords(advice) == expected
+
+
+def test_the_earlier_loader_of_the_command_line_is_forwarded():
+    sys.modules.pop("backend.cli.networks", None)
+    with pytest.deprecated_call():
+        from backend.cli.documents import column_names
+    with pytest.deprecated_call():
+        from backend.cli.networks import find_network
+    with pytest.deprecated_call():
+        from backend.cli.play import Source
+    topology, mobility, _ = find_network(*Source("neighbours.csv", columns=column_names("source,target,")))
+    assert (topology.links, mobility) == ((("a", "c"), ("c", "b")), None)

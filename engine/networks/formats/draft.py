@@ -190,8 +190,8 @@ class Draft:
             return
         places = list(self.places.values())
         self.origin = origin_of(places)
-        if in_metres and self.origin.globe:
-            for node, point in zip(self.places, on_globe(places), strict=True):
+        if in_metres and (globe := on_globe(places)):
+            for node, point in zip(self.places, globe, strict=True):
                 self.nodes[node] = self.nodes[node].model_copy(update=dict(zip("xyz", point, strict=True)))
             self.notes.append(
                 "the positions are too far apart for a flat map, so they were placed on a globe"

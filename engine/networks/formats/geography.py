@@ -84,11 +84,13 @@ def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
     return [(round(x * scale, 1), round(y * scale, 1)) for x, y in points]
 
 
-def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]]:
-    """Metres from the centre of the Earth: east, south and up at the first place.
+def on_globe(places: Sequence[Place]) -> list[tuple[float, float, float]] | None:
+    """Metres from the centre of the Earth: east, south and up at the first place; None: a flat map is true enough.
 
     No flat map keeps the distances between neighbours on several continents; straight lines in space do.
     """
+    if not origin_of(places).globe:
+        return None
     tilt = math.radians(places[0][0])
     points = []
     for latitude, longitude in places:

@@ -1,0 +1,30 @@
+"""What the command line had in 2.1.0 for reading networks. `backend.cli.inputs` has replaced it."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from backend.cli.inputs import Input, load_network
+from engine.mobility.trace import Trace
+from engine.networks.topology import Topology
+
+
+class Source(NamedTuple):
+    """The arguments of `find_network`."""
+
+    name: str
+    format: str = ""
+    columns: tuple[str, ...] = ()
+
+
+class FoundNetwork(NamedTuple):
+    """The first three fields of `backend.cli.inputs.Loaded`."""
+
+    topology: Topology
+    mobility: Trace | None = None
+    notes: tuple[str, ...] = ()
+
+
+def find_network(name: str, format: str = "", columns: Sequence[str] = ()) -> FoundNetwork:
+    """See `backend.cli.inputs.load_network`."""
+    options = {option: value for option, value in (("format", format), ("columns", columns)) if value}
+    return FoundNetwork(*load_network(Input(name, options))[:3])
