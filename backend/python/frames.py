@@ -82,9 +82,12 @@ def add_labels(frame: Any, ids: Collection[str], labels: Labels) -> None:
 
 
 def _is_matrix(frame: Any) -> bool:
-    """As `networkx.to_pandas_adjacency` makes it. Two links between numbered nodes have the same shape."""
-    is_numbered_pair = list(frame.columns) == [0, 1] and frame.to_numpy().diagonal().any()
-    return bool(frame.index.equals(frame.columns)) and not is_numbered_pair
+    """As `networkx.to_pandas_adjacency` makes it. Under default labels, a few rows of links may be square too."""
+    if not frame.index.equals(frame.columns):
+        return False
+    cells = frame.to_numpy()
+    has_default_labels = list(frame.columns) == list(range(len(frame)))
+    return not has_default_labels or bool((cells == cells.T).all() and not cells.diagonal().any())
 
 
 def _meaning_of_index(frame: Any) -> str:

@@ -189,6 +189,7 @@ PLACES = pd.DataFrame({"id": [0, 1, 2], "x": [0.0, 1.2, 2.4], "y": 0.0})
         LINKS.astype("Int64").assign(weight=[0.5, None]).set_axis([7, 3]),
         LINKS.set_index("source"),
         pd.DataFrame([(0, 1), (1, 2)]),
+        {"data": pd.DataFrame([(0, 1, 5), (1, 2, 5), (2, 1, 5)]), "format": "edgelist"},
         nx.to_pandas_adjacency(nx.path_graph(3)),
         {"data": LINKS.set_axis(["one", "other"], axis=1), "columns": ["source", "target"]},
         PLACES,
@@ -210,6 +211,11 @@ def test_the_labels_in_a_data_frame_may_be_any_text_or_tuples(nodes):
     run = ringcast.run(nx.to_pandas_edgelist(graph), **traffic(nodes[2], nodes[0]))
     assert run.digest == ringcast.run(graph, **traffic(nodes[2], nodes[0])).digest
     assert hops(run) == {nodes[0]: 2}
+
+
+def test_a_square_data_frame_of_links_is_not_taken_for_a_matrix():
+    run = ringcast.run(pd.DataFrame([(0, 1), (2, 0)]), **traffic(2, 1))
+    assert hops(run) == {1: 2}
 
 
 def test_data_frames_give_the_nodes_links_and_paths_of_a_document():
