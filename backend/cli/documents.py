@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from backend.cli.files import read_file
-from backend.cli.input_options import OPTIONS, add_options, by_file, column_names, lists_formats
+from backend.cli.input_options import OPTIONS, add_options, by_file, lists_formats
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import text_of
@@ -155,5 +155,8 @@ def _schema(args: argparse.Namespace) -> int:
 
 
 keep_constants(
-    __name__, "backend.cli.input_options", COLUMNS_HELP=OPTIONS["columns"].help, column_names=column_names
+    __name__,
+    "backend.cli.input_options",
+    COLUMNS_HELP=OPTIONS["columns"].help,
+    column_names=OPTIONS["columns"].parse,
 )
