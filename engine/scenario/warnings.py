@@ -16,7 +16,7 @@ _NO_WILDCARDS = (
 )
 _INVALID_FILTER = "{}: a wildcard must be a whole level, and # the last one. Elsewhere + and # are plain text"
 _INVALID_NAME = "{}: a published topic has no wildcards, so + and # are plain text"
-_IMPLIED_RANGE = "{} has no range, so mobile nodes are linked up to the length of its longest link. Set range_m to change that"
+_IMPLIED_RANGE = "{} has no range_m, so mobile nodes are linked up to the length of its longest link"
 _TINY = (
     "{} spans at most 2 m, as the layout of a drawing does. This radio needs the real positions, in metres"
 )
