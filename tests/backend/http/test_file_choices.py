@@ -99,3 +99,12 @@ def test_python_shows_the_notes_of_a_file_as_warnings(tmp_path):
     (tmp_path / "links.txt").write_text("a b\nb c\nc a\nc c\n")
     with pytest.warns(UserWarning, match="links.txt: links from a node to itself left out: 1"):
         ringcast.run(topology=tmp_path / "links.txt", protocol="flooding", duration_s=1, engine="interpreted")
+
+
+def test_a_track_in_degrees_is_projected_around_the_origin_of_the_network(server):
+    sites = "id,lat,lon\nwest,0.5,11.5\neast,0.5,11.504\n"
+    topology = server.http.post("/api/networks", content=sites).json()["topology"]
+    track = "time,id,lat,lon\n0,west,0.5,11.5\n9,west,0.5,11.502\n"
+    body = {"text": track, "nodes": ["west", "east"], "origin": topology["origin"]}
+    paths = server.http.post("/api/mobility", json=body).json()["mobility"]["paths"]
+    assert paths == {"west": [[0, topology["nodes"][0]["x"], 0], [9, 0, 0]]}
