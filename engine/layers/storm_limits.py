@@ -50,6 +50,8 @@ def pay(room: int, cost: int, unpaid: Column[int]) -> tuple[bool, int]:
 
 def is_repeated(handled: Column[int], publication: int) -> bool:
     """Whether a node has already forwarded this publication. The call records that it does so now."""
+    if handled[0] < NONE:  # no timer resets this table: see `engine.plugins.added_state`
+        return False
     # Entry 0 holds a multiple of RECENT, so its remainder is free to count the PUBs with number 0.
     k = publication % RECENT
     entry = max(handled[k], 0)

@@ -5,7 +5,7 @@ declared them, so the loader adds the declarations that the imported functions n
 """
 
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache, partial
@@ -15,6 +15,7 @@ from typing import Annotated, Any, NamedTuple, get_type_hints
 from engine.core.declare import LARGEST, Input, Layer, ProtocolSpec, Table
 from engine.core.deprecation import deprecated
 from engine.core.source import names, names_read, reachable
+from engine.layers.storm_limits import RECENT
 from engine.plugins.parts import is_built_in
 from engine.protocols import brokers, flooding, mft, psvr, psvr2, rb, shen, single_tree, spine
 from engine.protocols import hash as hashing
@@ -32,23 +33,23 @@ ADDED: dict[ModuleType, tuple[Layer, tuple[str, ...]]] = {
     spine: (spine.PATHS, ("served_at", "remember_s")),
 }
 """For each module: its layer, and the fields and parameters that the layer has gained."""
-COUNTERS = ("relayed", "unpaid")
+COUNTERS = ("handled", "relayed", "unpaid")
 """A timer resets these counts of `storm_limits`. A plug-in with its own timer would reach the limits and stay there."""
 UNLIMITED = Annotated[
-    Table[int], "1", Input("a count that never reaches its limit", -LARGEST, LARGEST, -LARGEST)
+    Table[int], str(RECENT), Input("a count that never reaches its limit", -LARGEST, LARGEST, -LARGEST)
 ]
 
 
 def completed(spec: ProtocolSpec) -> ProtocolSpec:
     """The protocol with the declarations that its imported functions need. A DeprecationWarning names them."""
-    used = _functions(spec)
+    used, timed = _functions(spec.rules), _functions(timer for x in spec.layers for timer in x.every)
     own_names = {name for f in used if not is_built_in(f) for name in names(f.__code__)}
     for module, (model, added) in ADDED.items():
         read = {name for f in used if f.__module__ == module.__name__ for name in names_read(f)}
         layer = next((x for x in spec.layers if x.key == model.key), None)
         if layer is None or read.isdisjoint(added):
             continue
-        is_reset = own_names.union(*(names_read(timer) for timer in model.every if timer in used))
+        is_reset = own_names.union(*(names_read(timer) for timer in model.every if timer in timed))
         needed, hints = [name for name in added if name in read], _hints(model.state)
         fields = {
             name: UNLIMITED if is_unlimited else hints[name]
@@ -63,16 +64,20 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
             deprecated(
                 f"Importing functions of {module.__name__} without {missing}", "them as that module does"
             )
-            state = _extended(layer.state, tuple(fields.items())) if fields else layer.state
+            # Only the classes of the plug-in's own modules are sent to workers.
+            own = sorted({thing.__module__ for thing in used if not is_built_in(thing)})
+            home = layer.state.__module__
+            home = own[0] if own and home.startswith("engine.") else home
+            state = _extended(layer.state, home, tuple(fields.items())) if fields else layer.state
             new = replace(layer, state=state, params=(*layer.params, *params))
             spec = replace(spec, layers=tuple(new if x is layer else x for x in spec.layers))
     return spec
 
 
-def _functions(spec: ProtocolSpec) -> set[FunctionType]:
+def _functions(rules: Iterable[Any]) -> set[FunctionType]:
     """The rules and all that they call. The interpreted engine also allows calls through a module or a closure."""
     found: set[FunctionType] = set()
-    ahead: list[Any] = list(spec.rules)
+    ahead = list(rules)
     while ahead:
         new = set(reachable(f.func if isinstance(f, partial) else f for f in ahead)) - found
         found |= new
@@ -95,15 +100,15 @@ def _hints(state: type) -> dict[str, Any]:
 
 
 @cache
-def _extended(state: type, fields: tuple[tuple[str, Any], ...]) -> type:
+def _extended(state: type, module: str, fields: tuple[tuple[str, Any], ...]) -> type:
     """A state with further fields. They come last, so that a corruption draws the same values for the other fields."""
     name = "_".join([state.__name__, *(field + "_unlimited" * (hint is UNLIMITED) for field, hint in fields)])
     make: Any = NamedTuple
     extended: type = make(name, list((_hints(state) | dict(fields)).items()))
-    extended.__module__, extended.__doc__ = state.__module__, state.__doc__
+    extended.__module__, extended.__doc__ = module, state.__doc__
     for key, method in vars(state).items():
         if isinstance(method, FunctionType) and not key.startswith("_"):
             setattr(extended, key, method)
-    if state.__module__ in sys.modules:  # numba's cache finds a class by its module and name
-        setattr(sys.modules[state.__module__], name, extended)
+    if module in sys.modules:  # numba's cache finds a class by its module and name
+        setattr(sys.modules[module], name, extended)
     return extended

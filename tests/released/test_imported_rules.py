@@ -1,13 +1,20 @@
 """A plug-in of 2.1.0 may declare the state of a built-in protocol itself, and import that protocol's functions."""
 
 import ast
+import json
+import subprocess
+import sys
 import warnings
+from dataclasses import replace
 
 import pytest
 
+import ringcast
 from backend import originals
+from engine import plugin_transfer
 from engine.plugins.load import from_source
-from engine.registry import BUILT_IN, add
+from engine.protocols import psvr
+from engine.registry import BUILT_IN, add, protocol
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.support import document_of, publish, reached, subscribe
@@ -73,6 +80,33 @@ def test_a_timer_that_resets_no_count_does_not_stop_the_subscriptions(name, time
         run = simulated(importing(name, timer), name, events)
     assert reached(run) == [["2"]]
     assert run.digest == simulated(released(name), name, events).digest
+
+
+@pytest.mark.parametrize("name", ["shen", "single-tree", "brokers"])
+def test_a_timer_that_forgets_no_publication_does_not_stop_injected_pubs(name):
+    inject = {"do": "inject", "from": "0", "to": "1", "message": "PUB"}
+    events = [*(subscribe(str(v)) for v in range(6)), publish("3", 25)]
+    events += [inject | {"t": 30 + 8 * k} for k in range(12)]
+    timers = [timer.__name__ for timer in BUILT_IN[name].layers[-1].every]
+    with pytest.deprecated_call():
+        run = simulated(importing(name, *timers), name, events)
+    assert run.digest == simulated(released(name), name, events).digest
+
+
+def own_timer(st, net, v):
+    """Replaces PSVR's `clean`."""
+
+
+def test_a_built_in_state_that_was_completed_reaches_another_process():
+    every = {
+        own_timer if timer is psvr.clean else timer: period for timer, period in psvr.PUBSUB.every.items()
+    }
+    layers = (*psvr.PSVR.layers[:-1], replace(psvr.PUBSUB, every=every))
+    with pytest.deprecated_call():
+        ringcast.register(replace(psvr.PSVR, name="mine", layers=layers))
+    packed = plugin_transfer.packed(protocol("mine"), "pyspark.cloudpickle")
+    program = "import json, sys; from engine.plugin_transfer import unpack; unpack(json.load(sys.stdin))"
+    subprocess.run([sys.executable, "-c", program], input=json.dumps(packed), text=True, check=True)
 
 
 @pytest.mark.parametrize("own", [["on_publish"], ["on_pub"], ["on_publish", "on_pub"]])
