@@ -106,9 +106,9 @@ class Frames:
             state, path = self.state, self._latest_path()
             drawn = set(path)
             flying = [row for row in self._in_flight if row[0] + row[1] >= state.t and row not in drawn]
-            flying += self._not_among([*path, *flying])
+            rows = [*self._with_delayed([*path, *flying]), *self._not_among([*path, *flying])]
             samples = self.run.samples[-1:] if self.run is not self._present else []
-            events = binary_frames.events(self._layers, self._with_delayed([*path, *flying]), samples=samples)
+            events = binary_frames.events(self._layers, sorted(rows, key=lambda row: row[0]), samples=samples)
             self._newcomers = self._frame(True, [*state.full(), *events], 0)
         return self._newcomers
 
@@ -140,7 +140,7 @@ class Frames:
                     rows.remove(sent)
                 start = (sent or row)[0]
                 delayed.append((start, due - start, *row[2:]))
-        return sorted([*rows, *delayed], key=lambda row: row[0])
+        return [*rows, *delayed]
 
     def _latest_path(self) -> list[Send]:
         """The messages that carried the latest publication so far; none where the radio decides how long they take."""

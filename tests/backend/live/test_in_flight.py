@@ -90,6 +90,17 @@ def test_the_map_gets_the_subscriptions_in_flight_after_a_jump(server):
         assert [send[:4] for send in viewer.frames()[-1].sends] == [(20, 0.5, 1, 0), (20.25, 0.5, 1, 0)]
 
 
+def test_holding_a_message_removes_no_other_from_the_map_after_a_jump(server):
+    events = [{"t": t, "do": "subscribe", "node": "1", "channel": c} for t, c in ((20, "c"), (20.125, "d"))]
+    events.append({"t": 20.25, "do": "delay-message", "from": "1", "to": "0", "message": "SUB", "by_s": 5})
+    session = server.create(**document_of("sf", {"kind": "line", "n": 2}, events, 60, radio={"delay_s": 0.5}))
+    with server.viewer(session) as viewer:
+        play_to(viewer, 22)
+        viewer.send(type="seek", t=20.375)
+        shown(viewer, 20.375)
+        assert sorted(send[0] + send[1] for send in viewer.frames()[-1].sends) == [20.625, 25.5]
+
+
 def test_pages_cover_thousands_of_messages_exactly_once(server):
     events = [publish("0", 10)] * 40
     session = server.create(**document_of("flooding", {"kind": "star", "n": 60}, events, 20))
