@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from backend.lessons.answers import Reordering
 from engine.check import exhaustive
+from engine.check.report import finished
 from engine.check.task import Task
 from engine.core.promises import Assumption
 from engine.registry import protocol
@@ -24,20 +25,10 @@ def search(name: str) -> Reordering:
     states, found = 0, None
     for job in exhaustive.jobs(name, task, short=True):
         if job.family == "orders" and found is None:
-            result = _result(job)
+            result = finished(exhaustive.run(job))
             states, found = states + result.states, result.found
     return Reordering(
         states=states,
         sentence="" if found is None else found.sentence(),
         scenario=None if found is None else found.document(),
     )
-
-
-def _result(job: exhaustive.Job) -> exhaustive.Result:
-    steps = exhaustive.run(job)
-    while True:
-        try:
-            next(steps)
-        except StopIteration as end:
-            result: exhaustive.Result = end.value
-            return result
