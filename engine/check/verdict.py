@@ -80,7 +80,8 @@ def _check_names(expect: Expectation, run: Run) -> None:
     """An expectation about a node or a publication that does not exist can be neither met nor missed."""
     if expect.node is not None and expect.node not in run.network.ids:
         raise ScenarioError("expect.node", expect.node, "the id of a node", "there is no such node")
-    if expect.what in ("delivery", "judged-delivery") and (expect.publication or 0) > len(run.publications):
+    least = 1 if expect.what in ("delivery", "judged-delivery") else 0
+    if (expect.publication or least) > len(run.publications):
         allowed = f"the number of a publication that is made by {expect.by_s:g} s"
         raise ScenarioError("expect.publication", expect.publication, allowed, "there is no such publication")
 

@@ -71,6 +71,8 @@ def test_run_gives_a_verdict_on_the_expectation(call, subscriber, outcome):
         ({"by_s": 1e6}, "after the end of the run"),
         ({"node": "Z"}, "there is no such node"),
         ({"publication": 7}, "there is no such publication"),
+        ({"what": "no-delivery", "publication": 7}, "there is no such publication"),
+        ({"publication": None, "by_s": 5}, "there is no such publication"),
     ]:
         changed = document | {"expect": document["expect"] | change}
         err = call("run", "-", stdin=json.dumps(changed).encode())[2]
