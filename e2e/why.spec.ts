@@ -26,8 +26,9 @@ test('why one subscriber missed a publication, and the way to another', async ({
 
   const answer = page.getByTestId('why')
   await expect(answer.getByRole('heading')).toHaveText('Why did 1 of 2 miss it?')
+  await expect(answer).toBeFocused()
   await expect(answer.getByLabel('Subscribers that missed it')).toContainText(
-    '2 sent it to 3. The link had failed.',
+    'Node 2 sent it to node 3. The link had failed.',
   )
   await expect(page.getByTestId('lit-hop')).toHaveCount(1)
 
@@ -35,7 +36,7 @@ test('why one subscriber missed a publication, and the way to another', async ({
   await expect(rows).toHaveCount(2)
   await rows.nth(1).getByRole('button', { name: '0 to 1' }).click()
   await expect(page.getByTestId('why-hop')).toContainText('0 → 1')
-  await expect(page.getByTestId('why-hop')).toContainText('1 told this, by SUB')
+  await expect(page.getByTestId('why-hop')).toContainText('node 1 told this, by SUB')
 
   await page.getByRole('button', { name: 'Messages', exact: true }).click()
   const diagram = page.getByTestId('diagram')
@@ -50,6 +51,7 @@ test('why one subscriber missed a publication, and the way to another', async ({
 
   await page.keyboard.press('Escape')
   await expect(answer).toHaveCount(0)
+  await expect(page.locator('main [data-picture]').first()).toBeFocused()
   await until(page, () => window.ringcast.live)
   await rested(page)
 
@@ -70,11 +72,13 @@ test('who set a fact and a routing entry of a node @slow', async ({ page }) => {
   const origin = page.getByTestId('origin')
   await page.getByRole('button', { name: '1, distance 2: who set this?' }).click()
   await expect(origin).toHaveText(
-    /^At 00:0\d\.\d 2 set this itself, because of BEACON from 1, sent on a timer/,
+    /^At 00:0\d\.\d node 2 set this itself, because of BEACON from node 1, sent on a timer/,
   )
   await page.getByRole('button', { name: '1, distance 2: who set this?' }).click()
   await page.getByRole('row').getByRole('button', { name: '4' }).first().click()
-  await expect(origin).toHaveText(/^At 00:\d\d\.\d 3 told this, by SUB\. 4 had begun it, on a timer/)
+  await expect(origin).toHaveText(
+    /^At 00:\d\d\.\d node 3 told this, by SUB\. Node 4 had begun it, on a timer/,
+  )
 })
 
 test.describe('on a phone', () => {
@@ -87,7 +91,7 @@ test.describe('on a phone', () => {
     await until(page, () => window.ringcast.t > 23, 60_000)
     await page.getByRole('button', { name: 'Why?' }).tap()
     await expect(page.getByLabel('Subscribers that missed it')).toContainText(
-      '2 sent it to 3. The link had failed.',
+      'Node 2 sent it to node 3. The link had failed.',
     )
     await page.getByRole('button', { name: 'Messages', exact: true }).tap()
     const diagram = page.getByTestId('diagram')

@@ -26,6 +26,7 @@ from engine.run.simulation import Simulation
 from engine.run.why.case import Case, Reason, decided_by
 from engine.run.why.change_watch import ChangeWatch
 from engine.run.why.departures import Departures
+from engine.run.why.node_names import in_sentences
 from engine.run.why.origin import Start, entries
 from engine.run.why.reasons import reason
 from engine.run.why.story import Hop, Story, read
@@ -108,7 +109,7 @@ def why(
     case = Case(
         story,
         publication.node,
-        run.network.names,
+        in_sentences(run.network.names),
         watch.looks,
         _teller(start, watch, publication, run.now),
         parents,

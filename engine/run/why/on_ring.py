@@ -37,7 +37,7 @@ def next_subscriber(case: Case, v: int) -> Reason | None:
     name, found = case.names[v], responsible(looks, v, case.branches)
     if found is None:
         q = looks[-1].others[v][0]
-        text = f"Numbers were changing, and no node looked for subscribers at {q}."
+        text = f"Numbers were changing, and no node looked for subscribers at position {q}."
         return Reason("between", f"{name} was passed over.", text)
     look, key, q = found
     entry, node = look.entries[key], case.names[look.node]
@@ -47,9 +47,9 @@ def next_subscriber(case: Case, v: int) -> Reason | None:
         if hop.lost:
             return lost(case, v, sent[-1], (look, key))
         to = case.names[hop.to]
-        text = f"{node} sent it to {to}, which did not look as far as {q}."
+        text = f"{node} sent it to {to}, which did not look as far as position {q}."
         if hop.end is not None and hop.message.goal not in positions_of_receiver(case, hop):
-            text = f"{node} sent it to number {hop.message.goal}, which {to} did not have any more."
+            text = f"{node} sent it to position {hop.message.goal}, which {to} did not have any more."
         return Reason(
             "ended",
             f"The message for {name} ended on its way.",
@@ -59,12 +59,13 @@ def next_subscriber(case: Case, v: int) -> Reason | None:
             (look, key),
         )
     following = entry.cells[case.next_column]
-    if following == q or (following != NONE and in_open(following, entry.place, q, look.length)):
-        text = f"Its table had {following} as the next subscriber after {entry.place}, but it sent nothing there."
-        return Reason("not-sent-on", f"{node} did not send it on.", text, (look.node,), entry=(look, key))
-    text = f"Its table had no subscriber after {entry.place}, but {name} was at {q}."
+    table = f"Its table had no subscriber after position {entry.place}"
     if following != NONE:
-        text = f"Its table had {following} as the next subscriber after {entry.place}, but {name} was at {q}."
+        table = f"Its table had position {following} as the next subscriber after position {entry.place}"
+    if following == q or (following != NONE and in_open(following, entry.place, q, look.length)):
+        text = f"{table}, but it sent nothing there."
+        return Reason("not-sent-on", f"{node} did not send it on.", text, (look.node,), entry=(look, key))
+    text = f"{table}, but {name} was at position {q}."
     return Reason("unknown", f"{node} did not know of {name}.", text, (look.node,), entry=(look, key))
 
 

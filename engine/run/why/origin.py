@@ -20,6 +20,7 @@ from engine.run import views
 from engine.run.run import Run
 from engine.run.simulation import Simulation
 from engine.run.why.change_watch import Beginning, Carried, ChangeWatch, Read, Shown
+from engine.run.why.node_names import capitalised, in_sentences
 
 FIRST_S, FURTHER = 1.0, 4.0
 """How old the first snapshot is, and how many times as old each further one."""
@@ -131,7 +132,7 @@ def entries(layer: Layer, channel: int, now: float) -> Read:
 
 def in_words(origin: Origin, names: Sequence[str]) -> str:
     """Who set it, and what had caused that. Goes on from "At 58.2 s", unless it was so at the start."""
-    beginning = origin.beginning
+    beginning, names = origin.beginning, in_sentences(names)
     if origin.command:
         return f"the command “{origin.command}” set this."
     if not origin.messages and beginning is None:
@@ -144,7 +145,7 @@ def in_words(origin: Origin, names: Sequence[str]) -> str:
         if not origin.on_timer:
             text = f"{sender} told this, by {last.name}"
         if first is not last:
-            text += f". {names[first.sender]} had begun it"
+            text += f". {capitalised(names[first.sender])} had begun it"
         else:
             sent = "sent "
     if beginning is None:

@@ -6,6 +6,7 @@ what was true at that time.
 """
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
@@ -13,6 +14,7 @@ from engine.run.delivery_states import DeliveryState
 from engine.run.why import on_ring
 from engine.run.why.case import Case, Reason, addressee, how_lost, lost
 from engine.run.why.departures import Departure
+from engine.run.why.node_names import capitalised
 from engine.run.why.story import PASSED_ON, Hop
 
 Rule = Callable[[Case, int], Reason | None]
@@ -23,8 +25,10 @@ def reason(case: Case, v: int) -> Reason:
     for rule in RULES:
         found = rule(case, v)
         if found is not None:
-            return found
-    return _cause_unknown(case, v)
+            break
+    else:
+        found = _cause_unknown(case, v)
+    return replace(found, title=capitalised(found.title), text=capitalised(found.text))
 
 
 def _cause_unknown(case: Case, v: int) -> Reason:

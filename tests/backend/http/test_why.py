@@ -40,13 +40,13 @@ def test_the_way_of_a_publication_and_why_another_was_lost(server: Serving) -> N
     found = server.http.get(
         f"/api/sessions/{session['id']}/nodes/{entry['node']}/origin", params=asked
     ).json()
-    assert found["text"].startswith("1 told this, by SUB. 4 had begun it")
+    assert found["text"].startswith("node 1 told this, by SUB. Node 4 had begun it")
     assert [m["sender"] for m in found["messages"]] == ["1", "2", "3", "4"]
     assert entry["t"] - 10.0 < found["t"] < entry["t"]
     (row,) = second["rows"]
     assert (row["node"], row["t"], row["kind"]) == ("4", None, "lost")
-    assert row["title"] == "The message for 4 was lost on its way."
-    assert row["text"] == "2 sent it to 3. The link had failed."
+    assert row["title"] == "The message for node 4 was lost on its way."
+    assert row["text"] == "Node 2 sent it to node 3. The link had failed."
     assert second["hops"][row["way"][-1]]["outcome"] == "dead-link"
 
 
@@ -72,7 +72,7 @@ def test_who_set_a_fact_of_a_node(server: Serving) -> None:
     path = f"/api/sessions/{session['id']}/nodes/2/origin"
     found = server.http.get(path, params={"layer": "tree", "fact": "Parent"}).json()
     assert 0.0 < found["t"] < 20.0
-    assert found["text"].startswith("2 set this itself, because of BEACON from 1, sent on a timer")
+    assert found["text"].startswith("node 2 set this itself, because of BEACON from node 1, sent on a timer")
     for asked, wrong in (({"layer": "roof"}, "layer"), ({"layer": "tree", "fact": "Age"}, "shown")):
         response = server.http.get(path, params=asked)
         assert (response.status_code, response.json()["error"]["path"]) == (422, wrong)

@@ -64,7 +64,7 @@ def test_a_flood_is_not_explained_by_tables() -> None:
     events = [subscribe("4"), publish("0", 10.0), {"t": 10.005, "do": "fail-node", "node": "2"}]
     run = play(scenario({"kind": "line", "n": 5}, events, 11.0) | {"protocol": {"name": "psvr2"}})
     (answer,) = answers(run)
-    assert answer.reasons[4].text == "1 flooded it, but no copy got that far."
+    assert answer.reasons[4].text == "Node 1 flooded it, but no copy got that far."
     Facts(answer, again(run)).check(4, answer.reasons[4])
     assert [k for k in range(len(answer.story.hops)) if answer.decided_by(k)] == [0, 1]
 
@@ -105,7 +105,7 @@ CLIENTS = {"clients": {"at": ["0", "3", "5", "7"]}}
 def test_a_subscriber_leaves_while_the_message_travels(protocol: str, do: str, did: str) -> None:
     publisher, v, more = ("c0", "c2", CLIENTS) if protocol == "mft" else ("0", "5", {})
     events = at(15, "subscribe", v) + at(47, "publish", publisher) + at(47.1, do, v)
-    right = f"{v} {did}. That was 0.1 s after the publication."
+    right = f"{v if protocol == 'mft' else f'Node {v}'} {did}. That was 0.1 s after the publication."
     if protocol == "mft" and do != "unsubscribe":
         right = "It is kept for c2. A node stores it until there is a route to c2."
     assert on_grid(protocol, events, 80, **more) == {v: right}
@@ -114,7 +114,8 @@ def test_a_subscriber_leaves_while_the_message_travels(protocol: str, do: str, d
 def test_a_message_to_a_broker_dies_at_a_failed_node() -> None:
     events = at(1, "subscribe", "3", "5") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
     assert on_grid("hash", events, 55) == {
-        v: f"The message for {v} was lost on its way. 0 sent it to 1. 1 was off." for v in "35"
+        v: f"The message for node {v} was lost on its way. Node 0 sent it to node 1. Node 1 was off."
+        for v in "35"
     }
 
 
@@ -123,7 +124,7 @@ def test_a_message_from_a_broker_dies_at_a_failed_node(later: list[dict[str, Any
     events = at(15, "subscribe", "c1", "c2", "c3") + at(40, "publish", "c0") + at(40.2, "fail-node", "1")
     found = on_grid("hash", events + later, 45, **CLIENTS)
     assert list(found) == ["c2"]
-    assert found["c2"].endswith("2 sent it to 1. 1 was off.")
+    assert found["c2"].endswith("Node 2 sent it to node 1. Node 1 was off.")
 
 
 @pytest.mark.parametrize("until", [47.15, 47.3, 60])
@@ -132,7 +133,7 @@ def test_a_node_fails_while_a_copy_waits_for_a_route(until: float) -> None:
     events = at(15, "subscribe", "3", "5", "7") + at(40, "publish", "0") + at(40.2, "fail-node", "1")
     events += at(42, "publish", "0") + at(47, "publish", "0") + at(47.15, "fail-node", "0")
     assert on_grid("aodv", events, until)["5"] == (
-        "0 was switched off while it held the copy for 5. The copy waited there for a route. "
+        "Node 0 was switched off while it held the copy for node 5. The copy waited there for a route. "
         "That was 0.1 s after the publication."
     )
 
@@ -145,14 +146,17 @@ def test_a_node_takes_a_new_publication_for_one_that_it_has_seen() -> None:
         seen | {"field": "seen_at", "value": 19},
         *at(20, "publish", "0"),
     ]
-    assert on_grid("flooding", events, 22) == {"1": "1 did not deliver it. The message from 0 came."}
+    assert on_grid("flooding", events, 22) == {
+        "1": "Node 1 did not deliver it. The message from node 0 came."
+    }
 
 
 def test_a_lost_message_is_named_but_not_blamed_if_it_would_not_have_helped() -> None:
     """The broker, 2, fails as well."""
     events = at(1, "subscribe", "3") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
     assert on_grid("hash", events + at(50.25, "fail-node", "2"), 55) == {
-        "3": "Nobody sent it to 3. A message was lost, perhaps one for others: 0 sent it to 1. 1 was off."
+        "3": "Nobody sent it to node 3. A message was lost, perhaps one for others: node 0 sent it to node 1. "
+        "Node 1 was off."
     }
 
 
@@ -161,7 +165,7 @@ def test_a_relay_finds_no_route() -> None:
     events = at(15, "subscribe", "3") + at(40, "publish", "0") + at(42, "publish", "0")
     events += at(42.02, "fail-node", "1", "2") + at(42.04, "restore-node", "1")
     assert on_grid("aodv", events, 100, topology={"kind": "line", "n": 4}) == {
-        "3": "It did not get beyond 1. The message for 3 came there, but 1 did not send it on."
+        "3": "It did not get beyond node 1. The message for node 3 came there, but node 1 did not send it on."
     }
 
 
@@ -183,8 +187,8 @@ def test_a_hop_names_the_entry_that_decided_it_and_who_had_told_it() -> None:
             ("SUB", v + 1, v) for v in range(k, 3)
         ]
         assert 30.0 - 3.3 < found.messages[-1].sent < found.t < 30.0
-        begun = ". 3 had begun it, on" if k < 2 else ", sent on"
-        text = f"{k + 1} told this, by SUB{begun} a timer that runs every 3 s."
+        begun = ". Node 3 had begun it, on" if k < 2 else ", sent on"
+        text = f"node {k + 1} told this, by SUB{begun} a timer that runs every 3 s."
         assert in_words(found, run.network.names) == text
 
 

@@ -32,13 +32,16 @@ SENTENCES = {
     "apart": r"(?P<v>.+) was in another tree\. Its tree ended at (?P<a>.+), that of (?P<p>.+) at (?P<b>.+)\.",
     "old-number": r"(?P<v>.+) had a new number\. The message went to its old number, (?P<x>\d+)"
     r"(, which was (?P<b>.+) by then)?\.",
-    "between": r"(?P<v>.+) was passed over\. Numbers were changing, and no node looked for subscribers at (?P<q>\d+)\.",
+    "between": r"(?P<v>.+) was passed over\. Numbers were changing, "
+    r"and no node looked for subscribers at position (?P<q>\d+)\.",
     "ended": r"The message for (?P<v>.+) ended on its way\. (?P<a>.+) sent it to "
-    r"(number (?P<x>\d+), which (?P<b>.+) did not have any more|(?P<b2>.+), which did not look as far as (?P<q>\d+))\.",
-    "not-sent-on": r"(?P<a>.+) did not send it on\. Its table had (?P<x>\d+) as the next subscriber after (?P<p>\d+), "
-    r"but it sent nothing there\.",
-    "unknown": r"(?P<a>.+) did not know of (?P<v>.+?)\. Its table had (no|(?P<x>\d+) as the next) subscriber after "
-    r"(?P<p>\d+), but .+ was at (?P<q>\d+)\.",
+    r"(position (?P<x>\d+), which (?P<b>.+) did not have any more"
+    r"|(?P<b2>.+), which did not look as far as position (?P<q>\d+))\.",
+    "not-sent-on": r"(?P<a>.+) did not send it on\. Its table had position (?P<x>\d+) as the next subscriber "
+    r"after position (?P<p>\d+), but it sent nothing there\.",
+    "unknown": r"(?P<a>.+) did not know of (?P<v>.+?)\. "
+    r"Its table had (no|position (?P<x>\d+) as the next) subscriber after "
+    r"position (?P<p>\d+), but .+ was at position (?P<q>\d+)\.",
     "not-passed-on": r"It did not get beyond (?P<a>.+?)\. .+ did not send it to (?P<b>.+), the next hop towards "
     r"(?P<v>.+?)\.( Its table had no entry for .+\.| Its entry for .+ was wrong\.)?",
     "no-route": r"No node had a route to (?P<v>.+)\. ",
@@ -97,6 +100,11 @@ class Facts:
     def check(self, v: int, reason: Reason) -> None:
         """Every number and name in the sentence is right."""
         sentence = f"{reason.title} {reason.text}"
+        bare = re.search(
+            r"(?<![Nn]ode )(?<!position )(?<!number, )(?<![\w.-])\d++(?![\w-]|[.\d]* s\b)", sentence
+        )
+        assert bare is None or bare[0] not in self.names, sentence
+        sentence = re.sub(r"\b[Nn]ode (?=\d)", "", sentence)
         found = re.fullmatch(SENTENCES[reason.kind], sentence)
         assert found is not None, sentence
         given = {name.rstrip("2"): x for name, x in found.groupdict().items() if x is not None}
