@@ -15,21 +15,29 @@ from backend.live.messages import (
 )
 from engine.core.declare import Message
 from engine.core.trace import DELIVER, DROP, RECV, SEND, Record
+from engine.run.code import words
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import is_final
 from engine.run.run import Run
+from engine.run.simulation import Simulation
 
 LONGEST_S = 60.0
 """For so long a publication may still reach somebody."""
 
 
-def of_record(record: Record, kinds: Sequence[Message]) -> Line | None:
-    """A send, receipt, loss or delivery as a line of the node it happened at; None for what has no line."""
+def of_record(record: Record, kinds: Sequence[Message], simulation: Simulation | None = None) -> Line | None:
+    """A send, receipt, loss or delivery as a line of the node it happened at; None for what has no line.
+
+    With the `simulation`, the fields of a message give nodes by name instead of by index.
+    """
     code = record[0]
     if code == SEND:
         _, t, _, _, v, to, kind, message = record
         sent = kinds[kind]
-        said = {field: getattr(message, field) for field in sent.shown}
+        if simulation is None:
+            said = {field: getattr(message, field) for field in sent.shown}
+        else:
+            said = words.brief(simulation, v, message, sent.shown)
         return SendLine(t=t, node=v, message=sent.name, to=to, over=sent.over, fields=said)
     if code == RECV:
         _, t, _, w, v, kind = record

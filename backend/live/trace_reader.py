@@ -100,7 +100,7 @@ class TraceReader:
         if len(records) > MAX_LINES:
             order = sorted(range(len(records)), key=lambda i: (self._rank(records[i]), i))
             records = [records[i] for i in sorted(order[:MAX_LINES])]
-        found = (event_log.of_record(record, self.kinds) for record in records)
+        found = (event_log.of_record(record, self.kinds, self.run.simulation) for record in records)
         return [line for line in found if line is not None]
 
     def _rank(self, record: Record) -> int:
@@ -114,7 +114,7 @@ class TraceReader:
         found: list[Line] = []
         for record in reversed(self.remembered):
             if self._concerns(record, v):
-                line = event_log.of_record(record, self.kinds)
+                line = event_log.of_record(record, self.kinds, self.run.simulation)
                 if line is not None:
                     found.append(line)
                     if len(found) == LINES_OF_NODE:
@@ -130,7 +130,7 @@ class TraceReader:
             and (r[6] if r[0] == SEND else r[5]) not in self.traffic
             and self._concerns(r, v)
         ]
-        found = (event_log.of_record(r, self.kinds) for r in chosen[-MAX_LINES // 4 :])
+        found = (event_log.of_record(r, self.kinds, self.run.simulation) for r in chosen[-MAX_LINES // 4 :])
         return [line for line in found if line is not None]
 
     def _concerns(self, record: Record, v: int) -> bool:

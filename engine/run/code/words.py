@@ -1,5 +1,6 @@
 """Messages and variables as plain data: each value as the code sees it, and what it means."""
 
+from collections.abc import Sequence
 from numbers import Integral
 from typing import Any
 
@@ -25,6 +26,16 @@ def message(simulation: Simulation, v: int, m: Any) -> dict[str, Any]:
             for f in fields(m.__class__)
         ],
     }
+
+
+def brief(simulation: Simulation, v: int, m: Any, shown: Sequence[str]) -> dict[str, Any]:
+    """Some fields of a message that node v sends. A node, neighbour or topic is given by its name alone."""
+    kinds, found = {f.name: f.kind for f in fields(m.__class__)}, {}
+    for name in shown:
+        value = found[name] = getattr(m, name)
+        if isinstance(value, Integral) and name in kinds:
+            found[name] = _meaning(simulation, v, _stands_for(name, kinds[name]), int(value)) or value
+    return found
 
 
 def change(simulation: Simulation, v: int, found: Change) -> dict[str, str]:
@@ -61,8 +72,15 @@ def _value(simulation: Simulation, v: int, name: str, kind: Kind, value: Any) ->
     number = int(value)
     if number.bit_length() > MOST_LETTERS:
         return f"a number of {number.bit_length()} bits"
-    meaning = _meaning(simulation, v, name if name in _TOPICS else kind.name, number)
+    meaning = _meaning(simulation, v, _stands_for(name, kind), number)
     return f"{value} ({meaning})" if meaning not in ("", str(value)) else str(value)
+
+
+def _stands_for(name: str, kind: Kind) -> str:
+    """What the values of a field mean. A number without a unit that ranges over exactly the nodes is a node."""
+    if name in _TOPICS:
+        return name
+    return "node" if (kind.lo, kind.hi, kind.unit) == (0, "node", "") else kind.name
 
 
 def _meaning(simulation: Simulation, v: int, kind: str, number: int) -> str:
