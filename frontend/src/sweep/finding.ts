@@ -150,9 +150,11 @@ export function caption(parts: {
   dots: boolean
   biased?: boolean
   unhealed?: boolean
+  /** The means are separate points, not a line. */
+  bars?: boolean
 }): string {
   const how: Record<string, string> = {
-    lines: 'Band: 95 % CI of the mean.',
+    lines: `${parts.bars ? 'Error bars' : 'Band'}: 95 % CI of the mean.`,
     box: 'Box: middle half and median; whiskers: 5 and 95 %.',
     histogram: 'How the values of the runs are distributed.',
     ecdf: 'Share of runs at or below each value.',

@@ -114,7 +114,7 @@ export function formatMean(
 /** With as many decimals as another number has. */
 function shortLike(x: number, model: number): string {
   const decimals = (formatShort(model).split('.')[1] ?? '').length
-  return x.toFixed(decimals)
+  return x.toLocaleString('en-GB', { minimumFractionDigits: decimals, maximumFractionDigits: decimals })
 }
 
 export const titleWithUnit = (measure: Measure): string =>

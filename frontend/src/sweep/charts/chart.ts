@@ -2,6 +2,7 @@
 import * as Plot from '@observablehq/plot'
 import { Grid } from '../../canvas/grid'
 import { luminance, mix } from '../../canvas/theme'
+import { count } from '../../util/format'
 import { dotsAsPaths, paintDots } from './dots'
 import { boxes } from './boxes'
 import { dots, ecdf, heat, histogram, lines } from './marks'
@@ -27,6 +28,12 @@ const SVG = 'http://www.w3.org/2000/svg'
 const REACH = 22
 const NARROW = 560
 
+/** The room for the longest number on the y axis, px. The axis may end at the next round number above the values. */
+function tickWidth({ kind, means, boxes: all }: ChartSpec): number {
+  const values = kind === 'lines' ? means.map(({ y }) => y) : kind === 'box' ? all.map(({ q }) => q[4]) : []
+  return 12 + 7.5 * count(2 * Math.max(0, ...values.filter(Number.isFinite))).length
+}
+
 export function drawChart(spec: ChartSpec, size: Size, theme: ChartTheme): Chart {
   const narrow = size.width < NARROW
   const columns = columnsOf(spec.facets.length, size)
@@ -35,7 +42,7 @@ export function drawChart(spec: ChartSpec, size: Size, theme: ChartTheme): Chart
   const labelled =
     spec.kind === 'lines' && !spec.x.names && !narrow && !spec.facets.length && spec.series.length > 0
   const margins = {
-    marginLeft: spec.kind === 'heat' ? leftOf(spec.y) : narrow ? 40 : 48,
+    marginLeft: spec.kind === 'heat' ? leftOf(spec.y) : Math.max(narrow ? 40 : 48, tickWidth(spec)),
     marginRight: labelled ? 158 : narrow ? 14 : 20,
     marginTop: spec.facets.length ? 44 : 28,
     marginBottom: 42,

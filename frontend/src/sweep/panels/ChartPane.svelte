@@ -49,8 +49,8 @@
     const { n } = scenario.topology
     const varied = (...keys: string[]): boolean => result.dims.some((d) => keys.includes(d.key))
     const size = typeof n === 'number' && !varied('topology', 'topology.n') ? plural(n, 'node') : ''
-    const name = varied('protocol') ? '' : (result.protocol?.title ?? '')
-    const network = varied('topology') ? '' : scenario.name
+    const name = varied('protocol') || !result.protocol ? '' : `protocol ${result.protocol.title}`
+    const network = varied('topology') || !scenario.name ? '' : `based on the run “${scenario.name}”`
     return [network, size, name].filter(Boolean).join(', ')
   })
   const held = $derived(view ? fixedAxes(view, result.dims).map(({ dim, at }) => valueName(dim, at)) : [])
@@ -61,6 +61,7 @@
           base,
           held,
           chart: view.chart,
+          bars: Boolean(spec?.x.names) || new Set(spec?.means.map((mean) => mean.x)).size < 2,
           dots: shown && view.chart !== 'heat',
           biased: result.cells.some(({ biased }) => biased),
           unhealed: unhealedRuns(result.cells) > 0,
