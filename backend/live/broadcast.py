@@ -32,7 +32,7 @@ from engine.run import views
 from engine.run.copies import Copies
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import copies_of, is_final
-from engine.run.link_measurement import is_measuring, measured_at
+from engine.run.link_measurement import is_measuring, measured_at, required_quality
 from engine.run.outlook import outlook
 from engine.run.run import Run
 
@@ -218,6 +218,7 @@ class Broadcast:
             outlook=outlook_of(run, self.present),
             flooded=flooded(run),
             measuring=is_measuring(run),
+            by_quality=required_quality(run) > 0,
             measured_at=measured_at(run),
             stopped=playback.problem if self is main else "",
             hunt=run_messages.hunt(self.present),

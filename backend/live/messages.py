@@ -436,6 +436,9 @@ class RunState(Outgoing):
     measuring: bool = Field(
         False, description="nodes are still finding out which links are good enough to use"
     )
+    by_quality: bool = Field(
+        default=False, description="links are chosen by their measured quality, and not by a handshake alone"
+    )
     measured_at: float = Field(0, description="when the first measurement of links ends; 0: there is none")
     stopped: str = Field("", description="why the run cannot continue from here; empty: it can")
     hunt: Hunt | None = None

@@ -45,7 +45,8 @@ class LogDistance(Propagation):
         ),
         Preset(
             "IEEE 802.15.4 at low power",
-            "The same radio at −24 dBm, with a range of 8.5 m: for dense test beds such as IoT-LAB.",
+            "The same radio at −24 dBm, with a range of 8.5 m: for dense test beds such as IoT-LAB. "
+            "On a network with longer links, the power is raised.",
             {"mac": standard.NAME, "tx_dbm": -24.0},
         ),
         Preset(
@@ -55,7 +56,9 @@ class LogDistance(Propagation):
             {},
         ),
         Preset(
-            "Simple CSMA at low power", "The same radio at −24 dBm, with a range of 3.7 m.", {"tx_dbm": -24.0}
+            "Simple CSMA at low power",
+            "The same radio at −24 dBm, with a range of 3.7 m. On a network with longer links, the power is raised.",
+            {"tx_dbm": -24.0},
         ),
     )
 

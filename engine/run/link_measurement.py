@@ -20,9 +20,14 @@ SLACK = 1.25
 """Periods jitter, and even a good link loses some hellos."""
 
 
+def required_quality(run: RunState) -> float:
+    """The quality that a link needs to be used; 0: it is enough that both ends hear each other."""
+    return float(run.params.get(run.protocol.name_of(Role.QUALITY_IN), 0.0))
+
+
 def measuring_s(run: RunState) -> float:
     """How long it takes until both ends use a good link."""
-    quality = run.params.get(run.protocol.name_of(Role.QUALITY_IN), 0.0)
+    quality = required_quality(run)
     periods = log(max(1 - quality, 1 / WHOLE)) / log(1 - 1 / STEP)  # of the moving average, from zero
     return float(SLACK * periods + HANDSHAKE_PERIODS) * float(run.params.get("hello_s", run.round_s))
 

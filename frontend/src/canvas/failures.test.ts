@@ -2,6 +2,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { createFlights, LINK, pushFlight } from '../run/model'
 import { Camera } from './camera'
+import { intactHops } from './failures'
 import { Layout } from './layout'
 import { absorbState, noChanges } from './map/changes'
 import { drawnLink, paintLinkMarks, paintLinks } from './map/links'
@@ -199,4 +200,22 @@ it('a trail from before the ring was renumbered is not drawn on the links that n
     paint(PICTURES.ring, light, made, trail, NO_FOCUS).ctx.strokes.map(({ points }) => points)
   expect(paths.path).toMatchObject([{ from: 0, fromPos: 1 }])
   expect(strokes(paths)).toEqual(strokes(trailOver(made, 0)))
+})
+
+it.each(Object.entries(FAILURES))('a trail is never drawn in pieces when a link is %s', (_, fail) => {
+  const { world, walk } = example(6)
+  const tour = walk.slice(1).map((to, i) => ({ from: walk[i]!, to, lost: false }))
+  const hops = tour.filter(({ to }, i) => !walk.slice(0, i + 1).includes(to))
+  expect(intactHops(example(6), hops)).toEqual(hops)
+  const drawn = [...world.from.keys()].map((link) => {
+    const made = example(6)
+    fail(made, link)
+    return intactHops(made, hops)
+  })
+  for (const trail of drawn)
+    trail.forEach(({ from }, i) =>
+      expect([walk[0], ...trail.slice(0, i).map(({ to }) => to)]).toContain(from),
+    )
+  expect(drawn).toContainEqual([])
+  expect(drawn.some((trail) => trail.length > 0)).toBe(true)
 })

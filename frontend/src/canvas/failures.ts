@@ -6,6 +6,7 @@
  */
 import { FLAG, LINK, type State, type World } from '../run/model'
 import { along, trace, type Curve } from './overlay/curve'
+import type { Hop } from './paths'
 import type { Theme } from './theme'
 import { LinkKind, linkKind } from './tree'
 
@@ -51,6 +52,26 @@ export function isBlocked({ world, state }: Network, from: number, to: number): 
   if (!isAlive(state, from) || !isAlive(state, to)) return true
   const k = linkBetween(world, from, to)
   return k >= 0 && !(state.link[k]! & (LINK.away | (world.from[k] === from ? LINK.forth : LINK.back)))
+}
+
+/**
+ * The hops of a trail that are drawn. Hops over failed links are left out. If that would leave unconnected pieces, the
+ * trail shows a route that no longer exists, and none of it is drawn.
+ */
+export function intactHops<T extends Pick<Hop, 'from' | 'to' | 'lost'>>(
+  network: Network,
+  hops: readonly T[],
+): T[] {
+  const reached = new Set([hops[0]?.from])
+  const cutOff = new Set<number>()
+  const intact: T[] = []
+  for (const hop of hops) {
+    const blocked = isBlocked(network, hop.from, hop.to)
+    if (!blocked && cutOff.has(hop.from) && !reached.has(hop.from)) return []
+    if (!blocked) intact.push(hop)
+    if (!hop.lost) (blocked ? cutOff : reached).add(hop.to)
+  }
+  return intact
 }
 
 /** `width` is that of the thinnest working link in the same picture. */

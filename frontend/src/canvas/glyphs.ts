@@ -26,7 +26,7 @@ export function lossShape(loss: Loss, r: number): string {
     case 'busy':
       return shape.bars(r)
     case 'dead-end':
-      return shape.cross(r * 0.6)
+      return shape.wall(r)
   }
 }
 

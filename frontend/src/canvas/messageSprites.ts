@@ -15,6 +15,8 @@ type Shape = MessageKind['shape']
 
 /** Up to so many messages have halos. */
 const FEW = 120
+/** No more lost structure messages than this are drawn at once. */
+const MOST_STRUCTURE_BURSTS = 24
 
 interface Burst {
   x: number
@@ -70,6 +72,8 @@ export class MessageSprites {
 
   /** Adds a lost message that came along `angle`; `u`: progress of its burst, 0 … 1. */
   burst(of: Shape, loss: Loss, x: number, y: number, angle: number, u: number): void {
+    // At high speeds, lost beacons would cover the nodes. The latest losses are added first.
+    if (of === 'structure' && this.bursts.length >= MOST_STRUCTURE_BURSTS) return
     this.bursts.push({ of, loss, x, y, angle, u })
     this.count++
   }

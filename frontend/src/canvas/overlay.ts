@@ -43,6 +43,7 @@ export class OverlayView extends Picture {
   private zoom = WHOLE
   private wrongMask = FLAG.anyWrong
   private parts: Part[] = []
+  private connecting = false
   /** The seat that was picked last. The arrow keys go on from it. */
   private seat = -1
   private moment: Moment = { now: NaN, speed: 1, reducedMotion: false }
@@ -92,6 +93,12 @@ export class OverlayView extends Picture {
   setWrongMask(mask: number): void {
     this.wrongMask = mask
     this.stale.drawing = true
+  }
+
+  /** Sets whether the nodes are still choosing their links. */
+  setConnecting(connecting: boolean): void {
+    this.connecting = connecting
+    this.stale.ground = true
   }
 
   protected refocus(): void {
@@ -239,7 +246,7 @@ export class OverlayView extends Picture {
     ctx.fillStyle = theme.color.paper
     ctx.fillRect(0, 0, this.size.width, this.size.height)
     paintGround(ctx, figure)
-    this.pieces = paintParts(ctx, theme, this.others, this.size)
+    this.pieces = paintParts(ctx, theme, this.others, this.size, this.connecting)
   }
 
   private drawLive(ctx: CanvasRenderingContext2D, figure: Figure): void {

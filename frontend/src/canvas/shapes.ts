@@ -44,6 +44,8 @@ export const shape = {
   /** Collision: two arrows. */
   clash: (s: number): string =>
     `M${n(-s)} ${n(-s * 0.8)}L${n(-s * 0.14)} 0L${n(-s)} ${n(s * 0.8)}M${n(s)} ${n(-s * 0.8)}L${n(s * 0.14)} 0L${n(s)} ${n(s * 0.8)}`,
+  /** Dead end: a line that runs into a wall. A cross would look like a cut link. */
+  wall: (s: number): string => `M${n(-s * 0.8)} 0H${n(s * 0.2)}M${n(s * 0.2)} ${n(-s * 0.55)}V${n(s * 0.55)}`,
   /** Channel busy: two bars. */
   bars: (s: number): string =>
     `M${n(-s * 0.42)} ${n(-s * 0.8)}V${n(s * 0.8)}M${n(s * 0.42)} ${n(-s * 0.8)}V${n(s * 0.8)}`,

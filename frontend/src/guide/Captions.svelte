@@ -62,7 +62,7 @@
     healing: () => ({
       title: `The router is off, and ${isHealed ? 'the network has healed' : 'nobody is told'}.`,
       text: isHealed
-        ? 'Green marks the routers that have corrected their information, and the pink trail is the latest report. Send another report to see which route it takes now.'
+        ? 'Green marks the routers that have corrected their information. Send another report to see which route it takes now.'
         : 'Its neighbours notice only its silence. Amber marks routers with outdated information, and the stopwatch times the healing. Meanwhile a report can miss subscribers, or be sent over every link, which turns the map pink.',
       action: 'Send a report',
       next: isHealed && !sending ? () => void reportAgain() : null,

@@ -23,7 +23,7 @@
 {#if empty}
   <aside class="message" aria-label="No subscribers">
     <div class="text">
-      <h2>No subscribers yet</h2>
+      <h2>No subscribers yet.</h2>
       Nobody would receive a publication {run.protocol?.by_content ? 'about' : 'on'} “{run.defaultChannel()}”.
     </div>
     <button class="solid" onclick={() => void subscribeSome(k)}>Subscribe {plural(k, 'random node')}</button>

@@ -11,7 +11,10 @@
   import Term from './Term.svelte'
 
   const summary = $derived(run.summary)
-  const kind = $derived(kindOf(run.protocol, Boolean(summary?.clients || run.scenario?.clients)))
+  const kind = $derived({
+    ...kindOf(run.protocol, Boolean(summary?.clients || run.scenario?.clients)),
+    byQuality: run.state?.by_quality,
+  })
   const topic = $derived(run.headline?.topic)
   const latest = $derived(run.publications.at(-1))
   /** The model is not reactive, so this is read again whenever `run.state` renews the sentences. */

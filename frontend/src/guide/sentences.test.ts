@@ -97,6 +97,44 @@ describe('the state of the network', () => {
     ])
   })
 
+  it('counts the amber nodes whose numbers are right', () =>
+    expect(said({ wrong: 28, learned: 58, learning: 1 })[1]).toBe(
+      '1 still uses an old number, and 27 more have wrong routes.',
+    ))
+
+  it.each([
+    [['ring'], 'values'],
+    [['ring', 'pubsub'], 'values'],
+    [['pubsub'], 'routes'],
+  ])('with the wrong layers %s, nodes have wrong %s', (wrong, what) => {
+    const layers = ['tree', 'ring', 'pubsub'].map((name) => {
+      const sign = wrong.includes(name) ? ('learning' as const) : ('ok' as const)
+      return { name, title: name, wrong: +wrong.includes(name), since: null, sign }
+    })
+    expect(said({ wrong: 40, layers }, ring, { ...promised, state: 'lossy' })[0]).toBe(
+      `40 routers have wrong ${what}.`,
+    )
+  })
+
+  it.each([
+    [true, 'Measuring links', '209 routers measure the quality of the links.'],
+    [false, 'Finding neighbours', '209 routers look for their neighbours.'],
+  ])('speaks of quality only if links are chosen by it (%s)', (byQuality, word, text) => {
+    const headline = headlineOf({ ...quietFacts(healed, null), measuring: true, byQuality })
+    const [first] = stateSentences(healed, { ...ring, byQuality }, null, headline.topic)
+    expect([headline.word, first?.text]).toEqual([word, text])
+  })
+
+  it.each(['no publication', 'none in 60 s', 'on its way', 'kept', 'no subscribers'])(
+    'has a sentence and no figure where the Delivery lane says "%s"',
+    (delivery) => {
+      const stopwatch = { ...healed.stopwatch, phase: 'unjudged' as const }
+      const { figure, detail } = headlineOf({ ...quietFacts({ ...healed, stopwatch }, null), delivery })
+      expect(figure?.value).toBe('')
+      expect(detail).toMatch(/^\w+( \w+){3,}$/)
+    },
+  )
+
   it('has no numbers where there is no ring', () =>
     expect(said({ wrong: 9, learning: 9 }, zones)).toEqual(['9 routers have wrong routes.']))
 

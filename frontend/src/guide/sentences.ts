@@ -27,6 +27,8 @@ export interface Kind {
   neighbours: boolean
   /** Its top layer routes publications. */
   routes: boolean
+  /** Links are chosen by their measured quality. */
+  byQuality?: boolean | undefined
 }
 
 export function kindOf(protocol: Pick<Protocol, 'overlays' | 'services'> | null, clients: boolean): Kind {
@@ -55,8 +57,10 @@ export function stateSentences(
     return [
       {
         glyph: 'unchecked',
-        text: `${who(s.alive, kind, 'measure')} the quality of the links.`,
-        more: 'A link is used only after enough messages have arrived over it.',
+        text: kind.byQuality
+          ? `${who(s.alive, kind, 'measure')} the quality of the links.`
+          : `${who(s.alive, kind, 'look')} for ${s.alive === 1 ? 'its' : 'their'} neighbours.`,
+        more: `A link is used only after ${kind.byQuality ? 'enough messages have arrived over it' : 'both ends have heard each other'}.`,
       },
     ]
   if (s.stopwatch.phase === 'unjudged')

@@ -59,7 +59,13 @@ function pageAt({ scenario, protocol, layers, samples }: Case, moment: Moment) {
   const measures = { shownRatio: deliveryRatio, delivery: lane ?? deliveryRatio.why(t) }
   const headline = headlineOf(factsOf(summary, { ...moment, scenario, measures }))
   const sentences = [
-    ...stateSentences(summary, kindOf(protocol, false), moment.state.outlook, headline.topic, wrongSentences),
+    ...stateSentences(
+      summary,
+      { ...kindOf(protocol, false), byQuality: moment.state.by_quality },
+      moment.state.outlook,
+      headline.topic,
+      wrongSentences,
+    ),
     ...publications.slice(-1).map((p) => publicationSentence(p)),
   ]
   const showsMiss = sentences.some(({ glyph }) => glyph === 'missed') || lane?.reached !== lane?.expected

@@ -62,18 +62,25 @@ const inLayers = (layers: Summary['layers']): string =>
     ? `Wrong layer${layers.length > 1 ? 's' : ''}: ${layers.map(({ title }) => title).join(', ')}.`
     : ''
 
+const routesAreJudged = (s: Summary, kind: Kind): boolean => kind.routes && !s.judgedUpTo
+
 /** Those that have their place, and something wrong above it. */
 function wrongAbove(s: Summary, kind: Kind): Sentence {
   const k = s.wrong - s.lost
   const subject = s.lost ? `${count(k)} more ${verb(k, 'have')}` : who(k, kind, 'have')
-  if (kind.routes) return { glyph: 'learning', text: `${subject} wrong routes.` }
-  const more = inLayers(s.layers.filter(({ sign }) => sign === 'learning'))
-  return { glyph: 'learning', text: `${subject} wrong values.`, more }
+  const wrong = s.layers.filter(({ sign }) => sign === 'learning')
+  if (routesAreJudged(s, kind) && wrong.every((layer) => layer === s.layers.at(-1)))
+    return { glyph: 'learning', text: `${subject} wrong routes.` }
+  return { glyph: 'learning', text: `${subject} wrong values.`, more: inLayers(wrong) }
 }
 
 /** The number that a node lacks may also be a neighbour's, or the length of the ring. */
 function numbers(s: Summary, kind: Kind, outdated: boolean): Sentence[] {
   const rest = count(s.learning)
+  // These nodes have the right numbers, but are amber too.
+  const k = s.wrong - s.lost - s.learning
+  const above =
+    k > 0 ? `${count(k)} more ${verb(k, 'have')} wrong ${routesAreJudged(s, kind) ? 'routes' : 'values'}` : ''
   // In a wave some have learned already.
   if (s.learned > 3 && s.lost === 0)
     return [
@@ -85,10 +92,12 @@ function numbers(s: Summary, kind: Kind, outdated: boolean): Sentence[] {
       },
       {
         glyph: 'learning',
-        text: `${rest} still ${verb(s.learning, 'use')} ${outdated ? 'an old' : 'a wrong'} number.`,
+        text: `${rest} still ${verb(s.learning, 'use')} ${outdated ? 'an old' : 'a wrong'} number${above && `, and ${above}`}.`,
         more: kind.routes ? 'Until all agree, a message can miss some subscribers.' : '',
       },
     ]
   const subject = s.lost > 0 ? `${rest} more` : plural(s.learning, kind.node)
-  return [{ glyph: 'learning', text: `${subject} must learn a new`, term: 'number' }]
+  return [
+    { glyph: 'learning', text: `${subject} must learn a new`, term: 'number', more: above && `${above}.` },
+  ]
 }

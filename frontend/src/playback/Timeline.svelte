@@ -128,8 +128,11 @@
     view?.setTheme()
   })
 
+  /** The time on the clock, cut to tenths. While the run goes on, the layers' news is slightly ahead of it. */
+  let shownTime = $state(0)
   onMount(() =>
     onTick((now) => {
+      shownTime = Math.floor(Math.round(now * 1000) / 100) / 10
       const text = clock(now)
       if (face && face.textContent !== text) face.textContent = text
     }),
@@ -254,8 +257,9 @@
                     wrong
                   </span>{/if}
               {:else if layer.since !== null}
-                <span class="since" title={wellSince(i, layer.since)} data-testid="stabilised">
-                  {took(i, layer.since)}
+                {const since = $derived(Math.min(layer.since, shownTime))}
+                <span class="since" title={wellSince(i, since)} data-testid="stabilised">
+                  {took(i, since)}
                 </span>
               {/if}
             </li>

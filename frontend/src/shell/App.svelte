@@ -80,6 +80,26 @@
     if (polling || opening.obstacle) ui.why = null
   })
 
+  const view = $derived([sweepPage.sweep && `sweep ${sweepPage.sweep.id}`, ui.why, ui.lesson].join())
+  let viewBefore = untrack(() => view)
+  $effect(() => {
+    if (view === viewBefore) return
+    viewBefore = view
+    const selector = untrack(() =>
+      sweepPage.sweep
+        ? 'main.sweep'
+        : ui.why !== null
+          ? 'main.why'
+          : ui.lesson !== null
+            ? 'aside.lessons'
+            : 'main [data-picture]',
+    )
+    import('./viewFocus').then(
+      ({ focusView }) => focusView(selector),
+      () => undefined,
+    )
+  })
+
   const typing = (target: EventTarget | null): boolean =>
     target instanceof HTMLElement &&
     target.closest('input, select, textarea, [contenteditable=true]') !== null

@@ -45,11 +45,13 @@
     return titles.get(topology?.name ?? '') ?? generated ?? run.scenario?.name
   })
   const params = $derived(run.scenario?.protocol.params ?? {})
-  /** The first parameter with choices names the variant: "corrected rule". */
+  /** The first parameter with choices names the variant. Only a rule is named even if it is the default: "corrected rule". */
   const variant = $derived.by(() => {
     const choice = run.protocol?.params.find((p) => p.kind === 'choice')
     if (!choice) return ''
-    return `${String(params[choice.name] ?? choice.default)} ${choice.name}`
+    const value = String(params[choice.name] ?? choice.default)
+    if (choice.name === 'rule') return `${value} rule`
+    return value === choice.default ? '' : `${choice.title.toLowerCase()}: ${value}`
   })
   const identical = $derived(run.state?.verified === true && !session.diverged)
   const different = $derived(run.state?.verified === false && !session.diverged)

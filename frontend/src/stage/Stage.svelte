@@ -329,7 +329,7 @@
     display: inline;
     font-size: var(--t2);
   }
-  .sentences :global(:is(.rest, .parts, li:nth-child(n + 3))) {
+  .sentences :global(:is(.rest, .parts, li:not(:first-child, :last-child))) {
     display: none !important;
   }
   /* The question is the headline. */

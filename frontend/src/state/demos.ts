@@ -21,7 +21,7 @@ export async function playDemo(demo: Demo): Promise<void> {
   sweepPage.leave()
   ui.lesson = null
   ui.tab = 'run'
-  notices.showWithRun(String(demo.scenario.name), demo.look_for, {
+  notices.describeRun(String(demo.scenario.name), demo.look_for, {
     label: 'Again',
     run: () => void playDemo(demo),
   })

@@ -9,6 +9,8 @@ export interface Notice {
   action: { label: string; run: () => void } | null
   /** Whether it ends with the present run even if it has no button. */
   ofRun?: boolean
+  /** Whether it says what happens in the run as it was opened, which a command may make untrue. */
+  describes?: boolean
 }
 
 const MAX_NOTICES = 3
@@ -39,6 +41,15 @@ class Notices {
   /** Shows a text about the present run, until it is dismissed or another run opens. */
   showWithRun(title: string, text: string, action: NonNullable<Notice['action']>): void {
     this.add({ title, problem: null, text, action })
+  }
+
+  /** Says what to look for in the present run, until it is dismissed, the run is changed or another run opens. */
+  describeRun(title: string, text: string, action: NonNullable<Notice['action']>): void {
+    this.add({ title, problem: null, text, action, describes: true })
+  }
+
+  clearDescription(): void {
+    this.list = this.list.filter((notice) => !notice.describes)
   }
 
   /** Removes errors, after a command has worked. */

@@ -413,6 +413,7 @@ class Opening {
 
   /** The run has changed: removes its link from the address. */
   private onDiverged(): void {
+    notices.clearDescription()
     const { shown } = this
     if (!shown?.token || !['link', 'short'].includes(addressOf(shown.from).kind)) return
     this.shown = { ...shown, from: '' }

@@ -60,6 +60,13 @@
   )
   $effect(() => view && describePicture(host, 'overlay', label, `${uid}-text`))
 
+  const connecting = $derived(shown.headline?.topic === 'measuring')
+  $effect(() => view?.setConnecting(connecting))
+  const caption = $derived(
+    (!connecting && !shown.hunting && (shown.summary?.parts.length ?? 0) > 1 && structure.partitioned) ||
+      structure.caption,
+  )
+
   const size = $derived((shown.summary && structure.size?.(shown.summary)) ?? '')
 </script>
 
@@ -69,11 +76,11 @@
     <div class={['key', main && 'main']} aria-hidden="true">
       <b>{structure.title}</b>
       <p>{size}</p>
-      <span>{structure.caption}</span>
+      <span>{caption}</span>
     </div>
   {/if}
   {#if overlay === null}<NotLoaded />{/if}
-  <p id="{uid}-text" class="aloud">{size}. {structure.caption} Arrow keys move from node to node.</p>
+  <p id="{uid}-text" class="aloud">{size}. {caption} Arrow keys move from node to node.</p>
   {@render children?.()}
 </section>
 

@@ -64,3 +64,14 @@ it.each([
   expect(causeOf(warning)).toBe(cause)
   expect(warningText(warning, [{ name: 'channels', title: 'Channels' }])).not.toContain('Channels')
 })
+
+it('never writes a time as later than the clock shows it', () => {
+  expect([clock(0.5, 0), clock(108.5, 0), clock(41.96, 1), clock(0.1 + 0.2, 1)]).toEqual([
+    '00:00',
+    '01:48',
+    '00:41.9',
+    '00:00.3',
+  ])
+  for (let t = 0; t < 130; t += 0.0137)
+    for (const decimals of [0, 1, 2]) expect(clock(t).startsWith(clock(t, decimals))).toBe(true)
+})

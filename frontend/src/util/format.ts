@@ -1,9 +1,9 @@
 /** Formats numbers, times and lists. */
 
-/** 01:24.620, hours only when there are some. */
+/** 01:24.620, hours only when there are some. Fewer decimals are cut off, so that a past time is never ahead of the clock. */
 export function clock(t: number, decimals = 3): string {
   const unit = 10 ** decimals
-  const all = Math.max(0, Math.round(t * unit))
+  const all = Math.max(0, Math.floor((Math.round(t * 1000) * unit) / 1000))
   const seconds = Math.floor(all / unit)
   const two = (x: number): string => String(x).padStart(2, '0')
   const hours = Math.floor(seconds / 3600)
@@ -71,5 +71,7 @@ export function warningText(text: string, params: readonly { name: string; title
 /** The settings that a warning of the server's is about; null: it is about a command, the workload or a trace. */
 export function causeOf(warning: string): 'protocol' | 'radio' | null {
   if (warning.includes('this radio reorders')) return 'radio'
-  return /events\[\d+\]|workload\.\w|topology\.trace|a command has reordered/.test(warning) ? null : 'protocol'
+  return /events\[\d+\]|workload\.\w|topology\.trace|a command has reordered/.test(warning)
+    ? null
+    : 'protocol'
 }

@@ -1508,6 +1508,8 @@ export interface RunState {
   flooded: Flooded | null;
   /** nodes are still finding out which links are good enough to use */
   measuring: boolean;
+  /** links are chosen by their measured quality, and not by a handshake alone */
+  by_quality: boolean;
   /** when the first measurement of links ends; 0: there is none */
   measured_at: number;
   /** why the run cannot continue from here; empty: it can */

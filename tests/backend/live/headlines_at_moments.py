@@ -12,7 +12,7 @@ from backend.live.explanations import outlook_of
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN, describe
 from engine.run import views
-from engine.run.link_measurement import is_measuring, measured_at
+from engine.run.link_measurement import is_measuring, measured_at, required_quality
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -66,6 +66,7 @@ def case(title, document):
                 "state": {
                     "outlook": outlook and outlook.model_dump(),
                     "measuring": is_measuring(run),
+                    "by_quality": required_quality(run) > 0,
                     "measured_at": measured_at(run),
                 },
                 "publications": [run_messages.publication(run, p).model_dump() for p in run.publications],

@@ -1,6 +1,6 @@
 /** Trails of publications, and the messages in flight on top of the nodes. */
 import type { Flights, MessageKind } from '../../run/model'
-import { isBlocked } from '../failures'
+import { intactHops } from '../failures'
 import type { MessageSprites } from '../messageSprites'
 import { LOSSES } from '../../run/symbols'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
@@ -50,9 +50,8 @@ function strokeHops(
   /** Whether b is no longer the router of client a. */
   const hasLeft = (a: number, b: number): boolean => home[a] !== a && home[a] !== b
   ctx.beginPath()
-  for (const hop of hops) {
+  for (const hop of anyFailure ? intactHops(scene, hops) : hops) {
     if (hop.start > now || hasLeft(hop.from, hop.to) || hasLeft(hop.to, hop.from)) continue
-    if (anyFailure && isBlocked(scene, hop.from, hop.to)) continue
     let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
     if (reducedMotion && u < 1) u = 0.5
     if (hop.lost) u = Math.min(u, LOST_AT)

@@ -12,6 +12,8 @@ export interface Structure {
   size?(summary: Summary): string
   /** Whether this network has anything to show; default: it has. */
   suits?(summary: Summary): boolean
+  /** Replaces the caption while the network is partitioned. */
+  partitioned?: string
   /** The code that draws it. Only the ring is part of the first screen's script. */
   load(): Promise<Overlay>
 }
@@ -21,6 +23,8 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
     title: 'Virtual ring',
     caption:
       'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. Amber: wrong position.',
+    partitioned:
+      'Each partition has its own ring. A node of another partition is drawn inside this ring only if a cut link leads to it. Click a partition below to see its ring.',
     size({ ringLength, parts }) {
       // A tree of n nodes makes a ring of 2(n − 1) positions.
       const due = Math.max(0, 2 * ((parts[0]?.size ?? 0) - 1))

@@ -26,3 +26,9 @@ test('larger partitions are listed by size, as far as there is room', () => {
 test('many isolated nodes are counted', () => {
   expect(line(sized(...Array<number>(12).fill(1)))).toBe('12 other nodes are isolated')
 })
+
+test('nodes that are still choosing their links are not called partitions', () => {
+  expect(describeParts(sized(2, 1, 1, 1), () => true, true)).toEqual([
+    { text: '5 nodes not connected yet', root: -1 },
+  ])
+})

@@ -1,5 +1,5 @@
 /** The other partitions of a split network: a line of text that names their nodes, or gives their sizes. */
-import { count } from '../../util/format'
+import { count, plural } from '../../util/format'
 import type { Theme } from '../theme'
 
 export interface OtherPart {
@@ -28,16 +28,22 @@ const MOST_SIZES = 8
 
 const plain = (text: string): Piece => ({ text, root: -1 })
 
-/** The most detailed wording that `fits`; empty if none does. */
-export function describeParts(parts: readonly OtherPart[], fits: (text: string) => boolean): Piece[] {
+/** The most detailed wording that `fits`; empty if none does. While nodes are `connecting`, they are in no partition yet. */
+export function describeParts(
+  parts: readonly OtherPart[],
+  fits: (text: string) => boolean,
+  connecting = false,
+): Piece[] {
   if (!parts.length) return []
+  const nodes = parts.reduce((sum, { names }) => sum + names.length, 0)
+  if (connecting)
+    return [plain(`${plural(nodes, 'node')} not connected yet`)].filter(({ text }) => fits(text))
   const noun = parts.length > 1 ? 'partitions' : 'partition'
   const line = (texts: string[], end: string): Piece[] => [
     plain(`Other ${noun}: `),
     ...texts.flatMap((text, i) => [plain(i ? ', ' : ''), { text, root: parts[i]!.root }]),
     plain(end),
   ]
-  const nodes = parts.reduce((sum, { names }) => sum + names.length, 0)
   const wordings: Piece[][] = []
   if (nodes <= MOST_NAMES) {
     const named = parts.map(({ names }) => names.join(' + '))
@@ -58,12 +64,13 @@ export function paintParts(
   { color, sans, scale }: Theme,
   parts: readonly OtherPart[],
   { width, height }: { width: number; height: number },
+  connecting: boolean,
 ): PlacedPiece[] {
   ctx.font = `550 ${Math.min(17, 13 * scale)}px ${sans}`
   ctx.textBaseline = 'middle'
   ctx.textAlign = 'left'
   const widthOf = (text: string): number => ctx.measureText(text).width
-  const pieces = describeParts(parts, (text) => widthOf(text) <= width - 16)
+  const pieces = describeParts(parts, (text) => widthOf(text) <= width - 16, connecting)
   let right = (width - pieces.reduce((sum, { text }) => sum + widthOf(text), 0)) / 2
   return pieces.map((piece) => {
     const left = right

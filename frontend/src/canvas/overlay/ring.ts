@@ -188,7 +188,7 @@ function paintGround(
   const waiting = scene.nodes.filter((v) => scene.state.flags[v]! & scene.wrongMask).length
   if (scene.state.healing.since > 0 && waiting)
     paintMiddle(ctx, scene, count(waiting), waiting === 1 ? 'waits for its number' : 'wait for a number')
-  else if (ring.placed < ring.members)
+  else if (ring.placed < ring.members && ring.members > 1)
     paintMiddle(ctx, scene, `${count(ring.placed)} of ${count(ring.members)}`, 'nodes have positions')
 }
 

@@ -1,7 +1,7 @@
 /** Messages and the paths of publications: one line from seat to seat, however many hops there are in the network. */
 import type { Flights, MessageKind, World } from '../../run/model'
 import { LOSSES } from '../../run/symbols'
-import { isBlocked, linkBetween, type DrawnLink } from '../failures'
+import { intactHops, linkBetween, type DrawnLink } from '../failures'
 import type { MessageSprites } from '../messageSprites'
 import { LOST_AT, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { along, trace, type Curve } from './curve'
@@ -111,8 +111,8 @@ export function paintRoutes(ctx: CanvasRenderingContext2D, picture: Picture, rou
 /** The ways that a publication has taken so far, each once. */
 function waysOf(picture: Picture, hops: readonly Hop[], { now, reducedMotion }: Moment): Way[] {
   const ways = new Map<string, Way>()
-  for (const hop of hops) {
-    if (hop.start > now || isBlocked(picture.scene, hop.from, hop.to)) continue
+  for (const hop of intactHops(picture.scene, hops)) {
+    if (hop.start > now) continue
     let u = hop.end > hop.start ? Math.min(1, (now - hop.start) / (hop.end - hop.start)) : 1
     if (reducedMotion && u < 1) u = 0.5
     if (hop.lost) u = Math.min(u, LOST_AT)

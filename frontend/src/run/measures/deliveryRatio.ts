@@ -21,8 +21,7 @@ export interface DeliveryCounts {
 }
 
 /** The share as a figure, like a time on the stopwatch. */
-export function deliveredShare(counts: DeliveryCounts | string): { value: string; unit: string } {
-  if (typeof counts === 'string') return { value: '–', unit: '' }
+export function deliveredShare(counts: DeliveryCounts): { value: string; unit: string } {
   return { value: String(Math.round((100 * counts.reached) / counts.expected)), unit: '%' }
 }
 

@@ -22,6 +22,8 @@ export interface Facts {
   /** The sends of a publication that is being forwarded without end; 0: there is no such publication. */
   storm: number
   measuring: boolean
+  /** Links are chosen by their measured quality, and not by a handshake alone. */
+  byQuality: boolean
   /** The time since the start, or since the links were first measured. */
   startingFor: number
   moving: boolean
@@ -78,11 +80,11 @@ const RULES = {
   empty: ({ summary }) => !summary.alive && plain('No node works', 'switch a node on to continue', 'failed'),
   moving: (f) => f.moving && isUnjudged(f) && shareOfDeliveries('Nodes move', f),
   // A fault in a network that stays connected matters more than the links that may yet be added to it.
-  measuring: ({ measuring, hunting, summary: s }) =>
+  measuring: ({ measuring, byQuality, hunting, summary: s }) =>
     measuring &&
     (s.parts.length > 1 || s.stopwatch.phase !== 'healing' || !s.stopwatch.cause) &&
     plain(
-      'Measuring links',
+      byQuality ? 'Measuring links' : 'Finding neighbours',
       hunting
         ? 'a fault was hidden'
         : `${count(s.parts[0]?.size ?? 0)} of ${plural(s.alive, 'node')} connected so far`,
@@ -191,12 +193,23 @@ function wordWhileWrong(f: Facts): string {
   return fault ? 'Damaged' : 'Still wrong'
 }
 
-const shareOfDeliveries = (word: string, { delivery }: Facts): Statement => ({
-  word,
-  detail: typeof delivery === 'string' ? delivery : 'of recent deliveries to subscribers in reach arrived',
-  glyph: 'unchecked',
-  figure: deliveredShare(delivery),
-})
+/** Why there is no delivery ratio, by the short words of the Delivery lane. */
+const WITHOUT_RATIO: Record<string, string> = {
+  'no publication': 'nothing has been published yet',
+  'on its way': 'a publication is on its way',
+  kept: 'a publication is kept for later',
+  'no subscribers': 'recent publications had no subscriber in reach',
+}
+
+const shareOfDeliveries = (word: string, { delivery }: Facts): Statement =>
+  typeof delivery === 'string'
+    ? plain(word, WITHOUT_RATIO[delivery] ?? 'nothing was published in the last minute', 'unchecked')
+    : {
+        word,
+        detail: 'of recent deliveries to subscribers in reach arrived',
+        glyph: 'unchecked',
+        figure: deliveredShare(delivery),
+      }
 
 function causeOf({ summary, outlook, hunting }: Facts): string {
   const { cause, start } = summary.stopwatch
@@ -237,7 +250,7 @@ interface Observed {
   edited?: boolean
   state: Pick<
     RunState,
-    'outlook' | 'replaying' | 'stopped' | 'measuring' | 'measured_at' | 'ended' | 'hunt'
+    'outlook' | 'replaying' | 'stopped' | 'measuring' | 'by_quality' | 'measured_at' | 'ended' | 'hunt'
   > | null
   scenario: Scenario | null
   verdict?: Verdict | null | undefined
@@ -257,6 +270,7 @@ export function factsOf(summary: Summary, observed: Observed): Facts {
     stopped: state?.stopped ?? '',
     storm: publications.find((p) => !p.final && !p.kept.length && p.messages > most)?.messages ?? 0,
     measuring: state?.measuring ?? false,
+    byQuality: state?.by_quality ?? false,
     startingFor: summary.t - (state?.measured_at ?? 0),
     // Until the links are measured for the first time, the movement is not why deliveries fail.
     moving: stopsOrStarts(scenario, summary.t) === 'halt' && summary.t >= (state?.measured_at ?? 0),

@@ -10,6 +10,7 @@ export const quietFacts = (summary: Summary, outlook: Outlook | null): Facts => 
   stopped: '',
   storm: 0,
   measuring: false,
+  byQuality: true,
   startingFor: 0,
   moving: false,
   delivery: 'no publication',
