@@ -1,14 +1,16 @@
 """The run report: what was sent, who got what, how legitimate each layer is, and how long it took after every fault."""
 
 from bisect import bisect_left
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.core.declare import NONE
-from engine.run.deliveries import Publication
+from engine.run.deliveries import Publication, tally
 from engine.run.delivery_states import DeliveryState, delivery_counts, pending
 from engine.run.energy import radio_use
-from engine.run.recoveries import rounds
+from engine.run.recoveries import Recoveries, rounds
 from engine.run.simulation import Simulation, Trees
 from engine.run.state import RunState
 from engine.run.views import dropped, positions, wrong_bits
@@ -39,7 +41,7 @@ def run_report(run: RunState) -> dict[str, Any]:
         },
         "stabilisation": {
             "round_s": run.round_s,
-            "faults": faults(run, published),
+            "faults": faults(simulation, published, run.recoveries, run.round_s, partial(delivery, run)),
         },
         "written_out": [
             {"of": x.of, "event": x.event.model_dump(mode="json", by_alias=True, exclude_none=True)}
@@ -107,9 +109,19 @@ def delivery(run: RunState, published: list[Publication]) -> dict[str, int]:
     return {name: counts[name] for name in ("publications", "unfinished", "expected", "delivered", "kept")}
 
 
-def faults(run: RunState, published: list[Publication]) -> list[dict[str, Any]]:
+def _totals(published: list[Publication]) -> dict[str, int]:
+    sums = tally(published)
+    return {name: sums[name] for name in ("publications", "expected", "delivered")}
+
+
+def faults(
+    simulation: Simulation,
+    published: list[Publication],
+    recoveries: Recoveries,
+    round_s: float,
+    count: Callable[[list[Publication]], dict[str, int]] = _totals,
+) -> list[dict[str, Any]]:
     """What followed each fault: how long each layer took, what was sent meanwhile, and what was delivered."""
-    simulation, recoveries, round_s = run.simulation, run.recoveries, run.round_s
     names = simulation.legitimacy.layers if recoveries.layers else []
     times = [p.t for p in published]
     kept = list(recoveries.all)
@@ -133,7 +145,7 @@ def faults(run: RunState, published: list[Publication]) -> list[dict[str, Any]]:
                     for name, s in took.items()
                 },
                 "messages": {m.name: b - a for m, a, b in sent if m.shape != "local"},
-                **delivery(run, during),
+                **count(during),
             }
         )
     return found

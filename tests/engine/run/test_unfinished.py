@@ -68,6 +68,14 @@ def test_a_kept_delivery_is_neither_delivered_nor_missed():
     assert "Deliveries: 1 of 1, and 1 kept." in repr(run)
 
 
+def test_the_counts_after_a_fault_leave_out_unfinished_publications():
+    fault = {"t": 60, "do": "fail-link", "link": ["10", "11"]}
+    last = ringcast.run(line("shen", (1, 9), [fault, *publish(60.1)], 60.5)).report["stabilisation"][
+        "faults"
+    ][-1]
+    assert (last["publications"], last["unfinished"], last["expected"]) == (1, 1, 0)
+
+
 def test_the_report_and_python_count_like_a_sweep():
     run = ringcast.run(line("flooding", (1, 11), publish(20, 29), 30))
     counts = {"publications": 2, "unfinished": 1, "expected": 2, "delivered": 2, "kept": 0}
