@@ -17,6 +17,7 @@ from engine.documents.variant import Preset
 from engine.networks.layout import lay_out
 from engine.networks.network import Network, Pairs, linked_within, numbered
 from engine.networks.source import Source
+from engine.networks.weak_links import with_weak_links
 
 ATTEMPTS = 100
 """How many times a random network is drawn again until it is connected."""
@@ -75,6 +76,11 @@ class Geometric(Source):
         default=False,
         description="take the first network drawn; otherwise draw until one is connected, unless nodes are mobile",
     )
+    weak_links: Annotated[float, Number(0, 10)] | None = Field(
+        default=None,
+        description="adds weak, asymmetric links for the radio As measured, in a ring beyond the range with this "
+        "multiple of its area; 0.45 resembles a real testbed",
+    )
 
     @property
     def count(self) -> int:
@@ -96,7 +102,10 @@ class Geometric(Source):
         return self
 
     def for_moving_nodes(self) -> Geometric:
-        """See Source."""
+        """See Source. Raises ScenarioError if there are weak links."""
+        if self.weak_links is not None:
+            allowed = "static nodes, or no weak_links; the radio log-distance gives mobile nodes weak links"
+            raise ScenarioError("topology.weak_links", self.weak_links, allowed, "the nodes are mobile")
         return self.model_copy(update={"allow_disconnected": True})
 
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
@@ -120,6 +129,8 @@ class Geometric(Source):
 
         links = _connected(attempt, n, self.allow_disconnected, field, given)
         made = replace(numbered(links, (x, y)), range_m=reach, metric=True)
+        if self.weak_links is not None:
+            made = with_weak_links(made, self.weak_links, seed)
         if self.groups is None:
             return made
         ids = tuple(f"{name}{k + 1}" for name, size in self.groups.items() for k in range(size))
