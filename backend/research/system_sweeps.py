@@ -37,6 +37,10 @@ RESTLESS_S = 170
 WALK = {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 100, "height_m": 100, "step_s": 0.5}
 STANDARD = {"kind": "log-distance", "mac": "ieee802.15.4", "shadowing_db": 0, "sensitivity_dbm": -95}
 """It reaches 46.4 m and has no weak links, so in a square of 176.3 m the networks are those of the first sweep."""
+WEAK_LINKS = {"topology.weak_links": 0.45, "radio": {"kind": "measured"}, "duration_s": RESTLESS_S}
+"""The networks of the first sweep with weak links added, about as many as on channel 26 of the Grenoble trace."""
+LINK_FILTER = {"hello_timeout_s": 19.2, "quality_in": 0.7, "quality_out": 0.2}
+"""What Ringcast suggests for the radio `measured`. Only the systems that have these parameters are simulated with them."""
 BROKERS = [{"id": f"b{k + 1}", "x": 12.5 + k % 4 * 25, "y": 12.5 + k // 4 * 25} for k in range(16)]
 PUBLISHERS = [{"id": f"p{k + 1}", "x": 20 + k % 2 * 60, "y": 20 + k // 2 * 60} for k in range(4)]
 SUBSCRIBERS = [{"id": f"s{k + 1}", "x": 20 + k % 4 * 20, "y": 35 + k // 4 * 30} for k in range(8)]
@@ -65,6 +69,8 @@ FIRST, ROOT, RATES = "protocols", "protocols-root", "protocols-rates"
 LATTICE, RADIO = "protocols-lattice", "protocols-radio"
 LARGE, DENSE = "protocols-large", "protocols-dense"
 CLIENTS_WALK, ALL_WALK = "protocols-clients-walk", "protocols-all-walk"
+WEAK, FILTERED = "protocols-weak", "protocols-weak-filtered"
+WEAK_COLUMNS = ("delivered", "upkeep", "publication", "total", "delay_ms")
 SETTINGS = {
     FIRST: _standing("All protocols on the same networks", "A random node fails", {}),
     ROOT: Setting(
@@ -117,6 +123,14 @@ SETTINGS = {
         "IEEE 802.15.4",
         {"topology.side_m": 176.3, "radio": STANDARD, "duration_s": RESTLESS_S},
     ),
+    WEAK: Setting("All protocols on weak links", "Weak links", WEAK_LINKS, columns=WEAK_COLUMNS),
+    FILTERED: Setting(
+        "All protocols on weak links, with a link filter",
+        "Weak links, filtered",
+        WEAK_LINKS,
+        columns=WEAK_COLUMNS,
+        params=LINK_FILTER,
+    ),
 }
 """By the name of the file."""
 
@@ -136,8 +150,10 @@ def document(file: str) -> Document:
         given = {
             p.name: setting.params[p.name] for p in PROTOCOLS[name].all_params() if p.name in setting.params
         }
+        if file == FILTERED and not given:
+            continue
         protocols[label(name, DEFAULT)] = {"name": name} | ({"params": given} if given else {})
-        if TUNED[name] and file != RATES:
+        if TUNED[name] and file not in (RATES, FILTERED):
             protocols[label(name, TUNED_VARIANT)] = {"name": name, "params": TUNED[name] | given}
     values = list(protocols.values())
     axes: list[Document] = [{"path": "protocol", "values": values, "labels": list(protocols)}]

@@ -13,7 +13,7 @@ from backend.research.figures import systems_claims, systems_plot
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import Cell, FigureResult, cell
 from backend.research.figures.systems_runs import Point, Runs, points, sweep
-from backend.research.system_sweeps import DEFAULT, DENSE, FIRST, LARGE, RATES, SETTINGS
+from backend.research.system_sweeps import DEFAULT, DENSE, FILTERED, FIRST, LARGE, RATES, SETTINGS, WEAK
 from backend.research.tuning import SYSTEMS
 from engine.core.errors import ScenarioError
 from engine.documents.locations import output_path
@@ -70,7 +70,8 @@ def _cells(runs: Runs) -> Iterator[Cell]:
 
 def _break_even(runs: Runs) -> Iterator[Cell]:
     """Tuned systems meet tuned flooding."""
-    for point in (p for p in runs.rows if p.file in (FIRST, LARGE, DENSE) and p.system != "flooding"):
+    files = FIRST, LARGE, DENSE, WEAK, FILTERED
+    for point in (p for p in runs.rows if p.file in files and p.system != "flooding"):
         for metric, hellos in (("break_even", True), ("break_even_bare", False)):
             if sample := runs.break_even(point, hellos=hellos):
                 yield _cell(point, metric, sample)

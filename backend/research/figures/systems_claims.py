@@ -16,6 +16,7 @@ from backend.research.system_sweeps import (
     ROOT,
     SETTINGS,
     TUNED_VARIANT,
+    WEAK,
     label,
 )
 
@@ -97,6 +98,13 @@ CLAIMS = (
         "delivered",
         "psvr2",
         ("shen+", "flooding"),
+    ),
+    Better(
+        "On weak links, flooding sends fewer bytes than MFT-PubSub and PSVR 2",
+        WEAK,
+        "total",
+        "flooding",
+        ("mft", "psvr2"),
     ),
 )
 

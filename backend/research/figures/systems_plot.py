@@ -1,4 +1,4 @@
-"""The picture of all systems: three tables of bars, then the bytes of each system by rate of publications."""
+"""The picture of all systems: four tables of bars, then the bytes of each system by rate of publications."""
 
 from collections.abc import Sequence
 from itertools import product
@@ -15,6 +15,7 @@ from backend.research.system_sweeps import (
     CLIENTS_WALK,
     DEFAULT,
     DENSE,
+    FILTERED,
     FIRST,
     LARGE,
     LATTICE,
@@ -23,6 +24,7 @@ from backend.research.system_sweeps import (
     RATES_PER_S,
     ROOT,
     SETTINGS,
+    WEAK,
 )
 from backend.research.tuning import SCENARIO
 from engine.registry import PROTOCOLS
@@ -52,6 +54,7 @@ ELSEWHERE = (
     (RADIO, "delivered"),
 )
 SIZES = tuple(product((LARGE, DENSE), ("delivered", "upkeep", "publication", "healed_s")))
+WEAK_LINKS = tuple(product((WEAK, FILTERED), ("delivered", "upkeep", "publication", "delay_ms")))
 COLOURS = dict(zip(VARIANTS, ("#E69F00", "#0072B2"), strict=True))
 ACROSS = 8  # panels of rates
 TOP = 400  # B/s, of their scale
@@ -85,14 +88,14 @@ class _Cells:
 
 def size(cells: Sequence[Cell]) -> tuple[float, float]:
     """In inches."""
-    return 12.5, 23.4 if RATES in _Cells(cells).files else 6.5
+    return 12.5, 29.8 if RATES in _Cells(cells).files else 6.5
 
 
 def draw(figure: Figure, all_cells: list[Cell]) -> None:
     """Without the sweep of rates, only the first table."""
     cells = _Cells(all_cells)
     complete = RATES in cells.files
-    parts: Any = figure.subfigures(4, height_ratios=(6.4, 6.4, 6.4, 4.2)) if complete else [figure]
+    parts: Any = figure.subfigures(5, height_ratios=(6.4, 6.4, 6.4, 6.4, 4.2)) if complete else [figure]
     first = [(FIRST, metric) for metric in SETTINGS[FIRST].columns]
     legend = "Orange: default parameters. Blue: tuned, where tuning changes them."
     _heading(
@@ -113,7 +116,12 @@ def draw(figure: Figure, all_cells: list[Cell]) -> None:
             "to clients cost nothing.",
         )
         _table(parts[2].subplots(1, len(ELSEWHERE), sharey=True), cells, ELSEWHERE)
-        _rates(parts[3], cells)
+        _heading(
+            parts[3],
+            "Weak, asymmetric links. Right half: with a link filter, for the protocols that have one.",
+        )
+        _table(parts[3].subplots(1, len(WEAK_LINKS), sharey=True), cells, WEAK_LINKS)
+        _rates(parts[4], cells)
 
 
 def _heading(part: Any, text: str) -> None:

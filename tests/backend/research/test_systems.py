@@ -9,10 +9,11 @@ import pytest
 from backend import examples
 from backend.research import system_sweeps
 from backend.research.figures import systems_plot
-from backend.research.figures.systems_runs import Point, Runs, has_access_links, points, sweep
+from backend.research.figures.systems_runs import COLUMNS, Point, Runs, has_access_links, points, sweep
 from backend.research.system_sweeps import (
     CLIENTS_WALK,
     DENSE,
+    FILTERED,
     FIRST,
     LARGE,
     LATTICE,
@@ -21,15 +22,18 @@ from backend.research.system_sweeps import (
     RATES_PER_S,
     ROOT,
     SETTINGS,
+    WEAK,
 )
 from backend.research.tuning import SYSTEMS, TUNED, TUNING_SEEDS
 from backend.settings import ROOT as REPOSITORY
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
+from engine.radios.measured import Measured
 from engine.registry import PROTOCOLS
 from engine.run.batch import play_one, varied
 from engine.run.run import Run
 from engine.run.views import believes_root
+from engine.run.weak_links import suited_params
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder
 
@@ -166,6 +170,16 @@ def files_of(system):
         ("{:.0f} % when a random broker fails", ("phoenix", "delivered")),
         ("{:.0f} % when the leader fails", ("phoenix", "delivered", ROOT)),
         ("PSVR 2 breaks even at {:.1f}", ("psvr2", "break_even_bare")),
+        ("It still delivers {:.1f} %", ("mft", "delivered", WEAK)),
+        ("only above {:.1f} publications per second", ("mft", "break_even", WEAK)),
+        ("PSVR delivers {:.0f} % and RingPS", ("psvr", "delivered", WEAK)),
+        ("and RingPS {:.0f} %. With", ("ringps", "delivered", WEAK)),
+        ("With the filter, they deliver {:.0f} %", ("psvr", "delivered", FILTERED)),
+        ("% and {:.0f} %. - **PSVR 2", ("ringps", "delivered", FILTERED)),
+        ("PSVR 2 delivers {:.1f} %, but", ("psvr2", "delivered", WEAK)),
+        ("With the filter, it delivers {:.1f} %", ("psvr2", "delivered", FILTERED)),
+        ("Hash delivers {:.0f} %", ("hash", "delivered", WEAK)),
+        ("and RB {:.0f} %", ("rb", "delivered", WEAK)),
         ("tuned Shen at {:.1f}", ("shen", "break_even_bare", FIRST, "tuned")),
     ],
 )
@@ -177,7 +191,8 @@ def test_the_page_quotes_the_published_numbers(words, cell):
     ("system", "least", "but"), [("flooding", 99.7, RADIO), ("mft", 99.4, None), ("psvr2", 98.9, ROOT)]
 )
 def test_what_a_system_delivers_in_every_setting(system, least, but):
-    cells = product((file for file in files_of(system) if file != but), ("default", "tuned"))
+    files = (file for file in files_of(system) if file not in (but, WEAK, FILTERED))
+    cells = product(files, ("default", "tuned"))
     assert min(mean(system, "delivered", *cell) for cell in cells) >= least
     assert f"{least} % or more" in PAGE
 
@@ -194,6 +209,26 @@ def test_the_rate_from_which_the_single_tree_sends_less_than_psvr2():
 def test_mft_sends_less_than_flooding_and_psvr2_at_every_rate():
     for other, metric in product(("flooding", "psvr2"), ("upkeep", "publication")):
         assert mean("mft", metric) < mean(other, metric)
+
+
+def test_mft_sends_more_than_flooding_on_weak_links():
+    words = f"sends {mean('mft', 'total', WEAK) / mean('flooding', 'total', WEAK):.1f} times as many bytes as flooding"
+    assert words in PAGE
+    assert words in (REPOSITORY / "README.md").read_text("utf-8")
+    assert min(mean("mft", "delivered", WEAK, variant) for variant in ("default", "tuned")) >= 99.4
+
+
+def test_the_link_filter_is_the_one_that_is_suggested():
+    suggested = {name: suited_params(PROTOCOLS[name], Measured.protocol_hints) for name in SYSTEMS}
+    filtered = {p["name"]: p["params"] for p in examples.document(FILTERED)["axes"][0]["values"]}
+    assert filtered == {name: pytest.approx(params) for name, params in suggested.items() if params}
+
+
+def test_kept_deliveries_count_as_failures():
+    delivered = COLUMNS["delivered"].value
+    assert delivered({"delivery_ratio": 0.75, "expected": 8, "kept": 2}) == pytest.approx(60)
+    assert delivered({"delivery_ratio": None, "expected": 0, "kept": 2}) == 0
+    assert delivered({"delivery_ratio": None, "expected": 0, "kept": 0}) is None
 
 
 def test_runs_at_higher_rates_are_on_the_line_but_those_of_aodv():
