@@ -17,6 +17,7 @@ from engine.plugins import blame, loops, node_names, places
 from engine.plugins.added_state import completed
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
+from engine.plugins.misuse import check_use
 from engine.plugins.parts import digest_of, own_functions
 
 MODULE = "ringcast_plugin_"
@@ -52,6 +53,7 @@ def load_answer(
     *earlier, last = from_source(
         path, text, imported, stop_loops=True, given={"input": _no_input, **(given or {})}
     )
+    check_use(last)
     taken = {last.name, *(spec.name for spec in imported)}
     return [*{spec.name: spec for spec in earlier if spec.name not in taken}.values(), last]
 

@@ -11,9 +11,11 @@ from types import FrameType, TracebackType
 from typing import Any, NamedTuple
 
 from engine.core.declare import NoState, ProtocolSpec
+from engine.core.errors import ProtocolBug
 from engine.core.port import Port
 from engine.documents.wording import listed, nearest
 from engine.plugins.containers import container_named, container_with, instead_of
+from engine.plugins.misuse import TAKES_A_SLOT
 
 
 class Words(NamedTuple):
@@ -106,6 +108,8 @@ def _at_run_time(error: BaseException, at: TracebackType) -> Words:
             return _index(_failed(at), at)
         case KeyError() if at.tb_next is None:
             return Words(f"there is no entry {text}", "Test for the key first: `if key in …`")
+        case ProtocolBug() if "is sent to slot" in text:
+            return Words(remedy=f"{TAKES_A_SLOT}; docs/your-own-protocol.md says what rules may do")
         case ZeroDivisionError():
             return Words("this divides by 0")
         case RecursionError():

@@ -207,3 +207,43 @@ def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
     run = run_in_editor(sandbox, text.replace("net.broadcast(v, m)", "pass"))
     run.advance(3)
     assert run.simulation.sim.sent_by[0] == 150
+
+
+ROW = (
+    "from ringcast.declare import Annotated, NodeId, Table\n"
+    f'{IN_CLASS}seen: Annotated[Table[int], "4"]\n    to: Annotated[Table[int], "4", NodeId()]'
+)
+
+
+@pytest.mark.parametrize(
+    ("rule", "advice"),
+    [
+        (APPEND, "In place of a list,"),
+        ("row = st.flood.seen[v]; row.extend([1])", "In place of a list,"),
+        ("mine = st.flood; mine.seen[v].insert(0, 1)", "In place of a list,"),
+        ("st.flood.seen[v] += [1]", "In place of a list,"),
+        ("st.flood.seen[v] = {1}", "In place of a set,"),
+        ("st.flood.seen[v] = set(st.flood.seen[v]) | {1}", "In place of a set,"),
+        ("new = {1: 2}; st.flood.seen[v] = new", "In place of a dict,"),
+        ("net.unicast(v, net.sender(v, 0), m)", "net.unicast takes a slot, not a node."),
+        ("w = net.sender(v, 0); net.unicast(v, w, m)", "net.unicast takes a slot, not a node."),
+        ("net.unicast(v, st.flood.to[v][0], m)", "net.unicast takes a slot, not a node."),
+        ("net.unicast(v, v, m)", "net.unicast takes a slot, not a node."),
+    ],
+)
+def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
+    mistake = output(sandbox, BARE.format(top=ROW, rule=rule, state=STATE))["mistake"]
+    assert (mistake["line"], mistake["remedy"][: len(advice)]) == (7, advice)
+
+
+@pytest.mark.parametrize(
+    "rule",
+    [
+        "row = st.flood.seen[v]; row.append(1); row.pop(0)",
+        "copy = st.flood.seen[v][:]; copy.append(1)",
+        "st.flood.seen[v][0] = len({1, 2})",
+        "w = net.sender(v, 0); w = 0; net.unicast(v, w, m)",
+    ],
+)
+def test_a_similar_right_use_gets_no_advice(sandbox, rule):
+    assert sandbox.load(BARE.format(top=ROW, rule=rule, state=STATE))["mistake"] is None

@@ -1,0 +1,95 @@
+"""Find two beginners' mistakes that Python itself accepts: a row used as a growing container, and a node used as a slot.
+
+Both can go unnoticed in a run, so they are found in the source. Only the editor and the checker look for them.
+"""
+
+import ast
+from collections import Counter
+from collections.abc import Iterator
+
+from engine.core.declare import Field, ProtocolSpec, fields
+from engine.core.errors import PluginError
+from engine.plugins.containers import instead_of
+
+TAKES_A_SLOT = (
+    "net.unicast takes a slot, not a node. Write net.unicast(v, k, m), where k is j or comes from "
+    "`for k in slots(st, v)`"
+)
+GROWS, SHRINKS = ("append", "extend", "insert"), ("pop", "remove", "clear")
+Mistake = tuple[int, str, str]
+"""The line, the problem and the remedy."""
+
+
+def check_use(spec: ProtocolSpec) -> None:
+    """Raises PluginError for the first such line in the file of a plug-in."""
+    assert spec.origin is not None
+    declared = {(layer.key, f.name): f for layer in spec.layers for f in fields(layer.state)}
+    functions = (x for x in ast.walk(ast.parse(spec.origin.text)) if isinstance(x, ast.FunctionDef))
+    if found := min((x for f in functions for x in _Function(f, declared).mistakes()), default=None):
+        raise PluginError(spec.origin.file, *found)
+
+
+class _Function:
+    def __init__(self, function: ast.FunctionDef, declared: dict[tuple[str, str], Field]) -> None:
+        self._nodes, self._declared = list(ast.walk(function)), declared
+        stores = Counter(x.id for x in self._nodes if isinstance(x, ast.Name) and type(x.ctx) is ast.Store)
+        stores.update(x.arg for x in self._nodes if isinstance(x, ast.arg))
+        self._values: dict[str, ast.expr] = {}  # of the local variables that are assigned only once
+        for x in self._nodes:
+            match x:
+                case ast.Assign([ast.Name(name)], value) if stores[name] == 1:
+                    self._values[name] = value
+
+    def mistakes(self) -> Iterator[Mistake]:
+        # A row that drops an entry for each new entry keeps its size.
+        shrinks = any(isinstance(x, ast.Delete) or getattr(x, "attr", "") in SHRINKS for x in self._nodes)
+        for x in self._nodes:
+            match x:
+                case ast.Call(ast.Attribute(_, "unicast"), [_, to, _]) if self._is_node(to):
+                    yield x.lineno, f"{ast.unparse(to)} is a node, but a slot is needed here", TAKES_A_SLOT
+                case ast.Call(ast.Attribute(row, method)) if method in GROWS and not shrinks:
+                    yield from self._growing(row)
+                case ast.AugAssign(row, ast.Add(), ast.List()) if not shrinks:
+                    yield from self._growing(row)
+                case ast.Assign([ast.Subscript() as target], value) if kind := self._container(value):
+                    if part := self._part(target):
+                        problem = f"{ast.unparse(target)} is given a {kind}, but state holds only numbers"
+                        yield x.lineno, problem, instead_of(kind, *part[0], has_state=True)
+
+    def _growing(self, row: ast.expr) -> Iterator[Mistake]:
+        if (part := self._part(row)) and 0 < part[1] <= len(self._declared[part[0]].axes):
+            problem = f"{ast.unparse(row)} has a fixed number of entries, and cannot grow"
+            yield row.lineno, problem, instead_of("list", *part[0], has_state=True)
+
+    def _value(self, x: ast.expr) -> ast.expr:
+        return self._values.get(x.id, x) if isinstance(x, ast.Name) else x
+
+    def _part(self, x: ast.expr) -> tuple[tuple[str, str], int] | None:
+        """The key and the field of `st.KEY.FIELD[…]…`, and the number of indices."""
+        for indices in range(4):
+            match self._value(x):
+                case ast.Subscript(outer, index) if not isinstance(index, ast.Slice):
+                    x = outer
+                case ast.Attribute(layer, name):
+                    match self._value(layer):
+                        case ast.Attribute(ast.Name("st"), key) if (key, name) in self._declared:
+                            return (key, name), indices
+                    break
+                case _:
+                    break
+        return None
+
+    def _is_node(self, x: ast.expr) -> bool:
+        match self._value(x):
+            case ast.Call(ast.Attribute(ast.Name("net"), "sender")):
+                return True
+        part = self._part(x)
+        return part is not None and self._declared[part[0]].kind.hi == "node"
+
+    def _container(self, x: ast.expr) -> str:
+        match self._value(x):
+            case ast.Set() | ast.SetComp() | ast.Call(ast.Name("set" | "frozenset")):
+                return "set"
+            case ast.Dict() | ast.DictComp() | ast.Call(ast.Name("dict")):
+                return "dict"
+        return self._container(x.left) or self._container(x.right) if isinstance(x, ast.BinOp) else ""
