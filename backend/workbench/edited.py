@@ -3,13 +3,13 @@
 import io
 import linecache
 import sys
-from collections import deque
 from dataclasses import replace
 from itertools import count
 from typing import Any
 
 from backend.live.why import ANSWERING
 from backend.workbench.answers import Code, Mistake, Output, Printed
+from backend.workbench.printout import MOST_SHOWN, Printout
 from engine.core.declare import ProtocolSpec, fields
 from engine.core.errors import PluginError
 from engine.core.loop_fusion import fuse
@@ -17,8 +17,9 @@ from engine.core.storage import slotted
 from engine.plugins import load
 from engine.plugins.editor_advice import for_editor
 from engine.registry import BUILT_IN
+from engine.run.run import Run
 
-MOST_PRINTED = 200
+MOST_PRINTED = MOST_SHOWN
 MOST_CHARACTERS = 500
 _versions = count(1)
 
@@ -30,7 +31,8 @@ class Edited:
         self.code = code
         self.spec: ProtocolSpec | None = None
         self.mistake: Mistake | None = None
-        self._printed: deque[tuple[int, str]] = deque(maxlen=MOST_PRINTED)
+        self.is_muted = False
+        self._printed = Printout()
         # A path of its own: a version that fails must not replace the source of the one that plays.
         self._path = f"/edited/{next(_versions)}/{code.file}"
         try:
@@ -40,27 +42,31 @@ class Edited:
             self.spec = replace(spec, origin=replace(spec.origin, in_editor=True))
         except PluginError as error:
             self.note(error)
-        self._printed_at_load = tuple(self._printed)
+        self._printed_at_load = self._printed.outside_runs()
 
     def start_again(self) -> None:
         """Forget what its runs have raised and printed."""
         self.mistake = None
-        self._printed = deque(self._printed_at_load, maxlen=MOST_PRINTED)
+        self._printed = self._printed_at_load.outside_runs()
 
     def note(self, error: PluginError) -> None:
         """Keep this as the latest mistake."""
+        self.mistake = self.explained(error)
+
+    def explained(self, error: PluginError) -> Mistake:
+        """The error as the editor shows it."""
         line = error.line if error.file == self.code.file else 1
         detail = "" if error.problem == error.plain else error.problem
-        self.mistake = Mistake(
+        return Mistake(
             line=line,
             message=_shown(error.plain),
             remedy=_shown(for_editor(error.allowed)),
             detail=_shown(detail),
         )
 
-    def output(self) -> Output:
-        """What it has raised and printed."""
-        printed = [Printed(line=n, text=text) for n, text in self._printed]
+    def output(self, shown: Run | None = None) -> Output:
+        """What it has raised, and what it has printed up to the present moment of the run `shown`."""
+        printed = [Printed(line=n, text=text) for n, text in self._printed.until(shown)]
         return Output(mistake=self.mistake, printed=printed)
 
     def forget(self) -> None:
@@ -73,11 +79,11 @@ class Edited:
             cached.cache_clear()
 
     def _print(self, *values: object, sep: str | None = " ", **_: Any) -> None:
-        if ANSWERING.get():  # the run has printed this already
+        if self.is_muted or ANSWERING.get():  # the lines are not those of the run that is shown
             return
         text = io.StringIO()
         print(*values, sep=sep, end="", file=text)
-        self._printed.append((sys._getframe(1).f_lineno, _shown(text.getvalue())))
+        self._printed.add((sys._getframe(1).f_lineno, _shown(text.getvalue())))
 
 
 def _shown(text: str) -> str:

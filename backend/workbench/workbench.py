@@ -1,9 +1,12 @@
 """The edited code that plays in this process. Loading other code ends all that the earlier code began."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
 from backend.errors import Refusal
 from backend.live.sessions import Sessions
 from backend.protocols import Protocol
-from backend.workbench.answers import Code, Loaded, Output
+from backend.workbench.answers import Code, Loaded, Mistake, Output
 from backend.workbench.checking import Checking
 from backend.workbench.edited import Edited
 from engine import registry
@@ -21,6 +24,8 @@ class Workbench:
         self._sessions = sessions
         self._edited: Edited | None = None
         self._checking: Checking | None = None
+        self.mistake_in_check: Mistake | None = None
+        """The latest error in a case of the check. It may be excused, so it is no part of the output."""
 
     async def load(self, code: Code) -> Loaded:
         """Run the file, and register its protocol in place of the earlier one."""
@@ -56,15 +61,22 @@ class Workbench:
 
     def output(self) -> Output:
         """What the loaded code has raised and printed."""
-        return Output(mistake=None, printed=[]) if self._edited is None else self._edited.output()
+        edited = self._edited
+        if edited is None or edited.spec is None:
+            return Output(mistake=None, printed=[])
+        runs = (track.run for session in reversed(self._sessions.live.values()) for track in session.tracks)
+        return edited.output(
+            next((run for run in runs if run.scenario.protocol.name == edited.spec.name), None)
+        )
 
     def begin_check(self, task: Task) -> Checking:
         """Check the loaded code, in place of any other check. Raises Refusal, ScenarioError."""
         self._checking = None
         if self._edited is None or self._edited.spec is None:
             raise Refusal(409, "code", None, "code that loads without an error", "there is no code to check")
-        self._edited.mistake = None
-        self._checking = Checking(self._edited.spec.name, task)
+        self._edited.mistake = self.mistake_in_check = None
+        with self._muted():
+            self._checking = Checking(self._edited.spec.name, task)
         return self._checking
 
     def continue_check(self) -> Checking:
@@ -74,7 +86,8 @@ class Workbench:
             raise Refusal(
                 409, "check", None, "a new check", "the check was cancelled, or the code has changed"
             )
-        checking.go_on()
+        with self._muted():
+            checking.go_on()
         self._checking = checking
         return checking
 
@@ -82,8 +95,23 @@ class Workbench:
         """Forget the check, if there is one."""
         self._checking = None
 
+    @contextmanager
+    def _muted(self) -> Iterator[None]:
+        """Keep what the cases of a check raise and print out of the output."""
+        edited = self._edited
+        assert edited is not None
+        edited.is_muted = True
+        try:
+            yield
+        finally:
+            edited.is_muted = False
+
     def _note(self, error: PluginError) -> None:
-        if self._edited is not None:
+        if self._edited is None:
+            return
+        if self._edited.is_muted:
+            self.mistake_in_check = self._edited.explained(error)
+        else:
             self._edited.note(error)
 
     async def _end_sessions(self) -> None:

@@ -47,7 +47,7 @@ def router_for(sessions: Sessions) -> Router:
             progress=checking.progress,
             report=checking.report,
             open=NewSession.model_validate(asked) if asked else None,
-            mistake=workbench.output().mistake if failure and failure.kind == Kind.RAISES else None,
+            mistake=workbench.mistake_in_check if failure and failure.kind == Kind.RAISES else None,
         )
 
     return router

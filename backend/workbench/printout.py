@@ -1,0 +1,89 @@
+"""What the runs of edited code have printed, up to the moment that is shown.
+
+To show a moment of the past, a session simulates a new run from a snapshot, which prints some lines again. So each run has
+a log of its own, and the lines of each moment are taken from only one log.
+"""
+
+import sys
+import weakref
+from collections import deque
+from itertools import groupby, zip_longest
+from operator import itemgetter
+from traceback import walk_stack
+
+from engine.run.run import Run
+from engine.scenario.scenario import Scenario
+
+Line = tuple[int, str]
+"""The line of a call of `print`, and its text."""
+MOST_SHOWN = 200
+MOST_LOGGED = 2_000  # for each run, so that stepping back still finds lines
+MOST_ENDED = 8  # logs of runs that no longer exist
+
+
+class _Log:
+    def __init__(self, run: Run) -> None:
+        self.run, self.scenario = weakref.ref(run), run.scenario
+        self.lines: deque[tuple[float, Line]] = deque(maxlen=MOST_LOGGED)
+
+
+class Printout:
+    """The lines of all runs, and the lines that were printed outside a run, such as while the file was loaded."""
+
+    def __init__(self) -> None:
+        self._outside: deque[Line] = deque(maxlen=MOST_SHOWN)
+        self._logs: list[_Log] = []
+
+    def add(self, line: Line) -> None:
+        """Log a line for the run that has called the printing code."""
+        run = _calling_run()
+        if run is None:
+            if not self._logs:  # later lines would repeat with each replay
+                self._outside.append(line)
+            return
+        log = next((log for log in self._logs if log.run() is run), None)
+        if log is None:
+            ended = [log for log in self._logs if log.run() is None]
+            if len(ended) >= MOST_ENDED:
+                self._logs.remove(min(ended, key=lambda log: len(log.lines)))
+            self._logs.append(log := _Log(run))
+        log.scenario = run.scenario
+        log.lines.append((run.now, line))
+
+    def outside_runs(self) -> "Printout":
+        """A copy without the lines of runs."""
+        copy = Printout()
+        copy._outside.extend(self._outside)
+        return copy
+
+    def until(self, shown: Run | None) -> list[Line]:
+        """The latest lines up to the present moment of this run, the oldest first."""
+        moments = {} if shown is None else self._moments(shown)
+        return [*self._outside, *(line for t in sorted(moments) for line in moments[t])][-MOST_SHOWN:]
+
+    def _moments(self, shown: Run) -> dict[float, list[Line]]:
+        moments: dict[float, list[Line]] = {}
+        for log in self._logs:
+            end = min(shown.now, _same_until(log.scenario, shown.scenario))
+            # A single step stops within a moment, and another run may have gone further.
+            has_end = log.run() is shown or (end == shown.now and shown.before_step is None)
+            for t, group in groupby(log.lines, itemgetter(0)):
+                if t < end or (t == end and has_end):
+                    moments[t] = max(moments.get(t, []), [line for _, line in group], key=len)
+        return moments
+
+
+def _calling_run() -> Run | None:
+    for frame, _ in walk_stack(sys._getframe(1)):
+        is_method = frame.f_code.co_varnames[:1] == ("self",) and frame.f_code.co_name != "__init__"
+        if is_method and isinstance(run := frame.f_locals.get("self"), Run) and hasattr(run, "simulation"):
+            return run
+    return None
+
+
+def _same_until(one: Scenario, other: Scenario) -> float:
+    """The time from which the runs of two scenarios may differ, such as two branches or two compared runs."""
+    if (one.protocol, one.radio, one.seed) != (other.protocol, other.radio, other.seed):
+        return -1.0
+    differing = (pair for pair in zip_longest(one.events, other.events) if pair[0] != pair[1])
+    return min((event.t for pair in differing for event in pair if event is not None), default=float("inf"))

@@ -1,0 +1,62 @@
+"""The editor's output belongs to the run that is shown, and to its present moment."""
+
+import pytest
+
+from backend.workbench.answers import Code
+from backend.workbench.edited import Edited
+from engine import registry
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.plugins.support import DELIVER, GRID, SOURCE
+
+FIRST = "    k = m.pub"
+PRINTS = SOURCE.replace(FIRST, f"    print(v, m.publication)\n{FIRST}")
+
+
+def test_the_cases_of_a_check_leave_no_error_and_no_line(sandbox):
+    sandbox.load(SOURCE.replace(DELIVER, "print(v); 1 / 0"))
+    assert sandbox.check()[-1]["mistake"]["line"] == 30
+    assert sandbox.ask("GET", "workbench/output") == {"mistake": None, "printed": []}
+    sandbox.play(GRID)
+    found = sandbox.ask("GET", "workbench/output")
+    assert (found["mistake"]["line"], found["printed"]) == (30, [{"line": 30, "text": "8"}])
+
+
+@pytest.fixture
+def edited(own_registry):
+    made = Edited(Code(file="mine.py", text=PRINTS))
+    registry.add([made.spec])
+    yield made
+    made.forget()
+
+
+def texts(edited, run):
+    return [line.text for line in edited.output(run).printed]
+
+
+def test_each_step_back_shows_the_lines_that_the_step_forward_showed(edited):
+    present, forward = Run(load_scenario(GRID)), {}
+    while len(texts(edited, present)) < 20:
+        present.step_event()
+        forward[present.events] = texts(edited, present)
+    for events, expected in reversed(forward.items()):
+        past = Run(load_scenario(GRID))
+        while past.events < events:
+            past.step_event()
+        assert texts(edited, past) == expected
+    assert texts(edited, present) == forward[present.events]
+
+
+def test_a_run_from_a_snapshot_has_the_earlier_lines_but_not_those_of_another_branch(edited):
+    def scenario(*times):
+        events = [{"t": t, "do": "publish", "node": "0", "channel": "a"} for t in times]
+        return load_scenario({**GRID, "events": events, "duration_s": 5})
+
+    present = Run(scenario(1, 3))
+    present.advance(2)
+    first, saved = texts(edited, present), present.kept()
+    present.advance(5)
+    assert len(texts(edited, present)) == 2 * len(first) == 50  # the publisher, and both ends of 12 links
+    branch = Run(scenario(1), saved=saved)
+    branch.advance(5)
+    assert texts(edited, branch) == first
