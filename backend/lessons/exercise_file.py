@@ -25,8 +25,12 @@ KEYS = {
     "Params": ("params", 'parameters as JSON, such as {"lease_s": 4}'),
     "Budget": ("budget", "the most messages that the scenario may take, as a whole number"),
     "Leases": ("leases", "`required` or `optional`"),
+    "Line": ("line", "the nodes of the longest line, 2 to 24"),
+    "Hop": ("hop_s", "seconds that a message may take over a link, up to 2"),
+    "Memory": ("memory", "the most entries that the tables of a node may have, 1 to 4096"),
 }
 """For each word: the field of the task, and what is allowed."""
+_NEWER_KEYS = ("Leases", "Line", "Hop", "Memory")  # files of 2.1.0 may have a sentence that begins so
 SECTIONS = ("task", "hint", "start", "solution")
 _FORMAT_3 = re.compile(r"\s*\**format\**\s*:\**\s*3\s*$", re.IGNORECASE | re.MULTILINE)
 _SOLUTION = re.compile(r"^## Solution\n.*", re.DOTALL | re.MULTILINE)
@@ -124,7 +128,7 @@ class ExerciseFile(LessonFile):
         is_sentence = value.text.endswith((".", "!", "?"))
         if len(self.steps) > 1:
             self._line_of_text(line)
-        elif key in KEYS and not (key == "Leases" and is_sentence):  # files of 2.1.0 may have such a sentence
+        elif key in KEYS and not (key in _NEWER_KEYS and is_sentence):
             self._given[key] = value
         elif is_sentence:
             self._line_of_text(line)

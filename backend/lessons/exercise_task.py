@@ -9,6 +9,8 @@ from backend.lessons.limits import LONGEST_EXAMPLE_S
 from engine.check.case import Case, Event, InvalidCase
 from engine.check.counterexample import CLAUSES
 from engine.check.model import Model
+from engine.check.stated_limits import Limits
+from engine.check.targeted import MOST
 from engine.check.task import Task
 from engine.commands.command import Command
 from engine.core.errors import ScenarioError
@@ -19,6 +21,7 @@ from engine.scenario.workload import expand
 
 MOST_CASES = 1_000
 LONGEST_S = 600.0
+LONGEST_HOP_S = 2.0
 _RADIO = IdealRadio()
 _IN_ORDER = {Assumption.FIFO: "The links of an exercise deliver messages in order."}
 _FIELDS = {"t", "do", "node", "link", "channel", "layer", "share", "oneway", "id", "x", "y", "links"}
@@ -36,6 +39,9 @@ class ExerciseTask(BaseModel):
     params: dict[str, Any] = Field(default_factory=dict)
     budget: int = Field(ge=1, description="the most messages that the scenario may take")
     leases: bool = Field(default=False, description="whether routes must end when they are not renewed")
+    line: int | None = Field(default=None, ge=2, le=CHECKED_NODES, description="the nodes of the longest line")
+    hop_s: float | None = Field(default=None, gt=0, le=LONGEST_HOP_S, description="the delay of the slowest links")
+    memory: int | None = Field(default=None, ge=1, le=MOST, description="the most entries of a node's tables")
     scenario: dict[str, Any] = Field(description="it shows the problem; its protocol is one to compare with")
 
     def task(self) -> Task:
@@ -56,6 +62,7 @@ class ExerciseTask(BaseModel):
             budget=self.budget,
             exercise=self.name,
             leases=self.leases,
+            limits=Limits(self.line, self.hop_s, self.memory),
         )
 
     def ignored(self) -> str:

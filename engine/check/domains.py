@@ -7,6 +7,8 @@ from typing import Any
 from engine.core.declare import NONE, Field, Input, Kind, ProtocolSpec, Seconds, Slot, Stopwatch, fields
 from engine.core.long_row import LongRow, LongRows
 from engine.core.simulator import Simulator
+from engine.core.storage import widths
+from engine.plugins.containers import container_named, instead_of
 
 PLAIN = (Kind, Slot, Seconds, Stopwatch)
 """The kinds of variables for which the engine decides what a fault writes."""
@@ -15,7 +17,7 @@ PLAIN = (Kind, Slot, Seconds, Stopwatch)
 def spared(spec: ProtocolSpec) -> str:
     """A sentence about a declaration that hides a variable from corruption; empty: there is none."""
     wants = spec.overlays.get("subscriptions", {}).get("wants")
-    for key, f in _own_fields(spec):
+    for key, f in own_fields(spec):
         name = f"{key}.{f.name}"
         if isinstance(f.kind, Input):
             if name != wants or f.axes:
@@ -31,7 +33,7 @@ def spared(spec: ProtocolSpec) -> str:
 
 def stray_value(sim: Simulator) -> str:
     """A sentence about a variable that holds a value outside its declared domain; empty: none does."""
-    for key, f in _own_fields(sim.spec):
+    for key, f in own_fields(sim.spec):
         if isinstance(f.kind, Input):
             continue
         number = Real if isinstance(f.kind, Seconds) else Integral
@@ -47,7 +49,23 @@ def stray_value(sim: Simulator) -> str:
     return ""
 
 
-def _own_fields(spec: ProtocolSpec) -> list[tuple[str, Field]]:
+def grown_row(sim: Simulator) -> str:
+    """A sentence about a row that has outgrown its declaration or has become another container; empty: none has."""
+    for key, f in own_fields(sim.spec):
+        for v, part in enumerate(getattr(getattr(sim.st, key), f.name)):
+            size = widths(f, v, sim.peers, sim.st.env, sim.st.par)[0] if f.axes else None
+            if isinstance(part, set | frozenset | dict) or (size is None and isinstance(part, list)):
+                problem = f"has become a {type(part).__name__}"
+            elif isinstance(part, list | tuple) and size is not None and len(part) > size:
+                problem = f"is declared with {size:,} entries, but has grown to {len(part):,}"
+            else:
+                continue
+            remedy = instead_of(container_named(type(part).__name__), key, f.name, has_state=True)
+            return f"st.{key}.{f.name}[v] {problem}. {remedy}."
+    return ""
+
+
+def own_fields(spec: ProtocolSpec) -> list[tuple[str, Field]]:
     """The variables that the protocol's file declares, each with the key of its layer."""
     own = (layer for layer in spec.layers if not layer.state.__module__.startswith("engine."))
     return [(layer.key, f) for layer in own for f in fields(layer.state)]

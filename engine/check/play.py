@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from engine.check.domains import stray_value
+from engine.check.domains import grown_row, stray_value
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.core.errors import Interruption, PluginError, ScenarioError
@@ -68,6 +68,7 @@ def play(
     guarded: bool,
     interim: Interim | None = None,
     domains: bool = False,
+    rows: bool = False,
     judged: bool = True,
     on_second: Callable[[Run], None] | None = None,
     check_time: Callable[[], None] | None = None,
@@ -75,6 +76,7 @@ def play(
     """Play a scenario to its end, or to a failure that ends it. Raises ScenarioError if it is refused.
 
     domains: whether to look for values outside their domains, once a second.
+    rows: whether to look for rows that have outgrown their declarations, at the end.
     on_second: called before each second of the run.
     check_time: called before each rule that may act.
     """
@@ -110,6 +112,8 @@ def play(
             v = sim.sent_by.index(max(sim.sent_by))
         node = run.network.ids[v] if v >= 0 else None
         seen.failure = Failure(kind, f"at {run.now:.1f} s {text}", run.now, round(run.now + 0.01, 2), node)
+    if rows:
+        seen.stray = grown_row(sim) or seen.stray
     return _with_verdicts(seen, run)
 
 

@@ -6,6 +6,7 @@ from typing import Any
 
 from engine.check.case import Case
 from engine.check.domains import spared
+from engine.check.stated_limits import Limits
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
@@ -22,6 +23,7 @@ class Task:
     example: one more case. It is simulated after the random cases, and before the cases of `long_routes`.
     budget: the most messages that the example may take.
     leases: whether the routes of the example must end when they are not renewed.
+    limits: what an exercise states about its networks and its answers.
     exhaustive: whether the full search of schedules and networks replaces the short search. `cases` may then be 0.
     nodes: the largest networks of the full search. The default is `exhaustive.DEFAULT_NODES`.
     """
@@ -38,6 +40,7 @@ class Task:
     exhaustive: bool = False
     nodes: int | None = None
     leases: bool = False
+    limits: Limits = field(default_factory=Limits)
 
     def with_options(
         self,
@@ -68,4 +71,4 @@ class Task:
                 f"The protocol does not handle requests to {missing[0]}. Put the layer "
                 "SUBSCRIPTIONS below your layer."
             )
-        return spared(spec) if Promise.CORRUPTION in self.promises else ""
+        return self.limits.objection(spec) or (spared(spec) if Promise.CORRUPTION in self.promises else "")
