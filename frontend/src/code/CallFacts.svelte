@@ -26,10 +26,13 @@
         <dd data-testid="got">{call.message.name} <code class="fields">{fieldsText(call.message)}</code></dd>
       {/if}
       {#if call.neighbours.length}
-        <dt><code>j</code></dt>
+        <dt>
+          {#if call.slot === null}Slots{:else}<code>j</code>{/if}
+        </dt>
         <dd data-testid="slots">
-          {#if call.slot === null}a neighbour's slot:
-          {:else}<b>{call.slot}, the slot of neighbour {name(call.neighbours[call.slot] ?? '')}.</b> All slots:{/if}
+          {#if call.slot !== null}<b>
+              {call.slot}, the slot of neighbour {name(call.neighbours[call.slot] ?? '')}.
+            </b> All slots:{/if}
           <span class="mute">{call.neighbours.map((id, j) => `${j} is ${name(id)}`).join(', ')}</span>
         </dd>
       {/if}
@@ -85,6 +88,11 @@
     font-size: var(--code-size);
     background: var(--paper);
     border-bottom: 1px solid var(--line);
+  }
+  @media (max-height: 799px) {
+    :global(.code-view:has(.editor)) .facts {
+      flex-basis: 9.6em;
+    }
   }
   .facts > :global(*) {
     flex: 1;

@@ -21,7 +21,12 @@ export function followMarks(editor: () => EditorView | null | undefined, isCopy:
     // The text does not move away from somebody who types.
     if (!own || !ran || view.hasFocus) return
     const { file, line } = reading.entry ?? {}
-    const later = ran.lines.filter((one) => file !== own.file || one >= (line ?? 0))
+    const sends = reading.call?.outputs.find(
+      ({ how, place }) => how !== 'deliver' && place?.file === own.file,
+    )
+    const isSought = reading.sought.sends || reading.sought.lines?.[own.file]?.length
+    const from = (!isSought && sends?.place?.line) || (file === own.file && line) || 0
+    const later = ran.lines.filter((one) => one >= from)
     const [first = lines[0]] = unchangedLines(own.text, text, later)
     if (first) scrollToLine(view, first)
   })

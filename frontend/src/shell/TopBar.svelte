@@ -40,6 +40,7 @@
     )
   })
   const network = $derived.by(() => {
+    if (run.scenario?.name?.startsWith('Exercise: ')) return run.scenario.name
     const topology = run.scenario?.topology
     const generated = generatorsOf(schema).find(({ kind }) => kind === topology?.kind)?.title
     return titles.get(topology?.name ?? '') ?? generated ?? run.scenario?.name

@@ -1,12 +1,13 @@
 <!-- Below the editor: the checker's progress, then a tick for each promise, or the smallest run that fails. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { draft } from '../edit/draft.svelte'
   import { isExercise } from '../edit/origins'
+  import { stepping } from '../stepping.svelte'
   import { checking } from './checking.svelte'
-  import { NODES, inWords } from './result'
+  import { NODES, inWords, type CheckResult } from './result'
 
   /** Python in a browser has one core, so this is fewer than on the command line. */
   const DEFAULT_NODES = 4
@@ -36,6 +37,12 @@
   $effect(() => {
     if (result) panel?.scrollIntoView({ block: 'nearest' })
   })
+  /** The result that has been folded away, because stepping needs the room for the code. */
+  let folded = $state.raw<CheckResult | null>(null)
+  const isFolded = $derived(result !== null && result === folded)
+  $effect(() => {
+    if (stepping.busy) folded = untrack(() => result)
+  })
   onDestroy(() => checking.cancel())
 </script>
 
@@ -53,7 +60,7 @@
       {#if share === null}<progress aria-label="Checking"></progress>
       {:else}<progress aria-label="Checking" value={share}></progress>{/if}
       <span class="help">{inWords(checking.progress)}</span>
-    {:else}
+    {:else if !isFolded}
       <button
         class="outline"
         title="Tries all schedules on the smallest networks, and all networks up to the chosen size. This can take minutes."
@@ -73,11 +80,15 @@
       {#if isStale}<span class="help">The code has changed since this check.</span>
       {:else if result}<b class={result.passed ? 'good' : 'bad'}>{verdict}</b>{/if}
     </span>
+    {#if isFolded}<button class="link" onclick={() => (folded = null)}>Details</button>{/if}
   </div>
   {#if isOurs && checking.problem}<ErrorMessage problem={checking.problem} />{/if}
-  {#if result}
+  {#if result && !isFolded}
     <div class={['result', isStale && 'stale']}>
       {#if !result.passed}<p>{result.sentence}</p>{/if}
+      {#if result.messages && result.messages.sent > result.messages.budget}
+        <p>Press <i>Run the scenario</i> to see where the messages go.</p>
+      {/if}
       {#if result.failure}
         {#if result.failure.advice}<p>{result.failure.advice}</p>{/if}
         <button class="link" onclick={() => void checking.openFailure()}>
@@ -128,6 +139,10 @@
   }
   details p {
     margin: 2px 0 4px 14px;
+    color: var(--ink-2);
+  }
+  ul::before {
+    content: 'It delivers when:' / '';
     color: var(--ink-2);
   }
   ul:not(:has(li)) {

@@ -27,7 +27,7 @@
 <style>
   section {
     flex: none;
-    max-height: min(96px, 12dvh);
+    max-height: min(96px, 9dvh);
     padding: 4px 12px;
     border-top: 1px solid var(--line);
     background: var(--sunk);

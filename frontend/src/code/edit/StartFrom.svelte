@@ -44,5 +44,7 @@
   }
   select {
     field-sizing: content;
+    min-width: 0;
+    text-overflow: ellipsis;
   }
 </style>

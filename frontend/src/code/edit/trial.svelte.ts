@@ -2,6 +2,7 @@
 import { plural } from '../../util/format'
 import { whenTrue } from '../../util/whenTrue.svelte'
 import { keepEditedRun, type EditedRun } from '../../state/editedRun'
+import { opening } from '../../state/open.svelte'
 import { ui } from '../../state/openPanels.svelte'
 import { withoutExpectation } from '../../run/counterexample'
 import { notices } from '../../state/notices.svelte'
@@ -116,11 +117,14 @@ class Trial {
   async play(code: ChangedCode, ask: (protocol: Protocol) => NewSession): Promise<boolean> {
     const attempt = ++this.attempts
     const source = { name: draft.name, protocol: draft.protocol }
+    const { turn, key } = opening
     this.busy = true
     notices.clearErrors()
     try {
       const protocol = await this.load(code)
-      if (protocol === null) return false
+      // Python may take long to start, and the user may have opened another run meanwhile.
+      const isOvertaken = opening.turn !== turn && (opening.busy || opening.key !== key)
+      if (protocol === null || isOvertaken) return false
       this.played = source
       return await sandbox.play(ask(protocol))
     } catch (error) {

@@ -75,8 +75,16 @@ const RULES = {
     stopped.includes('message storm')
       ? plain('Message storm', 'the messages multiplied, so the run was stopped', 'bad')
       : stopped !== '' && plain('Run stopped', stopped, 'bad'),
-  storm: ({ storm }) =>
-    storm > 0 && plain('Message storm', `one publication has caused ${count(storm)} sends so far`, 'bad'),
+  // A counterexample states the count at its failure, and pauses just before it.
+  storm: ({ storm, failure }) =>
+    storm > 0 &&
+    plain(
+      'Message storm',
+      failure
+        ? 'one publication is sent again and again'
+        : `one publication has caused ${count(storm)} sends so far`,
+      'bad',
+    ),
   empty: ({ summary }) => !summary.alive && plain('No node works', 'switch a node on to continue', 'failed'),
   moving: (f) => f.moving && isUnjudged(f) && shareOfDeliveries('Nodes move', f),
   // A fault in a network that stays connected matters more than the links that may yet be added to it.
