@@ -39,8 +39,12 @@ class ExerciseTask(BaseModel):
     params: dict[str, Any] = Field(default_factory=dict)
     budget: int = Field(ge=1, description="the most messages that the scenario may take")
     leases: bool = Field(default=False, description="whether routes must end when they are not renewed")
-    line: int | None = Field(default=None, ge=2, le=CHECKED_NODES, description="the nodes of the longest line")
-    hop_s: float | None = Field(default=None, gt=0, le=LONGEST_HOP_S, description="the delay of the slowest links")
+    line: int | None = Field(
+        default=None, ge=2, le=CHECKED_NODES, description="the nodes of the longest line"
+    )
+    hop_s: float | None = Field(
+        default=None, gt=0, le=LONGEST_HOP_S, description="the delay of the slowest links"
+    )
     memory: int | None = Field(default=None, ge=1, le=MOST, description="the most entries of a node's tables")
     scenario: dict[str, Any] = Field(description="it shows the problem; its protocol is one to compare with")
 

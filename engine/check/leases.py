@@ -32,7 +32,9 @@ LINE = ("A", "B", "C")
 MOST_VALUES = 32  # of one variable
 
 
-def lasting_routes(example: Case, protocol: Mapping[str, Any], settle_s: float, deliver_s: float) -> Iterator[str]:
+def lasting_routes(
+    example: Case, protocol: Mapping[str, Any], settle_s: float, deliver_s: float
+) -> Iterator[str]:
     """After each short step: a sentence about routes that do not end, or else "". Raises ScenarioError if a rule fails."""
 
     def deliveries(case: Case, start: float, *, blocked: bool = True) -> set[tuple[int, int]]:
@@ -52,7 +54,9 @@ def lasting_routes(example: Case, protocol: Mapping[str, Any], settle_s: float, 
     earlier = [event for event in example.events if event["t"] < start]
     publications = [{**event, "t": start + settle_s} for event in example.events if event["do"] == "publish"]
     case = replace(example, events=(*earlier, *publications))
-    yield "" if deliveries(case, start, blocked=False) - deliveries(case, start) else not_leases("publications")
+    yield (
+        "" if deliveries(case, start, blocked=False) - deliveries(case, start) else not_leases("publications")
+    )
 
     line = _line(example.seed, settle_s)
     renewed, usual = deliveries(line, settle_s, blocked=False), deliveries(line, settle_s)
@@ -66,12 +70,13 @@ def lasting_routes(example: Case, protocol: Mapping[str, Any], settle_s: float, 
         for value in _values(f.kind, sim.st.env, source, settle_s):
             fault = {"do": "corrupt", "node": "*", "layer": layers[key], "field": f.name, "value": value}
             # A design may send in one direction without a route, so only additional deliveries count.
-            lasts = deliveries(_line(example.seed, settle_s, fault), settle_s) - usual
-            yield (
-                f"A stale route does not end. A fault wrote {value:,} into every entry of st.{key}.{f.name} at {settle_s:g} s, "
-                f"and nothing was renewed, but publications still followed the routes {settle_s:g} s later. "
-                "A route must end in that time, whichever declared value a fault writes."
-            ) if lasts else ""
+            if deliveries(_line(example.seed, settle_s, fault), settle_s) - usual:
+                yield (
+                    f"A stale route does not end. A fault wrote {value:,} into every entry of st.{key}.{f.name}, and "
+                    f"nothing was renewed, but publications still followed the routes {settle_s:g} s later. "
+                    "A route must end in that time, whichever declared value a fault writes."
+                )
+            yield ""
 
 
 def _run(case: Case, protocol: Mapping[str, Any], duration_s: float) -> Run:
@@ -81,7 +86,7 @@ def _run(case: Case, protocol: Mapping[str, Any], duration_s: float) -> Run:
 
 
 def _line(seed: int, settle_s: float, *faults: Event) -> Case:
-    """Both ends subscribe to each channel. The faults come when the routes work, and the ends publish a settling time later."""
+    """Both ends subscribe to each channel. The faults follow after one settling time, and publications after two."""
     requests = list(product((LINE[0], LINE[-1]), CHANNELS))
     events = (
         *({"t": 0, "do": "subscribe", "node": v, **channel} for v, channel in requests),

@@ -32,6 +32,10 @@ DECLARE_FIFO = (
     'Promises(assumptions={Assumption.FIFO: "the reason"}). '
     "Make sure first that the delay alone is not the cause, because that declaration also ends the search of late messages."
 )
+STALE_ROUTES = (
+    " This usually means that publications still follow stale routes, which lead to no subscriber. Make sure that every "
+    "route ends in time, for each channel and whatever a fault has written. Frequent renewals also cost messages."
+)
 EXCUSED = (
     "A publication was missed or delivered twice after a corruption had written its number into the memory of the "
     "nodes. This is excused only because the protocol declares no promises. To have it tested, import Promises "
@@ -194,6 +198,13 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
             sent = budget.messages(task.example, checker.protocol, spec.promised.deliver_s)
             count = MessageCount(sent=sent, budget=task.budget)
         error = checker.stray
+        for case in task.limits.cases(spec, task.promises, task.seed, trees=task.trees):
+            if found or error:
+                break
+            yield tally.progress("budget")
+            if failure := checker.examine(case)[0]:
+                found, count = Counterexample(checker.protocol, case, failure), None
+            error = checker.stray
     report = unchecked(task, "passed", "", text, spec)
     report.short_cases = tally.short_cases
     coverage = exhaustive.summarise(tally.searches, tally.searched)
@@ -223,8 +234,8 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
         report.sentence = (
             f"Every promise holds, but the exercise's scenario takes {count.sent:,} messages, "
             f"and the budget is {count.budget:,}."
-        )
-    elif lasting := _lasting_routes(checker, task):
+        ) + STALE_ROUTES * task.leases
+    elif lasting := (yield from _lasting_routes(checker, task, tally.progress("budget"))):
         report.outcome, report.sentence = "failed", lasting
     elif tally.doubt:
         report.outcome, report.sentence = "error", tally.doubt
@@ -233,11 +244,17 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     return report
 
 
-def _lasting_routes(checker: Checker, task: Task) -> str:
+def _lasting_routes(
+    checker: Checker, task: Task, progress: CheckProgress
+) -> Generator[CheckProgress, None, str]:
     if not task.leases or task.example is None:
         return ""
     promised = checker.spec.promised
-    return lasting_routes(task.example, checker.protocol, promised.settle_s, promised.deliver_s)
+    for sentence in lasting_routes(task.example, checker.protocol, promised.settle_s, promised.deliver_s):
+        if sentence:
+            return sentence
+        yield progress
+    return ""
 
 
 def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tally]:

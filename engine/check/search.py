@@ -34,7 +34,7 @@ class Checker:
     `passed` counts the cases by the promise that they are about, `deliveries` those that they owed. `short_cases` counts
     the targeted cases that have passed together with them.
     With `times`, the protocol's own promises and judges do not count. With `trees`, no network has a cycle.
-    With `times`, `stray` tells of the first row that has grown or, with the promise of corruption, value outside its domain.
+    With `times`, `stray` tells of the first row that has grown or, under corruption, the first value outside its domain.
     `excused` says whether a failure was ignored because the protocol declares no promises.
     """
 
@@ -137,7 +137,9 @@ class Checker:
         ends = [settling_since(model, promised) + promised.settle_s, *(event["t"] for event in case.events)]
         document = case.document(self.protocol, max(ends) + promised.deliver_s)
         domains = not self._is_judged and Promise.CORRUPTION in self.promises and sought is None
-        seen = play(document, guarded=case.guarded, interim=interim, domains=domains, rows=not self._is_judged)
+        seen = play(
+            document, guarded=case.guarded, interim=interim, domains=domains, rows=not self._is_judged
+        )
         self.stray = self.stray or seen.stray
         if seen.failure is not None:
             return seen.failure, 0

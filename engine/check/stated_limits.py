@@ -41,7 +41,9 @@ class Limits:
             "A larger table only delays the moment at which it is full, so reuse its entries."
         )
 
-    def cases(self, spec: ProtocolSpec, promises: Sequence[Promise], seed: int, *, trees: bool) -> Iterator[Case]:
+    def cases(
+        self, spec: ProtocolSpec, promises: Sequence[Promise], seed: int, *, trees: bool
+    ) -> Iterator[Case]:
         """The cases, none of which has a fault. `trees`: no network may have a cycle."""
         begin = 2 * spec.promised.settle_s  # a settling time that suits the random cases is not to fail here
         three = tuple(NAMES[:3])
@@ -60,10 +62,15 @@ class Limits:
             yield Case(seed, three, links, events=_events(three[1:], publishers, begin, 1 / BURST))
 
 
-def _events(subscribers: Sequence[str], publishers: Sequence[str], begin: float, gap_s: float) -> tuple[Event, ...]:
+def _events(
+    subscribers: Sequence[str], publishers: Sequence[str], begin: float, gap_s: float
+) -> tuple[Event, ...]:
     return (
         *({"t": 0, "do": "subscribe", "node": v, **CHANNELS[0]} for v in subscribers),
-        *({"t": begin + k * gap_s, "do": "publish", "node": v, **CHANNELS[0]} for k, v in enumerate(publishers)),
+        *(
+            {"t": begin + k * gap_s, "do": "publish", "node": v, **CHANNELS[0]}
+            for k, v in enumerate(publishers)
+        ),
     )
 
 

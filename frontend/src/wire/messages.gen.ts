@@ -457,6 +457,12 @@ export interface ExerciseTask {
   budget: number;
   /** whether routes must end when they are not renewed */
   leases: boolean;
+  /** the nodes of the longest line */
+  line: number | null;
+  /** the delay of the slowest links */
+  hop_s: number | null;
+  /** the most entries of a node's tables */
+  memory: number | null;
   /** it shows the problem; its protocol is one to compare with */
   scenario: Record<string, unknown>;
 }

@@ -90,7 +90,7 @@ export const SHAPES = {
 
   Exercise: {"name": "string", "title": "string", "summary": "string", "rules": "string", "text": {"list": "string"}, "hints": {"list": {"list": "string"}}, "start": "string", "from_s": "number", "task": "ExerciseTask"},
 
-  ExerciseTask: {"name": "string", "promises": {"list": "Promise"}, "settle_s": "number", "deliver_s": "number", "cases": "number", "trees": "boolean", "params": {"map": "unknown"}, "budget": "number", "leases": "boolean", "scenario": {"map": "unknown"}},
+  ExerciseTask: {"name": "string", "promises": {"list": "Promise"}, "settle_s": "number", "deliver_s": "number", "cases": "number", "trees": "boolean", "params": {"map": "unknown"}, "budget": "number", "leases": "boolean", "line": {"any": ["number", "null"]}, "hop_s": {"any": ["number", "null"]}, "memory": {"any": ["number", "null"]}, "scenario": {"map": "unknown"}},
 
   ExerciseTitle: {"name": "string", "title": "string", "summary": "string", "rules": "string"},
 
