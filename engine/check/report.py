@@ -188,9 +188,13 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     tally = yield from _run(worker, runner)
     found, error, count = tally.found, tally.error, None
     if tally.last is None and task.example is not None:
-        yield tally.progress("budget")
         checker.stray = ""
-        for case in (task.example, *long_routes(task.seed, spec.promised.settle_s, trees=task.trees)):
+        for case in (
+            task.example,
+            *long_routes(task.seed, spec.promised.settle_s, trees=task.trees),
+            *task.limits.cases(spec, task.promises, task.seed, trees=task.trees),
+        ):
+            yield tally.progress("budget")
             if failure := checker.examine(case)[0]:
                 found = Counterexample(checker.protocol, case, failure)
                 break
@@ -198,13 +202,6 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
             sent = budget.messages(task.example, checker.protocol, spec.promised.deliver_s)
             count = MessageCount(sent=sent, budget=task.budget)
         error = checker.stray
-        for case in task.limits.cases(spec, task.promises, task.seed, trees=task.trees):
-            if found or error:
-                break
-            yield tally.progress("budget")
-            if failure := checker.examine(case)[0]:
-                found, count = Counterexample(checker.protocol, case, failure), None
-            error = checker.stray
     report = unchecked(task, "passed", "", text, spec)
     report.short_cases = tally.short_cases
     coverage = exhaustive.summarise(tally.searches, tally.searched)

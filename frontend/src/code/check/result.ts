@@ -73,7 +73,7 @@ export function readResult(report: CheckReport): CheckResult {
 export function inWords(progress: CheckProgress | null): string {
   if (!progress) return 'Loading the code…'
   if (progress.stage === 'shrinking') return 'A case fails. Simplifying it…'
-  if (progress.stage === 'budget') return 'Counting messages…'
+  if (progress.stage === 'budget') return 'Testing the scenario and the limits…'
   if (progress.stage === 'search')
     return `${progress.done} of ${progress.total} parts searched, ${count(progress.states)} states`
   return `${progress.done} of ${progress.total} cases pass`
