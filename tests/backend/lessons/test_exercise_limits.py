@@ -26,12 +26,9 @@ def forgets_after(seconds):
 
 def stuck_at(value, highest):
     return (
-        LEASES,
-        '", 0, 3)',
-        f'", 0, {highest})',
-        POSITIVE,
-        f"if 0 < st.routes.behind[v][c][j] != {value}:",
-    )
+        LEASES, '", 0, 3)', f'", 0, {highest})', POSITIVE, f"if 0 < st.routes.behind[v][c][j] != {value}:",
+        "[j] -= 1", "[j] = min(2, st.routes.behind[v][c][j] - 1)",
+    )  # fmt: skip
 
 
 GROWS_IN_HELPER = (
