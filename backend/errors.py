@@ -14,6 +14,18 @@ class Problem(BaseModel):
     message: str = Field(description="what is wrong, in a sentence")
 
 
+class FileCandidate(BaseModel):
+    """One way to read an ambiguous file. The first four fields are the options that select it."""
+
+    format: str
+    columns: list[str]
+    sheet: str
+    header: int | None
+    size: str = Field(description="the size of the resulting network, such as `4 nodes and 3 links`")
+    read_as: str = Field(description="for a table, which sheet, header and columns are read")
+    sample: str = Field(description="the first links, or the first nodes")
+
+
 class FilePreview(BaseModel):
     """The beginning of a file, and the formats that fit it."""
 
@@ -30,6 +42,8 @@ class FilePreview(BaseModel):
     channels: list[int] = Field(
         default=[], description="the radio channels of a K7 trace, in ascending order"
     )
+    readings: list[FileCandidate] = Field(description="the ways to read an ambiguous file; otherwise empty")
+    sheets: list[str] = Field(description="the titles of a workbook's visible sheets that have content")
 
 
 class ErrorBody(BaseModel):

@@ -6,9 +6,10 @@ from itertools import islice
 
 from pydantic import BaseModel, Field
 
-from backend.errors import ErrorBody, FilePreview, Problem
+from backend.errors import ErrorBody, FileCandidate, FilePreview, Problem
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
+from engine.networks.formats.choice import Question
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables.table import table_of
@@ -35,12 +36,23 @@ class NetworkFormat(BaseModel):
 class RefusedFile(Exception):
     """A file cannot be read; `body` is the answer."""
 
-    def __init__(self, error: ScenarioError, data: bytes, filename: str, max_size: int) -> None:
+    def __init__(
+        self,
+        error: ScenarioError,
+        data: bytes,
+        filename: str,
+        max_size: int,
+        sheet: str = "",
+        header: int | None = None,
+    ) -> None:
         super().__init__(str(error))
         candidates = list(error.candidates) if isinstance(error, UnclearFormat) else []
-        self.body = ErrorBody(
-            error=Problem(**error.as_dict()), preview=preview(data, filename, max_size, candidates)
+        readings = error.readings if isinstance(error, Question) else ()
+        beginning = preview(
+            data, filename, max_size, candidates, readings[0].sheet if readings else sheet, header
         )
+        beginning.readings = [FileCandidate(**reading._asdict()) for reading in readings]
+        self.body = ErrorBody(error=Problem(**error.as_dict()), preview=beginning)
 
 
 def listed() -> list[NetworkFormat]:
@@ -60,11 +72,21 @@ def listed() -> list[NetworkFormat]:
     ]
 
 
-def preview(data: bytes, filename: str, max_size: int, candidates: list[str]) -> FilePreview:
+def preview(
+    data: bytes,
+    filename: str,
+    max_size: int,
+    candidates: list[str],
+    sheet: str = "",
+    header: int | None = None,
+) -> FilePreview:
     """As much of the beginning of a file as can be shown."""
-    found = FilePreview(first_lines=[], first_rows=[], columns=[], candidates=candidates)
+    found = FilePreview(
+        first_lines=[], first_rows=[], columns=[], candidates=candidates, readings=[], sheets=[]
+    )
     with suppress(ScenarioError):
-        content = Content(data, shown_name(filename), max_size)
+        content = Content(data, shown_name(filename), max_size, sheet=sheet, header=header)
+        found.sheets = [title for title, text in content.sheets.items() if text]
         lines = islice(io.StringIO(content.text, newline=None), LINES)
         found.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]
         if content.is_k7:

@@ -60,6 +60,7 @@ class UploadedNetwork(BaseModel):
     format: str = Field(description="recognised by the content")
     preview: FilePreview
     notes: list[str] = Field(description="what a reader should know about it")
+    read_as: str = Field(description="for a table, which sheet, header, columns and rows were read")
     needs_range: bool = Field(
         description="positions only: `topology.range_m` is a suggestion that can be changed"
     )
@@ -104,13 +105,25 @@ def read(
     columns: Sequence[str] = (),
     *,
     channel: int | None = None,
+    sheet: str = "",
+    header: int | None = None,
 ) -> UploadedNetwork:
     """The network in a file, and how its nodes move. Raises RefusedFile."""
     try:
-        opened = open_file(data, filename, most_bytes, format=format, columns=columns, channel=channel)
-        return _described(opened, most_nodes, preview(data, filename, most_bytes, [_choice(opened)]))
+        opened = open_file(
+            data,
+            filename,
+            most_bytes,
+            format=format,
+            columns=columns,
+            sheet=sheet,
+            header=header,
+            channel=channel,
+        )
+        beginning = preview(data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header)
+        return _described(opened, most_nodes, beginning)
     except ScenarioError as error:
-        raise RefusedFile(error, data, filename, most_bytes) from error
+        raise RefusedFile(error, data, filename, most_bytes, sheet, header) from error
 
 
 def read_movement_file(
@@ -123,16 +136,27 @@ def read_movement_file(
     columns: Sequence[str] = (),
     *,
     origin: GeoOrigin | None = None,
+    sheet: str = "",
+    header: int | None = None,
 ) -> UploadedNetwork:
     """The movements in a file, of these nodes or of its own. Raises RefusedFile."""
     try:
         file = read_movements(
-            data, filename, nodes, most_bytes, format=format, columns=columns, origin=origin
+            data,
+            filename,
+            nodes,
+            most_bytes,
+            format=format,
+            columns=columns,
+            sheet=sheet,
+            header=header,
+            origin=origin,
         )
         opened = OpenedFile(file.network, file.mobility)
-        return _described(opened, most_nodes, preview(data, filename, most_bytes, [_choice(opened)]))
+        beginning = preview(data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header)
+        return _described(opened, most_nodes, beginning)
     except ScenarioError as error:
-        raise RefusedFile(error, data, filename, most_bytes) from error
+        raise RefusedFile(error, data, filename, most_bytes, sheet, header) from error
 
 
 def _choice(opened: OpenedFile) -> str:
@@ -154,6 +178,7 @@ def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> U
         format=file.format,
         preview=beginning,
         notes=list(file.notes),
+        read_as=file.read_as,
         needs_range=file.needs_range,
         drawing=Drawing(
             x=list(network.x), y=list(network.y), links=[v for link in network.links for v in link]

@@ -32,6 +32,19 @@ test('an unclear file shows its first lines, and a choice of the format settles 
   await expect(panel.getByRole('button', { name: 'Start' })).toHaveCount(0)
 })
 
+test('an ambiguous table offers its readings, and each shows its network', async ({ page }) => {
+  const panel = await openFile(page, 'rooms.csv', 'V1,V2\nkitchen,hall\nhall,attic\nhall,porch\n')
+  await expect(panel).toContainText('rooms.csv: how should it be read?')
+  const readings = panel.getByRole('group', { name: 'Ways to read this file' }).getByRole('button')
+  await expect(readings).toHaveText([/4 nodes and 3 links\s*kitchen – hall/, /6 nodes and 4 links\s*V1 – V2/])
+  await readings.last().click()
+  await expect(panel.getByTestId('network-facts')).toContainText('6 nodes, 4 links')
+  await readings.first().click()
+  await expect(panel.getByTestId('network-facts')).toContainText('4 nodes, 3 links')
+  await expect(readings.first()).toHaveAttribute('aria-pressed', 'true')
+  await expect(readings.first()).toContainText('header in line 1, source = V1, target = V2, 3 rows')
+})
+
 test('the columns of a table can be named @slow', async ({ page }) => {
   const panel = await openFile(page, 'hof.csv', 'Ost;Ding;Nord\n0;barn;0\n10;well;0\n10;gate;10\n')
   await panel.getByText('Say which column is which').click()
@@ -39,6 +52,7 @@ test('the columns of a table can be named @slow', async ({ page }) => {
     await panel.getByRole('combobox', { name: `Column ${k + 1}` }).selectOption(role)
   await panel.getByRole('button', { name: 'Read with these columns' }).click()
   await expect(panel.getByRole('spinbutton', { name: 'Radio range' })).toBeVisible()
+  await expect(panel.getByTestId('read-as')).toContainText('x = Ost, id = Ding, y = Nord, 3 rows')
   await panel.getByRole('button', { name: 'Start' }).click()
   await page.waitForFunction(() => window.ringcast.live && window.ringcast.nodes().includes('barn'))
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['barn', 'well', 'gate'])

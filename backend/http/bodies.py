@@ -180,6 +180,8 @@ class MovementFile(Asked):
     columns: list[str] = Field(
         [], max_length=1_000, description="the meaning of each column of a table, in order"
     )
+    sheet: str = Field("", max_length=100, description="the sheet of a workbook to read")
+    header: int | None = Field(None, ge=0, description="the line of a table's header; 0 if it has no header")
     nodes: list[str] | None = Field(
         None,
         max_length=MAX_NODES,

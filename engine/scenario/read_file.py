@@ -126,10 +126,10 @@ def _with_notes(opened: OpenedFile, notes: Sequence[str]) -> OpenedFile:
 def _read(name: str, content: Content) -> OpenedFile:
     form = _named(name)
     opened = form.read(content)
-    if opened.network.read_as or not (form.has_columns or name in _TABLES):
-        return opened
-    table = table_of(content)
-    return opened._replace(network=replace(opened.network, read_as=table.read_as(form.title, table.columns)))
+    read_as = opened.network.read_as
+    if not read_as and (form.has_columns or name in _TABLES):
+        read_as = table_of(content).read_as(form.title, table_of(content).columns)
+    return opened._replace(network=replace(opened.network, read_as=read_as, sheet=content.sheet))
 
 
 def _named(name: str) -> FileFormat:

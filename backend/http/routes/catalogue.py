@@ -118,13 +118,26 @@ async def read_network(
         int | None,
         Query(ge=0, description="the radio channel of a K7 trace; default: the highest in the file"),
     ] = None,
+    sheet: Annotated[str, Query(max_length=100, description="the sheet of a workbook to read")] = "",
+    header: Annotated[
+        int | None, Query(ge=0, description="the line of a table's header; 0 if it has no header")
+    ] = None,
 ) -> networks.UploadedNetwork:
     """Read a network file, in any format of GET /api/formats."""
     data = await request.body()
     limits = server.settings
     names = [name or "-" for name in columns.split(",")] if columns else []
     return await asyncio.to_thread(
-        networks.read, data, filename, limits.max_nodes, limits.max_body, format, names, channel=channel
+        networks.read,
+        data,
+        filename,
+        limits.max_nodes,
+        limits.max_body,
+        format,
+        names,
+        sheet=sheet,
+        header=header,
+        channel=channel,
     )
 
 
@@ -142,6 +155,8 @@ async def read_movements(server: Server, file: MovementFile) -> networks.Uploade
         file.format,
         file.columns,
         origin=file.origin,
+        sheet=file.sheet,
+        header=file.header,
     )
 
 

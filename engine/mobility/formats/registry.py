@@ -66,7 +66,7 @@ def read_with(form: Format, content: Content, draft: Draft) -> MovementFile:
     """The movements in this format. Raises ScenarioError."""
     form.read(content, draft)
     found = draft.finish(form.name, content.name)
-    return replace(found, network=replace(found.network, read_as=draft.read_as))
+    return replace(found, network=replace(found.network, read_as=draft.read_as, sheet=content.sheet))
 
 
 def _named(name: str) -> Format:

@@ -30,6 +30,7 @@ class NetworkFile:
 
     needs_range: the file has positions only; `topology.range_m` is an offer that can be changed.
     read_as: for a table, one line that says which sheet, header, columns and rows were read.
+    sheet: for a workbook, the title of that sheet.
     """
 
     topology: Explicit
@@ -37,6 +38,7 @@ class NetworkFile:
     notes: tuple[str, ...] = ()
     needs_range: bool = False
     read_as: str = ""
+    sheet: str = ""
 
 
 @dataclass

@@ -1,18 +1,27 @@
 /** How a file is read: its beginning as the server saw it, and the format and columns that the user chose. */
 import { ApiError, asProblem } from '../wire/api'
 import type { FileChoice } from '../wire/api'
-import type { FilePreview, Problem, UploadedNetwork } from '../wire/messages.gen'
+import type { FileCandidate, FilePreview, Problem, UploadedNetwork } from '../wire/messages.gen'
 
 export class FileReading {
   preview = $state.raw<FilePreview | null>(null)
   choice = $state.raw<FileChoice>({ format: '', columns: [] })
   network = $state.raw<UploadedNetwork | null>(null)
   problem = $state.raw<Problem | null>(null)
+  /** The ways to read an ambiguous file. They stay after a choice, so that the user can compare the results. */
+  candidates = $state.raw<FileCandidate[]>([])
   /** Counts questions, so that a slow answer does not replace a later one. */
   private asked = 0
 
   /** `ask`: has the server read the file. */
   constructor(private readonly ask: (choice: FileChoice) => Promise<UploadedNetwork>) {}
+
+  /** Whether the user's choice is this candidate. */
+  isChosen({ format, columns, sheet, header }: FileCandidate): boolean {
+    const { choice } = this
+    const isSameTable = sheet === (choice.sheet ?? '') && header === (choice.header ?? null)
+    return isSameTable && format === choice.format && columns.join() === choice.columns.join()
+  }
 
   /** Reads the file in this way. */
   async read(choice: FileChoice = this.choice): Promise<void> {
@@ -27,14 +36,18 @@ export class FileReading {
     } catch (error) {
       if (question !== this.asked) return
       this.network = null
-      this.preview = (error instanceof ApiError && error.preview) || this.preview
-      this.problem = withoutOptions(asProblem(error))
+      const preview = error instanceof ApiError ? error.preview : null
+      const isQuestion = Boolean(preview?.readings.length)
+      this.preview = preview ?? this.preview
+      if (preview && isQuestion) this.candidates = preview.readings
+      this.problem = withoutOptions(asProblem(error), isQuestion)
     }
   }
 }
 
 /** The engine's remedies name options of the command line; the page has fields for them. */
-function withoutOptions(problem: Problem): Problem {
+function withoutOptions(problem: Problem, isQuestion: boolean): Problem {
+  if (isQuestion) return { ...problem, allowed: 'one of the readings below' }
   const allowed = problem.allowed.startsWith('--format ')
     ? 'one of the formats below'
     : problem.allowed

@@ -17,6 +17,11 @@ class Upload {
     return this.scenarioProblem ?? this.reading?.problem ?? null
   }
 
+  /** Whether the file can be read as soon as the user chooses one of its readings. */
+  get isQuestion(): boolean {
+    return Boolean(this.reading?.preview?.readings.length)
+  }
+
   get network(): UploadedNetwork | null {
     return this.reading?.network ?? null
   }

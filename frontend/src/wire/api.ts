@@ -197,6 +197,9 @@ export interface FileChoice {
   columns: string[]
   /** Of a K7 trace. */
   channel?: number
+  sheet?: string
+  /** The line of a table’s header; 0 if the table has none. */
+  header?: number | null
 }
 
 export const api = {
@@ -267,9 +270,13 @@ export const api = {
   shorten: (fragment: string) => json<ShortLink>('/api/links', post({ fragment })),
   stored: (hash: string) => json<StoredLink>(`/api/links/${part(hash)}`, {}, always),
   /** Reads a network file; its name helps to detect the format. */
-  upload: (file: File, { format, columns, channel }: FileChoice = { format: '', columns: [] }) =>
+  upload: (
+    file: File,
+    { format, columns, channel, sheet = '', header = null }: FileChoice = { format: '', columns: [] },
+  ) =>
     json<UploadedNetwork>(
       `/api/networks?filename=${part(file.name)}&format=${part(format)}&columns=${part(columns.join(','))}` +
+        `&sheet=${part(sheet)}${header === null ? '' : `&header=${header}`}` +
         (channel === undefined ? '' : `&channel=${channel}`),
       {
         method: 'POST',

@@ -545,6 +545,20 @@ export interface Figures {
   healings: HealingFigures[];
 }
 
+/** One way to read an ambiguous file. The first four fields are the options that select it. */
+export interface FileCandidate {
+  format: string;
+  columns: string[];
+  sheet: string;
+  header: number | null;
+  /** the size of the resulting network, such as `4 nodes and 3 links` */
+  size: string;
+  /** for a table, which sheet, header and columns are read */
+  read_as: string;
+  /** the first links, or the first nodes */
+  sample: string;
+}
+
 /** The lines of a file that ran. A statement counts with all its lines. */
 export interface FileLines {
   file: string;
@@ -564,6 +578,10 @@ export interface FilePreview {
   candidates: string[];
   /** the radio channels of a K7 trace, in ascending order */
   channels: number[];
+  /** the ways to read an ambiguous file; otherwise empty */
+  readings: FileCandidate[];
+  /** the titles of a workbook's visible sheets that have content */
+  sheets: string[];
 }
 
 /** Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message. */
@@ -973,6 +991,10 @@ export interface MovementFile {
   format?: string;
   /** the meaning of each column of a table, in order */
   columns?: string[];
+  /** the sheet of a workbook to read */
+  sheet?: string;
+  /** the line of a table's header; 0 if it has no header */
+  header?: number | null;
   /** the node ids of the network; node k of the file is the k-th id; without ids the file defines its own network */
   nodes?: string[] | null;
   /** the `origin` of the network's topology, around which degrees are projected */
@@ -1958,6 +1980,8 @@ export interface UploadedNetwork {
   preview: FilePreview;
   /** what a reader should know about it */
   notes: string[];
+  /** for a table, which sheet, header, columns and rows were read */
+  read_as: string;
   /** positions only: `topology.range_m` is a suggestion that can be changed */
   needs_range: boolean;
   drawing: Drawing;

@@ -102,9 +102,11 @@ export const SHAPES = {
 
   Figures: {"t": "number", "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "duplicates": "number", "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "healings": {"list": "HealingFigures"}},
 
+  FileCandidate: {"format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "size": "string", "read_as": "string", "sample": "string"},
+
   FileLines: {"file": "string", "lines": {"list": "number"}},
 
-  FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}, "channels": {"list": "number"}},
+  FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}, "channels": {"list": "number"}, "readings": {"list": "FileCandidate"}, "sheets": {"list": "string"}},
 
   Find: {"type": {"is": ["find"]}, "ref": "number", "lines": {"map": {"list": "number"}}, "sends": {"any": ["string", {"list": "string"}, "null"]}, "node": {"any": ["string", "null"]}, "back": "boolean", "from_s": {"any": ["number", "null"]}, "run": "number"},
 
@@ -174,7 +176,7 @@ export const SHAPES = {
 
   MomentAsked: {"fragment": "string", "question": "string"},
 
-  MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "nodes": {"any": [{"list": "string"}, "null"]}, "origin": {"any": ["GeoOrigin", "null"]}},
+  MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "nodes": {"any": [{"list": "string"}, "null"]}, "origin": {"any": ["GeoOrigin", "null"]}},
 
   NetworkFacts: {"nodes": "number", "links": "number", "components": {"list": "number"}, "degree": "number", "max_degree": "number", "diameter": "number"},
 
@@ -348,7 +350,7 @@ export const SHAPES = {
 
   Until: {"type": {"is": ["until"]}, "what": {"is": ["layer", "receive", "miss", "time"]}, "name": "string", "t": "number"},
 
-  UploadedNetwork: {"topology": {"map": "unknown"}, "facts": "NetworkFacts", "format": "string", "preview": "FilePreview", "notes": {"list": "string"}, "needs_range": "boolean", "drawing": "Drawing", "weak_links": {"any": ["number", "null"]}, "workload": {"map": "unknown"}, "mobility": {"any": [{"map": "unknown"}, "null"]}},
+  UploadedNetwork: {"topology": {"map": "unknown"}, "facts": "NetworkFacts", "format": "string", "preview": "FilePreview", "notes": {"list": "string"}, "read_as": "string", "needs_range": "boolean", "drawing": "Drawing", "weak_links": {"any": ["number", "null"]}, "workload": {"map": "unknown"}, "mobility": {"any": [{"map": "unknown"}, "null"]}},
 
   Usage: {"bytes": "number", "publication_bytes": "number", "upkeep_bytes": "number", "air_time_s": "number", "receiving_s": "number", "listening_s": "number", "energy_j": "number", "listening_j": "number"},
 

@@ -7,6 +7,7 @@ import pytest
 
 import ringcast
 from tests.backend.http.test_http import refused
+from tests.engine.networks.random_tables import as_workbook
 
 BOTH_SIZES = b"0 10 20 1 5 30 40 2 9 50 60 3\n"
 JUMP = "# Hütte\r\n0 0 0 0\r\n1 0 20 0\r\n1 40 400 0\r\n"
@@ -85,6 +86,30 @@ def test_the_columns_of_a_table_can_be_named(server):
     assert titled["preview"]["columns"] == ["time", "-", "id", "x", "y"]
     walk = movements(server, b"a,0,1,2\na,5,3,4\n", columns=["id", "time", "x", "y"]).json()
     assert walk["mobility"]["paths"] == {"a": [[0, 1, 2], [5, 3, 4]]}
+
+
+def test_each_reading_of_an_ambiguous_table_can_be_chosen(server):
+    data = as_workbook(
+        Old=[["from", "to"], ["a", "b"]], New=[["The farm"], ["src", "dst"], ["c", "d"], ["d", "e"]]
+    )
+    preview = server.http.post("/api/networks", content=data).json()["preview"]
+    assert preview["sheets"] == ["Old", "New"]
+    old, new = preview["readings"]
+    assert (old["size"], new["size"], new["sample"]) == (
+        "2 nodes and 1 link",
+        "3 nodes and 2 links",
+        "c – d, d – e",
+    )
+    options = {
+        "format": new["format"],
+        "columns": ",".join(new["columns"]),
+        "sheet": new["sheet"],
+        "header": 2,
+    }
+    found = server.http.post("/api/networks", params=options, content=data).json()
+    assert (found["topology"]["links"], found["read_as"]) == ([["c", "d"], ["d", "e"]], new["read_as"])
+    assert found["preview"]["first_rows"][0] == ["src", "dst"]
+    assert "New" in refused(server.http.post("/api/networks?sheet=Nev", content=data), 422)["allowed"]
 
 
 def test_the_format_of_a_network_file_can_be_named(server):

@@ -1,6 +1,7 @@
 <!-- A file's first lines beside the choice of its format, and for a table which column is which. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
+  import FileCandidates from './FileCandidates.svelte'
   import type { FileReading } from '../../state/fileReading.svelte'
   import type { NetworkFormat } from '../../wire/messages.gen'
 
@@ -44,7 +45,12 @@
     (reading.preview?.columns ?? []).map((byTitle, k) => reading.choice.columns[k] ?? byTitle),
   )
 
-  const choose = (name: string): void => void reading.read({ format: name, columns: [] })
+  let header = $derived(reading.choice.header ?? null)
+  /** One of the candidates was chosen. It says how the file was read, and its network needs the room. */
+  const isAnswered = $derived(reading.network !== null && reading.candidates.some((c) => reading.isChosen(c)))
+  const sheets = $derived(reading.preview?.sheets ?? [])
+
+  const choose = (name: string): void => void reading.read({ ...reading.choice, format: name, columns: [] })
 
   /** A role belongs to one column. */
   function assign(k: number, role: string): void {
@@ -53,13 +59,20 @@
 
   function useColumns(): void {
     const named = columns.some((role) => role !== '-')
-    void reading.read({ format: reading.choice.format, columns: named ? columns : [] })
+    void reading.read({
+      ...reading.choice,
+      format: named ? '' : reading.choice.format,
+      columns: named ? columns : [],
+      header,
+    })
   }
 </script>
 
 {#if lines.length || rows.length}
   <div class="format">
-    {#if !reading.network && !reading.choice.format && candidates.length}
+    {#if reading.candidates.length}
+      <FileCandidates {reading} {formats} />
+    {:else if !reading.network && !reading.choice.format && candidates.length}
       <div class="candidates" role="group" aria-label="Formats that fit">
         <span>Read it as</span>
         {#each candidates as { name, title } (name)}
@@ -96,7 +109,21 @@
         </select>
       </div>
     {/if}
-    {#if lines.length}
+    {#if sheets.length > 1}
+      <div class="field">
+        <label for="{id}-sheet">Sheet</label>
+        <select
+          id="{id}-sheet"
+          class="input"
+          value={reading.choice.sheet ?? ''}
+          onchange={(e) => void reading.read({ format: '', columns: [], sheet: e.currentTarget.value })}
+        >
+          <option value="">Detect the sheet</option>
+          {#each sheets as title (title)}<option value={title}>{title}</option>{/each}
+        </select>
+      </div>
+    {/if}
+    {#if lines.length && !isAnswered}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
       <pre role="region" aria-label="First lines of the file" tabindex="0">{lines.join('\n')}</pre>
     {/if}
@@ -104,6 +131,15 @@
       <details>
         <summary>Say which column is which</summary>
         <div class="columns">
+          <label for="{id}-header">Line of the header<span class="cells">0 if there is none</span></label>
+          <input
+            id="{id}-header"
+            class="input"
+            type="number"
+            min="0"
+            placeholder="detect"
+            bind:value={header}
+          />
           {#each columns as role, k (k)}
             <label for="{id}-{k}">
               Column {k + 1}
@@ -121,6 +157,9 @@
           <button type="button" class="outline" onclick={useColumns}>Read with these columns</button>
         </div>
       </details>
+    {/if}
+    {#if reading.network?.read_as && !isAnswered}
+      <p class="help read-as" data-testid="read-as">{capitalise(reading.network.read_as)}.</p>
     {/if}
   </div>
 {/if}
@@ -156,6 +195,9 @@
     font: var(--t0) / 1.5 var(--mono);
     background: var(--sunk);
     border-radius: var(--r1);
+  }
+  .read-as {
+    overflow-wrap: anywhere;
   }
   summary {
     cursor: pointer;

@@ -252,7 +252,13 @@
   {#if upload.busy}<p class="mute">Reading {upload.file}…</p>{/if}
   {#if upload.problem || upload.network}
     <div class="answer">
-      <b>{upload.file}{upload.problem ? ' cannot be opened' : ''}</b>
+      <b>
+        {upload.file}{upload.problem
+          ? upload.isQuestion
+            ? ': how should it be read?'
+            : ' cannot be opened'
+          : ''}
+      </b>
       {#if upload.problem}<ErrorMessage problem={upload.problem} />{/if}
       {#await api.formats() then formats}
         {#if upload.reading}<FileFormat reading={upload.reading} {formats} />{/if}
