@@ -17,6 +17,8 @@ MODULES = {
     "engine.networks.formats.edge_list": Moved("engine.networks.formats.tables.links"),
     "engine.networks.formats.positions": Moved("engine.networks.formats.tables.positions"),
     "engine.networks.formats.table": Moved("engine.networks.formats.tables.table"),
+    "engine.networks.formats.tables.ends": Moved("engine.networks.formats.tables.evidence"),
+    "engine.networks.formats.tables.numbers": Moved("engine.networks.formats.tables.evidence"),
     "engine.oracle.delivery": Moved("engine.run.deliveries", Deliveries="engine.run.deliveries:DeliveryLog"),
     "engine.oracle.legitimacy": Moved("engine.run.legitimacy", Judge="engine.run.legitimacy:Legitimacy"),
     "engine.oracle.repairs": Moved(

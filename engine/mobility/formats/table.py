@@ -19,7 +19,9 @@ from engine.networks.formats.tables.table import Table, roles_at, table_of
 from engine.networks.formats.times import date_column, seconds_in, time_column
 from engine.networks.formats.titles import is_id
 
-_STEP = re.compile(r"(?i)(time.?)?(step|frame|tick|epoch|round|iteration)s?")
+_STEP = re.compile(
+    r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iteration|sec(ond)?|ms|elapsed|clock|time)s?"
+)
 UNTITLED = {"time": 0, "id": 1, "x": 2, "y": 3}
 MOST_COLUMNS = 16
 """Times and ids are looked for in this many columns, if the header does not name them."""
@@ -138,9 +140,10 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
             continue
         elif times and (is_named or is_grid or (is_usual and None in map(number_in, ids))):
             found[time, node] = Fit.BY_HEADER if is_named or is_usual or not has_own_ids else Fit.DOUBTFUL
+        elif _STEP.fullmatch(table.title(time)) and len(set(ids)) > 1 and _are_in_order(moments, ids):
+            found[time, node] = Fit.DOUBTFUL
         elif has_own_ids and named is None:
-            is_step = _STEP.fullmatch(table.title(time)) is not None and _are_in_order(moments, ids)
-            found |= {(time, node): Fit.DOUBTFUL} if is_step or (is_grid and is_named) else {}
+            found |= {(time, node): Fit.DOUBTFUL} if is_grid and is_named else {}
         elif (is_named or len(set(ids)) > 1) and (times or is_named or len(set(moments)) < len(moments)):
             found |= {(time, node): Fit.DOUBTFUL} if _are_in_order(moments, ids) else {}
     return found

@@ -32,8 +32,8 @@ UNCOMPUTED = "=formula without a stored value"
 FAILED = (*ERRORS, "#N/A", UNCOMPUTED)
 """What is never the id of a node. Where a cell may be empty, `#N/A` counts as empty."""
 
-FLAGS = dict.fromkeys(("yes", "y", "true", "ja", "wahr"), 1.0) | dict.fromkeys(
-    ("no", "n", "false", "nein", "falsch"), 0.0
+FLAGS = dict.fromkeys(("yes", "on", "y", "true", "ja", "wahr"), 1.0) | dict.fromkeys(
+    ("no", "off", "n", "false", "nein", "falsch"), 0.0
 )
 """Words for yes and no, in lower case, with their values."""
 

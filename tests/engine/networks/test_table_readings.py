@@ -1,6 +1,7 @@
 """The rule for tables: all readings that fit are compared, and the user is asked if they give different networks."""
 
 import shlex
+from contextlib import suppress
 from copy import deepcopy
 from random import Random
 
@@ -208,6 +209,10 @@ def test_columns_leave_a_doubtful_first_row_to_the_header_option():
         ("4 3\n2\n1 3\n2 4\n3\n", "counts or a link"),
         ("name,indoor,powered\na,yes,no\nb,no,yes\nc,yes,no\n", "not a line of an edge list"),
         ("wins,losses,team\n1,2,Ajax\n2,3,Roma\n3,1,Lyon\n", "unknown column names"),
+        (",a,b,c\na,none,good,weak\nb,good,none,good\nc,weak,good,none\n", "unknown column names"),
+        (",1,2,3\n1,none,good,weak\n2,good,none,good\n3,weak,good,none\n", "unknown column names"),
+        ("Id,Label\nann,Ann Lee\nbob,Bob Roe\n", "without links or positions"),
+        ("0.5 1 2\n1.0 2 3\n1.5 1 3\n", "ambiguous"),
         ("time,x,y\n0,1,1\n5,2,2\n", "positions with a time"),
         ("time,id,x,y\n45356.4166667,a,0,0\n45356.4173611,a,100,0\n", "day numbers of a spreadsheet"),
     ],
@@ -217,12 +222,19 @@ def test_what_would_be_misread_is_refused(text, problem):
         opened(text)
 
 
-def test_links_with_a_time_are_never_static_without_a_question():
-    text = "time,source,target\n0,a,b\n20,a,b\n20,b,c\n"
-    try:
+@pytest.mark.parametrize(
+    "text",
+    [
+        "time,source,target\n0,a,b\n20,a,b\n20,b,c\n",
+        "source,target,date\na,b,2024-01-01\na,b,2024-01-02\nb,c,2024-01-02\n",
+        "Source,Target,Start,End\na,b,1,5\nb,c,3,9\n",
+        "1 2 1082040961\n2 3 1082155839\n1 2 1082155900\n",
+    ],
+)
+def test_links_with_a_time_are_never_static_without_a_question(text):
+    with suppress(Question):
         assert opened(text).network.topology.trace is not None
-    except Question as asked:
-        assert "edgelist" in asked.candidates  # noqa: PT017
+    assert len(opened(text, format="edgelist").network.topology.links) == 2
 
 
 def test_day_numbers_are_read_once_the_header_has_their_unit():
@@ -289,6 +301,13 @@ def test_positions_do_not_replace_links_below_unknown_names():
         as_workbook(Nodes=NODES, Cables=[["here", "there", "km"], ["EU", "NA", 7], ["EU", "AS", 9]])
     )
     assert links(found["--format edgelist --columns source,target --sheet Cables"]) == "AS~EU EU~NA"
+
+
+def test_a_header_of_numbered_ends_may_stand_below_captions():
+    rows = [["", "", "east"], ["Node A", "Node Z", "km", "type", "loss"], ["EU", "NA", 7], ["EU", "AS", 9]]
+    assert links(opened(as_workbook(Nodes=NODES, Links=rows))) == "AS~EU EU~NA"
+    rows[1][:2] = "here", "there"
+    assert "AS~EU EU~NA" in map(links, answers(as_workbook(Nodes=NODES, Links=rows)).values())
 
 
 def test_an_error_value_is_refused_in_a_sheet_without_a_header():

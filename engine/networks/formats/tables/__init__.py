@@ -4,10 +4,11 @@ from collections.abc import Callable
 
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.tables.adjacency import read_blocks, read_lists
+from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS
 from engine.networks.formats.tables.links import read_links, write_links
 from engine.networks.formats.tables.matrix import read_matrix
 from engine.networks.formats.tables.positions import read_positions, write_positions
-from engine.networks.formats.tables.readings import LINK_EXTENSIONS, LIST_EXTENSIONS, readings_of
+from engine.networks.formats.tables.readings import readings_of
 from engine.networks.formats.tables.tossim import read_gains
 
 _SHEETS = (".csv", ".tsv", ".xlsx")

@@ -16,9 +16,7 @@ def lists_in(table: Table) -> list[Row]:
     rows = []
     for row in table.rows:
         first, *others = row.cells
-        cells = [
-            cell for cell in (*re.split(r": ?$|: ", first, maxsplit=1), *others) if cell not in ("", ":")
-        ]
+        cells = [c for c in (*re.split(r": ?$|: ", first, maxsplit=1), *others) if c not in ("", ":")]
         rows.append(Row(row.line, cells or [first]))
     return rows
 
@@ -40,9 +38,7 @@ def blocks_in(table: Table) -> list[Row] | None:
     """The same for `a 2`, `b {}`, `c {}`; None where the numbers do not count the lines after them."""
     rows, k, lines = [], 0, table.rows
     if table.divider == BLANK and any(row.cells[-1] == DATA for row in lines):  # names may have blanks
-        lines = [
-            Row(line, [BLANK.join(cells[:-1]), cells[-1]] if cells[1:] else cells) for line, cells, _ in lines
-        ]
+        lines = [Row(line, [BLANK.join(c[:-1]), c[-1]] if c[1:] else c) for line, c, _ in lines]
     while k < len(lines):
         line, cells, _ = lines[k]
         if len(cells) != 2 or not re.fullmatch(r"[0-9]{1,6}", cells[1]):

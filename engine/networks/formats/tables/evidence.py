@@ -16,7 +16,10 @@ from engine.networks.formats.cells import (
 )
 from engine.networks.formats.tables.rows import BLANK, DATA
 from engine.networks.formats.tables.table import Table
+from engine.networks.formats.titles import is_time
 
+LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
+LIST_EXTENSIONS = (".adjlist",)
 NAMES = "column names such as source, target or id, x, y"
 
 _WORD = re.compile(r"\D{2,}")
@@ -100,9 +103,19 @@ def are_ends_later(table: Table, ends: Ends) -> bool:
         return False
     if ends.is_graph:  # a tree that lists the parent of each node counts its rows, too
         return later.overlap and table.is_counted(0) and any(int(b) > int(a) + 1 for a, b in ends.pairs)
-    if ends.are_numbers:
-        return len(ends.left) > 1 and (later.overlap or not (ends.is_dense or ends.overlap))
-    return later.overlap
+    if ends.are_values or not ends.are_numbers:
+        return later.overlap and later.is_tight and not (table.is_key(0) and not table.is_numeric(0))
+    return len(ends.left) > 1 and (later.overlap or not (ends.is_dense or ends.overlap))
+
+
+def has_times(table: Table, ends: Ends) -> bool:
+    """Whether a column is named as a time, or tells the repetitions of a link apart as a time would."""
+    others = [k for k in range(len(table.titles or table.rows[0].cells))[:20] if k not in ends.at]
+    if any(map(is_time, table.titles)) or {"start", "end"} <= {table.title(k).lower() for k in others}:
+        return True
+    others = others if len(set(ends.pairs)) < len(ends.pairs) else []
+    series = ([number_in(cell) or 0 for cell in table.column(k)] for k in others if not table.titles)
+    return any(map(table.has_times, others)) or any(ts[2:] and sorted(ts) == ts != ts[::-1] for ts in series)
 
 
 def odd_row(table: Table, start: int) -> ScenarioError | None:
@@ -152,7 +165,7 @@ def odd_end(table: Table, ends: Ends) -> ScenarioError | None:
     return None
 
 
-def has_counts(table: Table) -> bool:
+def begins_with_counts(table: Table) -> bool:
     """Whether the first row may count the nodes and links that follow, as in METIS, Matrix Market and Inet files."""
     first, *rows = (row.cells for row in table.rows)
     if len(rows) < 2 or len(first) > 3 or not all(re.fullmatch(r"[0-9]{1,9}", cell) for cell in first):
@@ -169,7 +182,9 @@ def has_counts(table: Table) -> bool:
 
 def two_tables(table: Table, ends: Ends) -> ScenarioError | None:
     """The row where a list of nodes ends and the links between these nodes begin, or the other way round."""
-    rows = [row for row in table.rows[has_counts(table) :] if len(row.cells) > 1 and not ends.is_dense]
+    rows = [
+        row for row in table.rows[begins_with_counts(table) :] if len(row.cells) > 1 and not ends.is_dense
+    ]
     for order in (rows, rows[::-1]):
         nodes: dict[str, list[str]] = {}
         while len(nodes) < len(order) and (cells := order[len(nodes)].cells)[0] not in nodes:

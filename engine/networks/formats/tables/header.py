@@ -7,7 +7,7 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
 from engine.networks.formats.tables.rows import BLANK, Row
-from engine.networks.formats.titles import columns_of, stem_of
+from engine.networks.formats.titles import are_paired, columns_of, stem_of
 
 MOST_CAPTIONS = 20
 
@@ -34,10 +34,11 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
         header = _uncommented(row, said[0])  # NumPy and SNAP write the header as a comment
         if len(header.cells) == len(said[0].cells) and are_known_titles(header.cells, said, divider, False):
             return header, header.line
-    for k, row in enumerate(said[:4]):
+    for k, row in enumerate(said[:8]):
         if k and all(number_in(cell) is not None for other in said[k:] for cell in other.cells[1:2] or [""]):
             return None, row.line
-        is_indexed = row.cells == ["0", "1"] and len(said) > 2 and not header_in(row, said[1:], divider)[0]
+        is_named = row.cells == ["0", "1"] or (are_paired(row.cells) and not row.cells[0].isdigit())
+        is_indexed = is_named and bool(row.cells[0] and said[2:]) and not header_in(row, said[1:], divider)[0]
         if chosen is None and (is_indexed or are_other_titles(row.cells, said[k + 1 :])):
             return row, row.line
         if not is_caption(row.cells, divider):
@@ -113,18 +114,23 @@ def are_known_titles(cells: list[str], below: list[Row], divider: str, is_first:
     if stem := stem_of(cells[at[0]]):  # and node1 and node2
         is_data = any(row[k].lower().startswith(stem) for row in complete for k in at)
         is_data &= all(number_in(cell) is None for cell in complete[0])
-        is_row = len(complete[0]) == len(cells) and all(number_in(cell) is None for cell in cells)
-        return is_first and is_row and not is_data and bool(cells[0] or len(complete) > 2)
+        is_row = _is_as_wide(complete[0], cells) and all(number_in(cell) is None for cell in cells)
+        return (is_first or len(cells) > 2) and is_row and not is_data and bool(cells[0] or complete[2:])
     if divider == BLANK and any(len(row) < len(cells) for row in rows[:2]):  # a sentence with "from" and "to"
         return False
     is_usual = [cells[column].lower() for column in at] == ["source", "target"]
     return is_usual or not any(cells[column] in row for row in complete for column in at)
 
 
+def _is_as_wide(row: list[str], header: list[str]) -> bool:
+    """A row of a workbook stops after its first empty cell at the end."""
+    return len(row) == len(header) or (len(row) < len(header) and not row[-1])
+
+
 def are_other_titles(cells: list[str], below: list[Row]) -> bool:
     """Words above a column of numbers, or anything beside the empty title of pandas' index."""
     rows = [row.cells for row in below if not TOTAL.fullmatch(row.cells[0])]
-    if not rows or len(cells) < 2 or len(rows[0]) != len(cells) or any(map(_SYNTAX.search, cells)):
+    if not rows or len(cells) < 2 or not _is_as_wide(rows[0], cells) or any(map(_SYNTAX.search, cells)):
         return False
     if not cells[0]:
         return all(cells[1:]) and all(row[0] for row in rows)
@@ -132,10 +138,12 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
     if any(number_in(cell) is not None for cell in cells) or not all(map(words.isdisjoint, rows)):
         return False
     named = [k for k, cell in enumerate(cells[:20]) if cell in words and cell.lower() not in NO_VALUE]
-    return any(all(len(row) > k and number_in(row[k]) is not None for row in rows) for k in named)
+    has_numbers = any(all(len(row) > k and number_in(row[k]) is not None for row in rows) for k in named)
+    return has_numbers or {"id", "name"} <= columns_of(cells).keys()
 
 
 def is_caption(cells: list[str], divider: str) -> bool:
     has_words = any(number_in(cell) is None and cell.lower() not in NO_ENTRY for cell in cells)
-    is_sentence = len(cells) > 2 and number_in(cells[2]) is None if divider == BLANK else not any(cells[1:])
+    is_sparse = not any(cells[1:]) or not any(cells[:2])
+    is_sentence = len(cells) > 2 and number_in(cells[2]) is None if divider == BLANK else is_sparse
     return has_words and is_sentence and not any(map(_SYNTAX.search, cells))

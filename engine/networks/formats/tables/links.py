@@ -10,7 +10,7 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_VALUE, as_field, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables.evidence import first_end, has_counts
+from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import may_be_header
 from engine.networks.formats.tables.rows import OUR_EDGE_LIST
 from engine.networks.formats.tables.table import Table, table_of
@@ -39,7 +39,7 @@ def read_links(content: Content) -> NetworkFile:
         if marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}:
             ends = [["" if cell in marks else cell for cell in cells] for cells in ends]
             draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
-        draft.notes += _doubts(table, ends, is_header_known=bool(table.titles) or content.header is not None)
+        draft.notes += _doubts(table, ends, bool(table.rows) and not table.titles and content.header is None)
     ids = table.ids((cell for cells in ends for cell in cells), draft.notes)
     silent = _without_delivery(table, set(at.values()), draft.notes)
     for row, cells in zip(table.rows, ends, strict=True):
@@ -51,7 +51,7 @@ def read_links(content: Content) -> NetworkFile:
     return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", at))
 
 
-def _doubts(table: Table, ends: list[list[str]], is_header_known: bool) -> list[str]:
+def _doubts(table: Table, ends: list[list[str]], may_have_header: bool) -> list[str]:
     """Notes on cells that are read as nodes, although they may mean something else."""
     left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
     nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)
@@ -59,7 +59,7 @@ def _doubts(table: Table, ends: list[list[str]], is_header_known: bool) -> list[
     odd |= {node for node in nodes if len(ids := re.split(r"[,;|\s]+", node)) > 1 and nodes.issuperset(ids)}
     listed = ", ".join(sorted(odd))[:100]
     notes = [f"read as nodes, not as missing values or lists: {listed}"] if odd else []
-    if table.rows and not is_header_known and (has_counts(table) or may_be_header(table.rows, table.divider)):
+    if may_have_header and (begins_with_counts(table) or may_be_header(table.rows, table.divider)):
         line = table.rows[0].line
         notes.append(f"line {line} was read as ids; if it is a header or a count, add --header {line}")
     return notes

@@ -116,10 +116,8 @@ def with_row_of_units(table: Table) -> Table:
     at = [table.columns[name] for name in pair]
     if not all(k < len(units) and units[k].lower() in _LENGTHS | _ANGLES for k in at):
         return table
-    titles = [
-        f"{title} ({unit})" if unit.strip("-") else title
-        for title, unit in zip(table.titles, units, strict=True)
-    ]
+    pairs = zip(table.titles, units, strict=True)
+    titles = [f"{title} ({unit})" if unit.strip("-") else title for title, unit in pairs]
     return replace(table, titles=titles, rows=table.rows[1:])
 
 
@@ -182,9 +180,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
             notes.append("x and y were read as metres; call them longitude and latitude if they are degrees")
         return known
     if not is_titled and max(far_x, far_y) <= 90:
-        allowed = (
-            "a header or --columns that says which is latitude and which longitude, or x and y for metres"
-        )
+        allowed = "a header or --columns with latitude and longitude, or with x and y for metres"
         raise table.error(table.rows[0], allowed, "degrees without a header")
     east, north = (y, x) if far_y > 90 else (x, y)
     notes.append(f"degrees: {table.title(east)} was read as longitude, {table.title(north)} as latitude")
@@ -197,9 +193,8 @@ def _scale(table: Table, column: int, units: dict[str, float]) -> float:
     unit = _unit(table.titles[column]) if column < len(table.titles) else ""
     if unit and unit not in units:
         known = "m, km, cm, mm, in, ft, yd or mi" if units is _LENGTHS else "deg or rad"
-        raise ScenarioError(
-            table.name, table.title(column), f"a column name with {known}, or with no unit", "unknown unit"
-        )
+        allowed = f"a column name with {known}, or with no unit"
+        raise ScenarioError(table.name, table.title(column), allowed, "unknown unit")
     return units.get(unit, 1.0)
 
 
@@ -211,9 +206,8 @@ def _check_decimal_marks(table: Table, cells: list[tuple[Row, str]]) -> None:
         if marked and is_rival and all(_THOUSANDS.fullmatch(cell) for _, cell in marked):
             row, cell = marked[0]
             allowed = f"{cell.replace(mark, '')} or {cell.replace(mark, '.')}0"
-            raise ScenarioError(
-                table.where(row), cell, allowed, "ambiguous: a thousands separator or a decimal separator"
-            )
+            problem = "ambiguous: a thousands separator or a decimal separator"
+            raise ScenarioError(table.where(row), cell, allowed, problem)
 
 
 def _metres(table: Table, row: Row, column: int, scale: float) -> float:

@@ -12,17 +12,15 @@ from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.tables import evidence
 from engine.networks.formats.tables.adjacency import are_lists, blocks_in, lists_in
-from engine.networks.formats.tables.evidence import NAMES, Ends, first_end
+from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS, NAMES, Ends, first_end
 from engine.networks.formats.tables.header import may_be_header
 from engine.networks.formats.tables.matrix import matrix_in
 from engine.networks.formats.tables.positions import position_readings, untitled_columns
 from engine.networks.formats.tables.rows import BLANK, DATA
 from engine.networks.formats.tables.table import Table, roles_at, table_of
 from engine.networks.formats.tables.tossim import is_tossim
-from engine.networks.formats.titles import are_paired, is_time, may_be_measures, pairs_of
+from engine.networks.formats.titles import are_paired, may_be_measures, pairs_of
 
-LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
-LIST_EXTENSIONS = (".adjlist",)
 MOST_COLUMNS = 8  # in which the ends of links are looked for
 
 _NETWORKX = re.compile(r"#.*\n# GMT ")
@@ -52,7 +50,7 @@ def readings_of(content: Content) -> list[Reading]:
 
 def _links(table: Table, ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
     """The edge list between two columns. A column of times, or another doubt, lowers its fit."""
-    if fit > Fit.DOUBTFUL and any(map(is_time, table.titles)):
+    if fit > Fit.DOUBTFUL and evidence.has_times(table, ends):
         allowed = "--columns with time, source and target, if the links change over time"
         fit, doubt = Fit.POSSIBLE, table.error(None, allowed, "ambiguous: links with a time")
     elif fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(table, ends)):
@@ -63,7 +61,7 @@ def _links(table: Table, ends: Ends, fit: Fit, doubt: ScenarioError | None = Non
 
 def _other_ends(table: Table, *taken: int) -> list[Ends]:
     """The pairs of adjacent columns, except these columns, that could hold the ends of links; the likeliest first."""
-    width = min(MOST_COLUMNS, *(len(row.cells) for row in table.rows)) if table.rows else 0
+    width = min(MOST_COLUMNS, max((len(row.cells) for row in table.rows), default=0))
     found = (Ends(table, k, k + 1) for k in range(width - 1) if k not in taken and k + 1 not in taken)
     usable = [ends for ends in found if ends.pairs and not ends.are_values]
     return sorted(usable, key=lambda ends: (not ends.is_graph, not ends.is_tight, ends.has_loops))
@@ -116,7 +114,8 @@ def _by_unknown_header(table: Table) -> list[Reading]:
         texts = [k for k in range(width) if k not in (*ends.at, *numeric) and not table.has_times(k)]
         has_keys = any(map(table.is_key, texts)) or (width > start + 3 and table.is_key(start))
         is_simple = len(set(ends.pairs)) == len(ends.pairs) and (ends.is_tight or len(ends.pairs) >= 20)
-        fits = ends.is_graph and (is_paired or (is_simple and not has_keys))
+        is_matrix = 0 in texts or (start and width > 3 and set(table.column(0)) <= set(table.titles))
+        fits = ends.is_graph and not is_matrix and (is_paired or (is_simple and not has_keys))
     if fits and not may_be_measures(table.titles, ends.at):
         return [_links(table, ends, Fit.BY_VALUES), *([] if is_paired or of_nodes else _rivals(table, start))]
     problem = "a table of nodes without links or positions" if of_nodes else "unknown column names"
@@ -145,7 +144,7 @@ def _declared(content: Content, table: Table) -> list[Reading]:
 
 def _by_values(content: Content, table: Table) -> list[Reading]:
     """A table without an evident header. Its first row may still be a header, or count the nodes and links."""
-    found, first, has_counts = _of_rows(content, table), table.rows[0], evidence.has_counts(table)
+    found, first, has_counts = _of_rows(content, table), table.rows[0], evidence.begins_with_counts(table)
     may_be = content.extension not in LINK_EXTENSIONS or are_paired(first.cells)
     may_be = may_be and any(reading.format for reading in found) and may_be_header(table.rows, table.divider)
     if content.header is not None or not (has_counts or may_be):
@@ -167,16 +166,18 @@ def _of_rows(content: Content, table: Table) -> list[Reading]:
     found += position_readings(table, columns) if are_places else []
     if odd := evidence.odd_row(table, start):
         is_wide = not found and ends.are_numbers and ends.is_graph  # such as contacts with their times
-        fit, others = Fit.DOUBTFUL if is_wide else Fit.POSSIBLE, _other_ends(table) if len(widths) < 2 else []
+        is_even = len(widths) == 1 or bool(table.sheet)
+        fit, others = Fit.DOUBTFUL if is_wide else Fit.POSSIBLE, _other_ends(table) if is_even else []
+        odd = table.error(table.rows[0], NAMES, "these numbers may mean several things") if is_wide else odd
         found += [_links(table, e, fit, odd) for e in others[:3] if e.pairs[1:] and (e.overlap or e.is_tight)]
         is_ragged = len(widths) > 1 and BLANK not in content.text
         return [*found, Reading("adjlist" if is_ragged else "", Fit.POSSIBLE, doubt=odd)]
+    if min(widths) > 2 and not start and not is_edge_list and evidence.are_ends_later(table, ends):
+        found.append(_links(table, Ends(table, 1, 2), Fit.DOUBTFUL))
     if not are_links:
         doubt = table.error(table.rows[0], f"{NAMES}; or --columns", "these numbers may mean several things")
         return found or [Reading(name, Fit.POSSIBLE, doubt=doubt) for name in ("edgelist", "csv")]
     if not is_edge_list and evidence.are_words(table, ends):
         problem = "no network format recognised: words, perhaps not links"
         return [*found, _links(table, ends, Fit.POSSIBLE, table.error(table.rows[0], NAMES, problem))]
-    if min(widths) > 2 and not start and not is_edge_list and evidence.are_ends_later(table, ends):
-        found.append(_links(table, Ends(table, 1, 2), Fit.DOUBTFUL))
     return [_links(table, ends, Fit.BY_VALUES, evidence.two_tables(table, ends)), *found]

@@ -70,7 +70,10 @@ def _divided(content: Content) -> tuple[list[Row], str, set[int]]:
     declared = _SEP.fullmatch(lines[0].rstrip(BLANK))
     if declared:
         lines[0] = ""
-    _check_lengths(content, lines)
+    for number, line in enumerate(lines if len(lines) <= 3 else (), 1):
+        if len(line) > MAX_LINE:  # the rows of a matrix may be long, but one endless line is no table
+            allowed = f"lines of at most {MAX_LINE:,} characters"
+            raise ScenarioError(f"{content.name}, line {number}", line[:30] + "…", allowed, "line too long")
     if content.text.startswith(OUR_EDGE_LIST):
         return _by_blanks(content, lines), BLANK, set()
     lines = ["" if _RULE.fullmatch(line) else line for line in lines]
@@ -88,14 +91,6 @@ def _divided(content: Content) -> tuple[list[Row], str, set[int]]:
     if divider in (BLANK, '"'):
         return _by_blanks(content, lines), BLANK, with_data
     return _by_divider(content, lines, divider), divider, with_data
-
-
-def _check_lengths(content: Content, lines: list[str]) -> None:
-    """Rows of a matrix or an adjacency list may be long; a text of one endless line is no table."""
-    for number, line in enumerate(lines if len(lines) <= 3 else (), 1):
-        if len(line) > MAX_LINE:
-            allowed = f"lines of at most {MAX_LINE:,} characters"
-            raise ScenarioError(f"{content.name}, line {number}", line[:30] + "…", allowed, "line too long")
 
 
 def _is_comment(line: str) -> bool:
@@ -152,9 +147,7 @@ def _divider(lines: list[str]) -> str:
             continue
         start, count = has_mark.index(True), sum(has_mark)
         cells = {cell.strip() for line in bare if mark in line for cell in line.split(mark)}
-        others = sum(
-            len(line.split()) > 1 and mark not in line and line not in cells for line in bare[start:]
-        )
+        others = sum(len(s.split()) > 1 and mark not in s and s not in cells for s in bare[start:])
         if count > max(others, most) and (count > 1 or start == 0):
             best, most = mark, count
     # `1<tab>2 0.5`: numbers are divided by whatever is between them.
