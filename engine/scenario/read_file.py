@@ -15,6 +15,7 @@ from engine.documents.wording import one_of
 from engine.mobility.formats import registry as movements
 from engine.mobility.formats.draft import Draft
 from engine.mobility.formats.format import Format as MovementFormat
+from engine.mobility.formats.table import table_readings
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit, to_explicit
 from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
@@ -189,7 +190,7 @@ def _of_tables(content: Content) -> list[Reading]:
         if contacts and fit == Fit.BY_HEADER:  # an edge list would leave out the times that the header names
             found = [r._replace(fit=Fit.POSSIBLE) if r.format == "edgelist" else r for r in found]
         found += contacts
-        return found + movements.readings_of(movements.TABLE, content)
+        return found + table_readings(content)
     except ScenarioError as error:
         return [Reading("", Fit.POSSIBLE, doubt=error)]
 

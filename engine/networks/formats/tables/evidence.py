@@ -105,7 +105,8 @@ def are_ends_later(table: Table, ends: Ends) -> bool:
         return later.overlap and table.is_counted(0) and any(int(b) > int(a) + 1 for a, b in ends.pairs)
     if ends.are_values or not ends.are_numbers:
         return later.overlap and later.is_tight and not (table.is_key(0) and not table.is_numeric(0))
-    return len(ends.left) > 1 and (later.overlap or not (ends.is_dense or ends.overlap))
+    may_recur = len(ends.left) > 1 and (later.is_tight or not table.is_key(0))
+    return may_recur and (later.overlap or not (ends.is_dense or ends.overlap))
 
 
 def has_times(table: Table, ends: Ends) -> bool:

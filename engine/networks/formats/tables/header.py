@@ -10,7 +10,6 @@ from engine.networks.formats.tables.rows import BLANK, Row
 from engine.networks.formats.titles import are_paired, columns_of, stem_of
 
 MOST_CAPTIONS = 20
-
 _PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
 _MEASURES = (metres_in, degrees_in)
 _TITLE = re.compile(r"\D+(\d{1,2}\D*)?")

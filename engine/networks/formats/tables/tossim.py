@@ -8,8 +8,7 @@ from engine.networks.formats.tables.table import table_of
 
 def is_tossim(cells: list[str]) -> bool:
     """Whether this is a line of such a file."""
-    is_known = len(cells) == 4 and cells[0].lower() in ("gain", "noise")
-    return is_known and all(number_in(cell) is not None for cell in cells[1:])
+    return len(cells) == 4 and cells[0].lower() in ("gain", "noise") and None not in map(number_in, cells[1:])
 
 
 def read_gains(content: Content) -> NetworkFile:
@@ -20,8 +19,7 @@ def read_gains(content: Content) -> NetworkFile:
         if not is_tossim(row.cells):
             allowed = "gain, two nodes and dB; or noise, a node and two numbers"
             raise table.error(row, allowed, "not a line of TOSSIM")
-    gains = [row for row in table.rows if row.cells[0].lower() == "gain"]
-    noises = [row for row in table.rows if row.cells[0].lower() == "noise"]
+    gains, noises = ([r for r in table.rows if r.cells[0].lower() == word] for word in ("gain", "noise"))
     floors = {row.cells[1]: number_in(row.cells[2]) or 0.0 for row in noises}
     weak = 0
     for row in gains:
