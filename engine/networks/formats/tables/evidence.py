@@ -4,16 +4,7 @@ import re
 from collections import Counter
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import (
-    COUNTED,
-    FAILED,
-    FLAGS,
-    MOMENT,
-    NO_VALUE,
-    are_alike,
-    is_name,
-    number_in,
-)
+from engine.networks.formats.cells import FAILED, FLAGS, MOMENT, NO_VALUE, are_alike, is_name, number_in
 from engine.networks.formats.tables.rows import BLANK, DATA
 from engine.networks.formats.tables.table import Table
 from engine.networks.formats.titles import is_time
@@ -27,7 +18,9 @@ _KEYWORD = re.compile(
     r"import|package|use|using|return|end|def|class|echo|cd|set|let|var|const|export|include|require|print"
     r"|INFO|DEBUG|WARN|WARNING|ERROR|TRACE|FATAL|GET|POST|FROM|RUN|127\.0\.0\.1"
 )
-_REMARK = re.compile(rf"(?i)^({COUNTED}|notes?|source|date|version|author)\b|\b(by|on)\b|: |©|( \S+){{3}}")
+_REMARK = re.compile(
+    r"(?i)^(links|edges|rows|notes?|source|date|version|author)\b|\b(by|on)\b|: |©|( \S+){3}"
+)
 
 
 class Ends:
@@ -35,9 +28,8 @@ class Ends:
 
     def __init__(self, table: Table, a: int, b: int) -> None:
         rows = [(row.cells[a], row.cells[b]) for row in table.rows if len(row.cells) > max(a, b)]
-        values = {
-            c: number_in(c) for c in {c for row in rows for c in row} if c and c.lower() not in NO_VALUE
-        }
+        cells = {cell for row in rows for cell in row}
+        values = {cell: number_in(cell) for cell in cells if cell and cell.lower() not in NO_VALUE}
         ids = {cell: f"{n:.0f}" if n is not None and n.is_integer() else cell for cell, n in values.items()}
         self.at, self.pairs = (a, b), [(ids[u], ids[v]) for u, v in rows if u in ids and v in ids]
         self.left, self.right = ({pair[k] for pair in self.pairs} for k in (0, 1))
