@@ -11,7 +11,7 @@ variable of the answer. Random corruption would rarely leave a route that never 
 """
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise, product
 from typing import Any
@@ -96,7 +96,7 @@ def _line(seed: int, settle_s: float, *faults: Event) -> Case:
     return Case(seed, LINE, tuple(pairwise(LINE)), events=events)
 
 
-def _values(kind: Kind, env: Env, source: str, now: float) -> list[float]:
+def _values(kind: Kind, env: Env, source: str, now: float) -> Sequence[float]:
     """All values of a small domain. Of a large domain: its ends, and the values at and beside the numbers in the source."""
     if isinstance(kind, Input):
         return []
