@@ -65,6 +65,8 @@ def is_repeated(handled: Column[int], publication: int) -> bool:
 
 def forget_handled(handled: Column[int]) -> None:
     """Call this every period, so that a corrupted entry cannot block a later publication."""
+    if handled[0] < NONE:  # the mark of a table without a limit must stay: see `is_repeated`
+        return
     for k in range(RECENT):
         handled[k] = NONE
 
