@@ -57,8 +57,10 @@ class Printout:
         return copy
 
     def until(self, shown: Run | None) -> list[Line]:
-        """The latest lines up to the present moment of this run, the oldest first."""
-        moments = {} if shown is None else self._moments(shown)
+        """The latest lines up to the present moment of this run, the oldest first. None: those of the newest run."""
+        if shown is None:
+            return [*self._outside, *(line for log in self._logs[-1:] for _, line in log.lines)][-MOST_SHOWN:]
+        moments = self._moments(shown)
         return [*self._outside, *(line for t in sorted(moments) for line in moments[t])][-MOST_SHOWN:]
 
     def _moments(self, shown: Run) -> dict[float, list[Line]]:
