@@ -113,9 +113,15 @@ def started(*words, **options):
     command = [sys.executable, "-m", "backend.cli", "check", "--processes", "2", *map(str, words)]
     process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, **options)
 
+    def is_worker(child):
+        try:
+            return check_pool.PROGRAM in child.cmdline()
+        except psutil.NoSuchProcess:  # a short-lived child, which may be a zombie by now
+            return False
+
     def family():
         children = psutil.Process(process.pid).children(recursive=True)
-        return children if sum(check_pool.PROGRAM in child.cmdline() for child in children) == 2 else None
+        return children if sum(map(is_worker, children)) == 2 else None
 
     return process, wait_for(family)
 
