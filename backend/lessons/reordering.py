@@ -19,7 +19,8 @@ def breaks_fifo(run: Run) -> bool:
 def search(name: str) -> Reordering:
     """Run the checker's short search of message orders, without the protocol's assumption of FIFO links."""
     promised = protocol(name).promised
-    assumptions = {key: reason for key, reason in promised.assumptions.items() if key is not Assumption.FIFO}
+    assumptions = dict(promised.assumptions)
+    assumptions.pop(Assumption.FIFO, None)
     # With `times`, the judges do not count, so only a wrong delivery ends the search.
     task = Task(promised.made, times=replace(promised, assumptions=assumptions))
     states, found = 0, None

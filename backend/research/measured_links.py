@@ -74,7 +74,7 @@ def read_trace(content: Content, channel: int) -> Trace:
     reporting = np.flatnonzero(ratios.any(axis=1).mean(axis=0) > 0.9)
     for k in range(1, len(ratios)):
         ratios[k] = np.where(ratios[k].any(axis=1, keepdims=True), ratios[k], ratios[k - 1])
-    kept = np.ix_(range(len(ratios)), reporting, reporting)
+    kept = np.ix_(np.arange(len(ratios)), reporting, reporting)
     return Trace(ratios[kept], rssi[kept])
 
 
@@ -105,7 +105,7 @@ def modelled(like: Ratios, fading_db: float, seed: int) -> Ratios:
     """
     draw, n = np.random.default_rng(seed), like.shape[1]
     site = Builtin(kind="builtin", name="iotlab-grenoble", range_m=3).build(drawn=False).positions
-    positions = [site[v] for v in draw.choice(len(site), n, replace=False)]
+    positions = [site[v] for v in draw.choice(np.arange(len(site)), n, replace=False)]
     radio, pairs = LogDistance(kind="log-distance", mac="ieee802.15.4"), list(combinations(range(n), 2))
     levels_dbm = np.arange(-115, -85, 0.05)
     curve = np.array(radio.qualities((10 ** (levels_dbm / 10)).tolist(), FRAME_BYTES))

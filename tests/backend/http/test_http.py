@@ -386,6 +386,7 @@ def test_answers_have_the_fields_the_description_promises(server: Serving) -> No
         "/api/protocols/{name}/editable": "psvr",
         "/api/originals/{name}/{checksum}": "psvr",
         "/api/lessons/{name}": "shortcuts",
+        "/api/lessons/{name}/counterexample": "out-of-order",
         "/api/exercises/{name}": "add-leases",
         "/api/sessions/{id}/lessons/{name}": "shortcuts",
         "/api/schemas/{name}": "scenario",

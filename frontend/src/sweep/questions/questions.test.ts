@@ -159,8 +159,8 @@ describe('the ready questions', () => {
     const rivals = (protocol: Scenario['protocol'], channel: string) => {
       const events: Scenario['events'] = [{ t: 1, do: 'subscribe', node: '3', channel }]
       const scenario = { ...one.scenario, protocol, events }
-      const { values } = healing({ ...one, scenario }).document.axes!.find(({ path }) => path === 'protocol')!
-      return values as Scenario['protocol'][]
+      const axes = healing({ ...one, scenario }).document.axes as ListAxis[]
+      return axes.find(({ path }) => path === 'protocol')!.values as Scenario['protocol'][]
     }
     const many = rivals({ name: 'psvr', params: { channels: 12 } }, 'a')
     expect(many.map(({ params }) => params?.['channels'])).toEqual([12, 12, 12])
