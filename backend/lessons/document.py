@@ -160,7 +160,7 @@ class LessonFile:
             raise self.error(self._at, "text before the title", "`# Title` in the first line")
         if match[3] not in ("1", "2"):
             raise self.error(
-                self._at, "unknown format", "`Format: 2`, 3 for an exercise, or a newer Ringcast"
+                self._at, "unknown format", "`Format: 2`, 4 for an exercise, or a newer Ringcast"
             )
         self.format = int(match[3])
 

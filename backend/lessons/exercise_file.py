@@ -1,4 +1,4 @@
-"""Reads an exercise: a lesson of format 3, as docs/write-a-lesson.md describes it. Its code stays text."""
+"""Reads an exercise: a lesson of format 3 or 4, as docs/write-a-lesson.md describes it. Its code stays text."""
 
 import re
 from hashlib import sha256
@@ -30,15 +30,15 @@ KEYS = {
     "Memory": ("memory", "the most entries that the tables of a node may have, 1 to 4096"),
 }
 """For each word: the field of the task, and what is allowed."""
-_NEWER_KEYS = ("Leases", "Line", "Hop", "Memory")  # files of 2.1.0 may have a sentence that begins so
+_KEYS_OF_FORMAT_4 = ("Leases", "Line", "Hop", "Memory")
 SECTIONS = ("task", "hint", "start", "solution")
-_FORMAT_3 = re.compile(r"\s*\**format\**\s*:\**\s*3\s*$", re.IGNORECASE | re.MULTILINE)
+_FORMAT = re.compile(r"\s*\**format\**\s*:\**\s*([34])\s*$", re.IGNORECASE | re.MULTILINE)
 _SOLUTION = re.compile(r"^## Solution\n.*", re.DOTALL | re.MULTILINE)
 
 
 def read_lesson(file: str, data: bytes) -> LessonFile:
     """A lesson or an exercise, as its format says. Raises ScenarioError."""
-    is_exercise = data.strip() and _FORMAT_3.match(decoded(data, file)[0])
+    is_exercise = data.strip() and _FORMAT.match(decoded(data, file)[0])
     return ExerciseFile(file, data) if is_exercise else LessonFile(file, data)
 
 
@@ -89,6 +89,7 @@ class ExerciseFile(LessonFile):
 
     def _asked(self) -> ExerciseTask:
         values = {KEYS[key][0]: _value(key, line.text) for key, line in self._given.items()}
+        values["long_routes"] = self.format > 3
         try:
             asked = ExerciseTask(name=self.name, scenario=self.intro.scenario or {}, **values)
         except ValidationError as error:
@@ -103,9 +104,10 @@ class ExerciseFile(LessonFile):
         return asked
 
     def _format(self, text: str) -> None:
-        if not _FORMAT_3.match(text):
-            raise self.error(self._at, "not the start of an exercise", "`Format: 3`, then `# Title`")
-        self.format = 3
+        match = _FORMAT.match(text)
+        if match is None:
+            raise self.error(self._at, "not the start of an exercise", "`Format: 4`, then `# Title`")
+        self.format = int(match[1])
 
     def _heading(self, found: Text) -> None:
         super()._heading(found)
@@ -125,13 +127,14 @@ class ExerciseFile(LessonFile):
         self.code[section] = Text(first, "\n".join(self._fenced(fence)) + "\n")
 
     def _key(self, key: str, value: Text, line: str) -> None:
-        is_sentence = value.text.endswith((".", "!", "?"))
         if len(self.steps) > 1:
             self._line_of_text(line)
-        elif key in KEYS and not (key in _NEWER_KEYS and is_sentence):
+        elif key in KEYS and (self.format > 3 or key not in _KEYS_OF_FORMAT_4):
             self._given[key] = value
-        elif is_sentence:
+        elif value.text.endswith((".", "!", "?")):
             self._line_of_text(line)
+        elif key in KEYS:
+            raise self.error(value.line, f"format 3 has no setting {key}", "`Format: 4` above the title")
         else:
             raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))
 

@@ -46,6 +46,7 @@ class ExerciseTask(BaseModel):
         default=None, gt=0, le=LONGEST_HOP_S, description="the delay of the slowest links"
     )
     memory: int | None = Field(default=None, ge=1, le=MOST, description="the most entries of a node's tables")
+    long_routes: bool = Field(default=False, description="whether the cases include networks of 17 nodes")
     scenario: dict[str, Any] = Field(description="it shows the problem; its protocol is one to compare with")
 
     def task(self) -> Task:
@@ -66,7 +67,7 @@ class ExerciseTask(BaseModel):
             budget=self.budget,
             exercise=self.name,
             leases=self.leases,
-            limits=Limits(self.line, self.hop_s, self.memory),
+            limits=Limits(self.line, self.hop_s, self.memory, self.long_routes),
         )
 
     def ignored(self) -> str:

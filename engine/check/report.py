@@ -14,7 +14,6 @@ from engine.check import budget, exhaustive
 from engine.check.counterexample import Counterexample
 from engine.check.jobs import CaseJob, Job, Result, Runner, Worker, in_this_process
 from engine.check.leases import lasting_routes
-from engine.check.long_routes import long_routes
 from engine.check.model import Model
 from engine.check.search import Checker
 from engine.check.task import Task
@@ -189,11 +188,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     found, error, count = tally.found, tally.error, None
     if tally.last is None and task.example is not None:
         checker.stray = ""
-        for case in (
-            task.example,
-            *long_routes(task.seed, spec.promised.settle_s, trees=task.trees),
-            *task.limits.cases(spec, task.promises, task.seed, trees=task.trees),
-        ):
+        for case in (task.example, *task.limits.cases(spec, task.promises, task.seed, trees=task.trees)):
             yield tally.progress("budget")
             if failure := checker.examine(case)[0]:
                 found = Counterexample(checker.protocol, case, failure)

@@ -10,6 +10,7 @@ from math import prod
 from engine.check.case import Case, Event
 from engine.check.domains import own_fields
 from engine.check.generate import CHANNELS
+from engine.check.long_routes import long_routes
 from engine.check.model import BURST
 from engine.check.networks import NAMES
 from engine.core.declare import ProtocolSpec
@@ -26,11 +27,13 @@ class Limits:
     line: the nodes of the longest line.
     hop_s: the longest time that a message takes over a link.
     memory: the most entries that the tables of a node may have together.
+    has_long_routes: whether its networks include those of `long_routes`.
     """
 
     line: int | None = None
     hop_s: float | None = None
     memory: int | None = None
+    has_long_routes: bool = False
 
     def objection(self, spec: ProtocolSpec) -> str:
         """A sentence about tables that are too large; empty if they are not."""
@@ -48,6 +51,8 @@ class Limits:
         begin = 2 * spec.promised.settle_s  # a settling time that suits the random cases is not to fail here
         three = tuple(NAMES[:3])
         links = tuple(pairwise(three) if trees else combinations(three, 2))
+        if self.has_long_routes:
+            yield from long_routes(seed, spec.promised.settle_s, trees=trees)
         if self.line is not None:
             line = tuple(NAMES[: self.line])
             ends = (line[0], line[-1])

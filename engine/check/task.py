@@ -20,7 +20,7 @@ class Task:
 
     times: `settle_s` and `deliver_s` of an exercise. With them, the protocol's promises and judges do not count.
     trees: whether the networks have no cycle.
-    example: one more case. It is simulated after the random cases, and before the cases of `long_routes`.
+    example: one more case. It is simulated after the random cases, and before the cases of `limits`.
     budget: the most messages that the example may take.
     leases: whether the routes of the example must end when they are not renewed.
     limits: what an exercise states about its networks and its answers.

@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from backend.lessons.exercise_file import ExerciseFile
 from tests.released.support import HERE, each, frozen, get
 
 
@@ -18,6 +19,27 @@ def test_a_server_simulates_a_lesson(server_of, version, name, then):
 @pytest.mark.parametrize("file", ["2.1.0/lessons/01-from-the-guide.md", "2.1.0/lessons/04-my-duplicates.md"])
 def test_the_command_accepts_a_lesson_and_an_exercise(ringcast, file):
     assert ringcast("lesson", HERE / file)
+
+
+@pytest.mark.parametrize(
+    ("file", "rules"), [("04-my-duplicates.md", "12811143"), ("05-my-leases.md", "f082ad1c")]
+)
+def test_a_solved_exercise_stays_solved(file, rules):
+    """The browser stores a result under `rules`. These are the values that 2.1.0 computes for the name x."""
+    assert ExerciseFile("x.md", (HERE / "2.1.0/lessons" / file).read_bytes()).exercise.rules == rules
+
+
+def test_an_exercise_whose_deadline_suits_only_small_networks_can_still_be_solved(ringcast, tmp_path):
+    text = (HERE / "2.1.0/lessons/04-my-duplicates.md").read_text("utf-8")
+    for old, new in (
+        ("Deliver: 2", "Deliver: 0.1"),
+        ("Cases: 48", "Cases: 4"),
+        ('"delay_s": 0.4', '"delay_s": 0.01'),
+    ):
+        assert old in text
+        text = text.replace(old, new)
+    (tmp_path / "quick.md").write_text(text, "utf-8")
+    assert "The solution passes" in ringcast("lesson", tmp_path / "quick.md")
 
 
 @each("checks.json")

@@ -463,6 +463,8 @@ export interface ExerciseTask {
   hop_s: number | null;
   /** the most entries of a node's tables */
   memory: number | null;
+  /** whether the cases include networks of 17 nodes */
+  long_routes: boolean;
   /** it shows the problem; its protocol is one to compare with */
   scenario: Record<string, unknown>;
 }
@@ -1521,6 +1523,8 @@ export interface RunState {
   replaying: number | null;
   /** whether the digest at a link's or a sweep run's end was the expected one; null: not compared (yet) */
   verified: boolean | null;
+  /** the scenario has commands that the owner gave */
+  changed: boolean;
   /** how often `undo` is possible, at least */
   undoable: number;
   /** how often `redo` is possible */

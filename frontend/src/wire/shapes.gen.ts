@@ -90,7 +90,7 @@ export const SHAPES = {
 
   Exercise: {"name": "string", "title": "string", "summary": "string", "rules": "string", "text": {"list": "string"}, "hints": {"list": {"list": "string"}}, "start": "string", "from_s": "number", "task": "ExerciseTask"},
 
-  ExerciseTask: {"name": "string", "promises": {"list": "Promise"}, "settle_s": "number", "deliver_s": "number", "cases": "number", "trees": "boolean", "params": {"map": "unknown"}, "budget": "number", "leases": "boolean", "line": {"any": ["number", "null"]}, "hop_s": {"any": ["number", "null"]}, "memory": {"any": ["number", "null"]}, "scenario": {"map": "unknown"}},
+  ExerciseTask: {"name": "string", "promises": {"list": "Promise"}, "settle_s": "number", "deliver_s": "number", "cases": "number", "trees": "boolean", "params": {"map": "unknown"}, "budget": "number", "leases": "boolean", "line": {"any": ["number", "null"]}, "hop_s": {"any": ["number", "null"]}, "memory": {"any": ["number", "null"]}, "long_routes": "boolean", "scenario": {"map": "unknown"}},
 
   ExerciseTitle: {"name": "string", "title": "string", "summary": "string", "rules": "string"},
 
@@ -266,7 +266,7 @@ export const SHAPES = {
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
-  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
+  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
 
   ScenarioAsked: {"scenario": {"map": "unknown"}},
 

@@ -50,6 +50,16 @@ def test_a_mistake_names_its_line(old, new, place, problem):
     assert problem in caught.value.problem
 
 
+@pytest.mark.parametrize("setting", ["Leases: required", "Line: 24", "Hop: 2", "Memory: 64"])
+def test_format_3_has_none_of_the_settings_of_format_4(setting):
+    old = TEXT.replace("Format: 4", "Format: 3")
+    sentence = f"{setting} or so."
+    exercise = read_lesson("x.md", old.replace("Line: 24", sentence).encode()).exercise
+    assert exercise.summary.endswith(sentence)
+    with pytest.raises(ScenarioError, match="Format: 4"):
+        read_lesson("x.md", old.replace("Line: 24", setting).encode())
+
+
 def test_a_file_from_windows_is_the_same_exercise():
     saved = TEXT.replace("\n", "\r\n").encode("utf-16")
     assert read_lesson("x.md", saved).exercise == ExerciseFile("x.md", TEXT).exercise
