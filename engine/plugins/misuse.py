@@ -24,9 +24,17 @@ def check_use(spec: ProtocolSpec) -> None:
     """Raises PluginError for the first such line in the file of a plug-in."""
     assert spec.origin is not None
     declared = {(layer.key, f.name): f for layer in spec.layers for f in fields(layer.state)}
-    functions = (x for x in ast.walk(ast.parse(spec.origin.text)) if isinstance(x, ast.FunctionDef))
-    if found := min((x for f in functions for x in _Function(f, declared).mistakes()), default=None):
+    nodes = list(ast.walk(ast.parse(spec.origin.text)))
+    shrinks = any(map(_may_shorten, nodes))
+    functions = (_Function(x, declared) for x in nodes if isinstance(x, ast.FunctionDef))
+    if found := min((x for f in functions for x in f.mistakes(shrinks=shrinks)), default=None):
         raise PluginError(spec.origin.file, *found)
+
+
+def _may_shorten(x: ast.AST) -> bool:
+    if isinstance(x, ast.Slice):
+        return x.lower is not None or x.upper is not None
+    return isinstance(x, ast.Delete) or getattr(x, "attr", "") in SHRINKS
 
 
 class _Function:
@@ -40,9 +48,8 @@ class _Function:
                 case ast.Assign([ast.Name(name)], value) if stores[name] == 1:
                     self._values[name] = value
 
-    def mistakes(self) -> Iterator[Mistake]:
-        # A row that drops an entry for each new entry keeps its size.
-        shrinks = any(isinstance(x, ast.Delete) or getattr(x, "attr", "") in SHRINKS for x in self._nodes)
+    def mistakes(self, *, shrinks: bool) -> Iterator[Mistake]:
+        """`shrinks`: the file may drop an entry of a row for each new entry, so that the row keeps its size."""
         for x in self._nodes:
             match x:
                 case ast.Call(ast.Attribute(_, "unicast"), [_, to, _]) if self._is_node(to):
@@ -83,8 +90,10 @@ class _Function:
         match self._value(x):
             case ast.Call(ast.Attribute(ast.Name("net"), "sender")):
                 return True
-        part = self._part(x)
-        return part is not None and self._declared[part[0]].kind.hi == "node"
+        if (part := self._part(x)) is None:
+            return False
+        # A plain number that is bounded by the number of nodes may well hold a slot.
+        return part[0] == ("hood", "peer") or self._declared[part[0]].kind.name == "node"
 
     def _container(self, x: ast.expr) -> str:
         match self._value(x):

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from backend import lessons
 from engine import registry
 from engine.core.errors import PluginError
 from engine.plugins import load
@@ -210,8 +211,9 @@ def test_copies_that_differ_only_in_their_list_are_no_storm(sandbox):
 
 
 ROW = (
-    "from ringcast.declare import Annotated, NodeId, Table\n"
+    "from ringcast.declare import Annotated, Int, NodeId, Table\n"
     f'{IN_CLASS}seen: Annotated[Table[int], "4"]\n    to: Annotated[Table[int], "4", NodeId()]'
+    '\n    via: Annotated[Table[int], "4", Int("a slot", 0, "node")]'
 )
 
 
@@ -233,13 +235,17 @@ ROW = (
 )
 def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
     mistake = output(sandbox, BARE.format(top=ROW, rule=rule, state=STATE))["mistake"]
-    assert (mistake["line"], mistake["remedy"][: len(advice)]) == (7, advice)
+    assert (mistake["line"], mistake["remedy"][: len(advice)]) == (8, advice)
 
 
 @pytest.mark.parametrize(
     "rule",
     [
         "row = st.flood.seen[v]; row.append(1); row.pop(0)",
+        "row = st.flood.seen[v]; row.append(1); st.flood.seen[v] = row[1:]",
+        "row = st.flood.seen[v]; row.insert(0, 1); row[4:] = []",
+        "st.flood.seen[v].append(1); trim(st.flood.seen[v])\ndef trim(row):\n    del row[0]",
+        "net.unicast(v, st.flood.via[v][0], m)",
         "copy = st.flood.seen[v][:]; copy.append(1)",
         "st.flood.seen[v][0] = len({1, 2})",
         "w = net.sender(v, 0); w = 0; net.unicast(v, w, m)",
@@ -247,3 +253,9 @@ def test_a_misuse_that_python_accepts_gets_advice(sandbox, rule, advice):
 )
 def test_a_similar_right_use_gets_no_advice(sandbox, rule):
     assert sandbox.load(BARE.format(top=ROW, rule=rule, state=STATE))["mistake"] is None
+
+
+def test_the_neighbour_at_a_slot_is_not_a_slot(sandbox):
+    text = lessons.exercise("write-flooding").code["solution"].text
+    mistake = sandbox.load(text.replace("unicast(v, k, m)", "unicast(v, st.hood.peer[v][k], m)"))["mistake"]
+    assert mistake["message"].startswith("st.hood.peer[v][k] is a node")
