@@ -7,12 +7,12 @@ a log of its own, and the lines of each moment are taken from only one log.
 import sys
 import weakref
 from collections import deque
-from itertools import groupby, zip_longest
+from itertools import groupby
+from math import inf
 from operator import itemgetter
 from traceback import walk_stack
 
 from engine.run.run import Run
-from engine.scenario.scenario import Scenario
 
 Line = tuple[int, str]
 """The line of a call of `print`, and its text."""
@@ -24,6 +24,9 @@ MOST_ENDED = 8  # logs of runs that no longer exist
 class _Log:
     def __init__(self, run: Run) -> None:
         self.run, self.scenario = weakref.ref(run), run.scenario
+        self.commands = (
+            run.schedule.played
+        )  # grows with the run; its scenario gets a live command only afterwards
         self.lines: deque[tuple[float, Line]] = deque(maxlen=MOST_LOGGED)
 
 
@@ -47,7 +50,6 @@ class Printout:
             if len(ended) >= MOST_ENDED:
                 self._logs.remove(min(ended, key=lambda log: len(log.lines)))
             self._logs.append(log := _Log(run))
-        log.scenario = run.scenario
         log.lines.append((run.now, line))
 
     def outside_runs(self) -> "Printout":
@@ -66,11 +68,11 @@ class Printout:
     def _moments(self, shown: Run) -> dict[float, list[Line]]:
         moments: dict[float, list[Line]] = {}
         for log in self._logs:
-            end = min(shown.now, _same_until(log.scenario, shown.scenario))
+            end = _same_until(log, shown)
             # A single step stops within a moment, and another run may have gone further.
-            has_end = log.run() is shown or (end == shown.now and shown.before_step is None)
+            has_now = log.run() is shown or shown.before_step is None
             for t, group in groupby(log.lines, itemgetter(0)):
-                if t < end or (t == end and has_end):
+                if t < end and (t < shown.now or (t == shown.now and has_now)):
                     moments[t] = max(moments.get(t, []), [line for _, line in group], key=len)
         return moments
 
@@ -83,9 +85,11 @@ def _calling_run() -> Run | None:
     return None
 
 
-def _same_until(one: Scenario, other: Scenario) -> float:
-    """The time from which the runs of two scenarios may differ, such as two branches or two compared runs."""
-    if (one.protocol, one.radio, one.seed) != (other.protocol, other.radio, other.seed):
-        return -1.0
-    differing = (pair for pair in zip_longest(one.events, other.events) if pair[0] != pair[1])
-    return min((event.t for pair in differing for event in pair if event is not None), default=float("inf"))
+def _same_until(log: _Log, shown: Run) -> float:
+    """The time from which the log's run differs from this run, as another branch or a compared run does."""
+    for part in ("protocol", "radio", "seed", "topology"):
+        if getattr(log.scenario, part) != getattr(shown.scenario, part):
+            return -inf
+    one, other = log.commands, shown.schedule.played
+    pairs = ((one.get(index), other.get(index)) for index in one.keys() | other.keys())
+    return min((c.t for pair in pairs if pair[0] != pair[1] for c in pair if c is not None), default=inf)

@@ -47,6 +47,21 @@ def test_each_step_back_shows_the_lines_that_the_step_forward_showed(edited):
     assert texts(edited, present) == forward[present.events]
 
 
+@pytest.mark.parametrize("spread_s", [0, 1])
+def test_the_lines_of_an_undone_command_disappear(edited, spread_s):
+    scenario = load_scenario({**GRID, "events": [], "duration_s": 5})
+    present = Run(scenario)
+    present.advance(2)
+    present.command({"do": "publish", "node": "0", "channel": "a"})
+    present.advance(2 + spread_s)
+    assert texts(edited, present)[0].startswith("0 ")
+    del present
+    undone = Run(scenario)
+    for t in (2, 4):
+        undone.advance(t)
+        assert texts(edited, undone) == []
+
+
 def test_a_run_from_a_snapshot_has_the_earlier_lines_but_not_those_of_another_branch(edited):
     def scenario(*times):
         events = [{"t": t, "do": "publish", "node": "0", "channel": "a"} for t in times]
