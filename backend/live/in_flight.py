@@ -5,6 +5,7 @@ from collections.abc import Collection
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from backend.errors import Refusal
 from backend.live.state_machine import State
 from backend.live.track import Track
 from engine.run.code import words
@@ -12,12 +13,17 @@ from engine.run.in_flight import Flight, flights
 from engine.run.run import Progress, Run
 
 PAGE = 50
+MOST_COPIES = 20_000
+"""The other sessions of the process wait while the copies are listed and filtered."""
 
 _latest: WeakKeyDictionary[Run, tuple[tuple[float, Progress], list[Flight]]] = WeakKeyDictionary()
 
 
 def page(track: Track, names: Collection[str], node: str | None, held: bool, offset: int) -> dict[str, Any]:
-    """The fields of `InFlight`; to be asked in the session's turn. Without `names`, all messages match."""
+    """The fields of `InFlight`; to be asked in the session's turn. Without `names`, all messages match.
+
+    Raises Refusal if there are too many copies.
+    """
     run = track.run
     found = [] if track.shared.playback.state in (State.PLAYING, State.STEPPING) else _flights(run)
     if node is not None:
@@ -39,8 +45,16 @@ def page(track: Track, names: Collection[str], node: str | None, held: bool, off
 def _flights(run: Run) -> list[Flight]:
     moment = run.now, run.progress
     if run not in _latest or _latest[run][0] != moment:
-        _latest[run] = moment, flights(run)
-    return _latest[run][1]
+        _latest[run] = moment, flights(run, MOST_COPIES + 1)
+    found = _latest[run][1]
+    if len(found) > MOST_COPIES:
+        problem = (
+            f"more than {MOST_COPIES:,} messages are in flight, too many to list; pause at another moment"
+        )
+        raise Refusal(
+            409, "session", run.now, f"a moment with at most {MOST_COPIES:,} messages in flight", problem
+        )
+    return found
 
 
 def _row(run: Run, flight: Flight) -> dict[str, Any]:

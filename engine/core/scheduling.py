@@ -13,6 +13,7 @@ through `engine.compiled.convert.reshape`.
 """
 
 from bisect import insort
+from collections.abc import Iterator
 from math import inf
 
 from engine.core.declare import NONE
@@ -30,17 +31,15 @@ def in_flight(sim: Simulator, v: int, w: int) -> list[MessageCopy]:
     return sorted([*delayed, *_not_delayed(sim, v, w)], key=lambda copy: copy.seq)
 
 
-def all_copies(sim: Simulator) -> list[MessageCopy]:
+def all_copies(sim: Simulator) -> Iterator[MessageCopy]:
     """The messages that are in flight or delayed on any hop, in no particular order."""
-    frames = [*sim.frames_in_flight, *_under_scheduler(sim).values()]
-    receivers = [_receivers(sim, frame[2], frame[3]) for frame in frames]
-    if sim.pending_receivers is not None:  # a single step has stopped within the first frame
-        receivers[0] = [w for w, _ in sim.pending_receivers]
-    return sim.delayed + [
-        MessageCopy(t, seq, v, w, kind, m, is_access=j < NONE)
-        for (t, seq, v, j, kind, m), nodes in zip(frames, receivers, strict=True)
-        for w in nodes
-    ]
+    yield from sim.delayed
+    for k, (t, seq, v, j, kind, m) in enumerate([*sim.frames_in_flight, *_under_scheduler(sim).values()]):
+        pending = (
+            sim.pending_receivers if k == 0 else None
+        )  # a single step has stopped within the first frame
+        for w in _receivers(sim, v, j) if pending is None else [w for w, _ in pending]:
+            yield MessageCopy(t, seq, v, w, kind, m, is_access=j < NONE)
 
 
 def reschedule(sim: Simulator, copy: MessageCopy, due: float) -> None:

@@ -5,6 +5,7 @@ arrives before any command, and does not count for the `nth` of the later copies
 """
 
 from collections import Counter
+from itertools import islice
 from typing import Any, NamedTuple
 
 from engine.commands.registry import AnyCommand
@@ -25,15 +26,18 @@ class Flight(NamedTuple):
     is_held: bool
 
 
-def flights(run: Run) -> list[Flight]:
-    """All copies in order of arrival. A shared medium has none, because it does not know when a frame will arrive."""
+def flights(run: Run, most: int | None = None) -> list[Flight]:
+    """All copies in order of arrival. A shared medium has none, because it does not know when a frame will arrive.
+
+    `most`: the listing stops after so many copies, in no particular order. Their `nth` may then be wrong.
+    """
     if run.scenario.radio.shares_medium:
         return []
     sim, messages, removed = run.simulation.readable(), run.protocol.messages, run.network.removed_nodes
     held = {(copy.seq, copy.receiver) for copy in sim.delayed}
     older: Counter[tuple[int, int, str]] = Counter()
     found = []
-    for copy in sorted(scheduling.all_copies(sim), key=lambda copy: copy.seq):
+    for copy in sorted(islice(scheduling.all_copies(sim), most), key=lambda copy: copy.seq):
         name, nth = messages[copy.kind].name, None
         if copy.due > sim.now and copy.sender not in removed and copy.receiver not in removed:
             older[copy.sender, copy.receiver, name] += 1

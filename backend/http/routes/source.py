@@ -71,8 +71,8 @@ async def step(server: Server, id: Id) -> StepTrace:
     return StepTrace.model_validate(await server.sessions.answers.find(question.find))
 
 
-# Free, because each paused moment is listed only once.
-@router.get("/sessions/{id}/in-flight", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
+# Free, because each paused moment is listed only once, and the length of the list is limited.
+@router.get("/sessions/{id}/in-flight", Where.SESSION, Cost.FREE, responses=refusals(404, 409, 503))
 async def messages_in_flight(
     server: Server,
     id: Id,

@@ -115,6 +115,19 @@ def test_pages_cover_thousands_of_messages_exactly_once(server):
         assert listed(server, session["id"], message="SUB")["matching"] == 0
 
 
+def test_a_moment_with_too_many_messages_is_refused_and_the_next_is_listed(server):
+    events = [publish("0", 10)] * 201 + [publish("0", 10.005)]
+    scenario = document_of("flooding", {"kind": "star", "n": 101}, events, 20)
+    session = server.create({"scenario": scenario, "play": False})
+    with server.viewer(session) as viewer:
+        play_to(viewer, 10.001)
+        refused = server.http.get(f"/api/sessions/{session['id']}/in-flight")
+        assert refused.status_code == 409
+        assert "more than 20,000 messages" in refused.json()["error"]["message"]
+        play_to(viewer, 10.022)
+        assert listed(server, session["id"])["matching"] == 100
+
+
 def test_each_compared_run_has_its_own_list(server):
     session = server.create(**flood(compare=[{"radio": {"kind": "ideal", "delay_s": 1}}]))
     with server.viewer(session) as viewer:
