@@ -83,6 +83,12 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
   await expect(page.getByTestId('failing-node')).toBeVisible()
   await expect(page.getByTestId('stopwatch')).not.toContainText('All correct')
   await until(page, () => !window.ringcast.playing && window.ringcast.t === 8)
+
+  await clickNode(page, '2')
+  await page.keyboard.press('f')
+  await expect(page.getByTestId('verdict')).toBeHidden()
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(page.getByTestId('verdict')).toBeVisible()
 })
 
 test('Play and Step run the code in the editor, and a reload offers it again @slow', async ({

@@ -209,6 +209,7 @@ class Broadcast:
             until=None if playback.breakpoint is None else playback.breakpoint.until,
             replaying=playback.goal if playback.replaying else self.goal,
             verified=None if self.expected is None else self.expected.verified,
+            changed=len(main.present.scenario.events) > self.first_command,
             undoable=main.branches.undoable(main.present.scenario),
             redoable=len(main.branches.undone),
             jumps=self.jumps,

@@ -424,6 +424,7 @@ class RunState(Outgoing):
         None,
         description="whether the digest at a link's or a sweep run's end was the expected one; null: not compared (yet)",
     )
+    changed: bool = Field(default=False, description="the scenario has commands that the owner gave")
     undoable: int = Field(0, description="how often `undo` is possible, at least")
     redoable: int = Field(0, description="how often `redo` is possible")
     saved: bool = Field(

@@ -65,10 +65,6 @@
   }
 
   onMount(() => void explain())
-  // The expectation does not hold once the user has changed the scenario.
-  $effect(() => {
-    run.changed = session.diverged
-  })
 </script>
 
 {#if verdict && !run.changed && !dismissed}

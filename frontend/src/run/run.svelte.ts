@@ -107,8 +107,8 @@ export class Run {
   outage = $state.raw<{ reason: string } | null>(null)
   /** Whether the protocol fails in this counterexample; undefined: not known yet; null: it cannot be tested. */
   verdict = $state.raw<Verdict | null>()
-  /** The user has given commands in a counterexample, so its verdict no longer applies. */
-  changed = $state(false)
+  /** The owner has given commands and has not undone them, so the verdict on a counterexample does not apply. */
+  readonly changed = $derived(this.state?.changed ?? false)
 
   /** The id of the node at which a counterexample has failed by now; null: none. */
   readonly failedAt = $derived(
@@ -184,7 +184,6 @@ export class Run {
     this.channel = this.shownPublication = null
     this.shownMessages = []
     this.verdict = undefined
-    this.changed = false
   }
 
   /** It has a socket, live or not. */

@@ -5,7 +5,6 @@
   import { withoutExpectation } from '../run/counterexample'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
-  import { session } from '../run/session.svelte'
   import { api, asProblem } from '../wire/api'
   import type { Problem, SharedLink } from '../wire/messages.gen'
   import { bibtex } from './cite'
@@ -45,7 +44,7 @@
   async function download(what: 'scenario' | 'report'): Promise<void> {
     try {
       const found = await api[what](run.session)
-      const saved = what === 'scenario' && session.diverged ? withoutExpectation(found as Scenario) : found
+      const saved = what === 'scenario' && run.changed ? withoutExpectation(found as Scenario) : found
       const indented = JSON.stringify(saved, null, 2)
       const content = `${indented.length > MOST_INDENTED ? JSON.stringify(saved) : indented}\n`
       save(new Blob([content], { type: 'application/json' }), `${what}.json`)

@@ -8,7 +8,7 @@ from backend.live import find as finding
 from engine.check.verdict import expectation_of
 from engine.scenario.share_link import decode
 from tests.backend.http.test_source import latest
-from tests.backend.live.test_past import play_to
+from tests.backend.live.test_past import ask, play_to
 from tests.backend.support import PATIENCE_S, kind
 from tests.engine.run.test_code import FLOODING, LINE
 from tests.engine.run.test_code_search import line_of
@@ -94,6 +94,17 @@ def test_the_verdict_is_about_the_scenario_without_the_owners_commands(server):
         "should": "Node 1 should get what 0 publishes at 10 s exactly once.",
         "happened": "Node 1 has not received it by 11 s.",
     }
+
+
+def test_the_link_has_the_expectation_exactly_while_the_run_is_not_changed(server):
+    scenario = LINE | {"expect": {"what": "delivery", "by_s": 11}}
+    session = server.create({"scenario": scenario, "play": False})
+    with server.viewer(session) as viewer:
+        viewer.command(1, do="fail-node", node="1")
+        for ref, (request, changed) in enumerate([("undo", False), ("redo", True), ("undo", False)], 2):
+            assert ask(viewer, request, ref)["changed"] is changed
+            link = server.http.get(f"/api/sessions/{session['id']}/link").json()["fragment"]
+            assert (decode(link).scenario.expect is None) is changed
 
 
 @pytest.mark.hosts("local")

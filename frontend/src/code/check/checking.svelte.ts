@@ -76,7 +76,7 @@ async function load(code: ChangedCode): Promise<boolean> {
   if (run.edited && scenario && sandbox.code?.text !== code.text)
     return trial.play(code, (protocol) => ({
       scenario: {
-        ...under(session.diverged ? withoutExpectation(scenario) : scenario, before, protocol),
+        ...under(run.changed ? withoutExpectation(scenario) : scenario, before, protocol),
         compare: [],
       },
       play: false,

@@ -89,7 +89,7 @@ class Trial {
   /** Plays the present scenario with the draft; with `beside`, next to that protocol. With `pauseAt`, it pauses there. */
   run(beside: Protocol | null = null, pauseAt?: number): Promise<boolean> {
     const { protocol: before, present } = run
-    const scenario = run.scenario && session.diverged ? withoutExpectation(run.scenario) : run.scenario
+    const scenario = run.scenario && run.changed ? withoutExpectation(run.scenario) : run.scenario
     if (!scenario) return Promise.resolve(false)
     const published = run.publications.map(({ t }) => t)
     const wasEdited = sandbox.protocol?.name
