@@ -85,7 +85,7 @@ def preview(
         first_lines=[], first_rows=[], columns=[], candidates=candidates, readings=[], sheets=[]
     )
     with suppress(ScenarioError):
-        content = Content(data, shown_name(filename), max_size, sheet=sheet, header=header)
+        content = Content(data, shown_name(filename), max_size, sheet=sheet, header=header, reads_k7=True)
         found.sheets = [title for title, text in content.sheets.items() if text]
         lines = islice(io.StringIO(content.text, newline=None), LINES)
         found.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]

@@ -223,7 +223,7 @@ def main() -> None:
     )
     args = parser.parse_args()
     try:
-        content = Content(args.trace.read_bytes(), str(args.trace))
+        content = Content(args.trace.read_bytes(), str(args.trace), reads_k7=True)
         parts = (
             link_table(content) if args.what == "links" else protocol_tables(content, args.protocol or SHOWN)
         )

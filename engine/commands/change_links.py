@@ -9,6 +9,7 @@ from engine.commands.command import Command, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import World
 from engine.core.promises import Promise
+from engine.documents.limits import MAX_TIME_S
 from engine.networks.network import Network
 
 
@@ -46,5 +47,5 @@ def changes_of(network: Network) -> Iterator[ChangeLinks]:
     """A command for each moment after the start at which links change, in the order of time."""
     ids = network.ids
     for t, changes in groupby(network.changes, key=attrgetter("t")):
-        if t > 0:
+        if 0 < t <= MAX_TIME_S:
             yield ChangeLinks.at(t, ratios=tuple((ids[c.a], ids[c.b], c.there, c.back) for c in changes))

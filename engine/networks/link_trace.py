@@ -7,7 +7,7 @@ from typing import Annotated, Self, TypeAlias
 from pydantic import Field, model_validator
 
 from engine.documents.field_types import FieldType, Fraction, Number, Part, invalid
-from engine.documents.limits import MAX_LINK_CHANGES, MAX_LINKS, MAX_TIME_S, MAX_TRACE_S
+from engine.documents.limits import MAX_LINK_CHANGES, MAX_LINKS, MAX_TRACE_S
 from engine.networks.network import LinkChange, Network
 
 TraceTime = Annotated[float, Number(0, MAX_TRACE_S, "seconds")]
@@ -64,7 +64,7 @@ class LinkTrace(Part):
             for t, there, back in history:
                 if t <= self.start_s:
                     by_time[0.0] = there, back
-                elif t - self.start_s <= self.speed * MAX_TIME_S:
+                elif t - self.start_s <= self.speed * MAX_TRACE_S:
                     by_time[round((t - self.start_s) / self.speed, 9)] = there, back
             for t, (there, back) in by_time.items():
                 found.append(LinkChange(t, a, b, there, back) if a < b else LinkChange(t, b, a, back, there))

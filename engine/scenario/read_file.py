@@ -25,6 +25,7 @@ from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables import TABLES
 from engine.networks.formats.tables.readings import readings_of
 from engine.networks.formats.tables.table import table_of
+from engine.networks.formats.traces.k7 import K7
 from engine.networks.formats.unread import refuse_unread
 from engine.scenario.scenario import load_scenario
 
@@ -82,6 +83,7 @@ def open_file(
         sheet=sheet,
         header=header,
         channel=channel,
+        reads_k7=format.lower() in ("", K7.name) and not columns,
     )
     form = _named(format) if format else None
     if form and content.columns and not form.has_columns:
@@ -154,6 +156,8 @@ def _listed(chosen: FileFormat | None, content: Content) -> list[Reading]:
     """The readings of one sheet or text, or at least the reason why there is none. Raises ScenarioError."""
     if chosen:
         return chosen_readings(chosen.name, _of_tables(content) if chosen.has_columns else [])
+    if content.is_k7 and not content.columns:  # it may be too large for the other readers
+        return [Reading(K7.name)]
     if not content.columns:
         refuse_unread(content, _KNOWN)
     is_tree = content.is_xml or content.json is not None

@@ -3,12 +3,14 @@
 import gzip
 import json
 
+import pandas as pd
 import pytest
 
 import ringcast
 from backend import networks
 from backend.cli import main
 from backend.live.trace_reader import TraceReader
+from backend.python.documents import read_sweep_document
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP
 from engine.run.batch import play_one
@@ -76,3 +78,24 @@ def test_viewers_see_losses_only_on_links_that_the_map_shows():
     run = Run(traced({"ab": [[0, 0, 0]], "ac": [[0, 0, 1]]}, events=events))
     run.advance(6)
     assert [run.network.ids[r[3]] for r in TraceReader(run).read().traffic if r[0] == DROP] == ["c"]
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_k7_trace_that_went_through_pandas_is_the_same_trace(trace, tmp_path):
+    frame = pd.read_csv(trace, skiprows=1, parse_dates=["datetime"])
+    frame.to_csv(saved := tmp_path / "saved.csv")
+    given = (trace, frame, frame.set_index("datetime"), saved)
+    first, *others = (ringcast.run(SCENARIO, topology=x, channel=11).report["scenario"] for x in given)
+    assert others == [first] * 3
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_sweep_document_takes_the_output_of_the_topology_command(trace, tmp_path, capsys):
+    assert main(["topology", str(trace), "--to", "json", "--speed", "100"]) == 0
+    axis = {"path": "topology", "values": [json.loads(capsys.readouterr().out)], "labels": ["attic"]}
+    document = {"version": 1, "base": SCENARIO, "axes": [axis], "repetitions": 1}
+    named = document | {"axes": [axis | {"values": [{"data": str(trace), "speed": 100}]}]}
+    (path := tmp_path / "sweep.json").write_text(json.dumps(named))
+    for sweep in (load_sweep(document), read_sweep_document(path, {})):
+        digest = play_one(sweep.document(0), {}, "interpreted")["digest"]
+        assert digest == ringcast.run(SCENARIO, topology=trace, speed=100).digest

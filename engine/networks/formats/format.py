@@ -52,7 +52,8 @@ _BEGIN_LIKE_JSON = (".g6", ".graph6")  # with 28 or 60 nodes
 # `[General]` begins a configuration, `[(1, 2)]` is Python, `[[0 1]` is NumPy.
 _JSON = re.compile(r"\s*(\{|\[(?![A-Z(]|\[ *[\d.]+ +\d))")
 _K7 = re.compile(  # a line of JSON and the header of a table; or the header that the format prescribes, alone
-    r'\s*+(?:\{[^\n]*\}\s*\n[ "]*+(?:\w++[ "]*+,[ "]*+)*?datetime\b|datetime,src,dst,channel,mean_rssi,pdr\b)',
+    r'\s*+(?:\{[^\n]*\}\s*\n[ "]*+(?:\w++[ "]*+,[ "]*+)*?datetime\b'
+    r'|(?:"*+,)?"?datetime"?,"?src"?,"?dst"?,"?channel"?,"?mean_rssi"?,"?pdr\b)',
     re.IGNORECASE,
 )
 _COMMENT = re.compile(rb"<!--.*?-->", re.DOTALL)
@@ -124,7 +125,8 @@ class Content:
     column of a table is, from COLUMNS. `is_chosen`: the user named the format, so its reader need not doubt it.
     `sheets`: the text of each sheet of a workbook; the content is that of `sheet`, by default the first. `header`: the line
     of a table's header according to the user, or 0 if the table has no header. `channel`: the radio channel that the user
-    chose from a K7 trace. Such a trace may be larger than `max_size`, because most of it is about other channels.
+    chose from a K7 trace. With `reads_k7`, the caller leaves such a trace to the K7 reader, and it may then be larger than
+    `max_size`, because most of it is about other channels.
 
     Raises: ScenarioError for what is too big, damaged, or packed otherwise.
     """
@@ -140,11 +142,12 @@ class Content:
         sheet: str = "",
         header: int | None = None,
         channel: int | None = None,
+        reads_k7: bool = False,
     ) -> None:
         self.is_k7, self.channel = _is_k7(_start_of(data)), channel
-        if self.is_k7:
+        if self.is_k7 and reads_k7:
             max_size = max_size * MAX_TRACE // MAX_DOCUMENT
-        elif channel is not None:
+        if channel is not None and not self.is_k7:
             raise ScenarioError("channel", channel, "no channel, or a K7 trace", f"{name} has no channels")
         if len(data) > max_size:
             raise ScenarioError(name, f"{len(data):,} bytes", f"at most {max_size:,} bytes", "too big")

@@ -8,11 +8,13 @@ from itertools import combinations, permutations
 
 import pytest
 
+from engine.commands.change_links import changes_of
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT, MAX_LINK_CHANGES, MAX_TRACE
+from engine.mobility.formats.registry import read_movements
 from engine.networks.formats.format import UnclearFormat
 from engine.networks.formats.registry import write_network
-from engine.networks.formats.traces import recording
+from engine.networks.formats.traces import k7, recording
 from engine.networks.topology import load_topology
 from engine.scenario.proposal import proposed_scenario
 from engine.scenario.read_file import open_file
@@ -312,3 +314,85 @@ def test_a_table_with_delivery_ratios_sets_each_direction_and_zero_is_nothing():
 def test_a_broken_contact_is_refused_with_its_line(text, problem):
     with pytest.raises(ScenarioError, match=f"x, line 3.*{problem}"):
         read(text)
+
+
+def test_times_of_day_count_from_the_day_in_the_date_column():
+    rows = "2024-03-01,10:00:00,a,b\n2024-03-01,10:00:20,a,b\n2024-03-02,10:00:00,b,c\n"
+    sighted = read("date,time,source,target\n" + rows)
+    rows = "2024-03-01,a,b,10:00:00,10:00:40\n2024-03-02,b,c,10:00:00,10:00:20\n"
+    for file in (sighted, read("date,source,target,start,end\n" + rows)):
+        assert [pairs_at(file, t) for t in (0, 40, 86_400, 86_420)] == [{"ab"}, set(), {"bc"}, set()]
+
+
+def test_intervals_in_times_of_day_may_fill_a_day_but_not_cross_midnight():
+    text = "source,target,start,end\na,b,08:00:00,22:00:00\nb,c,09:00:00,09:10:00\na,c,21:00:00,21:10:00\n"
+    file = read(text)
+    assert file.notes == ("second 0 is the earliest time, 08:00:00",)
+    assert [pairs_at(file, 3600 * h) for h in (0, 1, 13, 14)] == [{"ab"}, {"ab", "bc"}, {"ab", "ac"}, set()]
+    with pytest.raises(ScenarioError, match="line 5"):
+        read(text + "a,b,23:59:00,00:01:00\n")
+
+
+def test_the_start_and_the_end_of_intervals_need_the_same_unit():
+    assert pairs_at(read("source,target,start (min),end (minutes)\na,b,1,2\n"), 119) == {"ab"}
+    with pytest.raises(ScenarioError, match="different units"):
+        read("source,target,start (s),end (min)\na,b,1,2\n")
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_each_direction_has_the_highest_ratio_of_its_intervals(seed):
+    draw = random.Random(seed)
+    rows = [(*contact, draw.choice((0, 0.2, 0.5, 1))) for contact in random_contacts(seed)]
+    file = read("start,end,source,target,pdr\n" + "\n".join(",".join(map(str, row)) for row in rows))
+    measured = {(a, b) for _, _, a, b, _ in rows}
+    rows += [(start, end, b, a, ratio) for start, end, a, b, ratio in rows if (b, a) not in measured]
+    for t in range(0, 360, 10):
+        now = sorted((ratio, a, b) for start, end, a, b, ratio in rows if start <= t < end and ratio)
+        assert ratios_at(file, t) == {(a, b): ratio for ratio, a, b in now}
+
+
+def test_the_one_ignores_leading_zeros_and_refuses_a_long_name_of_zeros():
+    assert pairs_at(read("1 CONN p007 00 up\n"), 1) == {"07"}
+    with pytest.raises(ScenarioError, match="id too long"):
+        read(f"1 CONN {'0' * 1_000_000}x 2 up\n")  # a pattern that backtracks would need hours
+
+
+@pytest.mark.parametrize("limit", ["MOST_LINES", "MOST_FIELDS", "MOST_ROWS"])
+def test_a_k7_trace_with_too_many_lines_fields_or_rows_is_refused(monkeypatch, limit):
+    monkeypatch.setattr(k7, limit, 20)
+    assert read(TITLES + row(0, 0, 1, 26, 1)).format == "k7"
+    with pytest.raises(ScenarioError, match=f"too many {limit[5:].lower()}.*cut the trace"):
+        read(TITLES + row(0, 0, 1, 26, 1) * 21)
+
+
+def test_only_the_k7_reader_gets_a_file_above_the_usual_size():
+    data = (TITLES + row(0, 0, 1, 11, 1) * 50).encode()
+    assert open_file(data, "x", 1_000, format="K7").network.format == "k7"
+    for options in ({"format": "adjlist"}, {"columns": ("-", "source", "target")}):
+        with pytest.raises(ScenarioError, match="too big"):
+            open_file(data, "x", 1_000, **options)
+    with pytest.raises(ScenarioError, match="too big"):
+        read_movements(data, "x", None, 1_000)
+
+
+def test_json_keeps_the_changes_that_come_after_the_longest_run():
+    file = read("1 CONN 1 2 up\n2000000 CONN 1 2 down\n")
+    network = file.topology.build()
+    assert read(write_network(network, "json")).topology.trace == file.topology.trace
+    assert [command.t for command in changes_of(network)] == [1]
+
+
+@pytest.mark.parametrize(("title", "separator"), [("", ";"), ("", "\t"), ("", ", "), ("Attic\n\n", ",")])
+def test_one_channel_of_a_k7_trace_has_the_same_links_in_any_dialect(title, separator):
+    text, truth = measured_testbed(5)
+    rows = "".join(line for line in text.splitlines(keepends=True) if ",26,-80" in line)
+    file = read(title + (TITLES + rows).replace(",", separator), "x.csv")
+    assert [ratios_at(file, t) for t in (0, 1_100, 2_100, 3_100)] == truth[26]
+
+
+@pytest.mark.parametrize("more", [("", ""), ("mean_rssi,", "-60,")])
+def test_a_row_from_a_node_to_itself_does_not_shift_the_ratios_of_the_links(more):
+    rows = (f"{more[1]}2024-03-01,{rest}\n" for rest in ("a,a,1", "a,b,0.5", "b,a,0.25"))
+    file = read(f"{more[0]}datetime,src,dst,pdr\n" + "".join(rows))
+    assert ratios_at(file, 0) == {("a", "b"): 0.5, ("b", "a"): 0.25}
+    assert "links from a node to itself left out: 1" in file.notes

@@ -13,8 +13,9 @@ from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
-from engine.networks.formats.times import seconds_in, time_column
+from engine.networks.formats.times import SECONDS, date_column, seconds_in, time_column
 from engine.networks.formats.titles import are_paired, is_delivery_ratio, is_time, pairs_of, word_and_unit
+from engine.networks.formats.traces import k7
 from engine.networks.formats.traces.recording import Contact, Recording
 
 SHORTEST_S = 1.0
@@ -34,6 +35,7 @@ _BOUNDS = {
         ("end", ("end", "stop", "terminus", "down")),
     )
 }
+_OF_K7 = {"datetime", "src", "dst", "meanrssi", "pdr"}  # as a spreadsheet may save them, in any dialect
 _EXTENSIONS = (".csv", ".tsv", ".xlsx")
 
 
@@ -116,6 +118,9 @@ class _Rows:
         ratio = next((k for k, title in enumerate(table.titles) if is_delivery_ratio(title)), None)
         if ratio is not None and ratio not in self.columns.values():
             self.columns["ratio"] = ratio
+        date = None if content.columns else date_column(table.titles)
+        if date is not None and date not in self.columns.values():
+            self.columns["date"] = date
         channels = [k for k, title in enumerate(table.titles) if word_and_unit(title)[0] == "channel"]
         if "ratio" in self.columns and any(len(set(table.column(k))) > 1 for k in channels):
             allowed = (
@@ -137,9 +142,21 @@ class _Rows:
     def seconds(self, *roles: str) -> list[float]:
         """The times in these columns, one column after the other and with the same origin."""
         table, notes = self.table, self.recording.draft.notes
-        rows = [Row(row.line, [row.cells[self.columns[role]]]) for role in roles for row in table.rows]
-        stacked = replace(table, rows=rows, titles=[table.title(self.columns[roles[0]])])
-        times = seconds_in(stacked, {"time": 0}, [0] * len(rows), notes)
+        title, *others = (table.title(self.columns[role]) for role in roles)
+        for other in others:
+            unit = word_and_unit(other)[1]
+            if unit and SECONDS.get(unit) != SECONDS.get(word_and_unit(title)[1] or "s"):
+                raise ScenarioError(table.name, other, f"the unit of {title}", "times in different units")
+        date = ["date"] if "date" in self.columns else []
+        rows = [
+            Row(row.line, [row.cells[self.columns[name]] for name in (role, *date)])
+            for role in roles
+            for row in table.rows
+        ]
+        # Only the first column is expected to be in order, so each later time is a series of its own.
+        series = [0 if k < len(table.rows) else k for k in range(len(rows))]
+        columns = {name: k for k, name in enumerate(("time", *date))}
+        times = seconds_in(replace(table, rows=rows, titles=[title, *date]), columns, series, notes)
         for row, t in zip(rows, times, strict=True):
             if not 0 <= t < float("inf"):
                 raise ScenarioError(table.where(row), row.cells[0][:60], "0 or more seconds", "not a time")
@@ -166,13 +183,15 @@ def _read_sightings(content: Content) -> NetworkFile:
     rows = _Rows(content, _SIGHTING)
     times = rows.seconds("time")
     if "ratio" in rows.columns:
-        measured = zip(times, rows.ends, rows.ratios(), strict=True)
-        rows.recording.add_ratios([(t, a, b, ratio) for t, (a, b), ratio in measured])
+        measured = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
+        if {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
+            k7.record(sorted(k7.Measurement(*row, None) for row in measured), rows.recording)
+            return rows.finish("contacts", "the rows of a K7 trace")
+        rows.recording.add_ratios(measured)
         return rows.finish("contacts", "delivery ratios over time")
     period_s = min((round(b - a, 6) for a, b in pairwise(sorted(set(times)))), default=0) or SHORTEST_S
-    rows.recording.add_contacts(
-        Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in zip(times, rows.ends, strict=True)
-    )
+    seen = zip(times, rows.ends, strict=True)
+    rows.recording.add_contacts([Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in seen])
     return rows.finish("contacts", f"contacts of {period_s:g} s each")
 
 
@@ -185,7 +204,7 @@ def _read_intervals(content: Content) -> NetworkFile:
             allowed = "an end at or after the start; a duration is not an end"
             raise rows.table.error(row, allowed, "a contact ends before it starts")
         contacts.append(Contact(start, end if end > start else start + SHORTEST_S, *ends, ratio))
-    rows.recording.add_contacts(contacts)
+    rows.recording.add_contacts(contacts, directed="ratio" in rows.columns)
     return rows.finish("contact-intervals", "contact intervals")
 
 

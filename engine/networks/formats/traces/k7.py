@@ -13,7 +13,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from functools import cache
-from itertools import groupby
+from itertools import groupby, islice
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -29,6 +29,8 @@ BURST_S = 60.0
 """The rows of one burst are at most this far apart. Receivers stamp their rows themselves, some seconds apart."""
 DEAF_ROUNDS = 3
 """A node that receives nothing for so many of the last rounds has probably stopped reporting."""
+MOST_LINES, MOST_FIELDS, MOST_ROWS = 1_000_000, 10_000_000, 300_000
+"""Of a file, and rows of the channel that is read. Short rows cost far more time and memory than their bytes suggest."""
 
 _NEEDED = ("datetime", "src", "dst", "pdr")
 
@@ -74,12 +76,18 @@ def _has_ends(row: _Row) -> bool:
     return bool(row.source and row.target) and row.source != row.target
 
 
+def _too_many(content: Content, what: str, count: int, most: int) -> ScenarioError:
+    allowed = f"at most {most:,}; cut the trace to a shorter period"
+    return ScenarioError(content.name, f"{count:,} {what}", allowed, f"too many {what}")
+
+
 def _rows(content: Content) -> Iterator[_Row]:
+    for what, sign, most in (("lines", "\n", MOST_LINES), ("fields", ",", MOST_FIELDS)):
+        if (count := content.text.count(sign)) > most:
+            raise _too_many(content, what, count, most)
     lines = content.text.lstrip().split("\n")
-    if lines[0].startswith("{"):
-        parse_json(
-            lines.pop(0), content.name
-        )  # nothing in it is needed, but damage shows that the file is broken
+    if lines[0].startswith("{"):  # nothing in this line is needed, but damage shows that the file is broken
+        parse_json(lines.pop(0), content.name)
     skipped = content.text.count("\n") + 1 - len(lines)
     reader = csv.reader(lines)
     channels_of = cache(_channels)
@@ -171,7 +179,10 @@ def _second_round_s(bursts: list[list[Measurement]]) -> float:
     return math.inf
 
 
-def _record(bursts: list[list[Measurement]], recording: Recording) -> None:
+def record(measured: list[Measurement], recording: Recording) -> None:
+    """Note the changes that these rows mean. They are in the order of time, and their nodes are in the recording."""
+    bursts = _bursts(measured)
+    recording.draft.notes += _deaf_note(bursts, recording.draft.ids)
     second_round_s = _second_round_s(bursts)
     receivers: dict[str, set[str]] = {}
     changes = []
@@ -203,7 +214,10 @@ def _read(content: Content) -> NetworkFile:
     if channels and channel not in channels:
         allowed = ", ".join(map(str, channels[:40]))
         raise ScenarioError("channel", channel, allowed, f"{content.name} has no rows for this channel")
-    rows = [row for row in _rows(content) if _is_on(row, channel)]
+    chosen = (row for row in _rows(content) if _is_on(row, channel))
+    rows = list(islice(chosen, MOST_ROWS))
+    if more := sum(1 for _ in chosen):
+        raise _too_many(content, "rows of one channel", len(rows) + more, MOST_ROWS)
     measured = _measurements(content, list(filter(_has_ends, rows)))
     recording = Recording(content.name)
     draft = recording.draft
@@ -218,9 +232,7 @@ def _read(content: Content) -> NetworkFile:
             "the highest was read, and --channel chooses another"
         )
     draft.without_end = len(rows) - len(measured)
-    bursts = _bursts(measured)
-    draft.notes += _deaf_note(bursts, draft.ids)
-    _record(bursts, recording)
+    record(measured, recording)
     which = f", channel {channel}" if channels else ""
     return recording.finish("k7", f"read as a K7 trace{which}: {len(measured):,} rows")
 

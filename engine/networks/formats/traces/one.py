@@ -13,7 +13,7 @@ from engine.networks.formats.traces.recording import Contact, Recording, time_or
 
 _CONNECTION = re.compile(r"(?m)^[ \t]*+[\d.eE+-]++[ \t]++CONN[ \t]++\S++[ \t]++\S++[ \t]++(?i:up|down)\b")
 _OF_MESSAGES = ("C", "S", "DE", "A", "DR", "R")
-_HOST = re.compile(r"\D*+0*(\d+)", re.ASCII)
+_HOST = re.compile(r"\D*+(\d++)", re.ASCII)
 _ALLOWED = "seconds, CONN, two hosts, and up or down, such as 12.5 CONN 3 7 up"
 
 
@@ -24,7 +24,7 @@ def _recognises(content: Content) -> bool:
 def _host(word: str) -> str:
     """The ONE ignores the letters before the address of a host, so `p3` and `3` are the same host."""
     found = _HOST.fullmatch(word)
-    return found[1] if found else word
+    return found[1].lstrip("0") or "0" if found else word
 
 
 def _read(content: Content) -> NetworkFile:

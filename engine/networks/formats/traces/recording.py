@@ -1,8 +1,10 @@
 """A network whose links change, while its trace is being read."""
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from heapq import heappop, heappush
+from math import inf
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -46,6 +48,9 @@ class Recording:
 
     def set_ratio(self, t: float, source: str, target: str, ratio: float) -> None:
         """From second t on, this share of the frames of `source` reaches `target`. Call it in the order of time."""
+        if source == target:
+            self.draft.to_themselves += 1
+            return
         is_back = (target, source) in self._histories
         history = self._histories.setdefault((target, source) if is_back else (source, target), [_ABSENT])
         since, there, back = history[-1]
@@ -63,25 +68,28 @@ class Recording:
             if (target, source) not in measured:
                 self.set_ratio(t, target, source, ratio)
 
-    def add_contacts(self, contacts: Iterable[Contact]) -> None:
-        """Link nodes while they are in contact. Where contacts overlap, the highest ratio counts."""
+    def add_contacts(self, contacts: Sequence[Contact], *, directed: bool = False) -> None:
+        """Link nodes while they are in contact. Where contacts overlap, the highest ratio counts.
+
+        `directed`: a contact applies only from `a` to `b` if there is also a contact from `b` to `a`.
+        """
+        measured = {(contact.a, contact.b) for contact in contacts if directed}
         steps = []
         for start_s, end_s, a, b, ratio in contacts:
             if a == b:
                 self.draft.to_themselves += 1
                 continue
-            steps.append((start_s, 1, a, b, ratio))
+            ways = ((a, b),) if (b, a) in measured else ((a, b), (b, a))
+            steps.append((start_s, ways, ratio, inf if end_s is None else end_s))
             if end_s is not None:
-                steps.append((end_s, -1, a, b, ratio))
-        open_contacts: dict[frozenset[str], Counter[float]] = defaultdict(Counter)
-        for t, step, a, b, ratio in sorted(steps, key=itemgetter(0)):
-            counts = open_contacts[frozenset((a, b))]
-            counts[ratio] += step
-            if not counts[ratio]:
-                del counts[ratio]
-            best = max(counts, default=0.0)
-            self.set_ratio(t, a, b, best)
-            self.set_ratio(t, b, a, best)
+                steps.append((end_s, ways, ratio, end_s))
+        heaps: dict[tuple[str, str], list[tuple[float, float]]] = defaultdict(list)  # the best contact first
+        for t, ways, ratio, until_s in sorted(steps, key=itemgetter(0)):
+            for way in ways:
+                heappush(heap := heaps[way], (-ratio, until_s))
+                while heap and heap[0][1] <= t:
+                    heappop(heap)
+                self.set_ratio(t, *way, -heap[0][0] if heap else 0.0)
 
     def finish(self, kind: str, read_as: str) -> NetworkFile:
         """The topology, with every link that delivers anything at some time. Raises ScenarioError."""
@@ -100,7 +108,8 @@ class Recording:
         later = [history[1][0] for history in histories.values() if len(history) > 1]
         if later:
             changes = count - len(histories)
-            read_as += f"; links change {changes:,} times from {min(later):,.10g} s to {last_s:,.10g} s"
+            when = "once, at" if changes == 1 else f"{changes:,} times from {min(later):,.10g} s to"
+            read_as += f"; links change {when} {last_s:,.10g} s"
         file = self.draft.finish(kind, self.name)
         trace = LinkTrace.model_construct(ratios=tuple(map(tuple, histories.values())))
         return replace(file, read_as=read_as, topology=file.topology.model_copy(update={"trace": trace}))
