@@ -73,10 +73,11 @@ class Counterexample:
         if case.delay_s is not None:
             network += f", where a hop takes {case.delay_s:g} s"
         events = [event for event in case.events if event["t"] <= failure.end_s]
-        if not failure.ends_run and [e["t"] for e in events if e["do"] == "publish"] == [failure.t]:
-            events = [event for event in events if event["do"] != "publish"]  # the failure names it
         if any(event["do"] == "delay-message" for event in events):
             events = [event for event in events if event["do"] != "deliver-message"]  # it only ends the delay
+        published = [event["t"] for event in events if event["do"] == "publish"]
+        if not failure.ends_run and published == [failure.t] and events[-1]["do"] == "publish":
+            events.pop()  # the failure names it, and comes next in the order of time
         clauses: list[str] = []
         for do, group in groupby(events, lambda event: event["do"]):
             alike = list(group)

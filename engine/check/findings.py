@@ -87,7 +87,9 @@ class Findings:
         next_fault = min((t for t in self._model.faults if t > deadline), default=inf)
         times = [t for t in self._arrivals[number, node] if t < next_fault]
         if not times or times[0] > deadline:
-            late = f" within {deadline - p.t:g} s" if times else ""
+            name = " (deliver_s)" if deadline == p.t + self._deliver_s else ""
+            limit = f" within the deadline of {deadline - p.t:g} s{name}"
+            late = f"{limit}, but only after {times[0] - p.t:g} s" if times else ""
             yield Failure(kind, f"{node} does not get {_named(p)}{late}{though}", p.t, deadline, node, number)
         elif len(times) > 1:
             often = "twice" if len(times) == 2 else f"{len(times)} times"

@@ -220,7 +220,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
         broken, report.failure = _broken(found, suspect), _failing_run(found)
     report.messages, report.promises = count, _promises(checker, tally, broken)
     if found is not None:
-        report.outcome, report.sentence = "failed", found.sentence()
+        report.outcome, report.sentence = "failed", checker.explained(found).sentence()
     elif count is not None and count.sent > count.budget:
         report.outcome = "over budget"
         report.sentence = (
@@ -232,7 +232,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
     elif tally.doubt:
         report.outcome, report.sentence = "error", tally.doubt
     else:
-        report.sentence = _passes(report)
+        report.sentence = _passes(report, exhaustive.left_out(name, task))
     return report
 
 
@@ -264,7 +264,7 @@ def _run(worker: Worker, runner: Runner) -> Generator[CheckProgress, None, _Tall
     return tally
 
 
-def _passes(report: CheckReport) -> str:
+def _passes(report: CheckReport, left_out: Sequence[str]) -> str:
     """The sentence of a check without a failure. It claims no more than the searches have covered."""
     sentences = [f"{report.title} passes {report.cases:,} of {report.cases:,} cases."] if report.cases else []
     if not report.exhaustive:
@@ -282,9 +282,7 @@ def _passes(report: CheckReport) -> str:
         for search in report.searches
         if search.state == "complete" and not search.cases
     ]
-    if not report.searches:
-        sentences.append("No exhaustive search applies to these promises, so none was run.")
-    return " ".join(sentences)
+    return " ".join([*sentences, *left_out])
 
 
 def unchecked(

@@ -8,6 +8,7 @@ if found := checker.search(range(100)):
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from engine.check.case import Case, InvalidCase
@@ -26,6 +27,7 @@ from engine.core.promises import Promise, Promises
 from engine.registry import protocol
 
 AFTERMATH_S = 1.0  # how long a brief case goes on after its last event
+OVERDUE_S = 30.0  # how long after its deadline a missed publication is still looked for
 
 
 class Checker:
@@ -115,15 +117,8 @@ class Checker:
 
         sought: only a failure of this kind is of interest. The case is given up as soon as it cannot have one.
         """
-        spec = self.spec
-        if case.deliver_s is not None:
-            spec = replace(spec, promises=replace(spec.promised, deliver_s=case.deliver_s))
-        model, promised = Model(case), spec.promised
-
-        def findings(seen: Observed) -> Findings:
-            judged = seen if self._is_judged else replace(seen, verdicts=[])
-            return Findings(spec, {Promise.QUIET, *self.promises}, model, judged)
-
+        spec, model = self._spec_for(case), Model(case)
+        promised, findings = spec.promised, partial(self._findings, spec, model)
         interim = None
         if sought in (Kind.MISSED, Kind.MISJUDGED, Kind.TWICE):
             # A run that delivers nothing, and that no judge calls wrong, misses all that any run can owe.
@@ -146,6 +141,33 @@ class Checker:
         found = findings(seen)
         self.excused = self.excused or found.excused
         return _gravest(found.failures), found.owed
+
+    def _spec_for(self, case: Case) -> ProtocolSpec:
+        if case.deliver_s is None:
+            return self.spec
+        return replace(self.spec, promises=replace(self.spec.promised, deliver_s=case.deliver_s))
+
+    def _findings(self, spec: ProtocolSpec, model: Model, seen: Observed) -> Findings:
+        judged = seen if self._is_judged else replace(seen, verdicts=[])
+        return Findings(spec, {Promise.QUIET, *self.promises}, model, judged)
+
+    def explained(self, found: Counterexample) -> Counterexample:
+        """The counterexample with a text that names the deadline, if its missed publication is only late.
+
+        A case ends at its last deadline, so it takes a longer simulation to tell a late publication from a lost one.
+        """
+        case, failure = found.case, found.failure
+        if failure.kind not in (Kind.MISSED, Kind.MISJUDGED):
+            return found
+        seen = play(case.document(found.protocol, failure.end_s + OVERDUE_S), guarded=False)
+        for other in self._findings(self._spec_for(case), Model(case), seen).failures:
+            if (other.kind, other.node, other.publication) == (
+                failure.kind,
+                failure.node,
+                failure.publication,
+            ):
+                return replace(found, failure=other)
+        return found
 
     def shrink(self, found: Counterexample) -> Counterexample:
         """A case that fails in the same way, and that no single step makes smaller."""

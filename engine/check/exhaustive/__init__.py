@@ -25,7 +25,7 @@ from engine.check.search import unusable
 from engine.check.task import Task
 from engine.core.errors import ScenarioError
 
-__all__ = ["DEFAULT_NODES", "MOST_NODES", "Coverage", "Job", "Result", "jobs", "run", "summarise"]
+__all__ = ["DEFAULT_NODES", "MOST_NODES", "Coverage", "Job", "Result", "jobs", "left_out", "run", "summarise"]
 
 DEFAULT_NODES, MOST_NODES = 5, 7
 FEWEST_CASES = 20  # a check of fewer random cases is meant to be quick, and has no short search
@@ -50,6 +50,16 @@ def jobs(name: str, task: Task, *, nodes: int | None = None, short: bool = False
             scope = module.describe(setting, parts)
             planned += [Job(name, task, family, part.nodes, part.promise, part.plan, scope) for part in parts]
     return sorted(planned, key=lambda job: job.nodes)
+
+
+def left_out(name: str, task: Task) -> list[str]:
+    """A sentence for each search that does not apply to this check. Raises ScenarioError."""
+    setting = Setting(name, task)
+    return [
+        f"The search of {module.TITLE.lower()} was left out, because {reason}."
+        for module in (faults, late, phases)
+        if (reason := module.obstacle(setting))
+    ]
 
 
 def run(job: Job) -> Generator[None, None, Result]:

@@ -12,6 +12,7 @@ from engine.check.exhaustive.referee import Referee, Setting, extended, request
 from engine.check.generate import NEED_CYCLES
 from engine.core.promises import Promise
 
+TITLE = "Faults at every moment"
 OUTAGES_S = (0.5, 10)  # too short for a neighbour to notice, and long enough
 LATER_S = 5  # from a fault to a request that follows it
 Fault: TypeAlias = tuple[Event, ...]
@@ -23,6 +24,15 @@ class Plan(NamedTuple):
 
     script: Script
     faults: tuple[Fault, ...]
+
+
+def obstacle(setting: Setting) -> str:
+    """A clause that says why this search does not apply; empty if it does."""
+    if plan(setting, 0, short=False):
+        return ""
+    return (
+        "none of the promises under test is about a fault" + " that can occur in a tree" * setting.task.trees
+    )
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
@@ -95,7 +105,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         f"first and the last node are already subscribers, it adds a second subscription{ending}."
     ) * setting.publishes
     return Scope(
-        "Faults at every moment",
+        TITLE,
         f"up to {max(len(part.plan.script.start.routers) for part in parts)} routers, 1 fault",
         f"Every single fault of the promise{'s' * (len(kinds) > 1)} {', '.join(kinds)}, at every point of every "
         f"interleaving of {step} with its messages, and {LATER_S} s before that step{traffic}. The networks have "

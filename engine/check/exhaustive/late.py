@@ -1,37 +1,46 @@
 """The family `late`: in a settled network, any one message of any layer arrives after newer messages.
 
-An interleaving has only a few firings of timers. Here all timers run, so a message can be overtaken by the results of
-several periods. The delays stay below a round, because no protocol promises anything for longer delays.
+An interleaving has only a few firings of timers. Here all timers run. Whatever the jitter is, a timer that counts towards a
+round fires again within a round, so a message that is held for a round and a hop arrives after the messages of that firing.
+No delay is longer, because no protocol promises anything for longer delays.
 """
 
-from collections.abc import Iterator, Sequence
-from math import inf
+from collections.abc import Hashable, Iterator, Sequence
+from math import ceil, inf
 from typing import NamedTuple
 
 from engine.check.case import Case, Event
-from engine.check.exhaustive.bench import Bench, Saved
+from engine.check.exhaustive.bench import Bench, Saved, top_timers
 from engine.check.exhaustive.job import Part, Scope
-from engine.check.exhaustive.orders import LINE, TRIANGLE, X, subscribed
+from engine.check.exhaustive.orders import LINE, NO_TIMERS, TRIANGLE, X, assumes_fifo, subscribed
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.core import scheduling
 from engine.core.message_copy import MessageCopy
 from engine.core.promises import Promise
 
-DELAYS = (0.3, 0.6, 0.9)  # in rounds
+TITLE = "Late messages"
+SHORTER_DELAYS = (0.3, 0.6)  # in rounds
 SHORT_S, LONGEST_S = 1.5, 12.0
 SUBSCRIBERS = (0, 2)
 
 
 class Plan(NamedTuple):
-    """A network, and for how many seconds its messages are tried."""
+    """A network, and for how many seconds all its messages are tried."""
 
     start: Case
     window_s: float
 
 
+def obstacle(setting: Setting) -> str:
+    """A clause that says why this search does not apply; empty if it does."""
+    if setting.is_fifo:
+        return assumes_fifo(setting)
+    return "" if top_timers(setting) else NO_TIMERS
+
+
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
-    """A job for each network. A late message would break the assumption of FIFO links."""
-    if setting.is_fifo or not any(layer.every for layer in setting.spec.layers):
+    """A job for each network."""
+    if obstacle(setting):
         return []
     networks = map(setting.network, [LINE] if short or setting.task.trees else [LINE, TRIANGLE])
     starts = [subscribed(network, "AC" if setting.publishes else "") for network in networks]
@@ -40,28 +49,39 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
 
 def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     """What the delays cover."""
-    test = ", and a subscriber publishes" if setting.publishes else ""
+    test = ", and a subscriber publishes: first A, then C" if setting.publishes else ""
     return Scope(
-        "Late messages",
+        TITLE,
         "3 nodes, 1 late message",
         f"Every message of every layer that a line of 3 nodes{' or a triangle' * (len(parts) > 1)} sends within "
-        f"{parts[0].plan.window_s:g} s is delayed by 0.3, 0.6 and 0.9 rounds, so that newer messages overtake it. "
-        f"When it arrives, and again a round later, the judges are asked{test}.",
-        "The network is settled, subscriptions do not change, and only one message is late in each case.",
+        f"{parts[0].plan.window_s:g} s is delayed by 0.3 rounds, by 0.6 rounds, and by a round and a hop. A round is "
+        "the longest time between two firings of a timer, so the messages of the next firing overtake in the last case. "
+        "If a round is longer than that window, the first message of each other kind on each link is also delayed. "
+        f"When the late message arrives, and again a round later, the judges are asked{test}.",
+        "The network is settled, subscriptions do not change, and only one message is late in each case. Timers of "
+        "layers that handle subscriptions or publications count towards a round only if no other layer has timers. The "
+        "next message of a slower timer, such as the renewal of a lease, may therefore not overtake.",
     )
 
 
 def search(referee: Referee, job: Plan) -> Iterator[None]:
-    """Look at the run once in the time of each hop, which finds each message in flight exactly once."""
+    """Look at the run once in the time of each hop, which finds each message in flight exactly once.
+
+    The search lasts for at least a round, so that the phases of the timers do not decide which kinds of message it sees.
+    """
     bench = Bench(referee.setting, job.start, X, X)
     try:
         bench.settle(fully=True)
-        begin = bench.sim.now
-        for k in range(1, int(job.window_s / bench.hop_s) + 1):
+        begin, window = bench.sim.now, int(job.window_s / bench.hop_s)
+        tried: set[Hashable] = set()
+        for k in range(1, max(window, ceil(bench.round_s / bench.hop_s)) + 1):
             bench.advance(round(begin + k * bench.hop_s, 6))
             if copies := bench.in_flight():
                 saved = bench.save()
                 for place, copy in enumerate(copies):
+                    if k > window and copy[2:5] in tried:
+                        continue
+                    tried.add(copy[2:5])
                     nth = sum(other[2:5] == copy[2:5] for other in copies[: place + 1])
                     yield from _delay(referee, job.start, bench, saved, copy, bench.about(copy, nth))
                 bench.restore(saved)
@@ -73,8 +93,8 @@ def _delay(
     referee: Referee, start: Case, bench: Bench, saved: Saved, copy: MessageCopy, about: Event
 ) -> Iterator[None]:
     """Try each delay of one message."""
-    for share in DELAYS:
-        by_s = round(share * bench.round_s, 3)
+    shorter = (round(share * bench.round_s, 3) for share in SHORTER_DELAYS)
+    for by_s in (*shorter, round(bench.round_s + bench.hop_s, 6)):
         arrival = round(saved.now + by_s, 6)
         # The second command changes the arrival by less than a hop. The judges of a run are asked after each command.
         events: list[Event] = [

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from engine.check.case import Case, Event
 from engine.check.exhaustive import graphs
-from engine.check.exhaustive.bench import INSTANT_S, Bench
+from engine.check.exhaustive.bench import INSTANT_S, Bench, top_timers
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import X
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
@@ -68,9 +68,13 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
         numbering += f" Larger graphs have {larger}, although rules may break ties by number."
     timing = (
         " There is one channel. Nodes subscribe in a settled network, and publish one after another as soon as the "
-        "subscriptions have spread, so the expiry of entries is not tested here. The phases of periodic timers are not "
-        "varied, so a delivery that is late or repeated only because of such a timer can go unnoticed."
+        "subscriptions have spread, so the expiry of entries is not tested here."
     )
+    if top_timers(setting):
+        timing += (
+            " The phases of periodic timers are not varied, so a delivery that is late or repeated only because of such "
+            "a timer can go unnoticed."
+        )
     return Scope(
         "All networks",
         f"2 to {most} nodes" if most > 2 else "2 nodes",

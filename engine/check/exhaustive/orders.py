@@ -11,6 +11,7 @@ from engine.check.exhaustive.referee import Referee, Setting, extended, request
 from engine.core.promises import Promise
 
 MOST_CASES = 600
+NO_TIMERS = "the protocol has no periodic timers"
 PAIR, LINE, TRIANGLE = ("AB",), ("AB", "BC"), ("AB", "AC", "BC")
 X = CHANNELS[:1]
 FILTERS: tuple[Event, ...] = ({"temp": [10, 30]}, {"temp": [20, 25]})  # the first covers the second
@@ -26,28 +27,28 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
     """A job for each script."""
     pair, line = setting.network(PAIR), setting.network(LINE)
     shapes = [line] if setting.task.trees else [line, setting.network(TRIANGLE)]
+    has_timers = bool(top_timers(setting))
+    firing = int(has_timers)
     if not setting.publishes:
-        return [_part(Script(shape, firings=3)) for shape in ([pair] if short else [pair, *shapes])]
+        return [_part(Script(shape, firings=3 * firing)) for shape in ([pair] if short else [pair, *shapes])]
     parts = [
         _part(Script(pair, ("B",), 3)),
         _part(Script(subscribed(line, "C"), ("B", "C"), 2, filters=X, contents=X)),
     ]
     # If a node announces its changes from a timer, two announcements can cross only after two firings.
     twice = Script(subscribed(pair, "B"), ("B",), 2, firings=2, timed=("B",))
-    has_timers = bool(top_timers(setting))
     if short:
         if has_timers and not setting.is_fifo:
             parts.append(_part(replace(twice, filters=X, contents=X)))
         return parts
     clients = subscribed(setting.network(PAIR, "AB"), ["c1"])
     parts[1:] = [
-        _part(Script(subscribed(pair, "B"), ("A", "B"), 2, firings=1)),
-        _part(Script(subscribed(line, "C"), line.routers, 2, firings=1, filters=X, contents=X)),
+        _part(Script(subscribed(pair, "B"), ("A", "B"), 2, firings=firing)),
+        _part(Script(subscribed(line, "C"), line.routers, 2, firings=firing, filters=X, contents=X)),
         _part(Script(clients, ("c1",), 2)),
-        _part(Script(clients, ("c1",), 1, firings=1)),
     ]
     if has_timers:
-        parts.append(_part(twice))
+        parts += [_part(Script(clients, ("c1",), 1, firings=1)), _part(twice)]
     if setting.spec.by_content:
         # A schedule begins with the first filter of its script. Unlike two channels, these filters are not symmetric.
         parts += [
@@ -57,7 +58,8 @@ def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
         start, everyone = subscribed(shape, "C"), shape.routers
         if shape is not line:  # where subscriptions are flooded, a cycle multiplies the states
             parts.append(_part(Script(start, everyone, 2, filters=X, contents=X)))
-            parts.append(_part(Script(start, everyone, 1, firings=1, filters=X, contents=X)))
+            if has_timers:
+                parts.append(_part(Script(start, everyone, 1, firings=1, filters=X, contents=X)))
         parts.append(
             _part(Script(subscribed(shape, everyone), publishers=everyone, publications=1, contents=X))
         )
@@ -75,11 +77,15 @@ def _part(script: Script, promise: Promise = Promise.QUIET) -> Part:
     return Part(len(script.start.nodes), promise, script)
 
 
+def assumes_fifo(setting: Setting) -> str:
+    """A clause that names the source of the assumption."""
+    return f"the {'protocol' if setting.task.exercise is None else 'exercise'} assumes FIFO links"
+
+
 def order_of_messages(setting: Setting) -> str:
     """A sentence about the orders that are tried."""
     if setting.is_fifo:
-        owner = "protocol" if setting.task.exercise is None else "exercise"
-        return f"Each link keeps its messages in order, because the {owner} assumes FIFO links."
+        return f"Each link keeps its messages in order, because {assumes_fifo(setting)}."
     return "Any message may overtake any other, also on the same link."
 
 
@@ -91,15 +97,17 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
     for script in scripts:
         steps.setdefault(_in_words(script.start), []).append(_steps_in_words(script))
     each = " ".join(f"On {network}: {'; '.join(dict.fromkeys(words))}." for network, words in steps.items())
+    timers = " Only the timers of the highest layer that has timers are interleaved." * bool(
+        top_timers(setting)
+    )
     return Scope(
         "All orders of messages",
         f"up to {routers} routers, {'FIFO links' if setting.is_fifo else 'any order'}",
         "Every interleaving of up to the following numbers of steps, by chosen nodes, with the deliveries of all "
         f"messages that they cause. {each} {order_of_messages(setting)} Each distinct outcome is simulated for the "
         "settling time, and is then tested.",
-        "The steps happen at one instant in a settled network, and nothing fails. Only the timers of the highest layer "
-        "that has timers are interleaved. The earlier subscriptions, the root, the random numbers and the schedule after "
-        "the interleaving are fixed.",
+        f"The steps happen at one instant in a settled network, and nothing fails.{timers} The earlier subscriptions, "
+        "the root, the random numbers and the schedule after the interleaving are fixed.",
     )
 
 
@@ -114,7 +122,7 @@ def _steps_in_words(script: Script) -> str:
         "publication{}": script.publications,
         "timer firing{}" + " at the same node" * bool(script.timed): script.firings,
     }
-    return " and ".join(f"{n} {noun.format('s' * (n > 1))}" for noun, n in counts.items() if n)
+    return " and ".join(f"{n} {noun.format('s' * (n > 1))}" for noun, n in counts.items() if n) or "no steps"
 
 
 def search(referee: Referee, script: Script) -> Iterator[None]:

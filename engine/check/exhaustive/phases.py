@@ -17,11 +17,12 @@ from typing import NamedTuple
 from engine.check.case import Case, Event
 from engine.check.exhaustive.bench import Bench, Saved, top_timers
 from engine.check.exhaustive.job import Part, Scope
-from engine.check.exhaustive.orders import X, subscribed
+from engine.check.exhaustive.orders import NO_TIMERS, X, subscribed
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.core.promises import Promise
 from engine.core.simulator import JITTER
 
+TITLE = "Timer phases"
 MOST_STATES = 20_000
 LINKS = ("AB", "BC", "CD")
 CHANGERS, PUBLISHERS = (1, 2), (0, 3)
@@ -54,12 +55,17 @@ class Branch(NamedTuple):
     latest_s: float = -inf
 
 
+def obstacle(setting: Setting) -> str:
+    """A clause that says why this search does not apply; empty if it does."""
+    if not top_timers(setting):
+        return NO_TIMERS
+    return "" if setting.unsubscribes else "the protocol has no unsubscriptions"
+
+
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:
     """A job for each order of the turns, in which B and C leave. Further jobs have other changes or links."""
     churns = Promise.CHURN in setting.promises
-    if not (setting.unsubscribes and top_timers(setting)) or (
-        short and not (churns or setting.promised.single_leaver)
-    ):
+    if obstacle(setting) or (short and not (churns or setting.promised.single_leaver)):
         return []
     network = setting.network(LINKS)
     leaving, joining = subscribed(network, "BCD"), subscribed(network, "D")
@@ -88,7 +94,7 @@ def describe(setting: Setting, parts: Sequence[Part]) -> Scope:
             f"the line with B and C subscribing instead{complete}."
         )
     return Scope(
-        "Timer phases",
+        TITLE,
         "4 nodes, 2 changes",
         covered,
         f"The firings repeat after {1 - JITTER:g} periods. Messages keep their order, nothing fails, and the timers of A "

@@ -127,7 +127,11 @@ class Referee:
                 return False
             if failure is None or failure.kind is not kind:
                 return False
-            self.result.found = found = Counterexample(checker.protocol, case, failure)
+            smaller = Counterexample(checker.protocol, case, failure)
+            # Without an earlier event, a command may deliver a message ahead of an older message on its link.
+            if self.setting.is_fifo and _reorders(smaller):
+                return False
+            self.result.found = found = smaller
             return True
 
         fails_with(e for e in found.case.events if e["t"] <= found.failure.end_s)
@@ -139,19 +143,18 @@ class Referee:
                 fails_with(e for e in found.case.events if e["do"] not in SCHEDULING)
             for k in reversed(range(len(found.case.events))):
                 events = found.case.events
-                # On FIFO links, a delivery is known to keep the order only after exactly these events.
-                if not (self.setting.is_fifo and any(e["do"] == "deliver-message" for e in events[k + 1 :])):
-                    fails_with(events[:k] + events[k + 1 :])
-                    yield
+                fails_with(events[:k] + events[k + 1 :])
+                yield
 
 
 def _reorders(found: Counterexample) -> bool:
     """Whether the commands of a counterexample make a link deliver out of order."""
-    times = [event["t"] for event in found.case.events if event["do"] in ("deliver-message", "delay-message")]
+    moves = (event for event in found.case.events if event["do"] in ("deliver-message", "delay-message"))
+    times = [event["t"] + event.get("by_s", 0) for event in moves]
     if not times:
         return False
     run = Run(load_scenario(found.document()), trace="none", drawn=False, judged=False)
     Guard(run.simulation.interpreted().sim)
     with suppress(Exception, NotLocal, TimeStands):  # the failure itself may end the run
-        run.advance(min(times[-1] + run.round_s, found.failure.end_s), MOST_EVENTS)
+        run.advance(min(max(times) + run.round_s, found.failure.end_s), MOST_EVENTS)
     return run.simulation.interventions.reordered_s is not None

@@ -1,6 +1,7 @@
 """The exhaustive search covers what it says, and its counterexamples are ordinary scenarios."""
 
 import marshal
+import re
 from dataclasses import replace
 from math import comb, factorial
 
@@ -11,8 +12,9 @@ from engine.check import exhaustive
 from engine.check.exhaustive import graphs, interleavings
 from engine.check.exhaustive.interleavings import Interleavings, Script
 from engine.check.exhaustive.orders import FILTERS, LINE, PAIR, TRIANGLE, subscribed
-from engine.check.exhaustive.referee import Referee, Setting
+from engine.check.exhaustive.referee import Referee, Setting, Stop, extended, request
 from engine.check.failure import Kind
+from engine.check.report import check, finished
 from engine.check.search import Checker
 from engine.check.task import Task
 from engine.core import storage
@@ -460,3 +462,104 @@ def test_an_exception_that_needs_time_to_stand_still_is_no_failure():
         ("        if j != NONE and", rate.replace("    ", "        ") + "        if j != NONE and"),
     )
     assert search(name, "networks", nodes=2)[1]["networks"].state == "complete"
+
+
+@pytest.mark.parametrize("seed", range(1, 5))
+@pytest.mark.parametrize(("period_s", "short"), [(0.3, True), (1.0, True), (10.0, True), (20.0, False)])
+def test_a_late_message_is_overtaken_whatever_the_phases_and_the_jitter_are(period_s, short, seed):
+    """C announces a new version in each period. A node that gets an older version than it has stops forwarding."""
+    name = telling(
+        (
+            NEWER,
+            f"if j != NONE and m.version < st.known.version[v][m.who]:\n        st.known.seen[v][0] = 1\n    {NEWER}",
+        ),
+        (FORWARD, f"if not st.known.seen[v][0]:\n            {FORWARD}"),
+        (
+            "RULES = {",
+            "def announce(st, net, v):\n    if v == 2:\n"
+            "        on_wants(st, net, v, NONE, Wants(v, st.known.version[v][v] + 1, st.known.wants[v][v]))\n\n\n"
+            "RULES = {",
+        ),
+        ("import ProtocolSpec,", "import Period, ProtocolSpec,"),
+        (
+            "params=(CHANNELS,)",
+            f"every={{announce: 'tick_s'}}, params=(CHANNELS, Period('tick_s', {period_s}))",
+        ),
+    )
+    last, _ = search(name, "late", task=Task(seed=seed), short=short)
+    assert (last.found.failure.kind, last.needs_reordering) == (Kind.MISSED, True)
+    assert "the WANTS from C to B is delayed" in last.found.sentence()
+
+
+def after_a_detour(condition, *, is_fifo):
+    """C delivers again if the direct copy follows a copy that has taken a detour. This needs no reordering on a link."""
+    again = (
+        f"{FORWARD}\n        st.known.hops[v][0] = m.hops\n"
+        f"    elif v == 2 and m.hops == 1 and st.known.hops[v][0] == 2 and {condition}:\n"
+        "        net.deliver(v, m.channel, m.publication)"
+    )
+    field = ("    seen: ", '    hops: Annotated[Table[int], "1"]\n    seen: ')
+    return telling(field, (FORWARD, again), *[FIFO] * is_fifo)
+
+
+@pytest.mark.parametrize(("is_fifo", "delivered"), [(False, ["PUB"]), (True, ["WANTS", "PUB"])])
+def test_shrinking_keeps_the_deliveries_that_fifo_links_require(is_fifo, delivered):
+    """The failure needs the subscription of A, whose message is ahead of the publication on each link."""
+    setting = Setting(after_a_detour("st.known.wants[v][0]", is_fifo=is_fifo), Task((Promise.CHURN,)))
+    events = [request(5, do, "A", {"channel": "x"}) for do in ("subscribe", "publish")] + [
+        {"t": 5, "do": "deliver-message", "from": v, "to": w, "message": message}
+        for v, w in ("AB", "BC")
+        for message in ("WANTS", "PUB")
+    ]
+    referee = Referee(setting)
+    with pytest.raises(Stop):
+        list(referee.examine(extended(subscribed(setting.network(TRIANGLE), "C"), events)))
+    assert [e["message"] for e in referee.result.found.case.events if "message" in e] == delivered * 2
+    assert referee.result.needs_reordering != is_fifo
+
+
+@pytest.mark.parametrize("is_fifo", [False, True])
+def test_a_counterexample_has_only_the_events_that_it_needs_in_the_order_of_time(is_fifo):
+    name = after_a_detour("True", is_fifo=is_fifo)
+    last, _ = search(name, "orders")
+    assert not last.needs_reordering
+    assert last.found.sentence() == (
+        "In the network A–B, A–C, B–C: C subscribes to x at 0 s, A publishes on x at 5 s, the PUB from A to B arrives "
+        "first, the PUB from B to C arrives first, and C gets what A publishes on x at 5 s twice."
+    )
+
+
+@pytest.mark.parametrize(
+    ("delivery", "ending"),
+    [
+        (
+            "net.after(v, 2.5, Again(m.channel, m.publication))",
+            " within the deadline of 2 s (deliver_s), but only after 2.51 s.",
+        ),
+        ("pass", "."),
+    ],
+)
+@pytest.mark.parametrize("task", [Task(cases=1), Task(cases=0, exhaustive=True)])
+def test_the_report_names_the_deadline_only_if_the_publication_is_late(task, delivery, ending):
+    deliver = "net.deliver(v, m.channel, m.publication)"
+    name = telling(
+        (deliver, delivery),
+        (
+            "class Wants(",
+            "class Again(NamedTuple):\n    channel: int\n    publication: int\n\n\nclass Wants(",
+        ),
+        ("RULES = {", f"def again(st, net, v, j, m):\n    {deliver}\n\n\nRULES = {{Again: again, "),
+    )
+    sentence = finished(check(name, task)).sentence
+    assert re.search(rf"does not get what . publishes on . at [\d.]+ s{re.escape(ending)}$", sentence), (
+        sentence
+    )
+
+
+def test_a_protocol_without_timers_is_told_which_searches_do_not_apply():
+    name = telling()
+    assert [job.scope for job in exhaustive.jobs(name, Task()) if "timer" in str(job.scope)] == []
+    assert exhaustive.left_out(name, Task())[1:] == [
+        f"The search of {title} was left out, because the protocol has no periodic timers."
+        for title in ("late messages", "timer phases")
+    ]

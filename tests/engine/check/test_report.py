@@ -14,6 +14,7 @@ from engine.core.promises import Promise
 from engine.registry import BUILT_IN
 
 TASK = Task((Promise.QUIET,), cases=0, exhaustive=True, nodes=3)
+NO_FAULTS = "The search of faults at every moment was left out, because none of the promises under test is about a fault."
 FINE = exhaustive.Result(cases=2, states=5)
 
 
@@ -27,7 +28,8 @@ def report_with(first, second=FINE):
 def test_a_search_that_is_cut_short_is_not_called_exhaustive():
     report = report_with(replace(FINE, cut_short=True))
     (short,) = (search for search in report.searches if search.state != "complete")
-    passes, cut = report.sentence.split(". ")
+    passes, cut, *left_out = report.sentence.split(". ")
+    assert ["was left out" in sentence for sentence in left_out] == [True, True]
     assert (report.outcome, short.state) == ("passed", "cut short")
     assert (short.title.lower() in passes, short.title.lower() in cut, "cut short" in cut) == (
         False,
@@ -69,10 +71,19 @@ def test_a_search_without_cases_is_not_listed_as_passed(capsys, tmp_path):
         yield from (exhaustive.Result() if job.family == "late" else FINE for job in jobs)
 
     report = finished(check("flooding", TASK, runner))
-    assert report.sentence.endswith(". The search of late messages had nothing to test.")
+    assert report.sentence.endswith(f". The search of late messages had nothing to test. {NO_FAULTS}")
     assert report.sentence.count("late messages") == 1
     _print(report, tmp_path / "counterexample.json")
     assert "late          nothing to test" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("name", BUILT_IN)
+@pytest.mark.parametrize("promises", [(), (Promise.QUIET,)])
+def test_each_search_is_either_run_or_named_as_left_out(name, promises):
+    report = finished(check(name, replace(TASK, promises=promises), lambda _, jobs: (FINE for _ in jobs)))
+    run = {search.title.lower() for search in report.searches}
+    for title in ("faults at every moment", "late messages", "timer phases"):
+        assert (f"The search of {title} was left out, because " in report.sentence) == (title not in run)
 
 
 @pytest.mark.parametrize(("exercise", "owner"), [(None, "protocol"), ("write-flooding", "exercise")])
