@@ -21,6 +21,9 @@ from engine.scenario.scenario import Scenario, as_document
 MOST_NODES = 64  # a larger network is no counterexample, and would take long to test
 BEFORE_S = 0.001
 """A run cannot continue past an error, so it is shown this long before the error."""
+OUTSIDE_FIFO = (
+    "This breaks no promise, because the protocol assumes FIFO links and this run reorders messages."
+)
 SHOULD = {
     Kind.NOT_LOCAL: "A rule should use only the state of its own node.",
     Kind.RAISES: "Every rule should finish without an error.",
@@ -61,12 +64,19 @@ def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -
 
     document = as_document(scenario) | {"duration_s": max(expect.by_s, BEFORE_S)}
     seen = play(document, guarded=expect.what == "locality", on_second=look, check_time=check_time)
+    found = _outcome(expect, runs[0], seen, check_time)
+    if found.fails and runs[0].broken_assumption():
+        return replace(found, happened=f"{found.happened} {OUTSIDE_FIFO}")
+    return found
+
+
+def _outcome(expect: Expectation, run: Run, seen: Observed, check_time: Callable[[], None]) -> Verdict:
     if (failure := seen.failure) is not None:
         t = max(0.0, failure.t - BEFORE_S)
         return Verdict(True, t, failure.node, SHOULD[failure.kind], f"A{failure.text[1:].rstrip('.')}.")
-    _check_names(expect, runs[0])
+    _check_names(expect, run)
     found = []
-    for one in _verdicts(expect, runs[0], seen):
+    for one in _verdicts(expect, run, seen):
         check_time()
         found.append(one)
     failed = min((one for one in found if one.fails), key=lambda one: one.t, default=None)

@@ -6,12 +6,15 @@ from pathlib import Path
 
 import pytest
 
+from backend.demos.counterexamples import stored
 from engine.check.case import Case
 from engine.check.counterexample import Counterexample
 from engine.check.failure import EXPECTED, Failure, Kind
 from engine.check.play import GivenUp
 from engine.check.search import Checker
 from engine.check.verdict import expectation_of, verdict
+from engine.core.promises import Assumption, Promise
+from engine.registry import BUILT_IN
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import decode
 
@@ -67,6 +70,12 @@ def test_a_miss_is_no_misjudgement_while_a_layer_is_called_wrong():
         verdict(expecting(what, 3, {"name": "psvr"}, events)) for what in ("delivery", "judged-delivery")
     ]
     assert [one.fails for one in found] == [True, False]
+
+
+@pytest.mark.parametrize(("limit", "is_outside"), [(Assumption.FIFO, True), (Promise.LINK_FAILS, False)])
+def test_a_failure_outside_the_fifo_assumption_says_so(limit, is_outside):
+    found = verdict(load_scenario(stored(BUILT_IN["sf"], limit).document()))
+    assert (found.fails, "assumes FIFO links" in found.happened) == (True, is_outside)
 
 
 def test_a_storm_is_blamed(mutate):
