@@ -157,6 +157,9 @@ def _check(args: argparse.Namespace) -> int:
         raise ScenarioError("--out", str(args.out), "a folder", "this is a file")
     if args.protocol is None and not args.plugin:
         raise ScenarioError("PROTOCOL", "", "a name, or --plugin FILE.py", "there is nothing to check")
+    if args.nodes and not args.exhaustive:  # implying it would silently drop the random cases
+        problem = "only an exhaustive check has a number of nodes"
+        raise ScenarioError("--nodes", args.nodes, "--nodes with --exhaustive", problem)
     if args.timeout and not (args.plugin or args.exhaustive):
         raise ScenarioError(
             "--timeout",

@@ -64,6 +64,7 @@ def test_file_and_link_are_a_run_that_shows_the_failure(tmp_path):
         (["flooding", "--param", "channels=1"], "allowed: at least 3 channels"),
         (["psvr", "--out", __file__], "this is a file"),
         (["psvr", "--nodes", 4], "only an exhaustive check has a number of nodes"),
+        (["psvr", "--nodes", 4], "allowed: --nodes with --exhaustive"),
         *((["psvr", "--exhaustive", "--nodes", n], "a whole number from 2 to 7") for n in (1, 30)),
         (["psvr", "--processes", 1000], "a whole number from 1 to 256"),
     ],
