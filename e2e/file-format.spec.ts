@@ -45,6 +45,15 @@ test('an ambiguous table offers its readings, and each shows its network', async
   await expect(readings.first()).toContainText('header in line 1, source = V1, target = V2, 3 rows')
 })
 
+test('a chosen reading decides the role of every column @slow', async ({ page }) => {
+  const panel = await openFile(page, 'spans.csv', 'a,b,from,to\n1,2,10,20\n2,3,15,26\n3,1,30,40\n')
+  await panel.getByRole('button', { name: /^3 nodes and 3 links/ }).click()
+  await expect(panel.getByTestId('network-facts')).toContainText('3 nodes, 3 links')
+  await panel.getByText('Say which column is which').click()
+  for (const [k, role] of ['source', 'target', '-', '-'].entries())
+    await expect(panel.getByRole('combobox', { name: `Column ${k + 1}` })).toHaveValue(role)
+})
+
 test('the columns of a table can be named @slow', async ({ page }) => {
   const panel = await openFile(page, 'hof.csv', 'Ost;Ding;Nord\n0;barn;0\n10;well;0\n10;gate;10\n')
   await panel.getByText('Say which column is which').click()

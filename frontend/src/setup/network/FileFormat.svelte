@@ -42,7 +42,9 @@
   /** A refused file may be a table whose titles are unknown. */
   const isTable = $derived(rows.length > 0 && (format ? format.has_columns : !reading.network))
   let columns = $derived(
-    (reading.preview?.columns ?? []).map((byTitle, k) => reading.choice.columns[k] ?? byTitle),
+    (reading.preview?.columns ?? []).map((byTitle, k) =>
+      reading.choice.columns.length ? (reading.choice.columns[k] ?? '-') : byTitle,
+    ),
   )
 
   let header = $derived(reading.choice.header ?? null)
