@@ -3,6 +3,8 @@
 from engine.core.deprecation import Moved
 
 _CALLS = "engine.compat.calls"
+_TABLES = "engine.compat.tables"
+_EVIDENCE = "engine.networks.formats.tables.evidence"
 _PROGRESS = {"told": "on_progress"}
 
 MODULES = {
@@ -17,8 +19,8 @@ MODULES = {
     "engine.networks.formats.edge_list": Moved("engine.networks.formats.tables.links"),
     "engine.networks.formats.positions": Moved("engine.networks.formats.tables.positions"),
     "engine.networks.formats.table": Moved("engine.networks.formats.tables.table"),
-    "engine.networks.formats.tables.ends": Moved("engine.networks.formats.tables.evidence"),
-    "engine.networks.formats.tables.numbers": Moved("engine.networks.formats.tables.evidence"),
+    "engine.networks.formats.tables.ends": Moved(_EVIDENCE, odd_end=f"{_TABLES}:odd_end"),
+    "engine.networks.formats.tables.numbers": Moved(_EVIDENCE, places_or_links=f"{_TABLES}:places_or_links"),
     "engine.oracle.delivery": Moved("engine.run.deliveries", Deliveries="engine.run.deliveries:DeliveryLog"),
     "engine.oracle.legitimacy": Moved("engine.run.legitimacy", Judge="engine.run.legitimacy:Legitimacy"),
     "engine.oracle.repairs": Moved(

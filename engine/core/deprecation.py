@@ -135,6 +135,18 @@ def keep_constants(module: str, instead: str, **values: Any) -> None:
     vars(sys.modules[module])["__getattr__"] = constant
 
 
+def keep_names(module: str, source: str, *names: str, instead: str = "") -> None:
+    """Give a module these names of the module `source`, with a warning that recommends `instead` or the source."""
+
+    def forward(name: str) -> Any:
+        if name not in names:
+            raise AttributeError(f"module {module!r} has no attribute {name!r}")
+        deprecated(f"{module}.{name}", instead or source)
+        return getattr(import_module(source), name)
+
+    vars(sys.modules[module])["__getattr__"] = forward
+
+
 def keep_old_constants(module: str) -> None:
     """Give a module of layers the constants that it had in 1.0.0."""
     scope = vars(sys.modules[module])

@@ -49,15 +49,22 @@ class Row(NamedTuple):
     is_comment: bool = False
 
 
-def rows_in(content: Content) -> tuple[list[Row], str]:
-    """All rows that say something, without empty margins, and what divides their cells. Raises ScenarioError."""
+class Rows(NamedTuple):
+    """All rows that say something, and what divides their cells."""
+
+    rows: list[Row]
+    divider: str
+
+
+def rows_in(content: Content) -> Rows:
+    """The rows of a text, without empty margins. Raises ScenarioError."""
     rows, divider, with_data = _divided(content)
     filled = {k for row in rows if not row.is_comment for k, cell in enumerate(row.cells) if cell} or {0}
     left, right = min(filled), max(filled) + 1
     for line, cells, is_comment in rows:
         cells[:] = [*cells[0 if is_comment else left : right], *filter(None, cells[right:])]
         cells += [DATA] if line in with_data else []
-    return [row for row in rows if any(row.cells)], divider
+    return Rows([row for row in rows if any(row.cells)], divider)
 
 
 def _divided(content: Content) -> tuple[list[Row], str, set[int]]:
@@ -99,8 +106,7 @@ def _is_comment(line: str) -> bool:
 
 def _unwrapped(line: str) -> str:
     """`('a', 'b'),` as a line of CSV."""
-    inside = line.strip().removesuffix(",")[1:-1]
-    ends, brace, data = inside.partition("{")
+    ends, brace, data = line.strip().removesuffix(",")[1:-1].partition("{")
     return re.sub(r"'([^'\"]*)'", r'"\1"', ends) + brace + data
 
 
