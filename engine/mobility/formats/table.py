@@ -17,7 +17,7 @@ from engine.networks.formats.format import Content
 from engine.networks.formats.tables.positions import places_in, positions_in, with_degrees, with_row_of_units
 from engine.networks.formats.tables.table import Table, roles_at, table_of
 from engine.networks.formats.times import date_column, seconds_in, time_column
-from engine.networks.formats.titles import is_id
+from engine.networks.formats.titles import is_id, is_time
 
 _STEP = re.compile(
     r"(?i)(sim.?|time.?)?(step|frame|tick|epoch|round|iteration|sec(ond)?|ms|elapsed|clock|time)s?"
@@ -139,8 +139,12 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
         elif visits < 0.9 * len(ids) or any("." in cell and number_in(cell) is not None for cell in ids[:20]):
             continue
         elif times and (is_named or is_grid or (is_usual and None in map(number_in, ids))):
-            found[time, node] = Fit.BY_HEADER if is_named or is_usual or not has_own_ids else Fit.DOUBTFUL
-        elif _STEP.fullmatch(table.title(time)) and len(set(ids)) > 1 and _are_in_order(moments, ids):
+            # Dates in no order, as in a column `last_seen`, usually describe static nodes.
+            is_log = time == named or is_time(table.title(time)) or is_grid or _are_in_order(moments, ids)
+            is_certain = is_log and (is_named or is_usual or not has_own_ids)
+            if is_log or not has_own_ids:
+                found[time, node] = Fit.BY_HEADER if is_certain else Fit.DOUBTFUL
+        elif _STEP.fullmatch(table.title(time)) and len(set(ids)) > 1 and _are_in_order(moments, ids, 1.5):
             found[time, node] = Fit.DOUBTFUL
         elif has_own_ids and named is None:
             found |= {(time, node): Fit.DOUBTFUL} if is_grid and is_named else {}
@@ -149,8 +153,8 @@ def _tracks(table: Table, usual: dict[str, int] | None) -> dict[tuple[int, int],
     return found
 
 
-def _are_in_order(moments: list[str], ids: list[str]) -> bool:
-    """Whether the rows are a log: the nodes have two rows or more on average, and time runs one way for each node."""
+def _are_in_order(moments: list[str], ids: list[str], least: float = 2) -> bool:
+    """Whether the rows are a log: the nodes have `least` rows or more on average, and time runs one way for each node."""
     latest: dict[str, tuple[float, str]] = {}
     directions = set()
     for cell, node in zip(moments, ids, strict=True):
@@ -160,7 +164,7 @@ def _are_in_order(moments: list[str], ids: list[str]) -> bool:
         if len(directions) > 1:
             return False
         latest[node] = moment
-    return 2 * len(latest) <= len(ids)
+    return least * len(latest) <= len(ids)
 
 
 def _read(content: Content, draft: Draft) -> None:

@@ -112,16 +112,17 @@ def pairs_of(titles: Sequence[str]) -> list[tuple[int, int]]:
     stems = Counter(word.rstrip("0123456789") for word in words if word[-1:].isdigit())
     ends = {k: _WORDS.get(word) for k, word in enumerate(words)}
     ends |= {k: "source" if end[2] in "1a" else "target" for k, end in numbered.items() if stems[end[1]] <= 2}
+    measures = {k for k, end in ends.items() if end and _MEASURE.fullmatch(words[k])}
 
     def unlikeliness(pair: tuple[int, int]) -> tuple[bool, bool, bool]:
-        a, b = (words[k] for k in pair)
+        a, b = words[pair[0]], words[pair[1]]
         belong = (a, b) in _PAIRED or (pair[0] in numbered and a[:-1] == b[:-1])
-        return not belong, may_be_measures(titles, pair), (a, b) not in _ENDS[:3]
+        return not belong, not measures.isdisjoint(pair), (a, b) not in _ENDS[:3]
 
     sources, targets = ([k for k, end in ends.items() if end == name][:20] for name in ("source", "target"))
     pairs: list[tuple[int, int]] = []
     for pair in sorted(product(sources, targets), key=unlikeliness):
-        if not any(k in other for other in pairs for k in pair):
+        if all(map(set(pair).isdisjoint, pairs)):
             pairs.append(pair)
     return sorted(pairs, key=lambda pair: unlikeliness(pair)[1:])
 

@@ -10,6 +10,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import read_movements
 from engine.networks.formats.choice import Question
+from engine.networks.formats.tables.table import Table
 from engine.scenario.read_file import open_file
 from tests.engine.networks import random_tables
 from tests.engine.networks.random_tables import KINDS, as_text, as_workbook, truth_of
@@ -116,6 +117,10 @@ ROOMS = "kitchen,hall\nhall,attic\nhall,porch\n"
         ("node,neighbor,rssi\nA,B,-60\nA,C,-70\n", "--format edgelist --columns source,target", "A~B A~C"),
         ("a,b,from,to\n1,2,10,20\n2,3,15,26\n3,1,30,40\n", "--format edgelist --columns source,target", "1~2 1~3 2~3"),
         ("id,x,y\na,0,0\nb,5,5\n\nsource,target\na,b\n", "--format edgelist --columns source,target --header 5", "a~b"),
+        ("from,to,u,v\n28,51,1,0\n74,85,2,0\n", "--format edgelist --columns=-,-,source,target", "0~1 0~2"),
+        ("eid,u,v\n0,1,2\n1,2,3\n2,3,0\n", "--format matrix", "eid~u eid~v u~v"),
+        ("source,target,time\na,b,5\nb,c,7\n", "--format edgelist --columns source,target", "a~b b~c"),
+        ("source,target,time\na,b,5\nb,c,7\n", "--format contacts", "a~b b~c"),
         ("a;b;c;d\nb;d\nc;e\n", "--format adjlist", "a~b a~c a~d b~d c~e"),
     ],
 )  # fmt: skip
@@ -155,6 +160,9 @@ def test_rival_columns_are_asked_about_even_with_a_format():
         ("source,target\na|1,b|2\nb|2,c|3\n", "a|1~b|2 b|2~c|3"),
         ("a|1,b|2\nb|2,c|3\n", "a|1~b|2 b|2~c|3"),
         ("2001:db8:: 2001:db8::1\n2001:db8::1 2001:db8::2\n", "2001:db8::1~2001:db8::2 2001:db8::~2001:db8::1"),
+        ("source,target\na,b\nb,c\nStoke on Trent,Crewe\n", "Crewe~Stoke on Trent a~b b~c"),
+        ("source,target,a,b\n101,205,1,2\n307,409,2,3\n511,613,3,1\n", "101~205 307~409 511~613"),
+        ("ap,client,group,hops\nn0,n1,1,2\nn1,n2,2,4\nn2,n0,1,5\n", "n0~n1 n0~n2 n1~n2"),
         ("source,target\na,b\nb,c\nNew York,Boston\n", "Boston~New York a~b b~c"),
     ],
 )  # fmt: skip
@@ -176,6 +184,11 @@ def test_counters_do_not_beat_positions(rivals):
         ("source,target\n1.0,2.0\n2.0,3.0\n", "1.0 were read as 1, unlike in Ringcast 2.0.1", "1~2 2~3"),
         ("src,dst,pdr\n1,2,0.98\n1,3,0\n3,1,0\n3,2,0.92\n", "pdr is 0 give no link: 2", "1~2 2~3"),
         ("src,dst,weight\n1,2,1\n1,3,0\n", "weight is 0 are links nevertheless: 1", "1~2 1~3"),
+        (
+            "time,source,target\n0,a,b\n5,a,Broadcast\n",
+            "missing values or lists: Broadcast",
+            "Broadcast~a a~b",
+        ),
         ("1 2 0.5\n1 3 0\n", "column 3 is 0 are links nevertheless: 1", "1~2 1~3"),
         ("source,target\nRoof A,Yard\nRoof\u00a0A,Yard\n", "look alike", "Roof A~Yard Roof\u00a0A~Yard"),
         ("source,target\nCaf\u00e9,Yard\nCafe\u0301,Yard\n", "look alike", "Cafe\u0301~Yard Caf\u00e9~Yard"),
@@ -185,6 +198,32 @@ def test_a_note_names_what_could_be_meant_otherwise(text, note, expected):
     found = opened(text)
     assert links(found) == expected
     assert note in "\n".join(found.network.notes)
+
+
+def test_dates_in_no_order_do_not_make_named_nodes_mobile():
+    rows = (f"{k},{10 * k},0,2024-01-0{day},{k % 2}\n" for k, day in enumerate("538129"))
+    found = opened("id,x,y,last_seen,group_id\n" + "".join(rows))
+    assert (ids(found), found.mobility) == (list("012345"), None)
+
+
+def test_a_header_without_rows_is_not_blamed_on_an_option():
+    with pytest.raises(ScenarioError, match="at least one node"):
+        opened("source,target\n")
+
+
+@pytest.mark.parametrize(
+    ("header", "extra", "row"),
+    [
+        ("id,x,y", ",c", "{},1,2"),
+        ("time,id,x,y", ",c", "{},a,1,2"),
+        ("time,source,target,pdr", ",channel", "{},a,b,1"),
+    ],
+)
+def test_a_wide_header_does_not_multiply_the_work(header, extra, row, monkeypatch):
+    scans, column = [], Table.column
+    monkeypatch.setattr(Table, "column", lambda table, k: scans.append(k) or column(table, k))
+    assert ids(opened("\n".join([header + extra * 1_000, *map(row.format, range(5))])))
+    assert 0 < len(scans) < 200
 
 
 def test_columns_leave_a_doubtful_first_row_to_the_header_option():
@@ -206,6 +245,10 @@ def test_columns_leave_a_doubtful_first_row_to_the_header_option():
         ("% bip unweighted\n1\t1\n1\t2\n2\t1\n", "same ids on both sides"),
         ("4 3\n0 520 310\n1 140 905\n2 777 62\n3 301 488\n0 1 706\n0 2 357\n1 3 447\n", "nodes and links in one"),
         ("0 520 310\n1 140 905\n2 777 62\n0 1\n1 2\n", "nodes and links in one"),
+        ("gw 35.3 74.0\nhall 7.1 37.0\nattic 85.6 51.3\nhall gw\nattic hall\n", "nodes and links in one"),
+        ("n1 35.3 74.0\nn2 7.1 37.0\nn3 85.6 51.3\nn2 n1 59\nn3 n2 79\n", "nodes and links in one"),
+        ("sec,unit,x,y\n1,A,33,45\n1,B,72,17\n1,C,41,12\n6,A,74,65\n6,C,40,95\n", "positions of mobile nodes"),
+        ("x,y,group_id,seen\n61,26,1,2024-01-05\n48,74,3,2024-01-01\n14,77,3,2024-01-09\n9,23,3,2024-01-08\n", "ambiguous"),
         ("4 3\n2\n1 3\n2 4\n3\n", "counts or a link"),
         ("name,indoor,powered\na,yes,no\nb,no,yes\nc,yes,no\n", "not a line of an edge list"),
         ("wins,losses,team\n1,2,Ajax\n2,3,Roma\n3,1,Lyon\n", "unknown column names"),

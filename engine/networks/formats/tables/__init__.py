@@ -15,19 +15,17 @@ _SHEETS = (".csv", ".tsv", ".xlsx")
 _LINKS = (*LINK_EXTENSIONS, *_SHEETS)
 
 
-def _fitting(name: str) -> Callable[[Content], bool]:
+def _fits(name: str) -> Callable[[Content], bool]:
     return lambda content: any(reading.format == name and reading.fit for reading in readings_of(content))
 
 
 TABLES: tuple[Format, ...] = (
     Format(
-        "edgelist", "edge list (two ids a line)", _fitting("edgelist"), read_links, write_links, _LINKS, True
+        "edgelist", "edge list (two ids a line)", _fits("edgelist"), read_links, write_links, _LINKS, True
     ),
-    Format(
-        "csv", "table of positions (CSV)", _fitting("csv"), read_positions, write_positions, _SHEETS, True
-    ),
-    Format("matrix", "adjacency matrix", _fitting("matrix"), read_matrix, None, _SHEETS),
-    Format("adjlist", "adjacency list", _fitting("adjlist"), read_lists, None, (*LIST_EXTENSIONS, *_SHEETS)),
-    Format("multiline-adjlist", "multiline adjacency list", _fitting("multiline-adjlist"), read_blocks),
-    Format("tossim", "TOSSIM gains", _fitting("tossim"), read_gains),
+    Format("csv", "table of positions (CSV)", _fits("csv"), read_positions, write_positions, _SHEETS, True),
+    Format("matrix", "adjacency matrix", _fits("matrix"), read_matrix, None, _SHEETS),
+    Format("adjlist", "adjacency list", _fits("adjlist"), read_lists, None, (*LIST_EXTENSIONS, *_SHEETS)),
+    Format("multiline-adjlist", "multiline adjacency list", _fits("multiline-adjlist"), read_blocks),
+    Format("tossim", "TOSSIM gains", _fits("tossim"), read_gains),
 )

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 
+from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FAILED, FLAGS, MOMENT, NO_VALUE, are_alike, is_name, number_in
 from engine.networks.formats.tables.rows import BLANK, DATA
@@ -19,8 +20,9 @@ _KEYWORD = re.compile(
     r"|INFO|DEBUG|WARN|WARNING|ERROR|TRACE|FATAL|GET|POST|FROM|RUN|127\.0\.0\.1"
 )
 _REMARK = re.compile(
-    r"(?i)^(links|edges|rows|notes?|source|date|version|author)\b|\b(by|on)\b|: |©|( \S+){3}"
+    r"(?i)^(links|edges|rows|notes?|source|date|version|author)\b|ed (by|on)\b|: |©|( \S+){3}"
 )
+keep_names(__name__, "engine.compat.tables", "Evidence", "fits", "weigh", instead="readings_of")
 
 
 class Ends:
@@ -134,9 +136,7 @@ def are_words(table: Table, ends: Ends) -> bool:
     size, (left, right) = len(ends.pairs), (all(map(_WORD.fullmatch, s)) for s in (ends.left, ends.right))
     is_loose = (left or right) and len(ends.nodes) == 2 * size and len(table.rows) > 1
     are_settings = left and len(ends.left) == size and len(ends.right) > 1 and "".join(ends.right).isdigit()
-    has_keyword = (
-        right and len(ends.right) == 1 and (not left or len(ends.left) == 1)
-    )  # `1 to 2`, `Hub Lamp 1`
+    has_keyword = right and len(ends.right) == 1 and (not left or len(ends.left) == 1)  # as in `1 to 2`
     is_code = 2 * sum(_KEYWORD.fullmatch(a) is not None for a, _ in ends.pairs) >= max(size, 2)
     if is_code or any(map(MOMENT.fullmatch, ends.nodes)):
         return True
@@ -148,10 +148,8 @@ def are_words(table: Table, ends: Ends) -> bool:
 
 def odd_end(table: Table, ends: Ends) -> ScenarioError | None:
     """The last row, if it shares no node with the other rows and reads like a remark."""
-    above, last = (
-        {node for pair in ends.pairs[:-1] for node in pair},
-        ends.pairs[-1] if ends.pairs[2:] else (),
-    )
+    above = {node for pair in ends.pairs[:-1] for node in pair}
+    last = ends.pairs[-1] if ends.pairs[2:] else ()
     has_remark = (any(_REMARK.search(c) or MOMENT.fullmatch(c) for c in cells) for cells in (last, above))
     if above.isdisjoint(last) and next(has_remark) and not next(has_remark):
         return table.error(table.rows[-1], "the table without this line", "ambiguous: a remark or a link")
@@ -175,17 +173,14 @@ def begins_with_counts(table: Table) -> bool:
 
 def two_tables(table: Table, ends: Ends) -> ScenarioError | None:
     """The row where a list of nodes ends and the links between these nodes begin, or the other way round."""
-    rows = [
-        row for row in table.rows[begins_with_counts(table) :] if len(row.cells) > 1 and not ends.is_dense
-    ]
+    rows = [] if ends.is_dense else [row for row in table.rows[begins_with_counts(table) :] if row.cells[1:]]
     for order in (rows, rows[::-1]):
         nodes: dict[str, list[str]] = {}
         while len(nodes) < len(order) and (cells := order[len(nodes)].cells)[0] not in nodes:
             nodes[cells[0]] = cells
         links = order[len(nodes) :]
-        are_nodes = all(
-            row[0].isdigit() != row[1].isdigit() or (row[1].isdigit() and row[2:]) for row in nodes.values()
-        )
+        unplaced = (row for row in nodes.values() if not row[2:] or number_in(row[1]) is None)
+        are_nodes = all(row[0].isdigit() != row[1].isdigit() for row in unplaced)
         are_nodes &= len(nodes) > 2 and 4 * sum(row[1] in nodes for row in nodes.values()) < len(nodes)
         if are_nodes and links and all(row.cells[0] in nodes and row.cells[1] in nodes for row in links):
             return table.error(links[0], "one table per file", "ambiguous: nodes and links in one table")

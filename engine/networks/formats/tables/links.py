@@ -1,7 +1,4 @@
-"""Edge lists: two node ids a line, then perhaps weights, which are left out. One id alone is a node without links.
-
-Titles such as Source and Target say which columns have the two ids.
-"""
+"""Edge lists: each row has two node ids, and other columns are left out. A single id is a node without links."""
 
 import re
 from dataclasses import replace
@@ -17,7 +14,7 @@ from engine.networks.formats.tables.table import Table, table_of
 from engine.networks.formats.titles import is_delivery_ratio, is_weight
 from engine.networks.network import Network
 
-_NO_NODE = re.compile(r"(?i)-1|nan?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]")
+_NO_NODE = re.compile(r"(?i)-1|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]")
 
 
 def read_links(content: Content) -> NetworkFile:
@@ -39,7 +36,7 @@ def read_links(content: Content) -> NetworkFile:
         if marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}:
             ends = [["" if cell in marks else cell for cell in cells] for cells in ends]
             draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
-        draft.notes += _doubts(table, ends, bool(table.rows) and not table.titles and content.header is None)
+        draft.notes += doubts(table, ends, bool(table.rows) and not table.titles and content.header is None)
     ids = table.ids((cell for cells in ends for cell in cells), draft.notes)
     silent = _without_delivery(table, set(at.values()), draft.notes)
     for row, cells in zip(table.rows, ends, strict=True):
@@ -51,7 +48,7 @@ def read_links(content: Content) -> NetworkFile:
     return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", at))
 
 
-def _doubts(table: Table, ends: list[list[str]], may_have_header: bool) -> list[str]:
+def doubts(table: Table, ends: list[list[str]], may_have_header: bool = False) -> list[str]:
     """Notes on cells that are read as nodes, although they may mean something else."""
     left, right = ({cell for cells in ends for cell in cells[k : k + 1] if cell} for k in (0, 1))
     nodes, has_parents = left | right, any("parent" in title.lower() for title in table.titles)

@@ -2,6 +2,8 @@
 
 import math
 from dataclasses import replace
+from itertools import chain
+from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FLAGS, NO_ENTRY, NO_VALUE, is_name, number_in
@@ -13,16 +15,22 @@ from engine.networks.formats.tables.table import Table, table_of
 _MARKS = dict.fromkeys(("", "0", *NO_ENTRY, *NO_VALUE, "na"), 0.0) | {"1": 1.0, "x": 1.0} | FLAGS
 
 
-class Matrix:
+class _Square(NamedTuple):
+    names: list[str]
+    entries: list[list[float]]
+
+
+class Matrix(_Square):
     """A square of numbers. `names` is empty where the file has none."""
 
     def __init__(self, names: list[str], entries: list[list[float]]) -> None:
-        self.names, self.entries, size = names, entries, len(entries)
+        size = len(entries)
         self.is_symmetric = entries == [list(column) for column in zip(*entries, strict=True)]
         self.is_binary = all(value in (0, 1) for row in entries for value in row)
         self.has_empty_diagonal = not any(row[k] for k, row in enumerate(entries))
         is_regular = self.is_binary or (self.is_symmetric and (size > 3 or self.has_empty_diagonal))
-        self.is_certain = bool(names) or (size > 2 and is_regular)
+        may_be_rows = size == 3 and len({row[k] for k, row in enumerate(entries)}) > 1  # symmetric by chance
+        self.is_certain = (bool(names) and not may_be_rows) or (size > 2 and is_regular)
         is_plausible = size > 2 and (self.is_binary or self.is_symmetric or self.has_empty_diagonal)
         self.fit = Fit.BY_HEADER if names else Fit.BY_VALUES if is_plausible else Fit.POSSIBLE
 
@@ -55,14 +63,10 @@ def matrix_in(table: Table) -> Matrix | None:
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:
     if not rows or len(names) not in (0, len(rows)) or any(len(row) != len(rows) for row in rows):
         return None
-    entries = []
-    for row in rows:
-        values = [_MARKS[cell.lower()] if cell.lower() in _MARKS else number_in(cell) for cell in row]
-        entries.append([value for value in values if value is not None and math.isfinite(value)])
-        if len(entries[-1]) < len(row):
-            return None
-    is_marked = any(cell.lower() in ("x", "y", "n") for row in rows for cell in row)
-    return Matrix(names, entries) if all(map(is_name, names)) and (names or not is_marked) else None
+    found = {cell: _MARKS.get(cell.lower(), number_in(cell)) for cell in set(chain(*rows))}
+    values = {cell: value for cell, value in found.items() if value is not None and math.isfinite(value)}
+    is_named = all(map(is_name, names)) if names else set("xynXYN").isdisjoint(found)
+    return Matrix(names, [[values[c] for c in row] for row in rows]) if is_named and values == found else None
 
 
 def read_matrix(content: Content) -> NetworkFile:

@@ -29,10 +29,7 @@ _LENGTHS = {
     **dict.fromkeys(("in", "inch", "inches"), 0.0254),
     **dict.fromkeys(("yd", "yds", "yard", "yards"), 0.9144),
     **dict.fromkeys(("mi", "mile", "miles"), 1609.344),
-    "dm": 0.1,
-    "foot": 0.3048,
-    "nmi": 1852.0,
-}
+} | {"dm": 0.1, "foot": 0.3048, "nmi": 1852.0}
 _ANGLES = {
     **dict.fromkeys(("deg", "degree", "degrees", "°", "º", "dd", "dms", "grad", "dezimalgrad"), 1.0),
     **dict.fromkeys(("rad", "radian", "radians"), 180 / math.pi),
@@ -45,19 +42,17 @@ _UNKNOWN = ("", "-", "na", "n/a", "nan", "null", "none")
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
 
-def untitled_columns(table: Table) -> tuple[str, ...]:
-    """What the columns are if the rows are positions; nothing where they cannot be."""
+def untitled_columns(table: Table) -> tuple[str, ...] | None:
+    """What the columns are if the rows are positions; None where they cannot be."""
     first, widths = table.column(0), {len(row.cells) for row in table.rows}
     width = widths.pop() if len(widths) == 1 else 0
-    if width not in (2, 3, 4) or any(
-        degrees_in(cell) is None for row in table.rows for cell in row.cells[1:]
-    ):
-        return ()
+    if width not in (2, 3, 4) or any(None in map(degrees_in, row.cells[1:]) for row in table.rows):
+        return None
     are_numbers = None not in map(degrees_in, first)
     are_ids = not are_numbers or all(map(str.isdigit, first)) or (width == 4 and table.is_counted(0))
     if width > 2 and are_ids and len(set(first)) == len(first):
         return ("id", *_AXES[: width - 1])
-    return _AXES[:width] if are_numbers and width < 4 else ()
+    return _AXES[:width] if are_numbers and width < 4 else None
 
 
 def position_readings(table: Table, columns: tuple[str, ...]) -> list[Reading]:
@@ -66,9 +61,8 @@ def position_readings(table: Table, columns: tuple[str, ...]) -> list[Reading]:
         with_degrees(table, {name: k for k, name in enumerate(columns)}, False, [])
     except ScenarioError as error:
         orders = ("latitude", "longitude"), ("longitude", "latitude"), ("x", "y")
-        return [
-            Reading("csv", Fit.DOUBTFUL, columns[: columns.index("x")] + at, None, error) for at in orders
-        ]
+        before = columns[: columns.index("x")]
+        return [Reading("csv", Fit.DOUBTFUL, before + axes, doubt=error) for axes in orders]
     return [Reading("csv")]
 
 

@@ -23,6 +23,7 @@ from engine.networks.formats.titles import are_paired, may_be_measures, pairs_of
 
 MOST_COLUMNS = 8  # in which the ends of links are looked for
 
+_SINCE = ("from", "von")
 _NETWORKX = re.compile(r"#.*\n# GMT ")
 _NO_TABLES = re.compile(r"\.(py|js|ts|c|h|cc|cpp|java|go|rs|sh|sql|log|md|rst|ini|cfg|conf|toml|ya?ml)")
 
@@ -81,17 +82,21 @@ def _by_header(table: Table) -> list[Reading]:
         if not ends.are_numbers or ends.nodes <= known or (ends.is_tight and not (plain or ends.has_loops)):
             found.append(_links(table, ends, Fit.DOUBTFUL if may_count else fit))
     # Even `from` and `to` may be times, while the ends have names that we do not know.
-    if found and all(ends.are_values or (ends.are_numbers and not ends.is_tight) for ends in plain):
-        found += _rivals(table, *table.columns.values())
+    loose = [e for e in plain if e.are_numbers and not e.is_tight and table.title(e.at[0]).lower() in _SINCE]
+    if found and all(ends.are_values or ends in loose for ends in plain):
+        others = _other_ends(table, *table.columns.values())
+        found += _rivals(table, [e for e in others if e.is_graph or are_paired(table.titles[e.at[0] :])])
+    if found and table.has("time"):
+        found.append(Reading("contacts", Fit.POSSIBLE))
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):
         found.append(_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
     return found or _by_unknown_header(table)
 
 
-def _rivals(table: Table, *taken: int) -> list[Reading]:
+def _rivals(table: Table, others: list[Ends]) -> list[Reading]:
     """The links between other columns, where the values form a graph although no name says so."""
-    others = [ends for ends in _other_ends(table, *taken) if not may_be_measures(table.titles, ends.at)]
-    return [_links(table, ends, Fit.DOUBTFUL) for ends in others if ends.is_graph and ends.is_tight]
+    others = [ends for ends in others if ends.is_tight and not may_be_measures(table.titles, ends.at)]
+    return [_links(table, ends, Fit.DOUBTFUL) for ends in others if not ends.has_loops]
 
 
 def _positions(table: Table, fit: Fit) -> Reading:
@@ -112,12 +117,13 @@ def _by_unknown_header(table: Table) -> list[Reading]:
         fits = table.title(1).lower() == "parent" and bool(ends.pairs) and ends.right <= set(table.column(0))
     else:
         texts = [k for k in range(width) if k not in (*ends.at, *numeric) and not table.has_times(k)]
-        has_keys = any(map(table.is_key, texts)) or (width > start + 3 and table.is_key(start))
+        has_keys = ends.are_numbers and any(map(table.is_key, texts + [start] * (width > start + 3)))
         is_simple = len(set(ends.pairs)) == len(ends.pairs) and (ends.is_tight or len(ends.pairs) >= 20)
         is_matrix = 0 in texts or (start and width > 3 and set(table.column(0)) <= set(table.titles))
         fits = ends.is_graph and not is_matrix and (is_paired or (is_simple and not has_keys))
     if fits and not may_be_measures(table.titles, ends.at):
-        return [_links(table, ends, Fit.BY_VALUES), *([] if is_paired or of_nodes else _rivals(table, start))]
+        others = [] if is_paired or of_nodes else [e for e in _other_ends(table, start) if e.is_graph]
+        return [_links(table, ends, Fit.BY_VALUES), *_rivals(table, others)]
     problem = "a table of nodes without links or positions" if of_nodes else "unknown column names"
     doubt = table.error(None, f"{NAMES} or id, latitude, longitude; or other --columns", problem)
     found = [_links(table, other, Fit.POSSIBLE, doubt) for other in _other_ends(table)[:3] or [ends]]
@@ -161,7 +167,7 @@ def _of_rows(content: Content, table: Table) -> list[Reading]:
     widths = {len(row.cells) for row in table.rows}
     if found and len(widths) > 2:
         return found
-    ends, columns = Ends(table, start, start + 1), untitled_columns(table)
+    ends, columns = Ends(table, start, start + 1), untitled_columns(table) or ()
     are_places, are_links = (False, True) if is_edge_list else evidence.places_or_links(table, ends, columns)
     found += position_readings(table, columns) if are_places else []
     if odd := evidence.odd_row(table, start):

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from operator import itemgetter
 
+from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.networks.formats.cells import COUNTED, FAILED, MOMENT, TOTAL, from_cell, number_in, spelling_of
@@ -16,6 +17,7 @@ from engine.networks.formats.titles import columns_of, is_time
 
 _COUNT = re.compile(rf"\(?\d+ {COUNTED}\)?", re.IGNORECASE)
 _TYPE = re.compile(r"(?i)(u?int(eger)?|long|float|double|real|number|str(ing)?|text|(var)?char|bool)\d*|")
+keep_names(__name__, "engine.networks.formats.tables.header", "MOST_CAPTIONS")
 
 
 @dataclass
@@ -62,8 +64,8 @@ class Table:
         return counts_rows(self.column(k), len(self.rows))
 
     def has_times(self, k: int) -> bool:
-        """Whether the name of the column or its values are those of times."""
-        return is_time(self.title(k)) or all(map(MOMENT.fullmatch, self.column(k) or [""]))
+        """Whether the name of the column is that of a time, or, in the first 40 columns, its values are times."""
+        return is_time(self.title(k)) or (k < 40 and all(map(MOMENT.fullmatch, self.column(k) or [""])))
 
     def where(self, row: Row) -> str:
         """The place of a row, for errors."""
@@ -143,7 +145,7 @@ def table_of(content: Content) -> Table:
     table: Table = content.tables[content.header]
     if not content.columns:
         return table
-    width = max((len(row.cells) for row in table.rows), default=0)
+    width = max([len(table.titles), *(len(row.cells) for row in table.rows)])
     if len(content.columns) > width:
         allowed = f"at most {width}, one for each column of {content.name}"
         raise ScenarioError("columns", ",".join(content.columns), allowed, "too many columns")

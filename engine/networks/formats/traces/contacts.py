@@ -11,6 +11,7 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import is_name, number_in
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
+from engine.networks.formats.tables.links import doubts
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
 from engine.networks.formats.times import SECONDS, date_column, seconds_in, time_column
@@ -122,7 +123,7 @@ class _Rows:
         if date is not None and date not in self.columns.values():
             self.columns["date"] = date
         channels = [k for k, title in enumerate(table.titles) if word_and_unit(title)[0] == "channel"]
-        if "ratio" in self.columns and any(len(set(table.column(k))) > 1 for k in channels):
+        if "ratio" in self.columns and any(len(set(table.column(k))) > 1 for k in channels[:20]):
             allowed = (
                 "the rows of one channel; or a K7 trace, with its line of JSON and with commas between fields"
             )
@@ -133,7 +134,9 @@ class _Rows:
         self.cells = [table.cells(row, self.columns) for row in table.rows]
         if not self.cells:
             raise ScenarioError(table.name, "0 rows", "at least one contact", "no contacts")
-        ids = table.ids((cells[end] for cells in self.cells for end in ("source", "target")), draft.notes)
+        pairs = [[cells["source"], cells["target"]] for cells in self.cells]
+        draft.notes += doubts(table, pairs)
+        ids = table.ids((cell for pair in pairs for cell in pair), draft.notes)
         self.ends = [
             (draft.named(ids[cells["source"]], where), draft.named(ids[cells["target"]], where))
             for cells, where in zip(self.cells, map(table.where, table.rows), strict=True)
