@@ -1,7 +1,7 @@
 /** The Code view as a debugger, the play buttons beside the editor, and counterexamples. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { clickNode, expect, live, newRun, openSession, until } from './page.ts'
+import { clickNode, expect, live, menuItem, newRun, openSession, until } from './page.ts'
 
 const PYTHON_MS = 120_000
 const SEND = 'net.unicast(v, j, Pub(p, goal, new_ep'
@@ -85,7 +85,7 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
   await until(page, () => !window.ringcast.playing && window.ringcast.t === 8)
 
   await clickNode(page, '2')
-  await page.keyboard.press('f')
+  await menuItem(page, 'Switch off')
   await expect(page.getByTestId('verdict')).toBeHidden()
   await page.keyboard.press('ControlOrMeta+z')
   await expect(page.getByTestId('verdict')).toBeVisible()
