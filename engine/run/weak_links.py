@@ -16,6 +16,10 @@ LUCK = 0.2
 """The share of hellos heard is a moving average, which now and then exceeds the true share by this much."""
 USABLE = 0.5
 """A link that a radio makes from positions counts if it delivers this share of frames."""
+HOPELESS = 0.2
+"""A link that delivers less than this share of frames in a direction is of no practical use."""
+MOST_CUT_OFF = 0.25
+"""The share of nodes that a threshold which a warning names may cut off."""
 STEPS = 20  # a threshold that a warning names is a multiple of 1 / STEPS
 
 Link = tuple[int, int]
@@ -52,11 +56,48 @@ def usable(made: Setup, quality_in: float | None = None) -> Network:
 
 
 def threshold_warnings(made: Setup) -> list[str]:
-    """A warning if the protocol builds its routes on weak links, or if its threshold leaves it too few links."""
-    spec = made.protocol
-    if not (name := spec.name_of(Role.QUALITY_IN)):
+    """Warnings if weak links make nodes unreachable, carry the protocol's routes, or fall below its threshold."""
+    found = _unreachable(made)
+    if name := made.protocol.name_of(Role.QUALITY_IN):
+        found += _too_strict(made, name) if made.params[name] else _too_lenient(made, name)
+    return found
+
+
+def _in_run(made: Setup) -> list[tuple[Link, float]]:
+    """The shares that the links deliver during the run, while they work in both directions."""
+    ratios, end_s = _ratios(made.first_network, made.scenario.radio), made.scenario.duration_s
+    return [(link, ratio) for t, link, ratio in ratios if t <= end_s and ratio > 0]
+
+
+def _cut_off(network: Network, ratios: list[tuple[Link, float]], least: float) -> list[int]:
+    """The nodes that only links below this share connect to the largest part of their component."""
+
+    def components(least: float) -> list[list[int]]:
+        links = tuple(sorted({link for link, ratio in ratios if ratio >= least - 1e-9}))
+        return replace(network, links=links, quality=None).components()
+
+    component_of = {v: k for k, nodes in enumerate(components(0.0)) for v in nodes}
+    parts = components(least)
+    largest = {component_of[part[0]]: part for part in reversed(parts)}
+    return sorted(v for part in parts if part is not largest[component_of[part[0]]] for v in part)
+
+
+def _unreachable(made: Setup) -> list[str]:
+    network, scenario = made.first_network, made.scenario
+    if (
+        scenario.radio.needs_metres
+        or scenario.mobility.moves
+        or not (network.quality or network.has_lossy_trace)
+    ):
         return []
-    return _too_strict(made, name) if made.params[name] else _too_lenient(made, name)
+    if not (nodes := _cut_off(network, _in_run(made), HOPELESS)):
+        return []
+    names = ", ".join(network.ids[v] for v in nodes[:8]) + (", …" if nodes[8:] else "")
+    return [
+        f"{len(nodes):,} of {network.n:,} nodes {'are' if nodes[1:] else 'is'} practically unreachable ({names}): "
+        f"every route there has a link that delivers less than {100 * HOPELESS:g} % of its frames in a direction. "
+        "Deliveries over such routes are still expected, so the delivery ratio may be low with any protocol"
+    ]
 
 
 def _ratios(network: Network, radio: Radio) -> Iterator[tuple[float, Link, float]]:
@@ -83,14 +124,20 @@ def _too_lenient(made: Setup, name: str) -> list[str]:
     if not has_routes or not (radio.protocol_hints.values or network.has_lossy_trace):
         return []
     hints = radio.protocol_hints if radio.protocol_hints.values else Measured.protocol_hints
-    suited, end_s = suited_params(spec, hints), made.scenario.duration_s
-    weak = {link for t, link, ratio in _ratios(network, radio) if t <= end_s and 0 < ratio < suited[name]}
+    suited, ratios = suited_params(spec, hints), _in_run(made)
+    if not radio.needs_metres and any(ratio < suited[name] for _, ratio in ratios):
+        most = len(_cut_off(network, ratios, HOPELESS)) + MOST_CUT_OFF * network.n
+        while suited[name] > HOPELESS and len(_cut_off(network, ratios, suited[name])) > most:
+            suited[name] = round(suited[name] * STEPS - 1) / STEPS
+    weak, working = {link for link, ratio in ratios if ratio < suited[name] - 1e-9}, len(dict(ratios))
     if not weak:
         return []
     better = ", ".join(f"{key} = {value:g}" for key, value in suited.items() if value > made.params[key])
+    which = "links" if working == len(network.links) else "two-way links"
     return [
-        f"{len(weak):,} of {len(network.links):,} links deliver less than {100 * suited[name]:g} % of their frames in a "
-        f"direction, and {spec.title} builds its routes on such weak links. Better values: {better}"
+        f"{len(weak):,} of {working:,} {which} deliver less than {100 * suited[name]:g} % of their frames in a "
+        f"direction, and {spec.title} builds its routes on such weak links. A threshold makes the routes break less "
+        f"often, so that fewer publications are lost or have to be flooded. Better values: {better}"
     ]
 
 

@@ -21,10 +21,12 @@ from engine.networks.explicit import Explicit, to_explicit
 from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format, UnclearFormat, shown_name
+from engine.networks.formats.left_out import with_rivals_of_links
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables import TABLES
 from engine.networks.formats.tables.readings import readings_of
 from engine.networks.formats.tables.table import table_of
+from engine.networks.formats.traces.contacts import contact_readings
 from engine.networks.formats.traces.k7 import K7
 from engine.networks.formats.unread import refuse_unread
 from engine.scenario.scenario import load_scenario
@@ -187,12 +189,11 @@ def _of_tables(content: Content) -> list[Reading]:
     if content.is_xml or (content.text.lstrip().startswith("{") and not content.columns):
         return []
     try:
-        found = readings_of(content)
-        fit = Fit.BY_HEADER if table_of(content).titles or content.columns else Fit.BY_VALUES
-        others = [form for form in FORMATS if form.has_columns and form.name not in _TABLES]
-        contacts = [Reading(form.name, fit) for form in others if form.recognises(content)]
-        if contacts and fit == Fit.BY_HEADER:  # an edge list would leave out the times that the header names
+        found, contacts = readings_of(content), contact_readings(content)
+        if any(r.fit == Fit.BY_HEADER for r in contacts):  # an edge list would leave out the times
             found = [r._replace(fit=Fit.POSSIBLE) if r.format == "edgelist" else r for r in found]
+        elif not content.columns:
+            found = with_rivals_of_links(content, found)
         found += contacts
         return found + table_readings(content)
     except ScenarioError as error:

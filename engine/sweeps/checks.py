@@ -8,6 +8,8 @@ from typing import Any
 from engine.core.errors import ScenarioError
 from engine.registry import parameters, protocol
 from engine.run.batch import varied
+from engine.run.setup import Setup
+from engine.run.weak_links import threshold_warnings
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import document_warnings
 from engine.sweeps.axes import Axis, Column
@@ -17,6 +19,8 @@ from engine.sweeps.static_runs import check_routes
 MAX_CHECKED = 100
 """Values to check on each axis: all of a short one, else the ends and some between."""
 MAX_WARNINGS = 5
+MAX_BUILT = 9
+"""Points whose networks are built to look for weak links."""
 NOT_WHOLE = "not a whole number"
 
 
@@ -101,6 +105,22 @@ def warnings(sweep: Sweep) -> list[str]:
             scenario = load_checked(sweep.document(point * sweep.repetitions))
             found |= dict.fromkeys(document_warnings(scenario, protocol(scenario.protocol.name)))
     return list(found)[:MAX_WARNINGS]
+
+
+def link_warnings(sweep: Sweep) -> list[str]:
+    """The warnings about weak links in the first runs of a few points, including the first and the last point."""
+    found: dict[str, None] = {}
+    for point in sorted({k * (sweep.points - 1) // (MAX_BUILT - 1) for k in range(MAX_BUILT)}):
+        with suppress(ScenarioError):  # Such a point becomes rows with the error.
+            scenario = load_checked(sweep.document(point * sweep.repetitions))
+            if _may_have_weak_links(scenario):
+                found |= dict.fromkeys(threshold_warnings(Setup(scenario, None, drawn=False, judged=False)))
+    return list(found)[:MAX_WARNINGS]
+
+
+def _may_have_weak_links(scenario: Scenario) -> bool:
+    radio = scenario.radio
+    return bool(radio.loss or radio.protocol_hints.values or getattr(scenario.topology, "trace", None))
 
 
 def checked_indices(size: int) -> Iterator[int]:

@@ -35,7 +35,7 @@ def _columns(content: Content, table: Table) -> dict[str, int] | None:
     if time is None or not table.is_placed:
         return None
     place = ("x", "y") if table.has("x", "y") else ("latitude", "longitude")
-    columns = {"time": time} | {name: table.columns[name] for name in place}
+    columns = {"time": time} | {name: table.columns[name] for name in (*place, "unit") if table.has(name)}
     date = date_column(table.titles)
     if date is not None and date != time and date not in table.columns.values():
         columns["date"] = date

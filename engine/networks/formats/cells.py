@@ -37,6 +37,19 @@ FLAGS = dict.fromkeys(("yes", "on", "y", "true", "ja", "wahr"), 1.0) | dict.from
 )
 """Words for yes and no, in lower case, with their values."""
 
+STATES = FLAGS | {
+    word: level
+    for level, words in (
+        (1.0, "up ok active connected connect enabled online alive"),
+        (0.0, "down failed broken dead inactive disconnected disconnect disabled offline"),
+    )
+    for word in words.split()
+}
+"""Words that say whether a link exists, in lower case, with their values."""
+
+MISSING = ("", "na", "nan", "null", "none", *NO_VALUE)
+"""What stands for a missing number, in lower case."""
+
 MOMENT = re.compile(r"\d{4}-\d\d-\d\d(?:[T ].*)?|\d\d?([./])\d\d?\1\d{4}(?: .*)?|\d\d?:\d\d:\d\d(?:[.,]\d+)?")
 """A date or a time of day."""
 

@@ -140,10 +140,14 @@ class _Attempt(Generic[T]):
         return {node.id for node in self.result.network.topology.nodes} if self.result else set()
 
     @property
+    def links(self) -> int:
+        return len(self.result.network.topology.links) if self.result else 0
+
+    @property
     def has_links(self) -> bool:
         if self.result is None:
             return self.reading.format not in _WITHOUT_LINKS
-        return bool(self.result.network.topology.links)
+        return bool(self.links)
 
     @cached_property
     def meaning(self) -> object:
@@ -187,9 +191,14 @@ def settled(
         ]
     fitting = [a for a in attempts if a.reading.fit == Fit.BY_HEADER or (a.reading.fit and a.result)]
     rivals = [a for a in fitting if not any(_gives_way(a, other) for other in fitting)]
-    if rivals and not any(a.has_links for a in rivals):  # links between these nodes may be on another sheet
+    if (
+        rivals
+    ):  # another sheet may have the links between these nodes, or a larger network below unknown names
         others = [a for a in attempts if not a.reading.fit and all(a.place != b.place for b in rivals)]
-        rivals += [a for a in others if a.has_links and any(map(a.is_about, rivals))]
+        if any(a.has_links for a in rivals):
+            rivals += [a for a in others if a.links + 1 >= len(a.nodes) > max(len(b.nodes) for b in rivals)]
+        else:
+            rivals += [a for a in others if a.has_links and any(map(a.is_about, rivals))]
     best = max(rivals, key=lambda a: a.reading.fit, default=None)
     if best and best.reading.fit >= Fit.BY_VALUES and best.result and all(map(best.agrees, rivals)):
         left_out = ", ".join(title for title in content.sheets if title != best.content.sheet)
@@ -234,14 +243,11 @@ def _readings(sheet: Content, listed: Callable[[Content], list[Reading]]) -> lis
 
 
 def _gives_way(attempt: _Attempt[T], other: _Attempt[T]) -> bool:
-    """Whether a sheet only accompanies another sheet of the workbook, as a list of nodes or of settings does."""
-    if attempt.place == other.place:
+    """Whether a sheet without links only accompanies a sheet of links, as a list of their nodes does."""
+    if attempt.place == other.place or attempt.has_links or not other.has_links:
         return False
-    is_named = other.reading.fit == Fit.BY_HEADER
-    if other.has_links and not attempt.has_links:
-        return is_named or other.is_about(attempt)
-    is_later = is_named and attempt.reading.fit < Fit.BY_HEADER and attempt.place > other.place
-    return is_later and other.has_links == attempt.has_links and not attempt.is_about(other)
+    is_lesser = len(attempt.nodes) <= len(other.nodes) or not attempt.nodes.isdisjoint(other.nodes)
+    return other.is_about(attempt) or (other.reading.fit == Fit.BY_HEADER and (is_lesser or not other.result))
 
 
 def _question(

@@ -43,6 +43,9 @@ COLUMNS = (
     "time",
     "start",
     "end",
+    "duration",
+    "state",
+    "loss",
     "-",
 )
 """What a column of a table may be; "-" leaves it out."""

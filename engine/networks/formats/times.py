@@ -8,6 +8,7 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.formats.cells import number_in
+from engine.networks.formats.stated import caption_of
 from engine.networks.formats.tables.table import Table
 from engine.networks.formats.titles import columns_of, word_and_unit
 
@@ -24,6 +25,7 @@ DAY_S = 86_400
 _TIME = re.compile(
     rf"(?:time|timestamp|zeit|uhrzeit|zeitstempel|t(?=_))(?:_(?:in_)?(?:{'|'.join(SECONDS)}))?"
 )
+_STATED = re.compile(r"\b(?:time\w*+|zeit\w*+|t|ts)[^\w\n]++(?:(?:are|is|given|in|units?)\W+)*+(?=(\w+))")
 _DATES = ("date", "day", "datum", "tag", "fecha", "utcdate", "gpsdate", "localdate")
 _SINCE_1970 = {"milliseconds": 1e-3, "microseconds": 1e-6, "nanoseconds": 1e-9}
 _SERIAL_DAYS = 32_874, 54_789  # the years 1990 to 2049
@@ -45,7 +47,20 @@ def date_column(titles: Sequence[str]) -> int | None:
 
 def is_in_seconds(title: str) -> bool:
     """Whether the title of the times names no other unit."""
-    return SECONDS.get(_unit(title) or "s") == 1
+    return SECONDS.get(unit_in(title) or "s") == 1
+
+
+def title_with_unit(table: Table, column: int, notes: list[str]) -> str:
+    """The name of a column of times, with the unit that the caption or a column `unit` states if the name has none."""
+    title = table.title(column)
+    stated = set(_STATED.findall(caption_of(table)))
+    for k in (k for k, other in enumerate(table.titles[:40]) if "unit" in other.lower()):
+        stated |= units if len(units := set(table.column(k))) == 1 else set()
+    stated &= SECONDS.keys()
+    if unit_in(title) or len(stated) != 1:
+        return title
+    notes.append(f"the times in {title} were read in {min(stated)}, as the table says")
+    return f"{title} ({min(stated)})"
 
 
 def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], notes: list[str]) -> list[float]:
@@ -69,13 +84,31 @@ def seconds_in(table: Table, columns: dict[str, int], nodes: Sequence[int], note
     elif parse is number_in and has_days:
         _check_days(table, columns["date"], times)
     first = min(times)
-    scale = _scale(table, columns["time"], first, notes) if parse is number_in else 1.0
-    if parse is number_in and not _unit(table.title(columns["time"])):
+    title = title_with_unit(table, columns["time"], notes) if parse is number_in else ""
+    scale = _scale(table, title, first, notes) if parse is number_in else 1.0
+    if parse is number_in and not unit_in(title):
         _check_serial_days(table, columns["time"], cells, times)
     if parse is number_in and first * scale <= MAX_TIME_S:
         return [t * scale for t in times]
     notes.append(f"second 0 is the earliest time, {cells[times.index(first)]}")
     return [round((t - first) * scale, 6) for t in times]
+
+
+def durations_in(table: Table, column: int, start: int) -> list[float]:
+    """The seconds in a column of durations. Without a unit, they have that of the column `start`. Raises ScenarioError."""
+    title = table.title(column)
+    unit = unit_in(title) or unit_in(title_with_unit(table, start, []))
+    if (unit and unit not in SECONDS) or (not unit and (number_in(table.rows[0].cells[start]) or 0) >= 1e10):
+        allowed = f"a column name such as {title} (s), with s, ms, us, ns, min or h"
+        raise ScenarioError(table.name, title, allowed, "unknown unit of time")
+    durations = []
+    for row in table.rows:
+        number = number_in(cell := row.cells[column])
+        seconds = _clock(cell) if number is None else number * SECONDS[unit or "s"]
+        if seconds is None or not 0 <= seconds < float("inf"):
+            raise ScenarioError(table.where(row), cell[:60], "0 or more seconds", "not a duration")
+        durations.append(seconds)
+    return durations
 
 
 def _days(table: Table, column: int) -> list[float]:
@@ -133,16 +166,16 @@ def _check_midnight(
         notes.append("the rows are not in time order; all times were read as times of the same day")
 
 
-def _unit(title: str) -> str:
-    """`ms` for `time (ms)` and `time_ms`; empty where the title names no unit."""
-    last = re.split(r"[\W_]", title.lower())[-1]
+def unit_in(title: str) -> str:
+    """`ms` for `time (ms)`, `time_ms` and `timeMs`; empty where the title names no unit."""
+    last = re.split(r"[\W_]|(?<=[a-z])(?=[A-Z])", title)[-1].lower()
     return word_and_unit(title)[1] or (last if last in SECONDS else "")
 
 
-def _scale(table: Table, column: int, first: float, notes: list[str]) -> float:
+def _scale(table: Table, title: str, first: float, notes: list[str]) -> float:
     """The seconds in the unit that the title names. Without one, the size tells how a time since 1970 is counted."""
-    title, allowed = table.title(column), "s, ms, us, ns, min or h"
-    if unit := _unit(title):
+    allowed = "s, ms, us, ns, min or h"
+    if unit := unit_in(title):
         if unit not in SECONDS:
             raise ScenarioError(table.name, title, allowed, "unknown unit of time")
         return SECONDS[unit]

@@ -69,9 +69,21 @@ _MOVER = re.compile(
 _RATIO = re.compile(
     r"(mean|avg)?(pdr|prr|psr|(packet)?(delivery|reception|success)(ratio|rate|probability)?)(pct|percent)?"
 )
-_WEIGHT = re.compile(
-    r"^(w|p|tq|lqi?|up|value|count|n)$|weight|ratio$|qual|prob|strength|capacity|receiv|deliver|connect|link(ed)?$|active"
-)
+_LOSS = re.compile(r"(mean|avg)?(per|plr|(packet|frame)?(loss(ratio|rate)?|errorrate))(pct|percent)?")
+_MEANINGS = {
+    "attribute": re.compile(
+        r"^(w|nr?o?|km|m|key|min|max|[xyz])?$|weight|cost|dist|delay|latency|hops|lost|errors|retr|channel|floor"
+        r"|(?<!val)id$|^(src|dst)?port|index|unnamed|label|name|class|type|group|year"
+    ),
+    "duration": re.compile(r"^dur|duration|dauer|^len(gth)?"),
+    "time": re.compile(
+        r"time|zeit|date$|start|begin|onset|first|since|^end|end$|stop|termin|last|until|(from|to)$|^(von|bis|t\d)$"
+    ),
+    "state": re.compile(r"stat(e|us)|^event|^action"),
+    "quality": re.compile(
+        r"^(p|tq|lqi?|up|value|tx|rx|sent)$|ratio$|qual|prob|strength|rssi|snr|count|receiv|deliver|connect|link(ed)?$|active"
+    ),
+}
 _BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
 
 
@@ -90,7 +102,8 @@ def _word_and_unit(title: str) -> tuple[str, str]:
     for written, unit in _UNITS.items() if word.startswith(_WITH_UNITS) else ():
         for suffix in (written, "in" + written):
             if word not in _WORDS and _WORDS.get(word.removesuffix(suffix)) not in (None, "source", "target"):
-                return word.removesuffix(suffix), unit
+                is_plural = written == "s" and not re.search(r"[\W_]s$", title)  # `ts`, `timestamps`
+                return word.removesuffix(suffix), "" if is_plural else unit
     return word, ""
 
 
@@ -155,9 +168,25 @@ def is_delivery_ratio(title: str) -> bool:
     return _RATIO.fullmatch(word_and_unit(title)[0]) is not None
 
 
-def is_weight(title: str) -> bool:
-    """Whether it is the name of a value whose 0 may mean that there is no link."""
-    return _WEIGHT.search(word_and_unit(title)[0]) is not None
+def is_loss(title: str) -> bool:
+    """Whether it is the name of the share of frames that are lost."""
+    return _LOSS.fullmatch(word_and_unit(title)[0]) is not None
+
+
+def is_percent(title: str) -> bool:
+    """Whether the name says that the values are percentages."""
+    return re.search(r"%|pct|percent", title[:100].lower()) is not None
+
+
+def meaning_of(title: str) -> str:
+    """What the name suggests about a column beside links: `quality`, `state`, `time`, `duration`, or nothing.
+
+    An `attribute`, such as a weight or a distance, is no time, and its 0 does not mean that there is no link.
+    """
+    if is_delivery_ratio(title) or is_loss(title):
+        return "quality"
+    word = word_and_unit(title)[0]
+    return next((meaning for meaning, pattern in _MEANINGS.items() if pattern.search(word)), "")
 
 
 def stem_of(title: str) -> str:

@@ -3,6 +3,7 @@
 import csv
 import io
 from datetime import datetime, timedelta
+from itertools import combinations
 from typing import NamedTuple
 
 import networkx as nx
@@ -146,6 +147,59 @@ def movements(r):
         header, rows = ["id", *header], [[k + 1, *row] for k, row in enumerate(rows)]
     return with_extras(r, header, rows, most=1), Truth(set(ids), waypoints=steps)
 
+
+def pairs_with_states(r):
+    """Some rows say that their pair has no link."""
+    rows, truth = link_rows(r)
+    title, on, off = r.choice(
+        [
+            ("connected", "TRUE", "FALSE"),
+            ("Zustand", "up", "down"),
+            ("status", "active", "planned"),
+            ("valid", 1, 0),
+            ("broken", "no", "yes"),
+            ("empfangen", 97, 0),
+            ("pdr", 0.9, "NA"),
+            ("loss (%)", 5, 100),
+        ]
+    )
+    nodes = sorted(truth.nodes)
+    absent = [[a, b, off] for a, b in combinations(nodes, 2) if {a, b} not in truth.links][:3]
+    rows = [[*row, on] for row in rows] + absent
+    return [[*r.choice(KNOWN_ENDS).split(","), title], *rows], truth
+
+
+def routing_table(r):
+    """Each node with its depth and its parent, below unknown names."""
+    depths, rows = {1: 0}, []
+    for node in range(2, r.choice([5, 8, 20])):
+        parent = r.randrange(1, node)
+        depths[node] = depths[parent] + 1
+        rows.append([node, depths[parent] + 1, parent])
+    links = {frozenset((str(node), str(parent))) for node, _, parent in rows}
+    return [r.choice(["Knoten,Tiefe,Vater", "nodo,nivel,padre"]).split(","), *rows], Truth(
+        set().union(*links), links
+    )
+
+
+def arrows_with_text(r):
+    rows, truth = link_rows(r)
+    line = r.choice(
+        ["{a} -> {b} (0.{k})", "12:00:{k:02} {a} -> {b}", "LINK {a} --> {b} rssi -{k}", "{a} → {b} q={k}"]
+    )
+    return [[line.format(a=a, b=b, k=r.randint(1, 59))] for a, b in rows], truth
+
+
+def positions_with_a_unit(r):
+    rows, truth = position_rows(r)
+    scaled = truth._replace(positions={node: (x * 1000.0, y * 1000.0) for node, x, y in rows})
+    if r.random() < 0.5:
+        return [["id", "x", "y", r.choice(["unit", "Einheit"])], *([*row, "km"] for row in rows)], scaled
+    return [[r.choice(["# coordinates in km", "# unit: km", "# in km"])], ["id", "x", "y"], *rows], scaled
+
+
+WITH_RIVALS = (pairs_with_states, routing_table, arrows_with_text, positions_with_a_unit)
+"""The kinds in which a column or some text changes the network, although a reader might leave it out."""
 
 KINDS = (
     named_links,

@@ -211,7 +211,7 @@ def test_edge_lists_with_comments_weights_quotes_and_lonely_nodes() -> None:
     found = read_network_file(text)
     assert [node.id for node in found.topology.nodes] == ["a", "b", "b x", "c", "lonely", "d", "e"]
     assert found.topology.links == (("a", "b"), ("b x", "c"), ("d", "e"))
-    assert found.notes == ("weights were left out (2 lines)",)
+    assert found.notes == ("columns left out: column 3",)
     headed = read_network_file(b"source,target\n1,2\n2,3\n", "edges.csv").topology
     assert [node.id for node in headed.nodes] == ["1", "2", "3"]
 

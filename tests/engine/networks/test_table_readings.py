@@ -13,7 +13,7 @@ from engine.networks.formats.choice import Question
 from engine.networks.formats.tables.table import Table
 from engine.scenario.read_file import open_file
 from tests.engine.networks import random_tables
-from tests.engine.networks.random_tables import KINDS, as_text, as_workbook, truth_of
+from tests.engine.networks.random_tables import KINDS, WITH_RIVALS, as_text, as_workbook, truth_of
 
 
 def opened(data, name="x.csv", **options):
@@ -49,6 +49,14 @@ def answers(data, name="x.csv", **options):
     return found
 
 
+def results(text):
+    """The file as it is read without options, or else as each candidate reads it."""
+    try:
+        return [opened(text)]
+    except Question:
+        return answers(text).values()
+
+
 def is_read(data, name, truth):
     """Whether the table is read without a question. Fails if it is misread, or if an answer does not work."""
     try:
@@ -72,6 +80,135 @@ def test_a_random_table_is_read_correctly_or_asked_about(kind):
         read += is_read(as_text(r, rows), r.choice(["x.csv", "x.txt"]), truth)
     if kind.__name__.startswith(("named", "bare")):
         assert read >= 90
+
+
+@pytest.mark.parametrize("kind", WITH_RIVALS)
+def test_a_random_table_with_a_decisive_column_is_read_correctly_or_has_the_right_candidate(kind):
+    for seed in range(40):
+        r = Random(f"{kind.__name__} {seed}")
+        rows, truth = kind(r)
+        separator = r.choice(",;\t")
+        text = "".join(separator.join(map(str, row)) + "\n" for row in rows)
+        assert truth in map(truth_of, results(text)), text
+
+
+def changes(file):
+    topology = file.network.topology
+    histories = zip(topology.links, topology.trace.ratios if topology.trace else (), strict=False)
+    return {frozenset(link): [(t, there, back) for t, there, back in history] for link, history in histories}
+
+
+def test_random_contacts_are_read_correctly_or_have_the_right_candidate():
+    shapes = {
+        "source,target,start,duration": lambda a, b, s, e: [(a, b, s, e - s)],
+        "node1,node2,start_ms,end_ms": lambda a, b, s, e: [(a, b, 1000 * s, 1000 * e)],
+        "node1,node2,first_seen,last_seen": lambda a, b, s, e: [(a, b, s, e)],
+        "src,dst,Anfang,Schluss": lambda a, b, s, e: [(a, b, s, e)],
+        "time,source,target,duration (min)": lambda a, b, s, e: [(s, a, b, (e - s) / 60)],
+        "time,source,target,secs": lambda a, b, s, e: [(s, a, b, e - s)],
+        "time,source,target,state": lambda a, b, s, e: [(s, a, b, "up"), (e, b, a, "down")],
+        "time,source,target,was": lambda a, b, s, e: [(s, a, b, "auf"), (e, a, b, "zu")],
+        "time,source,target,connected": lambda a, b, s, e: [(s, a, b, 1), (e, a, b, 0)],
+        "time,src,dst,loss": lambda a, b, s, e: [(s, a, b, 0), (e, a, b, 1)],
+        "time,src,dst,pdr (%)": lambda a, b, s, e: [(s, a, b, 100), (e, a, b, 0)],
+    }
+    for seed in range(5):
+        r, truth, contacts = Random(seed), {}, []
+        for pair in random_tables.link_rows(r)[0]:
+            times = sorted(r.sample(range(15, 900, 15), 4))
+            contacts += [(*pair, *times[:2]), (*pair, *times[2:])]
+            truth[frozenset(pair)] = [(t, k % 2, k % 2) for k, t in enumerate([0, *times])]
+        for header, shape in shapes.items():
+            rows = (",".join(map(str, row)) for contact in contacts for row in shape(*contact))
+            assert truth in map(changes, results("\n".join([header, *rows]))), (seed, header)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "ts,id,x,y\n1709287200000,bus,0,0\n1709287300000,bus,100,0\n",
+        "timestamps,id,x,y\n1709287200000,bus,0,0\n1709287300000,bus,100,0\n",
+        "# times in ms\ntime,id,x,y\n0,bus,0,0\n100000,bus,100,0\n",
+        "time,unit,id,x,y\n0,ms,bus,0,0\n100000,ms,bus,100,0\n",
+        "# positions in cm\ntime,id,x,y\n0,bus,0,0\n100,bus,10000,0\n",
+    ],
+)
+def test_a_unit_comes_from_what_the_table_states(text):
+    assert opened(text).mobility.paths == {"bus": ((0, 0, 0), (100, 100, 0))}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "id,x,y,height,unit\na,0,0,3,cm\nb,100,0,4,cm\n",
+        "# range 5 km, heights in cm\nid,x,y\na,0,0\nb,100,0\n",
+        '"x" "y"\n"a" 0 0\n"b" 100 0\n',
+    ],
+)
+def test_positions_are_metres_beside_other_units_and_row_names(text):
+    assert truth_of(opened(text)).positions == {"a": (0, 0), "b": (100, 0)}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        ",V1,V2,V3,V4\n1,0,1,0,0\n2,1,0,1,0\n3,0,1,0,1\n4,0,0,1,0\n",
+        ",1,2,3,4,Total\n1,0,1,0,0,1\n2,1,0,1,0,2\n3,0,1,0,1,2\n4,0,0,1,0,1\n",
+        "src,2,3,4\n1,1,0,0\n2,0,1,0\n3,0,0,1\n",
+        "1 pp 2\n2 pp 3\n3 pp 4\n",
+        'node,neighbors\n1,2\n2,"1,3"\n3,2 4\n4,3\n',
+        "node,neighbor1,neighbor2\n1,2,\n2,1,3\n3,2,4\n4,3,\n",
+    ],
+)
+def test_the_candidates_include_matrices_lists_and_distant_columns(text):
+    assert "1~2 2~3 3~4" in map(links, results(text))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Source,Target,Type,Id,Label,timeset,Weight\na,b,Undirected,0,,,1\nb,c,Directed,1,,,0\n",
+        "interaction,selected,source,target\npp,false,a,b\npd,false,b,c\n",
+        "src,dst,rssi,delay\na,b,-60,0\nb,a,-70,2\nb,c,-65,1\n",
+        "source,target,key,length\na,b,0,0\na,b,1,7\nb,c,0,9\n",
+    ],
+)
+def test_attributes_of_links_need_no_question(text):
+    assert links(opened(text)) == "a~b b~c"
+
+
+def test_names_with_spaces_stay_whole_around_arrows():
+    assert links(opened("Living room -> Hall\nDining room -> Hall\n")) == "Dining room~Hall Hall~Living room"
+    assert links(opened("Room 1 -> Room 2\nRoom 2 -> Room 3\n")) == "Room 1~Room 2 Room 2~Room 3"
+    assert links(opened("02:11:22:0a -> 02:11:22:03\n")) == "02:11:22:03~02:11:22:0a"
+
+
+def test_a_time_reveals_a_header_whose_other_names_are_nodes():
+    assert changes(opened("time,a,b\n0,a,b\n20,b,c\n"))[frozenset("ab")] == [(0, 1, 1), (20, 0, 0)]
+
+
+def test_links_are_not_read_as_positions_because_the_file_is_csv():
+    with pytest.raises(ScenarioError, match="--format edgelist"):
+        opened("source,target\n1,2\n2,3\n", format="csv")
+
+
+def test_a_row_of_a_sheet_may_be_longer_than_its_header():
+    assert (
+        links(opened(as_workbook(A=[["", "", "mean", "count"], ["src", "dst"], ["a", "b", -60, 2]]))) == "a~b"
+    )
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [["Sender-Knoten", "Nachbar"], ["gw", "hall"], ["hall", "shed"], ["hall", "yard"]],
+        [["Knoten", "Nachbar", "rssi"], [2, 1, -60], [3, 1, -70], [4, 1, -65]],
+        [["id", "x", "y"], ["a", 0, 0], ["b", 5, 0], ["c", 9, 0], ["d", 9, 9]],
+    ],
+)
+def test_an_example_sheet_does_not_win_over_the_data(rows):
+    found = answers(as_workbook(Example=[["source", "target"], ["foo", "bar"]], Data=rows))
+    assert {("Example", 2), ("Data", 4)} <= {(file.network.sheet, len(ids(file))) for file in found.values()}
 
 
 def test_a_random_workbook_is_read_correctly_or_asked_about():
@@ -120,7 +257,7 @@ ROOMS = "kitchen,hall\nhall,attic\nhall,porch\n"
         ("from,to,u,v\n28,51,1,0\n74,85,2,0\n", "--format edgelist --columns=-,-,source,target", "0~1 0~2"),
         ("eid,u,v\n0,1,2\n1,2,3\n2,3,0\n", "--format matrix", "eid~u eid~v u~v"),
         ("source,target,time\na,b,5\nb,c,7\n", "--format edgelist --columns source,target", "a~b b~c"),
-        ("source,target,time\na,b,5\nb,c,7\n", "--format contacts", "a~b b~c"),
+        ("source,target,time\na,b,5\nb,c,7\n", "--format contacts --columns source,target,time", "a~b b~c"),
         ("a;b;c;d\nb;d\nc;e\n", "--format adjlist", "a~b a~c a~d b~d c~e"),
     ],
 )  # fmt: skip

@@ -1,6 +1,8 @@
 """The warnings about links that are too weak for a protocol's thresholds."""
 
+import json
 import re
+from argparse import Namespace
 
 import pytest
 
@@ -9,7 +11,8 @@ from engine.radios.measured import Measured
 from engine.registry import parameters, protocol, protocols
 from engine.run.run import Run
 from engine.run.weak_links import suited_params
-from engine.scenario.scenario import load_scenario
+from engine.scenario.scenario import as_document, load_scenario
+from spark_batch import sweep as sweep_command
 
 LINKS = [["a", "b"], ["b", "c"], ["c", "d"], ["a", "c"]]
 
@@ -68,6 +71,33 @@ def test_a_threshold_that_cuts_the_network_brings_a_warning_whose_values_connect
 )
 def test_there_is_no_warning_where_thresholds_would_not_help(ratio, options):
     assert run_on([[1, 1], [1, 1], [1, 0.9], [1, ratio]], **options).warnings() == []
+
+
+@pytest.mark.parametrize("name", ["flooding", "psvr"])
+def test_a_node_behind_a_hopeless_link_is_named(name):
+    ratios = [[1, 1], [1, 1], [0.49, 0.04], [1, 1]]
+    warnings = run_on(ratios, name, traced=True).warnings()
+    assert warnings[0].startswith("1 of 4 nodes is practically unreachable (d)")
+
+
+def test_one_way_links_are_not_counted():
+    (warning,) = run_on([[1, 1], [1, 0.3], [1, 0], [1, 1]], traced=True).warnings()
+    assert warning.startswith("1 of 3 two-way links deliver less than 70 %")
+
+
+def test_the_advised_threshold_keeps_a_bridge_between_two_halves():
+    (warning,) = run_on([[1, 1], [0.55, 0.55], [1, 1], [0.3, 0.3]]).warnings()
+    assert warning.startswith("1 of 4 links deliver less than 55 %")
+    assert named_values(warning)["quality_in"] == 0.55
+
+
+def test_a_dry_run_of_a_sweep_warns_about_weak_links(tmp_path, capsys):
+    base = as_document(run_on([[1, 1], [1, 1], [1, 1], [0.3, 0.3]], traced=True, duration_s=1).scenario)
+    axes = [{"path": "protocol.name", "values": ["flooding", "psvr"]}]
+    sweep = {"version": 1, "base": base, "axes": axes, "repetitions": 1, "method": "interpreted"}
+    (path := tmp_path / "sweep.json").write_text(json.dumps(sweep))
+    assert sweep_command.run(Namespace(file=str(path), dry_run=True)) == 0
+    assert "warning: 1 of 4 links deliver less than 70 %" in capsys.readouterr().err
 
 
 def test_a_radio_with_signal_strength_names_its_own_values():

@@ -12,10 +12,12 @@ from engine.networks.formats.tables.table import Table, table_of
 
 
 def lists_in(table: Table) -> list[Row]:
-    """Each node with its neighbours; `a: b, c` is `a b c`."""
-    rows = []
+    """Each node with its neighbours; `a: b, c` is `a b c`. Below a header, a cell may list several neighbours."""
+    rows, nodes = [], set(table.column(0))
     for row in table.rows:
         first, *others = row.cells
+        if table.titles and len(others) == 1 and others[0] not in nodes:
+            others = others if nodes.isdisjoint(parts := re.split(r"[\s,;|'\[\]]+", others[0])) else parts
         cells = [c for c in (*re.split(r": ?$|: ", first, maxsplit=1), *others) if c not in ("", ":")]
         rows.append(Row(row.line, cells or [first]))
     return rows

@@ -8,7 +8,6 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FAILED, FLAGS, MOMENT, NO_VALUE, are_alike, is_name, number_in
 from engine.networks.formats.tables.rows import BLANK, DATA
 from engine.networks.formats.tables.table import Table
-from engine.networks.formats.titles import is_time
 
 LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
 LIST_EXTENSIONS = (".adjlist",)
@@ -101,16 +100,6 @@ def are_ends_later(table: Table, ends: Ends) -> bool:
         return later.overlap and later.is_tight and not (table.is_key(0) and not table.is_numeric(0))
     may_recur = len(ends.left) > 1 and (later.is_tight or not table.is_key(0))
     return may_recur and (later.overlap or not (ends.is_dense or ends.overlap))
-
-
-def has_times(table: Table, ends: Ends) -> bool:
-    """Whether a column is named as a time, or tells the repetitions of a link apart as a time would."""
-    others = [k for k in range(len(table.titles or table.rows[0].cells))[:20] if k not in ends.at]
-    if any(map(is_time, table.titles)) or {"start", "end"} <= {table.title(k).lower() for k in others}:
-        return True
-    others = others if len(set(ends.pairs)) < len(ends.pairs) else []
-    series = ([number_in(cell) or 0 for cell in table.column(k)] for k in others if not table.titles)
-    return any(map(table.has_times, others)) or any(ts[2:] and sorted(ts) == ts != ts[::-1] for ts in series)
 
 
 def odd_row(table: Table, start: int) -> ScenarioError | None:

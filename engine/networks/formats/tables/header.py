@@ -7,7 +7,7 @@ from itertools import pairwise
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, TOTAL, degrees_in, metres_in, number_in
 from engine.networks.formats.tables.rows import BLANK, Row
-from engine.networks.formats.titles import are_paired, columns_of, stem_of
+from engine.networks.formats.titles import are_paired, columns_of, is_time, stem_of
 
 MOST_CAPTIONS = 20
 _PAIRS = (("source", "target"), ("x", "y"), ("latitude", "longitude"))
@@ -27,7 +27,7 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
     top = rows[: 10 * MOST_CAPTIONS]
     for k, row in enumerate(said[:MOST_CAPTIONS] if chosen is None else ()):
         below = [other for other in top if other.line > row.line] or said[k + 1 :]
-        if are_known_titles(with_units(row.cells, divider), below, divider, is_first=k == 0):
+        if are_known_titles(header_in(row, below, divider), below, divider, is_first=k == 0):
             return row, row.line
     for row in [row for row in rows if row.line < said[0].line and chosen is None][-1:]:
         header = _uncommented(row, said[0])  # NumPy and SNAP write the header as a comment
@@ -46,10 +46,12 @@ def first_header(rows: list[Row], divider: str, chosen: int | None) -> tuple[Row
 
 
 def header_in(header: Row, rows: list[Row], divider: str) -> list[str]:
-    """The names of the columns. With blanks between cells, R and pandas count the rows in a column without a name."""
+    """The names of the columns. With blanks between cells, R and pandas label the rows in a column without a name."""
     titles = with_units(header.cells, divider)
-    counts = [row.cells[0] for row in rows if len(row.cells) == len(titles) + 1]
-    return ["", *titles] if divider == BLANK and rows and counts_rows(counts, len(rows)) else titles
+    labels, known = [row.cells[0] for row in rows if len(row.cells) == len(titles) + 1], columns_of(titles)
+    are_names = {"x", "latitude"} & known.keys() and "id" not in known and None in map(number_in, labels)
+    are_labels = len(set(labels)) == len(rows) > 0 and (are_names or counts_rows(labels, len(rows)))
+    return ["", *titles] if divider == BLANK and are_labels else titles
 
 
 def counts_rows(cells: list[str], size: int) -> bool:
@@ -134,7 +136,8 @@ def are_other_titles(cells: list[str], below: list[Row]) -> bool:
     if not cells[0]:
         return all(cells[1:]) and all(row[0] for row in rows)
     words = {cell for cell in cells if any(map(str.isalnum, cell))}
-    if any(number_in(cell) is not None for cell in cells) or not all(map(words.isdisjoint, rows)):
+    own = set(filter(is_time, words)) or words  # beside a time, nodes may have the names of their columns
+    if any(number_in(cell) is not None for cell in cells) or not all(map(own.isdisjoint, rows)):
         return False
     named = [k for k, cell in enumerate(cells[:20]) if cell in words and cell.lower() not in NO_VALUE]
     has_numbers = any(all(len(row) > k and number_in(row[k]) is not None for row in rows) for k in named)

@@ -4,14 +4,14 @@ import re
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import NO_VALUE, as_field, number_in
+from engine.networks.formats.cells import NO_VALUE, as_field
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
+from engine.networks.formats.stated import lines_without_link
 from engine.networks.formats.tables.evidence import begins_with_counts, first_end
 from engine.networks.formats.tables.header import may_be_header
 from engine.networks.formats.tables.rows import OUR_EDGE_LIST
 from engine.networks.formats.tables.table import Table, table_of
-from engine.networks.formats.titles import is_delivery_ratio, is_weight
 from engine.networks.network import Network
 
 _NO_NODE = re.compile(r"(?i)-1|n/?an?|null|none|nil|unknown|undefined|tbd|broadcast|(ff:?){2,}|65535|\[.*\]")
@@ -25,27 +25,25 @@ def read_links(content: Content) -> NetworkFile:
         raise ScenarioError("columns", ",".join(content.columns), "source and target", "no ends of links")
     start = first_end(table)
     at = {end: table.columns[end] if is_named else start + k for k, end in enumerate(("source", "target"))}
+    used = at | {role: table.columns[role] for role in ("state", "loss") if table.has(role)}
     ends = [row.cells[start : start + 2] for row in table.rows]
     if is_named:
         ends = [[*table.cells(row, at).values()] if row.cells[1:] else row.cells for row in table.rows]
-    if table.titles or is_named or at["source"]:
-        draft.notes += table.left_out(at.values())
-    elif extra := sum(any(row.cells[2:]) for row in table.rows):
-        draft.notes.append(f"weights were left out ({extra:,} lines)")
+    draft.notes += table.left_out(used.values())
     if not table.is_ours:
         if marks := {cell for cells in ends for cell in cells if cell.lower() in NO_VALUE}:
             ends = [["" if cell in marks else cell for cell in cells] for cells in ends]
             draft.notes.append(f"read as empty cells: {' '.join(sorted(marks))}")
         draft.notes += doubts(table, ends, bool(table.rows) and not table.titles and content.header is None)
     ids = table.ids((cell for cells in ends for cell in cells), draft.notes)
-    silent = _without_delivery(table, set(at.values()), draft.notes)
+    silent = lines_without_link(table, used, draft.notes)
     for row, cells in zip(table.rows, ends, strict=True):
         where = table.where(row)
         nodes = [draft.named(ids[cell], where) for cell in cells if cell]
         if len(nodes) == 2 and row.line not in silent:
             draft.link(nodes[0], nodes[1], where)
         draft.without_end += len(nodes) < 2 and table.has("source")
-    return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", at))
+    return replace(draft.finish("edgelist", content.name), read_as=table.read_as("links", used))
 
 
 def doubts(table: Table, ends: list[list[str]], may_have_header: bool = False) -> list[str]:
@@ -60,19 +58,6 @@ def doubts(table: Table, ends: list[list[str]], may_have_header: bool = False) -
         line = table.rows[0].line
         notes.append(f"line {line} was read as ids; if it is a header or a count, add --header {line}")
     return notes
-
-
-def _without_delivery(table: Table, ends: set[int], notes: list[str]) -> set[int]:
-    """The lines with a delivery ratio of 0, which are no links. Other weights of 0 may be distances, and get a note."""
-    silent: set[int] = set()
-    for k, title in enumerate(table.titles[:40] or ["weight"] * 3):
-        if k not in ends and (is_delivery_ratio(title) or is_weight(title)):
-            cells = ((row.line, row.cells[k].rstrip(" %").lower()) for row in table.rows if row.cells[k:])
-            if zeros := {line for line, cell in cells if number_in(cell) == 0 or cell in ("no", "false")}:
-                effect = "give no link" if is_delivery_ratio(title) else "are links nevertheless"
-                notes.append(f"rows in which {table.title(k)} is 0 {effect}: {len(zeros):,}")
-                silent |= zeros if is_delivery_ratio(title) else set()
-    return silent
 
 
 def write_links(network: Network) -> str:

@@ -6,7 +6,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import FLAGS, NO_ENTRY, NO_VALUE, is_name, number_in
+from engine.networks.formats.cells import FLAGS, NO_ENTRY, NO_VALUE, TOTAL, is_name, number_in
 from engine.networks.formats.choice import Fit
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
@@ -41,15 +41,11 @@ def matrix_in(table: Table) -> Matrix | None:
     if not rows:
         return None
     top, body = rows[0], rows[1:]
-    left, above = [row[0].casefold() for row in body], [cell.casefold() for cell in top]
-    if len(set(left)) == len(left) > 1 and sorted(left) in (sorted(above[1:]), sorted(above)):
-        names = top[-len(left) :]
-        by_name = {row[0].casefold(): row[1:] for row in body}
-        is_entry = number_in(top[1] if top[0].lower() in (*NO_ENTRY, *NO_VALUE) else top[0]) is not None
-        has_corner = len(top) == len(left) or not is_entry
-        if has_corner and (found := _square(names, [by_name[name.casefold()] for name in names])):
-            may_be_links = len(names) <= 3 and all(name.isdigit() for name in names)  # pandas counts columns
-            return found if found.has_empty_diagonal or found.is_binary or not may_be_links else None
+    left, names = {row[0].casefold(): row for row in body}, top[1 - len(rows[-1]) :]
+    is_entry = names != top and number_in(top[top[0].lower() in (*NO_ENTRY, *NO_VALUE)]) is not None
+    if len(left) == len(body) and not is_entry and (found := _labelled(names, left)):
+        may_be_links = len(names) <= 3 and all(name.isdigit() for name in names)  # pandas counts columns
+        return found if found.has_empty_diagonal or found.is_binary or not may_be_links else None
     if not table.titles and (found := _square([], rows)):
         return found
     if len(set(top)) == len(top) > 2 and (found := _square(top, body)):
@@ -58,6 +54,21 @@ def matrix_in(table: Table) -> Matrix | None:
     if len(set(names)) == len(names) > 2 and (found := _square(names, [row[1:] for row in rows])):
         return found if found.is_symmetric and found.has_empty_diagonal else None
     return None
+
+
+def _labelled(names: list[str], left: dict[str, list[str]]) -> Matrix | None:
+    """The entries by the names of their column and row. If these names differ, the matrix is only a possible reading."""
+    is_exact = sorted(left) == sorted(map(str.casefold, names))
+    names = [n[1:] if n[:1] in "VX" and n[1:] in left and not is_exact else n for n in names]  # as R has them
+    above, widths = {name.casefold(): k for k, name in enumerate(names, 1)}, set(map(len, left.values()))
+    if 2 * len(left.keys() & above) < max(3, len(left), len(names)) or widths != {len(above) + 1}:
+        return None
+    names += [row[0] for key, row in left.items() if key not in above]
+    nodes = {name.casefold(): name for name in names if is_exact or not TOTAL.fullmatch(name)}
+    entries = [[left[a][above[b]] if a in left and b in above else "0" for b in nodes] for a in nodes]
+    if (found := _square(list(nodes.values()), entries)) and not is_exact:
+        found.fit, found.is_certain = Fit.POSSIBLE, False
+    return found
 
 
 def _square(names: list[str], rows: list[list[str]]) -> Matrix | None:

@@ -9,11 +9,12 @@ import re
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.cells import METRES, as_cell, degrees_in, metres_in, number_in
+from engine.networks.formats.cells import METRES, MISSING, as_cell, degrees_in, metres_in, number_in
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.geography import Place
+from engine.networks.formats.stated import stated_unit
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
 from engine.networks.formats.titles import word_and_unit
@@ -38,7 +39,6 @@ _REMARKS = re.compile(
     r"\b(?:decimal|dec|wgs ?84|gps|utm(?: ?\d\d?[a-z]?)?|local|north|east|up|asl|[nexyz])\b"
 )
 """What titles say in brackets beside a unit, and what changes no number."""
-_UNKNOWN = ("", "-", "na", "n/a", "nan", "null", "none")
 _THOUSANDS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
 
 
@@ -89,7 +89,7 @@ def positions_in(table: Table, columns: dict[str, int]) -> list[list[float]]:
     _check_decimal_marks(table, [(row, row.cells[columns[axis]]) for row in table.rows for axis in scales])
     positions = []
     for row in table.rows:
-        is_placed = not all(row.cells[columns[axis]].lower() in _UNKNOWN for axis in "xy")
+        is_placed = not all(row.cells[columns[axis]].lower() in MISSING for axis in "xy")
         axes = [axis for axis in scales if is_placed and (axis != "z" or row.cells[columns["z"]])]
         positions.append([_metres(table, row, columns[axis], scales[axis]) for axis in axes])
     return positions
@@ -102,14 +102,12 @@ def places_in(table: Table, columns: dict[str, int]) -> list[Place | None]:
 
 
 def with_row_of_units(table: Table) -> Table:
-    """The table with a first row such as `,km,km` as a part of its titles."""
-    pair = ("x", "y") if table.has("x", "y") else tuple(_DEGREES)
-    if len(table.rows) < 2 or not table.has(*pair) or len(table.rows[0].cells) != len(table.titles):
-        return table
-    units = [cell.strip("()[]") for cell in table.rows[0].cells]
-    at = [table.columns[name] for name in pair]
-    if not all(k < len(units) and units[k].lower() in _LENGTHS | _ANGLES for k in at):
-        return table
+    """The table with a first row such as `,km,km` as a part of its titles, or with a unit that it states elsewhere."""
+    units = [cell.strip("()[]") for cell in table.rows[0].cells] if table.rows[1:] else []
+    known = [k for k, unit in enumerate(units[:200]) if unit.lower() in _LENGTHS | _ANGLES]
+    pair = ("x", "y") if table.has("x", "y") else _DEGREES
+    if len(units) != len(table.titles) or any(table.columns.get(axis) not in known for axis in pair):
+        return replace(table, **stated_unit(table, _LENGTHS))
     pairs = zip(table.titles, units, strict=True)
     titles = [f"{title} ({unit})" if unit.strip("-") else title for title, unit in pairs]
     return replace(table, titles=titles, rows=table.rows[1:])
@@ -132,24 +130,22 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
     """The columns that are read."""
     known = dict(table.columns)
     if not table.is_placed:
-        names = () if content.columns else untitled_columns(table)
+        names = () if content.columns or table.has("source", "target") else untitled_columns(table)
         if not names:
             found = ", ".join(content.columns or table.titles or (table.rows[0].cells if table.rows else ()))
-            allowed = "columns called x and y, or latitude and longitude, by a header or by --columns"
+            allowed = "x and y, or latitude and longitude, by a header or by --columns; or --format edgelist"
             raise ScenarioError(content.name, found[:60], allowed, "not a table of positions")
         known = {name: k for k, name in enumerate(names)}
-        notes.append(f"no header: the columns were read as {', '.join(names)}")
     if "x" in known and "y" in known and not content.columns:
         known = with_degrees(table, known, table.is_placed, notes)
     place = _AXES if "x" in known and "y" in known else tuple(_DEGREES)
-    columns = {name: column for name, column in known.items() if name in ("id", "name", *place)}
+    columns = {name: column for name, column in known.items() if name in ("id", "name", "unit", *place)}
     if "id" not in columns and "name" in columns:
         columns["id"] = columns.pop("name")
     if table.is_placed and "id" not in columns:
         first = {row.cells[0] for row in table.rows} - {""}
         if 0 not in known.values() and len(first) == len(table.rows) and not content.columns:
             columns["id"] = 0
-            notes.append(f"the ids are those of {table.title(0)}")
         elif table.left_out(columns.values()):
             notes.append("no column of ids: the nodes count from 0")
     return columns
@@ -158,7 +154,7 @@ def _columns(content: Content, table: Table, notes: list[str]) -> dict[str, int]
 def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: list[str]) -> dict[str, int]:
     """The columns, with longitude and latitude for x and y where those are degrees, as maps export them."""
     x, y = known["x"], known["y"]
-    unit = _unit(table.title(x)) if is_titled else ""
+    unit = (_unit(table.title(x)) if is_titled else "") or table.unit
     rows = [row.cells for row in table.rows if len(row.cells) > max(x, y)]
     xs, ys = ([v for row in rows if (v := degrees_in(row[column])) is not None] for column in (x, y))
     if (unit and unit not in _ANGLES) or not xs or not ys:
@@ -184,7 +180,7 @@ def with_degrees(table: Table, known: dict[str, int], is_titled: bool, notes: li
 
 def _scale(table: Table, column: int, units: dict[str, float]) -> float:
     """The metres or degrees in the unit that the title names. Raises ScenarioError for one that is not among these."""
-    unit = _unit(table.titles[column]) if column < len(table.titles) else ""
+    unit = _unit(table.title(column)) or (table.unit if units is _LENGTHS else "")
     if unit and unit not in units:
         known = "m, km, cm, mm, in, ft, yd or mi" if units is _LENGTHS else "deg or rad"
         allowed = f"a column name with {known}, or with no unit"
@@ -217,7 +213,7 @@ def _place(table: Table, row: Row, columns: dict[str, int], scales: dict[str, fl
     angles = []
     for name, (least, most) in _DEGREES.items():
         cell = row.cells[columns[name]]
-        if cell.lower() in _UNKNOWN:
+        if cell.lower() in MISSING:
             return None
         angle = degrees_in(cell) if scales[name] == 1 else number_in(cell)
         if angle is None or not least <= angle * scales[name] <= most:

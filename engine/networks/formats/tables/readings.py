@@ -5,7 +5,7 @@ Nothing is chosen here. `engine.networks.formats.choice` compares the readings, 
 
 import re
 from dataclasses import replace
-from itertools import islice, pairwise
+from itertools import combinations, islice, pairwise
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.choice import Fit, Reading
@@ -34,36 +34,36 @@ def readings_of(content: Content) -> list[Reading]:
     if content.columns and not table.has("source", "target"):
         return [Reading("csv")] if table.is_placed and not table.has("time", "id") else []
     if content.columns or table.is_ours:
-        has_times = table.has("time") or table.has("start")
-        return [Reading("edgelist", Fit.POSSIBLE if has_times else Fit.BY_VALUES)]
+        return [Reading("edgelist", Fit.POSSIBLE if {"time", "start"} & {*table.columns} else Fit.BY_VALUES)]
+    if table.divider == "->" and any(row.cells[3:] for row in table.rows):
+        doubt = table.error(table.rows[0], "", "ambiguous: the words around the arrows may be parts of names")
+        return [Reading("edgelist", Fit.DOUBTFUL, roles_at(source=k, target=k + 1), 0, doubt) for k in (2, 0)]
     matrix = matrix_in(table) if content.extension not in LINK_EXTENSIONS else None
-    as_matrix = [Reading("matrix", matrix.fit)] if matrix and matrix.fit else []
+    as_matrix = [Reading("matrix", matrix.fit)] if matrix and (matrix.fit or matrix.names) else []
     if table.has("source", "target") or table.is_placed:  # the nodes of a matrix may be called x and y
-        return as_matrix if as_matrix and not table.titles[0] else _by_header(table) + as_matrix
+        return as_matrix if matrix and matrix.fit and not table.titles[0] else _by_header(table) + as_matrix
     if not table.rows or _NO_TABLES.fullmatch(content.extension):
         return []
     if (declared := _declared(content, table)) or not any(any(row.cells[1:]) for row in lists_in(table)):
         return declared
     if matrix and matrix.is_certain:
         return as_matrix
-    return (_by_unknown_header(table) if table.titles else _by_values(content, table)) + as_matrix
+    return as_matrix + (_by_unknown_header(table) if table.titles else _by_values(content, table))
 
 
 def _links(table: Table, ends: Ends, fit: Fit, doubt: ScenarioError | None = None) -> Reading:
-    """The edge list between two columns. A column of times, or another doubt, lowers its fit."""
-    if fit > Fit.DOUBTFUL and evidence.has_times(table, ends):
-        allowed = "--columns with time, source and target, if the links change over time"
-        fit, doubt = Fit.POSSIBLE, table.error(None, allowed, "ambiguous: links with a time")
-    elif fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(table, ends)):
+    """The edge list between two columns. A doubt lowers its fit."""
+    if fit > Fit.DOUBTFUL and (doubt := doubt or evidence.odd_end(table, ends)):
         fit = Fit.DOUBTFUL
-    columns = roles_at(source=ends.at[0], target=ends.at[1]) if table.titles or ends.at[0] else ()
+    columns = roles_at(source=ends.at[0], target=ends.at[1]) if table.titles or ends.at != (0, 1) else ()
     return Reading("edgelist", fit, columns, doubt=doubt)
 
 
 def _other_ends(table: Table, *taken: int) -> list[Ends]:
-    """The pairs of adjacent columns, except these columns, that could hold the ends of links; the likeliest first."""
+    """The pairs of columns, except these columns, that could hold the ends of links; the likeliest first."""
     width = min(MOST_COLUMNS, max((len(row.cells) for row in table.rows), default=0))
-    found = (Ends(table, k, k + 1) for k in range(width - 1) if k not in taken and k + 1 not in taken)
+    pairs = sorted(combinations(sorted({*range(width)} - {*taken}), 2), key=lambda at: at[1] - at[0])
+    found = (Ends(table, a, b) for a, b in pairs if b == a + 1 or a == first_end(table))
     usable = [ends for ends in found if ends.pairs and not ends.are_values]
     return sorted(usable, key=lambda ends: (not ends.is_graph, not ends.is_tight, ends.has_loops))
 
@@ -86,8 +86,6 @@ def _by_header(table: Table) -> list[Reading]:
     if found and all(ends.are_values or ends in loose for ends in plain):
         others = _other_ends(table, *table.columns.values())
         found += _rivals(table, [e for e in others if e.is_graph or are_paired(table.titles[e.at[0] :])])
-    if found and table.has("time"):
-        found.append(Reading("contacts", Fit.POSSIBLE))
     if table.is_placed and (not plain or (len(ids) == len(table.rows) and not known <= ids)):
         found.append(_positions(table, Fit.BY_VALUES if 0 < len(ids) < len(table.rows) else fit))
     return found or _by_unknown_header(table)
@@ -95,8 +93,8 @@ def _by_header(table: Table) -> list[Reading]:
 
 def _rivals(table: Table, others: list[Ends]) -> list[Reading]:
     """The links between other columns, where the values form a graph although no name says so."""
-    others = [ends for ends in others if ends.is_tight and not may_be_measures(table.titles, ends.at)]
-    return [_links(table, ends, Fit.DOUBTFUL) for ends in others if not ends.has_loops]
+    others = [ends for ends in others if not may_be_measures(table.titles, ends.at)]
+    return [_links(table, ends, Fit.DOUBTFUL) for ends in others if ends.is_tight and not ends.has_loops]
 
 
 def _positions(table: Table, fit: Fit) -> Reading:
@@ -121,12 +119,14 @@ def _by_unknown_header(table: Table) -> list[Reading]:
         is_simple = len(set(ends.pairs)) == len(ends.pairs) and (ends.is_tight or len(ends.pairs) >= 20)
         is_matrix = 0 in texts or (start and width > 3 and set(table.column(0)) <= set(table.titles))
         fits = ends.is_graph and not is_matrix and (is_paired or (is_simple and not has_keys))
+    others, found = _other_ends(table), [Reading("adjlist", Fit.POSSIBLE)] * are_lists(table)
     if fits and not may_be_measures(table.titles, ends.at):
-        others = [] if is_paired or of_nodes else [e for e in _other_ends(table, start) if e.is_graph]
-        return [_links(table, ends, Fit.BY_VALUES), *_rivals(table, others)]
-    problem = "a table of nodes without links or positions" if of_nodes else "unknown column names"
-    doubt = table.error(None, f"{NAMES} or id, latitude, longitude; or other --columns", problem)
-    found = [_links(table, other, Fit.POSSIBLE, doubt) for other in _other_ends(table)[:3] or [ends]]
+        others = [] if is_paired or of_nodes else [e for e in others if e.is_graph and e.at != ends.at]
+        found += [_links(table, ends, Fit.BY_VALUES), *_rivals(table, others)]
+    else:
+        problem = "a table of nodes without links or positions" if of_nodes else "unknown column names"
+        doubt = table.error(None, f"{NAMES} or id, latitude, longitude; or other --columns", problem)
+        found += [_links(table, other, Fit.POSSIBLE, doubt) for other in others[:3] or [ends]]
     for x, y in islice(pairwise(numeric[1:] if numeric[:3] == [0, 1, 2] else numeric), 2):
         found.append(Reading("csv", Fit.POSSIBLE, roles_at(id=0, x=x, y=y) if x else roles_at(x=x, y=y)))
     return found
@@ -172,18 +172,17 @@ def _of_rows(content: Content, table: Table) -> list[Reading]:
     found += position_readings(table, columns) if are_places else []
     if odd := evidence.odd_row(table, start):
         is_wide = not found and ends.are_numbers and ends.is_graph  # such as contacts with their times
-        is_even = len(widths) == 1 or bool(table.sheet)
-        fit, others = Fit.DOUBTFUL if is_wide else Fit.POSSIBLE, _other_ends(table) if is_even else []
+        fit, others = Fit.DOUBTFUL if is_wide else Fit.POSSIBLE, _other_ends(table)
         odd = table.error(table.rows[0], NAMES, "these numbers may mean several things") if is_wide else odd
         found += [_links(table, e, fit, odd) for e in others[:3] if e.pairs[1:] and (e.overlap or e.is_tight)]
         is_ragged = len(widths) > 1 and BLANK not in content.text
-        return [*found, Reading("adjlist" if is_ragged else "", Fit.POSSIBLE, doubt=odd)]
+        return [Reading("adjlist" if is_ragged else "", Fit.POSSIBLE, doubt=odd), *found]
     if min(widths) > 2 and not start and not is_edge_list and evidence.are_ends_later(table, ends):
         found.append(_links(table, Ends(table, 1, 2), Fit.DOUBTFUL))
     if not are_links:
         doubt = table.error(table.rows[0], f"{NAMES}; or --columns", "these numbers may mean several things")
         return found or [Reading(name, Fit.POSSIBLE, doubt=doubt) for name in ("edgelist", "csv")]
     if not is_edge_list and evidence.are_words(table, ends):
-        problem = "no network format recognised: words, perhaps not links"
-        return [*found, _links(table, ends, Fit.POSSIBLE, table.error(table.rows[0], NAMES, problem))]
+        doubt = table.error(table.rows[0], NAMES, "no network format recognised: words, perhaps not links")
+        return [*found, *(_links(table, e, Fit.POSSIBLE, doubt) for e in _other_ends(table)[:3] or [ends])]
     return [_links(table, ends, Fit.BY_VALUES, evidence.two_tables(table, ends)), *found]

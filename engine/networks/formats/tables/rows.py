@@ -7,6 +7,7 @@ divide, and an id with blanks stands in double quotes, as in JSON.
 import csv
 import json
 import re
+from itertools import chain
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
@@ -28,7 +29,8 @@ _DATA = re.compile(r"[\s,;|]\{(?:['\"]|\}$)")
 _ENCLOSED = re.compile(r'"[^"]*"|\([^()]*\)')
 _PAIR = re.compile(r"[(\[][^()\[\],]*,[^()\[\]]*[)\]],?")
 _ARROW = re.compile(r"<?[-=]{1,3}>|<-{1,3}|-{2,3}|[→←↔⇒⇔⟶—–]|\s-\s|(?<=^\w)-(?=\w$)|(?<=\d)-(?=\d+$)")
-_WEIGHT = re.compile(r"(.*\S)(?:: ?[\d.]+| \d*\.\d+)|(\d+) \d+")
+_WEIGHT = re.compile(r"([^:]*[^\s:]): ?[\d.]+|(.*[^\s:]):? \d*\.\d+|(\d+) \d+")
+_MEASURED = re.compile(r"=|\d[.:]\d|[(\[\s]-\d|[(\[]\d+ ?[%a-zA-Z]|\d ?(%|dB)")
 _BARS_IN_NAMES = re.compile(r"\w++\|\w++[,;\s]++\w++\|\w++(?:[,;\s].*)?")
 _FAILED = re.compile("|".join(map(re.escape, FAILED)))
 _SPECIAL = re.compile(r'[",;#(]')
@@ -122,25 +124,35 @@ def _cut_data(lines: list[str]) -> set[int]:
 
 def _by_arrows(lines: list[str]) -> list[Row]:
     """A row a link, if all lines are like `a -> b` or `a -- b -- c`; else none."""
-    rows, has_arrow = [], False
+    rows = []
     for number, line in enumerate(lines, 1):
         if not line.strip() or _is_comment(line):
             continue
         body = line.partition(" # ")[0].strip().removesuffix(";")
         ends = [end.strip() for end in _ARROW.split(body)]
-        weight = _WEIGHT.fullmatch(ends[-1][:200]) if len(ends) > 1 else None
-        if weight:
-            ends[-1] = weight[1] or weight[2]
+        if weight := len(ends) > 1 and _WEIGHT.fullmatch(ends[-1][:200]):
+            ends[-1] = weight[1] or weight[2] or weight[3]
         ends = [end[1:-1] if end.startswith('"') and end.endswith('"') else end for end in ends]
-        if not all(is_name(end) and not re.search(r'[,\t"]', end) for end in ends):
+        names = _next_to_arrow(ends) if len(ends) == 2 and not all(map(is_name, ends)) else ends
+        if not all(map(is_name, names)) or re.search(r'[,\t"]', "".join(ends)):
             return []
         if len(ends) == 1:
             if BLANK in ends[0] or "-" in ends[0][1:-1].lstrip("0123456789")[:1]:
                 return []
             rows.append(Row(number, ends))
-        has_arrow = has_arrow or len(ends) > 1
         rows += [Row(number, [*ends[k : k + 2], *([DATA] if weight else [])]) for k in range(len(ends) - 1)]
-    return rows if has_arrow else []
+    links = [row.cells for row in rows if row.cells[1:]]
+    words = [_next_to_arrow(cells) for cells in links]
+    whole, single = ({link[0] for link in found} & {link[1] for link in found} for found in (links, words))
+    has_more = any(BLANK in end and (_MEASURED.search(end) or not is_name(end)) for end in chain(*links))
+    if not any(BLANK in name for name in whole) and (has_more or len(single) > len(whole)):
+        for cells, pair in zip(links, words, strict=True):  # further columns, from which the user chooses
+            cells[2:] = [*pair, cells[0].rpartition(BLANK)[0]]
+    return rows if links else []
+
+
+def _next_to_arrow(ends: list[str]) -> list[str]:
+    return [ends[0].rpartition(BLANK)[2], ends[1].partition(BLANK)[0].rstrip(":;")]
 
 
 def _divider(lines: list[str]) -> str:

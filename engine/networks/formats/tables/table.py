@@ -37,6 +37,8 @@ class Table:
     is_ours: bool = False
     header: int = 0
     sheet: str = ""
+    above: list[Row] = field(default_factory=list)  # captions and comments
+    unit: str = ""  # of the axes whose names have no unit
 
     def has(self, *names: str) -> bool:
         """Whether it has all these columns."""
@@ -91,9 +93,9 @@ class Table:
         """What a row says in each known column. Raises ScenarioError for too few or too many fields."""
         columns = self.columns if columns is None else columns
         needed = max(columns.values(), default=0) + 1
-        is_long = bool(self.titles) and any(cell not in ("", DATA) for cell in row.cells[len(self.titles) :])
+        count = max(needed, len(self.titles))
+        is_long = self.titles and not self.sheet and any(cell not in ("", DATA) for cell in row.cells[count:])
         if len(row.cells) < needed or is_long:
-            count = max(needed, len(self.titles))
             allowed = f"{count} fields: {', '.join(map(self.title, range(count)))[:200]}"
             allowed += "; quotes around a field with a comma or a blank" if is_long else ""
             raise self.error(row, allowed, "too many fields" if is_long else "too few fields")
@@ -162,6 +164,7 @@ def _read(content: Content) -> Table:
     header, start = first_header(rows, divider, content.header)
     table.note("lines above the table left out", [row for row in said if row.line < start])
     table.rows = [row for row in said if row.line >= start + bool(header)]
+    table.above = [row for row in rows if row.line < (start or said[0].line)]
     if header:
         _take_header(table, header, is_chosen=bool(content.header))
     _sort_out_comments(table, [row for row in rows if row.is_comment and row.line != table.header])

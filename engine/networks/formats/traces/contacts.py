@@ -6,16 +6,36 @@ with weights, so these formats fit only if the values give evidence of times.
 
 from dataclasses import replace
 from itertools import pairwise
+from math import prod
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import is_name, number_in
+from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
+from engine.networks.formats.left_out import with_rivals
+from engine.networks.formats.stated import shares_in
 from engine.networks.formats.tables.links import doubts
 from engine.networks.formats.tables.rows import Row
 from engine.networks.formats.tables.table import Table, table_of
-from engine.networks.formats.times import SECONDS, date_column, seconds_in, time_column
-from engine.networks.formats.titles import are_paired, is_delivery_ratio, is_time, pairs_of, word_and_unit
+from engine.networks.formats.times import (
+    SECONDS,
+    date_column,
+    durations_in,
+    seconds_in,
+    time_column,
+    title_with_unit,
+    unit_in,
+)
+from engine.networks.formats.titles import (
+    are_paired,
+    is_delivery_ratio,
+    is_loss,
+    is_percent,
+    is_time,
+    pairs_of,
+    word_and_unit,
+)
 from engine.networks.formats.traces import k7
 from engine.networks.formats.traces.recording import Contact, Recording
 
@@ -25,6 +45,7 @@ SHORTEST_S = 1.0
 Columns = dict[str, int]
 _SIGHTING = {"time": 0, "source": 1, "target": 2}
 _INTERVAL = {"source": 0, "target": 1, "start": 2, "end": 3}
+_LASTING = {"source": 0, "target": 1, "start": 2, "duration": 3}
 _BOUNDS = {
     role: {
         spelling
@@ -34,6 +55,7 @@ _BOUNDS = {
     for role, words in (
         ("start", ("start", "begin", "onset", "up")),
         ("end", ("end", "stop", "terminus", "down")),
+        ("duration", ("duration", "dur")),
     )
 }
 _OF_K7 = {"datetime", "src", "dst", "meanrssi", "pdr"}  # as a spreadsheet may save them, in any dialect
@@ -43,19 +65,30 @@ _EXTENSIONS = (".csv", ".tsv", ".xlsx")
 def _named(content: Content, table: Table, roles: Columns) -> Columns | None:
     """The columns with these roles according to the user or to the header; None if a role is missing."""
     if content.columns:
-        return {role: table.columns[role] for role in roles} if table.has(*roles) else None
-    words = [word_and_unit(title)[0] for title in table.titles]
-    found = {role: k for role, names in _BOUNDS.items() for k, word in enumerate(words) if word in names}
-    time = next((k for k, title in enumerate(table.titles) if is_time(title)), time_column(table.titles))
-    found = {
-        role: k for role, k in (found | ({} if time is None else {"time": time})).items() if role in roles
-    }
+        found = table.columns
+    else:
+        words = [word_and_unit(title)[0] for title in table.titles]
+        bare = [word.removesuffix(unit_in(title)) for word, title in zip(words, table.titles, strict=True)]
+        found = {
+            role: k for role in _BOUNDS for k in range(len(words)) if {words[k], bare[k]} & _BOUNDS[role]
+        }
+        time = next((k for k, title in enumerate(table.titles) if is_time(title)), time_column(table.titles))
+        found |= {} if time is None else {"time": time}
+    if "duration" in roles and "time" in found:
+        found = {"start": found["time"]} | found
+    found = {role: k for role, k in found.items() if role in roles}
+    if content.columns:
+        return found if len(found) == len(roles) else None
     others = ["" if k in found.values() else title for k, title in enumerate(table.titles)]
     paired = ((k, k + 1) for k in range(len(others)) if are_paired(others[k : k + 2]))
     found |= dict(
         zip(("source", "target"), next(iter(pairs_of(others)), None) or next(paired, ()), strict=False)
     )
     return found if len(found) == len(roles) else None
+
+
+def _of_intervals(content: Content, table: Table) -> Columns | None:
+    return _named(content, table, _INTERVAL) or _named(content, table, _LASTING)
 
 
 def _numbers(table: Table, column: int) -> list[float]:
@@ -80,7 +113,7 @@ def _overlap(table: Table, j: int, k: int) -> float:
 def _are_sightings(content: Content) -> bool:
     table = table_of(content)
     if columns := _named(content, table, _SIGHTING):
-        if content.columns or _named(content, table, _INTERVAL):
+        if content.columns or _of_intervals(content, table):
             return bool(content.columns)
         # A column `time` after the ends of links that appear once each may be their latency or their age.
         pairs = list(zip(table.column(columns["source"]), table.column(columns["target"]), strict=False))
@@ -95,8 +128,8 @@ def _are_sightings(content: Content) -> bool:
 
 def _are_intervals(content: Content) -> bool:
     table = table_of(content)
-    if columns := _named(content, table, _INTERVAL):
-        return bool(content.columns) or all(any(table.column(columns[role])) for role in _BOUNDS)
+    if columns := _of_intervals(content, table):
+        return bool(content.columns) or all(any(table.column(k)) for k in columns.values())
     if content.columns or table.titles or not _are_ends(table, _INTERVAL):
         return False
     lengths = [end - start for start, end in zip(_numbers(table, 2), _numbers(table, 3), strict=False)]
@@ -105,25 +138,44 @@ def _are_intervals(content: Content) -> bool:
     return _overlap(table, 0, 1) > 2 * max(_overlap(table, 1, 2), _overlap(table, 1, 3))
 
 
+def contact_readings(content: Content) -> list[Reading]:
+    """The readings as contacts that fit, each with the rivals that use more of the columns."""
+    table, found = table_of(content), []
+    fit = Fit.BY_HEADER if table.titles or content.columns else Fit.BY_VALUES
+    is_settled = content.columns or any(is_delivery_ratio(title) or is_loss(title) for title in table.titles)
+    for form in (form for form in CONTACTS if form.recognises(content)):
+        if form.name == "contacts":
+            used = _named(content, table, _SIGHTING) or _SIGHTING
+        else:
+            used = _of_intervals(content, table) or _INTERVAL
+        found += (
+            [Reading(form.name, fit)] if is_settled else with_rivals(table, Reading(form.name, fit), used)
+        )
+    return found
+
+
 class _Rows:
     """The rows of a table, with their ends as the nodes of a recording. Raises ScenarioError."""
 
     def __init__(self, content: Content, roles: Columns) -> None:
         self.table = table = table_of(content)
-        found = _named(content, table, roles)
+        found = _of_intervals(content, table) if roles is _INTERVAL else _named(content, table, roles)
         if found is None and (content.columns or table.has("source", "target")):
             given = ", ".join(content.columns or table.titles)[:60]
             allowed = f"{', '.join(roles)}, named by a header or by --columns"
             raise ScenarioError(table.name, given, allowed, "not a table of contacts")
         self.columns = dict(found or roles)
-        ratio = next((k for k, title in enumerate(table.titles) if is_delivery_ratio(title)), None)
-        if ratio is not None and ratio not in self.columns.values():
-            self.columns["ratio"] = ratio
-        date = None if content.columns else date_column(table.titles)
-        if date is not None and date not in self.columns.values():
+        self.columns |= {role: table.columns[role] for role in ("state", "loss") if table.has(role)}
+        date = date_column(table.titles)
+        has_clocks = any(":" in cell[:4] for k in self.columns.values() for cell in table.column(k)[:1])
+        for role, is_title in (("ratio", is_delivery_ratio), ("loss", is_loss)):
+            k = next((k for k, title in enumerate(table.titles) if is_title(title)), None)
+            if k is not None and k not in self.columns.values() and not self.has_ratios:
+                self.columns[role] = k
+        if date is not None and date not in self.columns.values() and (has_clocks or not content.columns):
             self.columns["date"] = date
         channels = [k for k, title in enumerate(table.titles) if word_and_unit(title)[0] == "channel"]
-        if "ratio" in self.columns and any(len(set(table.column(k))) > 1 for k in channels[:20]):
+        if self.has_ratios and any(len(set(table.column(k))) > 1 for k in channels[:20]):
             allowed = (
                 "the rows of one channel; or a K7 trace, with its line of JSON and with commas between fields"
             )
@@ -142,13 +194,19 @@ class _Rows:
             for cells, where in zip(self.cells, map(table.where, table.rows), strict=True)
         ]
 
+    @property
+    def has_ratios(self) -> bool:
+        """Whether a column gives the quality of one direction of a link."""
+        return "ratio" in self.columns or "loss" in self.columns
+
     def seconds(self, *roles: str) -> list[float]:
         """The times in these columns, one column after the other and with the same origin."""
         table, notes = self.table, self.recording.draft.notes
-        title, *others = (table.title(self.columns[role]) for role in roles)
+        others = [table.title(self.columns[role]) for role in roles[1:]]
+        title = title_with_unit(table, self.columns[roles[0]], notes)
         for other in others:
-            unit = word_and_unit(other)[1]
-            if unit and SECONDS.get(unit) != SECONDS.get(word_and_unit(title)[1] or "s"):
+            unit = unit_in(other)
+            if unit and SECONDS.get(unit) != SECONDS.get(unit_in(title) or "s"):
                 raise ScenarioError(table.name, other, f"the unit of {title}", "times in different units")
         date = ["date"] if "date" in self.columns else []
         rows = [
@@ -167,13 +225,17 @@ class _Rows:
 
     def ratios(self) -> list[float]:
         """The delivery ratio of each row, which is 1 in a table without such a column."""
-        ratios = []
-        for row, cells in zip(self.table.rows, self.cells, strict=True):
-            ratio = number_in(cells.get("ratio", "1"))
-            if ratio is None or not 0 <= ratio <= 1:
-                where = self.table.where(row)
-                raise ScenarioError(where, cells["ratio"][:60], "a share from 0 to 1", "not a delivery ratio")
-            ratios.append(abs(ratio))
+        table, ratios = self.table, []
+        in_percent = "ratio" in self.columns and is_percent(table.title(self.columns["ratio"]))
+        factors = [shares_in(table, role, k) for role, k in self.columns.items() if role in ("state", "loss")]
+        for row, cells, *shares in zip(table.rows, self.cells, *factors, strict=True):
+            cell = cells.get("ratio", "1")
+            number, whole = number_in(cell.rstrip(" %")), 100 if in_percent or "%" in cell else 1
+            if number is None or not all(0 <= share <= 1 for share in (number / whole, *shares)):
+                allowed = "a share from 0 to 1, or a percentage below a column name with %"
+                found = cells.get("ratio", cells.get("loss", ""))[:60]
+                raise ScenarioError(table.where(row), found, allowed, "not a delivery ratio")
+            ratios.append(abs(prod(shares, start=number / whole)))
         return ratios
 
     def finish(self, kind: str, what: str) -> NetworkFile:
@@ -185,13 +247,20 @@ class _Rows:
 def _read_sightings(content: Content) -> NetworkFile:
     rows = _Rows(content, _SIGHTING)
     times = rows.seconds("time")
-    if "ratio" in rows.columns:
+    if rows.has_ratios or "state" in rows.columns:
         measured = [(t, *ends, ratio) for t, ends, ratio in zip(times, rows.ends, rows.ratios(), strict=True)]
         if {word_and_unit(title)[0] for title in rows.table.titles} >= _OF_K7:
             k7.record(sorted(k7.Measurement(*row, None) for row in measured), rows.recording)
             return rows.finish("contacts", "the rows of a K7 trace")
+        moments = {row[:3] for row in measured}
+        if not rows.has_ratios and not any(
+            (t, b, a) in moments for t, a, b in moments
+        ):  # either end may be first
+            measured = [(t, min(a, b), max(a, b), ratio) for t, a, b, ratio in measured]
         rows.recording.add_ratios(measured)
-        return rows.finish("contacts", "delivery ratios over time")
+        return rows.finish(
+            "contacts", f"{'delivery ratios' if rows.has_ratios else 'states of links'} over time"
+        )
     period_s = min((round(b - a, 6) for a, b in pairwise(sorted(set(times)))), default=0) or SHORTEST_S
     seen = zip(times, rows.ends, strict=True)
     rows.recording.add_contacts([Contact(round(t, 6), round(t + period_s, 6), *ends) for t, ends in seen])
@@ -200,14 +269,20 @@ def _read_sightings(content: Content) -> NetworkFile:
 
 def _read_intervals(content: Content) -> NetworkFile:
     rows = _Rows(content, _INTERVAL)
-    times, contacts = rows.seconds("start", "end"), []
+    if "duration" in rows.columns:
+        times = rows.seconds("start")
+        durations = durations_in(rows.table, rows.columns["duration"], rows.columns["start"])
+        times += [round(t + duration, 6) for t, duration in zip(times, durations, strict=True)]
+    else:
+        times = rows.seconds("start", "end")
+    contacts = []
     for k, (row, ends, ratio) in enumerate(zip(rows.table.rows, rows.ends, rows.ratios(), strict=True)):
         start, end = times[k], times[len(rows.ends) + k]
         if end < start:
-            allowed = "an end at or after the start; a duration is not an end"
+            allowed = "an end at or after the start; or --columns with duration instead of end"
             raise rows.table.error(row, allowed, "a contact ends before it starts")
         contacts.append(Contact(start, end if end > start else start + SHORTEST_S, *ends, ratio))
-    rows.recording.add_contacts(contacts, directed="ratio" in rows.columns)
+    rows.recording.add_contacts(contacts, directed=rows.has_ratios)
     return rows.finish("contact-intervals", "contact intervals")
 
 

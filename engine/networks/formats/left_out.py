@@ -1,0 +1,152 @@
+"""The rival readings of a table of links or contacts, which follow from the columns that a reading leaves out.
+
+A column may be left out without a question only if it could not change the network. It could change the network if it
+may say that a row is no link, or when and for how long a link exists. A reading that uses the column is then a rival.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from engine.networks.formats.cells import FLAGS, MISSING, MOMENT, STATES, number_in
+from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats.format import Content
+from engine.networks.formats.stated import cells_of, level_in, shares_in
+from engine.networks.formats.tables.evidence import first_end
+from engine.networks.formats.tables.table import Table, roles_at, table_of
+from engine.networks.formats.titles import is_loss, is_time, meaning_of
+
+MOST_COLUMNS = 20
+FEW_COLUMNS = 4
+"""Among more columns than these, a zero below an unknown name is an attribute like any other."""
+
+Columns = dict[str, int]
+Pairs = Sequence[tuple[str, ...]]
+
+
+def with_rivals_of_links(content: Content, readings: list[Reading]) -> list[Reading]:
+    """The readings, with the rivals of the likeliest edge list after that list."""
+    best = max((r for r in readings if r.format == "edgelist"), key=lambda r: r.fit, default=None)
+    if best is None or not (table := table_of(content.chosen((), best.header))).rows or table.is_ours:
+        return readings
+    roles = best.columns or ("-",) * first_end(table) + ("source", "target")
+    found = with_rivals(table, best, {end: roles.index(end) for end in ("source", "target")})
+    k = readings.index(best)
+    return [*readings[:k], *found[: None if best.fit else 2], *readings[k + 1 :]]
+
+
+def with_rivals(table: Table, reading: Reading, used: Columns) -> list[Reading]:
+    """The reading, which uses these columns, and the readings that also use a column which may change the network."""
+    width = min(MOST_COLUMNS, max([len(table.titles), *(len(row.cells) for row in table.rows)]))
+    meanings = {k: meaning_of(table.titles[k]) if table.titles[k:] else "" for k in range(width)}
+    others = {k: meaning for k, meaning in meanings.items() if k not in used.values()}
+    pairs = list(zip(cells_of(table, used["source"]), cells_of(table, used["target"]), strict=True))
+    fit, first = min(reading.fit, Fit.DOUBTFUL), None if table.titles else table.rows[0]
+
+    def rival(columns: Columns, problem: str) -> Reading:
+        name = "contact-intervals" if "start" in columns else "contacts" if "time" in columns else "edgelist"
+        return Reading(name, fit, roles_at(**columns), reading.header, table.error(first, "", problem))
+
+    timed = [used | times for times in _times(table, pairs, others, used)][:2]
+    if "time" in used:
+        timed = [{"start" if role == "time" else role: k for role, k in found.items()} for found in timed]
+    found = [rival(columns, "ambiguous: a column may say when links exist") for columns in timed]
+    if timed and reading.format == "edgelist":  # it is doubtful even if the times cannot be read
+        allowed = "--columns with time, source and target, if the links change over time"
+        doubt = reading.doubt or table.error(first, allowed, "ambiguous: links with a time")
+        reading = reading._replace(fit=fit, doubt=doubt)
+    for columns in [used] if len(used) > 2 else [*timed[:1], used]:
+        unused = {k: meaning for k, meaning in others.items() if k not in columns.values()}
+        for role, k in _switches(table, pairs if len(columns) > 2 else [], unused):
+            found.append(
+                rival(columns | {role: k}, f"ambiguous: {table.title(k)} may say which rows are links")
+            )
+    return [reading, *found[:4]]
+
+
+def _repeats(pairs: Pairs) -> list[tuple[int, int]]:
+    """Each row of a pair that has occurred before, with the previous row of that pair."""
+    latest: dict[tuple[str, ...], int] = {}
+    found = []
+    for row, pair in enumerate(pairs):
+        found += [(latest[pair], row)] if pair in latest else []
+        latest[pair] = row
+    return found
+
+
+def _switches(table: Table, pairs: Pairs, others: dict[int, str]) -> Iterator[tuple[str, int]]:
+    """The columns that would remove some of the links, with their roles. `pairs` is empty for static links."""
+    values = {k: set(cells_of(table, k)) for k in others}
+    flags = [k for k in others if values[k] <= FLAGS.keys()]  # several such columns describe a link
+    repeats = _repeats([tuple(sorted(pair)) for pair in pairs])
+    for k, meaning in others.items():
+        if len(values[k]) < 2 or table.is_counted(k):
+            continue
+        levels = set(map(level_in, values[k].difference(MISSING)))
+        cells, is_binary = cells_of(table, k), len(values[k]) == 2
+        is_word = not values[k].isdisjoint(STATES)
+        if meaning in ("attribute", "time", "duration") and None not in levels and not is_word:
+            continue
+        is_alone = len(others) <= FEW_COLUMNS and (k not in flags or len(flags) == 1)
+        has_zero = 0 in levels and is_alone and bool(table.titles or is_word or (pairs and is_binary))
+        if None not in levels and meaning == "quality":
+            roles = ["loss" if is_loss(table.title(k)) else "state"]
+        elif (
+            (None not in levels and has_zero)
+            or (meaning == "state" and (is_binary or is_word))
+            or (is_binary and repeats and all(cells[i] != cells[j] for i, j in repeats))
+        ):
+            is_plain = not values[k].isdisjoint(STATES.keys() - FLAGS.keys())  # `down` has no second meaning
+            roles = ["state", "loss"] if is_binary and not is_plain and levels <= {0, 1, None} else ["state"]
+        else:
+            continue
+        yield from ((role, k) for role in roles if min(s := shares_in(table, role, k)) == 0 < max(s))
+
+
+def _times(table: Table, pairs: Pairs, others: dict[int, str], used: Columns) -> Iterator[Columns]:
+    """The columns that may hold the times of static links, or the ends or durations of contacts."""
+    if "start" in used:
+        return
+    series = {k: _series(table, k) for k, meaning in others.items() if meaning in ("", "time", "duration")}
+    series = {k: values for k, values in series.items() if values}
+    if "time" in used:
+        starts = _series(table, used["time"])
+        for k in (k for k, values in series.items() if others[k] or not set(values) <= {0, 1}):
+            yield from [{"end": k}] if _are_ends(starts, series[k]) else []
+            yield {"duration": k}
+        return
+    again = _repeats([tuple(sorted(pair)) for pair in pairs])
+    for (j, starts), (k, values) in pairwise(series.items()):
+        is_named, are_ends = (
+            bool(others[j] and others[k]),
+            _are_ends(starts, values) and others[k] != "duration",
+        )
+        ends = values if are_ends else [a + b for a, b in zip(starts, values, strict=True)]
+        is_series = all(starts[a] < starts[b] >= ends[a] for a, b in again) and len(set(starts)) > 1
+        are_mingled = len(starts) > 4 and max(starts) > min(values)  # unlike two unrelated quantities
+        is_log = (
+            are_ends and bool(table.titles) and len(set(values)) > 1 and (_goes_on(starts) or are_mingled)
+        )
+        if (is_named and (are_ends or others[k] == "duration")) or (is_series and (again or is_log)):
+            yield {"start": j, "end" if are_ends else "duration": k}
+    again = _repeats(pairs)
+    for k in others:
+        values = [] if others[k] == "duration" else series.get(k, [])
+        grows = bool(values) and len(again) > 3 and all(values[a] < values[b] for a, b in again)
+        if is_time(table.title(k)) or (again and (table.has_times(k) or _goes_on(values) or grows)):
+            yield {"time": k}
+
+
+def _series(table: Table, k: int) -> list[float]:
+    """The numbers of a column, or the digits of its dates as numbers; nothing unless each row has such a value."""
+    cells = cells_of(table, k)
+    cells = ["".join(filter(str.isdigit, c))[:14] if MOMENT.fullmatch(c.upper()) else c for c in cells]
+    numbers = [n for n in map(number_in, cells) if n is not None and n >= 0]
+    return numbers if len(numbers) == len(cells) else []
+
+
+def _are_ends(starts: list[float], ends: list[float]) -> bool:
+    return len(starts) == len(ends) and starts != ends and all(map(float.__le__, starts, ends))
+
+
+def _goes_on(times: list[float]) -> bool:
+    return len(times) > 2 and sorted(times) == times != times[::-1]
