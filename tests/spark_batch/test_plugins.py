@@ -48,7 +48,7 @@ def test_a_protocol_of_a_notebook_travels_by_value(session, tmp_path):
     register(
         runpy.run_path(str(written(tmp_path, DELIVER, "pass", "cell.py")), run_name="__main__")["PROTOCOL"]
     )
-    found = swept(session, tmp_path / "cell")
+    found = swept(session, tmp_path / "cell", base=GRID | {"duration_s": 30})  # long enough to count a miss
     assert {(row["method"], row["delivery_ratio"]) for row in found} == {("compiled", 0.0)}
 
 
