@@ -82,7 +82,7 @@
 
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="editor" data-testid="editor" onkeydown={keepKey}>
-  <div class="bar tools">
+  <div class="bar">
     <StartFrom {protocols} onchoose={choose} />
     <RuleChoice text={draft.text} onchoose={(line) => field?.goTo(line)} />
     <span class="grow"></span>
@@ -195,12 +195,6 @@
     gap: 0 4px;
     padding: 0 6px;
     border-bottom: 1px solid var(--line);
-  }
-  /* The name of the draft is shortened before the buttons take a second row from the code. */
-  .tools > :global(label:first-child) {
-    flex: 1 1 120px;
-    min-width: 0;
-    max-width: max-content;
   }
   .chip:enabled {
     color: var(--ink-2);

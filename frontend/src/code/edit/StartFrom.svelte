@@ -44,7 +44,5 @@
   }
   select {
     field-sizing: content;
-    min-width: 0;
-    text-overflow: ellipsis;
   }
 </style>
