@@ -91,7 +91,7 @@ test('read the rules, step through them, and find the one that sent a hop', asyn
   await expect(marks.filter({ hasText: 'remember(st, v, m.publication, net.now())' })).toHaveCount(1)
   await expect(marks.filter({ hasText: 'net.deliver' })).toHaveCount(0)
   await expect(view.getByTestId('got')).toContainText('hops = 1')
-  await expect(view.getByTestId('sent')).toContainText(/PUB to all neighbours .*hops = 2/)
+  await expect(view.getByTestId('sent')).toContainText(/PUB to all neighbours .*hops\s=\s2/)
   const next = view.getByTestId('changed').filter({ hasText: 'st.flood.next[v]' })
   await expect(next).toContainText(/from 0\s+→\s+to 1/)
   await expect(

@@ -20,9 +20,9 @@ export function callText({ node, cause, sender, message, rule }: RuleCall, name:
   }
 }
 
-/** "goal = 7, ep = 8" */
+/** "goal = 7, ep = 8", with no line break beside an equals sign. */
 export const fieldsText = ({ fields }: MessageValue): string =>
-  fields.map(({ name, value }) => `${name} = ${value}`).join(', ')
+  fields.map(({ name, value }) => `${name}\u00a0=\u00a0${value}`).join(', ')
 
 /** What the call sent from each line of a file, such as "PUB to b". */
 export function sentByLine(

@@ -7,7 +7,7 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Origin from '../ui/Origin.svelte'
-  import { momentText } from '../util/format'
+  import { durationText, momentText } from '../util/format'
   import { latestFault } from '../run/measures/history'
   import type { Run } from '../run/run.svelte'
   import { api, asProblem, patiently } from '../wire/api'
@@ -116,11 +116,9 @@
       {#if why}
         <h1 class="page-title">{question(why)}</h1>
         <p class="mute">
-          {comparison.titleOf(run)}: {data ? `“${data}”` : `p${publication}`}, published at {momentText(
-            why.t,
-          )} by
-          {nameOf(why.node)}{#if fault},
-            {Math.round(why.t - fault.t)} s after {fault.subject}
+          {comparison.titleOf(run)}: {data ? `“${data}”` : `p${publication}`}, published by
+          {nameOf(why.node)} at {momentText(why.t)}{#if fault},
+            {durationText(why.t - fault.t)} after {fault.subject}
             {fault.past}{/if}. Each solid bar is one message; pale bars are shared with a row above.
         </p>
         {#if why.rows.some(({ t }) => t === null)}

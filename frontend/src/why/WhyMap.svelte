@@ -67,7 +67,7 @@
       ...(lit ? [lit.sender, ...(lit.receiver ? [lit.receiver] : [])] : []),
     ]),
   ])
-  /** Where they stand: beside their node, but below a name that is there already. */
+  /** Each name stands diagonally above its node, clear of the links of a line or grid, but below a name that is there already. */
   const labels = $derived.by(() => {
     const found: { id: string; x: number; y: number; before: boolean }[] = []
     for (const id of named.toSorted((a, b) => place(a)[1] - place(b)[1])) {
@@ -75,7 +75,7 @@
       const before = nodeX > width * 0.7
       const x = nodeX + (before ? -13 : 13)
       const above = found.filter((other) => Math.abs(other.x - x) < NAME)
-      found.push({ id, x, y: Math.max(nodeY + 4, ...above.map(({ y }) => y + LINE)), before })
+      found.push({ id, x, y: Math.max(nodeY - 7, ...above.map(({ y }) => y + LINE)), before })
     }
     return found
   })
