@@ -58,6 +58,16 @@ class WhyRow(BaseModel):
     entry: WhyEntry | None = Field(None, description="the entry that decided it")
 
 
+class WhyNetwork(BaseModel):
+    """The positions of the nodes and their links at the time of a publication."""
+
+    ids: list[str]
+    x: list[float]
+    y: list[float]
+    links: list[int] = Field(description="two node indices for each link, including the failed links")
+    absent: list[int] = Field(description="the indices of nodes that had been removed, or were added later")
+
+
 class Why(BaseModel):
     """What became of a publication."""
 
@@ -73,6 +83,7 @@ class Why(BaseModel):
     failed_links: list[list[str]] = Field(
         description="the two ends of each link that was cut at time `t`, in at least one direction"
     )
+    network: WhyNetwork
     rows: list[WhyRow] = Field(
         description="first the subscribers that missed it, then those still waiting, then the "
         "rest from slowest to fastest"

@@ -26,6 +26,7 @@ from engine.run.simulation import Simulation
 from engine.run.why.case import Case, Reason, decided_by
 from engine.run.why.change_watch import ChangeWatch
 from engine.run.why.departures import Departures
+from engine.run.why.network_map import NetworkMap
 from engine.run.why.node_names import in_sentences
 from engine.run.why.origin import Start, entries
 from engine.run.why.reasons import reason
@@ -99,6 +100,7 @@ def why(
         parents = run.simulation.parents(range(run.simulation.sim.n))
     off = tuple(v for v, alive in enumerate(run.simulation.sim.alive) if not alive)
     cut = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
+    network = NetworkMap.of(run.simulation)
     records = run.drain()
     left = _play(run, publication, now, events + MOST_EVENTS, records, missed - set(waiting or ()))
     if waiting is None:
@@ -121,6 +123,7 @@ def why(
         waiting,
         run.events >= events + MOST_EVENTS and (run.now < publication.last or story.under_way()),
         {m.type: m.only_for for m in run.protocol.messages if m.only_for},
+        network,
     )
     if missed - waiting.keys() and any(map(_can_be_saved, story.hops)):
         case.rescued = _with_lost_messages(start(before), publication, story, run.now)

@@ -9,6 +9,7 @@ from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
 from engine.run.delivery_states import DeliveryState
 from engine.run.why.departures import Departures
+from engine.run.why.network_map import NetworkMap
 from engine.run.why.story import Hop, Story
 from engine.run.why.table_watch import Look
 
@@ -50,6 +51,7 @@ class Case:
     `rescued`: who gets it if nothing is lost, each with the lost hop before it. `routed`: whom the nodes knew how to reach;
     None: the protocol does not tell. `waiting`: who may still get it. `is_cut_short`: the replay stopped before the
     publication had got as far as it did. `only_for`: by type of message, the field with its one subscriber.
+    `network`: as it was at the time of the publication.
     """
 
     story: Story
@@ -66,6 +68,7 @@ class Case:
     waiting: Mapping[int, DeliveryState] = field(default_factory=dict)
     is_cut_short: bool = False
     only_for: Mapping[type, str] = field(default_factory=dict)
+    network: NetworkMap | None = None
 
 
 def addressee(case: Case, hop: Hop) -> int:
@@ -101,4 +104,7 @@ def lost(case: Case, v: int, k: int, entry: tuple[Look, int] | None = None) -> R
 def how_lost(case: Case, hop: Hop) -> str:
     """Where and why a hop was lost, in words."""
     node, to = case.names[hop.node], case.names[hop.to]
+    link = (min(hop.node, hop.to), max(hop.node, hop.to))
+    if hop.outcome == "dead-link" and case.network is not None and link not in case.network.links:
+        return f"{node} sent it to {to}. They had no link at the time of the publication."
     return f"{node} sent it to {to}. {LOST[hop.outcome].format(node=node, to=to, end=hop.end)}"

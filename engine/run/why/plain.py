@@ -55,8 +55,23 @@ def as_plain(answer: Answer) -> dict[str, Any]:
         "ring": max((look.length for look in answer.case.looks.values()), default=0) or None,
         "failed_nodes": [ids[v] for v in answer.failed_nodes],
         "failed_links": [[ids[a], ids[b]] for a, b in answer.failed_links],
+        "network": _network(answer),
         "rows": rows,
         "hops": [_hop(answer, k, place) for k in listed],
+    }
+
+
+def _network(answer: Answer) -> dict[str, Any]:
+    """A node that joined while the publication travelled may be on its route, so it gets its later position."""
+    then, later = answer.case.network, answer.simulation.network
+    assert then is not None
+    n = len(then.x)
+    return {
+        "ids": list(later.ids),
+        "x": [*then.x, *later.x[n:]],
+        "y": [*then.y, *later.y[n:]],
+        "links": [end for link in sorted(then.links) for end in link],
+        "absent": [*sorted(then.removed), *range(n, len(later.ids))],
     }
 
 

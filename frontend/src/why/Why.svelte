@@ -100,13 +100,7 @@
   <div class="story">
     <div class="pictures">
       {#if why}
-        <WhyMap
-          {why}
-          world={run.world}
-          {row}
-          {hop}
-          onrow={(k) => pick(k, why?.rows[k]?.way.at(-1) ?? null)}
-        />
+        <WhyMap {why} {nameOf} {row} {hop} onrow={(k) => pick(k, why?.rows[k]?.way.at(-1) ?? null)} />
         {#if why.ring}<WhyRing {why} length={why.ring} {row} {hop} />{/if}
       {/if}
     </div>

@@ -1,17 +1,18 @@
-<!-- The network with the ways of one publication; the chosen row and hop are lit. -->
+<!-- The network at the time of one publication, with its routes; the chosen row and hop are lit. -->
 <script lang="ts">
-  import type { World } from '../run/model'
+  import { fanOut } from '../run/fanOut'
+  import { momentText } from '../util/format'
   import type { Why, WhyHop } from '../wire/messages.gen'
   import { missed } from './waterfall'
 
   interface Props {
     why: Why
-    world: World
+    nameOf: (id: string) => string
     row: number
     hop: number | null
     onrow: (row: number) => void
   }
-  let { why, world, row, hop, onrow }: Props = $props()
+  let { why, nameOf, row, hop, onrow }: Props = $props()
 
   const PAD = 30
   /** The size of a name, px. */
@@ -19,6 +20,9 @@
   let width = $state(0)
   let height = $state(0)
 
+  const world = $derived({ ...why.network, ...fanOut(why.network) })
+  const absent = $derived(new Set(world.absent))
+  const allLinks = $derived([...Array(world.links.length / 2).keys()])
   const index = $derived(new Map(world.ids.map((id, v) => [id, v])))
   const at = $derived.by(() => {
     const left = Math.min(...world.x)
@@ -40,18 +44,21 @@
       .map(({ sender, receiver }) => `M${place(sender)}L${place(receiver as string)}`)
       .join('')
 
-  const endsOf = (k: number): [number, number] => [world.from[k] as number, world.to[k] as number]
+  const endsOf = (k: number): [number, number] => [
+    world.links[2 * k] as number,
+    world.links[2 * k + 1] as number,
+  ]
   const failed = $derived.by(() => {
     const key = (ends: (number | undefined)[]): string => String(ends.toSorted())
     const cut = new Set(why.failed_links.map((ends) => key(ends.map((id) => index.get(id)))))
     return {
-      nodes: new Set(why.failed_nodes.flatMap((id) => index.get(id) ?? [])),
-      links: new Set([...world.from.keys()].filter((k) => cut.has(key(endsOf(k))))),
+      nodes: new Set(why.failed_nodes.flatMap((id) => index.get(id) ?? []).filter((v) => !absent.has(v))),
+      links: new Set(allLinks.filter((k) => cut.has(key(endsOf(k))))),
     }
   })
   const isDown = (k: number): boolean => failed.links.has(k) || endsOf(k).some((v) => failed.nodes.has(v))
   const links = (down: boolean): string =>
-    [...world.from.keys()]
+    allLinks
       .filter((k) => isDown(k) === down)
       .map((k) => `M${endsOf(k).map(at).join('L')}`)
       .join('')
@@ -96,7 +103,7 @@
       {/if}
       {#each world.ids as id, v (id)}
         {const [x, y] = $derived(at(v))}
-        <circle class="node" cx={x} cy={y} r="2" />
+        {#if !absent.has(v)}<circle class="node" cx={x} cy={y} r="2" data-node={id} />{/if}
       {/each}
       {#each failed.links as k (k)}
         {const [a, b] = $derived(endsOf(k))}
@@ -120,8 +127,9 @@
         <path class="arrow" d={`M${x - 3} ${y - 4}l7 4-7 4z`} />
       {/each}
       {#each labels as { id, x, y, before } (id)}
-        <text {x} {y} text-anchor={before ? 'end' : 'start'}>{world.names[index.get(id) ?? 0]}</text>
+        <text {x} {y} text-anchor={before ? 'end' : 'start'}>{nameOf(id)}</text>
       {/each}
+      <text class="moment" x="14" y="18">The network at {momentText(why.t)}</text>
     </svg>
   {/if}
 </div>
@@ -214,5 +222,9 @@
     stroke: var(--paper);
     stroke-width: 4;
     paint-order: stroke;
+  }
+  .moment {
+    font-weight: 400;
+    fill: var(--ink-3);
   }
 </style>

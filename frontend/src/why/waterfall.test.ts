@@ -36,6 +36,7 @@ const why: Why = {
   ring: null,
   failed_nodes: [],
   failed_links: [],
+  network: { ids: [], x: [], y: [], links: [], absent: [] },
   rows: [row('d', null, [0, 2]), row('c', 0.2, [0, 1])],
   hops: [hop('a', 'b', 0, null), hop('b', 'c', 0.1, 0), hop('b', 'x', 0.1, 0)],
 }

@@ -2110,6 +2110,7 @@ export interface Why {
   failed_nodes: string[];
   /** the two ends of each link that was cut at time `t`, in at least one direction */
   failed_links: string[][];
+  network: WhyNetwork;
   /** first the subscribers that missed it, then those still waiting, then the rest from slowest to fastest */
   rows: WhyRow[];
   /** in the order in which they ended */
@@ -2148,6 +2149,17 @@ export interface WhyHop {
   entry: WhyEntry | null;
   /** the line that sent it; null: routing forwarded it, or the file is not shown */
   rule: CodePlace | null;
+}
+
+/** The positions of the nodes and their links at the time of a publication. */
+export interface WhyNetwork {
+  ids: string[];
+  x: number[];
+  y: number[];
+  /** two node indices for each link, including the failed links */
+  links: number[];
+  /** the indices of nodes that had been removed, or were added later */
+  absent: number[];
 }
 
 /** A subscriber. If it has not received the publication, `title` and `text` give the reason. */

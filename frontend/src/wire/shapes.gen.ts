@@ -366,11 +366,13 @@ export const SHAPES = {
 
   Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "protocol": "Protocol", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}},
 
-  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}},
+  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}},
 
   WhyEntry: {"node": "string", "t": "number", "key": "number", "columns": {"list": "string"}, "cells": {"list": "string"}, "wrong": "boolean"},
 
   WhyHop: {"message": "string", "sender": "string", "receiver": {"any": ["string", "null"]}, "start": "number", "end": {"any": ["number", "null"]}, "outcome": "string", "parent": {"any": ["number", "null"]}, "positions": {"any": [{"list": "number"}, "null"]}, "entry": {"any": ["WhyEntry", "null"]}, "rule": {"any": ["CodePlace", "null"]}},
+
+  WhyNetwork: {"ids": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "absent": {"list": "number"}},
 
   WhyRow: {"node": "string", "state": {"is": ["on-its-way", "arrived", "kept", "missed"]}, "t": {"any": ["number", "null"]}, "way": {"list": "number"}, "kind": "string", "title": "string", "text": "string", "about": {"list": "string"}, "entry": {"any": ["WhyEntry", "null"]}},
 

@@ -164,7 +164,7 @@ class Facts:
         return (
             (self.names[hop.node], self.names[hop.to]) == (a, b)
             and record[0] == DROP
-            and LOST[REASONS[record[6]]].format(node=a, to=b) == how
+            and self.how_dropped(record) == how
         )
 
     def is_on_its_way(self, v: int, _: Reason, held: str = "") -> bool:
@@ -267,9 +267,16 @@ class Facts:
 
     def was_dropped(self, a: str, b: str, how: str) -> bool:
         drops = [r for r in self.ended.values() if r[0] == DROP]
-        return (a, b, how) in {
-            (self.names[r[4]], self.names[r[3]], LOST[REASONS[r[6]]].format(node=a, to=b)) for r in drops
-        }
+        return (a, b, how) in {(self.names[r[4]], self.names[r[3]], self.how_dropped(r)) for r in drops}
+
+    def how_dropped(self, drop: Record) -> str:
+        v, w, reason = drop[4], drop[3], REASONS[drop[6]]
+        if reason == "dead-link":
+            then = self.after(self.p.t, None).simulation
+            k = then.network.link(v, w)
+            if k is None or then.link_bytes()[k] & 16 or not then.network.can_link(v, w):
+                return "They had no link at the time of the publication."
+        return LOST[reason].format(node=self.names[v], to=self.names[w], end=drop[1])
 
     # --- the run at a moment
 

@@ -1,0 +1,31 @@
+"""The positions and links of a network at one moment of a replay, for the map beside an answer."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from engine.run.simulation import Simulation
+
+
+@dataclass(frozen=True)
+class NetworkMap:
+    """Nodes by index. `links`: as (smaller, larger), including cut links and the links of failed nodes."""
+
+    x: tuple[float, ...]
+    y: tuple[float, ...]
+    links: frozenset[tuple[int, int]]
+    removed: frozenset[int]
+
+    @classmethod
+    def of(cls, simulation: Simulation) -> NetworkMap:
+        """The network as it is now."""
+        network = simulation.network
+        if simulation.nodes_meet:  # `network.links` has a link for every two nodes that may ever meet
+            sim = simulation.interpreted().sim
+            pairs = [(v, sim.peers[v][j]) for v, slots in enumerate(sim.in_reach) for j in slots]
+        else:
+            pairs = [link for link in network.links if network.can_link(*link)]
+            pairs += [(v, router) for v, router in enumerate(network.home) if v != router]
+        ordered = {(min(pair), max(pair)) for pair in pairs}
+        links = frozenset(link for link in ordered if not network.is_absent(link))
+        return cls(tuple(network.x), tuple(network.y), links, frozenset(network.removed_nodes))
