@@ -106,7 +106,8 @@ class Frames:
             state, path = self.state, self._latest_path()
             drawn = set(path)
             flying = [row for row in self._in_flight if row[0] + row[1] >= state.t and row not in drawn]
-            rows = [*self._with_delayed([*path, *flying]), *self._not_among([*path, *flying])]
+            sent = [*path, *flying]
+            rows = [*self._without_lost(self._with_delayed(sent)), *self._not_among(sent)]
             samples = self.run.samples[-1:] if self.run is not self._present else []
             events = binary_frames.events(self._layers, sorted(rows, key=lambda row: row[0]), samples=samples)
             self._newcomers = self._frame(True, [*state.full(), *events], 0)
@@ -141,6 +142,24 @@ class Frames:
                 start = (sent or row)[0]
                 delayed.append((start, due - start, *row[2:]))
         return [*rows, *delayed]
+
+    def _without_lost(self, rows: list[Send]) -> list[Send]:
+        """These rows, without finished hops to nodes that never received the latest publication.
+
+        A newcomer is not told of past losses, and would draw such a hop as if it had arrived. Routers that only relay a
+        far message do not count as receivers, so its hops stay.
+        """
+        if not self.run.publications:
+            return rows
+        latest, messages = self.run.publications[-1], self.run.protocol.messages
+        reached = self.run.simulation.receivers_of(latest)
+
+        def is_lost(row: Send) -> bool:
+            start, flight, _, w, _, _, number, kind = row
+            has_ended = number == latest.number and start + flight < self.run.now
+            return has_ended and w not in reached and not messages[kind].is_far
+
+        return [row for row in rows if not is_lost(row)]
 
     def _latest_path(self) -> list[Send]:
         """The messages that carried the latest publication so far; none where the radio decides how long they take."""

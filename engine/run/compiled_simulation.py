@@ -186,6 +186,9 @@ class CompiledSimulation(Simulation):
         for number, t, v, w, m in self.sim.publication_sends(list(behind)):
             behind[number].sends.append((t, v, w, m))
 
+    def receivers_of(self, publication: Publication) -> set[int]:
+        return set(np.flatnonzero(self.sim.net.received[publication.number]).tolist())
+
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
         sim, wanted = self.sim, list(kinds)
         net, k = sim.net, sim.k

@@ -178,6 +178,10 @@ class Simulation(DeprecatedSimulation):
     def list_sends(self, publications: Sequence[Publication]) -> None:
         """Bring the `sends` of these publications up to date. Only the compiled engine does not by itself."""
 
+    def receivers_of(self, publication: Publication) -> set[int]:
+        """The publisher, and the nodes that have received a message with this publication."""
+        return set(publication.hops)
+
     @abstractmethod
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
         """The messages of these kinds that are yet to be handled, in any order. Their lists may be left out."""

@@ -1,0 +1,22 @@
+"""The route of the latest publication, as it is sent to a viewer who joins later."""
+
+import pytest
+
+from backend.live import binary_frames
+from backend.live.frames import Frames
+from tests.engine.support import play, publish, scenario, subscribe
+
+
+@pytest.mark.parametrize("engine", ["interpreted", pytest.param("compiled", marks=pytest.mark.slow)])
+@pytest.mark.parametrize(("t", "hops"), [(20.14, [(0, 1), (1, 2), (2, 3)]), (20.5, [(0, 1), (1, 2)])])
+def test_a_lost_hop_is_drawn_only_while_it_is_in_flight(monkeypatch, engine, t, hops):
+    events = [subscribe("4"), publish("0", 20.0), {"t": 20.12, "do": "fail-link", "link": ["2", "3"]}]
+    radio = {"kind": "ideal", "delay_s": 0.05}
+    run = play(scenario({"kind": "line", "n": 5}, events, radio=radio), t, engine=engine)
+    sent = []
+    monkeypatch.setattr(binary_frames, "events", lambda _, rows, **__: sent.extend(rows) or [])
+    frames = Frames()
+    frames.replace_run(run, run)
+    frames.take()
+    frames.for_newcomers()
+    assert [row[2:4] for row in sent if row[6] == 1] == hops
