@@ -1,7 +1,7 @@
 /** A sweep's answer to its question, and the words that all kinds of answers share. */
 import { andList } from '../util/format'
 import type { Dimension } from './dimensions'
-import { valueName } from './dimensions'
+import { valueName, withUnit } from './dimensions'
 import { isComposite } from './fields'
 
 export interface Answer {
@@ -39,7 +39,7 @@ export const kinds = ({ key, title }: Dimension): string =>
 export function where(dim: Dimension, at: readonly number[]): string {
   const [first = 0, ...rest] = at
   if (rest.length && at.length === dim.values.length) return `${amid(dim)} every ${dim.title.toLowerCase()}`
-  const names = [valueName(dim, first), ...rest.map((i) => dim.names[i] ?? '')]
+  const names = [valueName(dim, first), ...rest.map((i) => withUnit(dim, i))]
   const ascending = dim.numeric && dim.values.every((v, i) => !i || Number(v) > Number(dim.values[i - 1]))
   const range = ascending && at.length > 2 && at.every((i, k) => i === first + k)
   return `${amid(dim)} ${range ? `${names[0]} to ${names.at(-1)}` : andList(names)}`

@@ -130,8 +130,14 @@ export function pointName(values: Readonly<Record<string, unknown>>, dims: reado
     .join(', ')
 }
 
+/** "4 m/s". A name that is more than a number, such as "5 %", stays as it is. */
+export function withUnit({ names, numeric, unit }: Dimension, at: number): string {
+  const name = names[at] ?? ''
+  return numeric && unit && /^[-−\d.,e+]+$/.test(name) ? `${name} ${unit}` : name
+}
+
 /** "mean degree 16", but only the name of a protocol, network or radio. */
 export function valueName(dim: Dimension, at: number, otherwise = ''): string {
-  const name = dim.names[at] ?? otherwise
+  const name = withUnit(dim, at) || otherwise
   return isComposite(dim.key) ? name : `${dim.title.toLowerCase()} ${name}`
 }

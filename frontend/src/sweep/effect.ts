@@ -2,7 +2,7 @@
 import { capitalise, times } from '../util/format'
 import { NOT_YET, SIZE, amid, answer, kinds, named, where } from './answer'
 import type { Answer } from './answer'
-import { valueName } from './dimensions'
+import { valueName, withUnit } from './dimensions'
 import type { Dimension } from './dimensions'
 import { alike, below, few, groupsOf, mean, withInterval } from './intervals'
 import { formatMeasure } from './measures'
@@ -57,7 +57,7 @@ function headlineOf(line: readonly Cell[], measure: Measure, x: Dimension): Answ
   const [first, last, lowest, highest] = [along[0], along.at(-1), sorted[0], sorted.at(-1)]
   if (!first || !last || !lowest || !highest) return answer(name)
   const value = (cell: Cell): string => formatMeasure(mean(cell), measure)
-  const range = `as ${named(x)} grows from ${x.names[first.xi]} to ${x.names[last.xi]}`
+  const range = `as ${named(x)} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}`
   const shape = shapeOf(line, x)
   switch (shape) {
     case 'lowest':

@@ -220,6 +220,15 @@ describe('a single line', () => {
     [[4, 9, 5], 'Hops per delivery are highest at mean degree 16: 9.00'],
   ])('%j', (means, text) => expect(find(line(...means), hops, null)).toBe(text))
 
+  it.each([
+    [[3, 3.5, 4], 'as speed grows from 8 m/s to 30 m/s'],
+    [[4, 2, 5], 'lowest at speed 16 m/s:'],
+  ])('names the unit of its axis: %j', (means, text) => {
+    const x = { ...degree, title: 'Speed', unit: 'm/s' }
+    const shown = { cells: line(...means), measure: hops, x, series: null, facet: null, differences: [] }
+    expect(findingOf({ ...shown, progress, compared: null }).headline).toContain(text)
+  })
+
   it('that may have changed by much is not said to be the same', () =>
     expect(find([cell(0, 0, 2.78, 0.93), cell(1, 0, 1.94, 0.14)], hops, null)).toBe(
       'It is not yet clear how hops per delivery change as mean degree grows from 8 to 16',

@@ -106,6 +106,18 @@ describe('the ready questions', () => {
     expect(names('psvr-walk')).toContain('How does speed affect delivery?')
   })
 
+  it.each([
+    [40, true],
+    [100, true],
+    [101, false],
+  ])('keep the movement of %i nodes, of which any two may meet: %s', (n, kept) => {
+    const ids = Array.from({ length: n }, (_, v) => String(v))
+    const links = ids.flatMap((_, a) => ids.slice(0, a).map((__, b): [number, number] => [b, a]))
+    const [loss, second] = ask({ ...start('psvr-walk'), ids, links })
+    expect(second!.document.name === 'How does speed affect delivery?').toBe(kept)
+    expect(loss!.notes.join().includes('too many mobile nodes')).toBe(!kept)
+  })
+
   it('never expose Phoenix or Simple Routing to loss, movement or a fault storm', () => {
     const titles = new Set(['Phoenix', 'Simple Routing'])
     const fragile = protocols.filter(({ title }) => titles.has(title)).map(({ name }) => name)

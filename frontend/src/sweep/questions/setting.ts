@@ -60,6 +60,8 @@ function unsuitable({ scenario, protocol, network }: Situation): string {
     protocol.by_content ? MOST_NODES.routed : Infinity,
     protocol.compiled ? Infinity : MOST_NODES.interpreted,
   )
+  // A mobile network lists a link for every two nodes that may ever meet, so only its nodes count.
+  if (isMobile(scenario)) return network.nodes > most ? 'has too many mobile nodes for a quick answer' : ''
   return network.nodes > most || network.links > 5 * most ? 'is too large for a quick answer' : ''
 }
 
