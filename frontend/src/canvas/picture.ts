@@ -130,6 +130,7 @@ export abstract class Picture {
   /** Changes which messages are drawn, and keeps paths and deliveries. */
   setKinds(kinds: readonly MessageKind[]): void {
     this.kinds = kinds
+    this.refocus()
   }
 
   /** The publication whose path and deliveries are shown; null: the latest one seen. */

@@ -31,7 +31,10 @@
   )
 
   const roomy = $derived(comparison.runs.length === 2 && !media.compact && !ui.presenting)
-  const news = $derived(newsOf(of.headline, publication, roomy))
+  const sameParts = $derived(
+    comparison.runs.every((one) => one.summary?.parts.length === of.summary?.parts.length),
+  )
+  const news = $derived(newsOf(of.headline, publication, roomy, sameParts))
 
   function askWhy(): void {
     comparison.inspect(of)
@@ -107,8 +110,8 @@
     overflow-wrap: anywhere;
   }
   .inspected {
-    border-bottom: 2px solid var(--ink);
-    margin-bottom: -2px;
+    text-decoration: underline 2px;
+    text-underline-offset: 3px;
   }
   .problem,
   .news {

@@ -59,7 +59,7 @@ const ofPublications = ({ kept, pending, publications }: Figures): FigureState =
 const MEASURED: readonly Measured[] = [
   {
     key: 'reached',
-    label: 'Subscribers reached',
+    label: 'Reachable subscribers served',
     help: 'The share of the subscribers that were reachable at the time of publication.',
     better: 'more',
     value: reached,

@@ -26,3 +26,15 @@ it('otherwise gives the headline, unless the run is calm', () => {
   expect(newsOf(healing, travelling, false)).toBe('Healing')
   expect(newsOf(healing, undefined, true)).toBe('Healing, since a failed')
 })
+
+it('does not blame one run for partitions that all runs have', () => {
+  const split: Headline = {
+    ...healing,
+    topic: 'partitions',
+    word: 'Partitions',
+    figure: { value: '6', unit: '' },
+  }
+  expect(newsOf(split, undefined, false, true)).toBe('6 partitions in every run')
+  expect(newsOf(split, undefined, false, false)).toBe('6 partitions')
+  expect(newsOf(healing, undefined, false, true)).toBe('Healing')
+})

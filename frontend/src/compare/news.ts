@@ -4,14 +4,23 @@ import { outcomeOf, reachedText, type Deliveries } from '../run/measures/outcome
 
 const CALM: readonly Topic[] = ['correct', 'partlyJudged', 'unjudged', 'moving', 'replaying']
 
-/** A miss of the publication shown, or else the headline (with its detail if `roomy`); empty: all is well. */
-export function newsOf(headline: Headline | null, shown: Deliveries | undefined, roomy: boolean): string {
+/**
+ * A miss of the publication shown, or else the headline (with its detail if `roomy`); empty: all is well.
+ * `sameParts`: all runs have equally many partitions, although the other runs may have more urgent news.
+ */
+export function newsOf(
+  headline: Headline | null,
+  shown: Deliveries | undefined,
+  roomy: boolean,
+  sameParts = false,
+): string {
   const { missed = 0, kept = 0 } = shown ? outcomeOf(shown) : {}
   if (shown && missed + kept > 0) return `reached ${reachedText(shown)}`
   if (!headline || CALM.includes(headline.topic)) return ''
   const { topic, figure, word, detail } = headline
   // These misses belong to other publications than the one whose cost is shown.
   if (topic === 'missed' && shown && !roomy) return `${figure?.value} missed recently`
-  if (figure?.value) return `${figure.value} ${word.toLowerCase()}`
+  const shared = topic === 'partitions' && sameParts ? ' in every run' : ''
+  if (figure?.value) return `${figure.value} ${word.toLowerCase()}${shared}`
   return roomy ? `${word}, ${detail}` : word
 }

@@ -10,7 +10,17 @@
   let { pane }: { pane: Pane } = $props()
 
   const panes = $state<(ReturnType<typeof RunPictures> | null)[]>([])
-  const { runs, compares } = $derived(comparison)
+  /** A narrower column has no room for a legible ring and its title, px. */
+  const NARROWEST = 200
+
+  let width = $state(innerWidth)
+  const { compares } = $derived(comparison)
+  /** If many runs do not fit beside the code, only the run whose code is shown remains. The Code view chooses it. */
+  const runs = $derived(
+    ui.source && comparison.runs.length > 2 && width < NARROWEST * comparison.runs.length
+      ? [comparison.inspected]
+      : comparison.runs,
+  )
 
   // A node is placed on the map, and these steps of the introduction point at the map.
   $effect.pre(() => {
@@ -39,6 +49,7 @@
 <div
   class={['maps', runs.length === 2 && 'two', runs.length > 2 && 'many']}
   data-testid={compares ? 'comparison' : null}
+  bind:clientWidth={width}
 >
   {#each runs as shown, k (shown)}
     <section aria-label={compares ? comparison.titleOf(shown) : null}>
@@ -68,12 +79,12 @@
   }
   /* The two figures stand side by side, in the middle. Of more, each stands below its title. */
   @media (min-width: 641px) and (orientation: landscape), (min-width: 1100px) {
-    .maps:not(.two) :global(header) {
+    .many :global(header) {
       display: grid;
       grid-template-columns: minmax(0, 1fr);
       gap: 0;
     }
-    .maps:not(.two) :global(.figure) {
+    .many :global(.figure) {
       text-align: left;
     }
     .two section + section > :global(header) {

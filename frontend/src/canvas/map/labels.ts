@@ -14,11 +14,13 @@ interface Place {
   dx: number
   dy: number
   align: CanvasTextAlign
+  /** The place is one line further from the node. */
+  far?: boolean
 }
 
 /** Chooses places for names and keeps them while the picture moves. */
 export class Labels {
-  private places = new Map<number, Place>()
+  private places = new Map<number, Place & { width: number }>()
 
   /** Forgets the places of labels, after the camera has come to rest elsewhere. */
   replace(): void {
@@ -47,7 +49,11 @@ export class Labels {
       const caption = label.caption ? ` ${label.caption}` : ''
       const width = nameWidth + (caption ? ctx.measureText(caption).width : 0)
       let place = this.places.get(label.node)
-      if (!place || choose) place = this.choose(scene, label, width, taken, grid, path, place)
+      // A name that has gained a caption, or has reached the edge, would be pushed back over its node.
+      const kept = place && boxOf(x, y, place, width, label.size)
+      const isPushed = kept && inside(kept, scene.camera.width).left !== kept.left
+      if (!place || choose || place.width !== width || isPushed)
+        place = { ...this.choose(scene, label, width, taken, grid, path, place), width }
       this.places.set(label.node, place)
       const box = inside(boxOf(x, y, place, width, label.size), scene.camera.width)
       taken.push(box)
@@ -77,11 +83,10 @@ export class Labels {
     let best: Place = { dx: gap, dy: 4, align: 'left' }
     let least = Infinity
     for (const place of candidates(gap)) {
-      const box = boxOf(x, y, place, width, label.size)
-      let cost =
-        box.left < EDGE || box.right > camera.width - EDGE || box.top < 4 || box.bottom > camera.height - 4
-          ? 50
-          : 0
+      const wanted = boxOf(x, y, place, width, label.size)
+      const box = inside(wanted, camera.width)
+      let cost = (box.top < 4 || box.bottom > camera.height - 4 ? 50 : 0) + (place.far ? 8 : 0)
+      if (box.left !== wanted.left) cost += 8
       for (const t of taken) if (overlap(box, t)) cost += 40
       const a = camera.worldAt(box.left - 5, box.top - 5)
       const b = camera.worldAt(box.right + 5, box.bottom + 5)
@@ -89,6 +94,8 @@ export class Labels {
         const [px, py] = [sx[i]!, sy[i]!]
         if (px > box.left - 5 && px < box.right + 5 && py > box.top - 5 && py < box.bottom + 5)
           cost += scene.look[i] === LOOK.leaf || scene.look[i] === LOOK.inner ? 2 : 6
+        if (px > box.left && px < box.right && py > box.top && py < box.bottom)
+          cost += i === label.node ? 100 : 20
       })
       for (const hop of path.slice(-120)) if (crosses(scene, hop, box)) cost += 3
       for (const link of links) if (crosses(scene, link, box)) cost += 3
@@ -114,8 +121,8 @@ function candidates(gap: number): Place[] {
     { dx: -near, dy: near + 9, align: 'right' },
     { dx: -near, dy: -near, align: 'right' },
     { dx: near, dy: near + 9, align: 'left' },
-    { dx: 0, dy: -gap - 16, align: 'center' },
-    { dx: 0, dy: gap + 26, align: 'center' },
+    { dx: 0, dy: -gap - 16, align: 'center', far: true },
+    { dx: 0, dy: gap + 26, align: 'center', far: true },
   ]
 }
 

@@ -15,6 +15,8 @@ const LATE = 1
 const AXIS = 22
 const KEY = 20
 const DOTS = 6
+/** In a narrower picture the key has two lines, px. */
+const KEY_WIDTH = 350
 /** Rows are not higher, and have names and dots of their own only if they are not lower, px. */
 const HIGHEST = 34
 const LOWEST = 12
@@ -30,7 +32,9 @@ function draw(scene: Scene): Drawing {
   const { state, theme, world, history } = scene
   const { left: edge, top, right } = scene.box
   const clients = history.clients()
-  const height = Math.min(HIGHEST, (scene.box.bottom - AXIS - KEY - top) / Math.max(1, clients.length))
+  const wraps = right - edge < KEY_WIDTH
+  const key = wraps ? 2 * KEY : KEY
+  const height = Math.min(HIGHEST, (scene.box.bottom - AXIS - key - top) / Math.max(1, clients.length))
   const names = Math.min(64, widthOfNames(scene)) + (height < HEIGHT ? 12 : 4)
   const left = edge + names
   const end = Math.max(state.t, 10)
@@ -84,7 +88,7 @@ function draw(scene: Scene): Drawing {
     paintGround(ctx) {
       const bottom = top + clients.length * height
       paintAxis(ctx, scene, axis, bottom)
-      paintKey(ctx, theme, left, bottom + AXIS + KEY / 2)
+      paintKey(ctx, theme, wraps ? edge : left, bottom + AXIS + KEY / 2, wraps)
       ctx.font = `500 11px ${theme.sans}`
       ctx.textBaseline = 'middle'
       ctx.textAlign = 'right'
@@ -125,11 +129,17 @@ function paintDot(ctx: CanvasRenderingContext2D, theme: Theme, x: number, y: num
   ctx.stroke()
 }
 
-function paintKey(ctx: CanvasRenderingContext2D, theme: Theme, left: number, y: number): void {
+function paintKey(
+  ctx: CanvasRenderingContext2D,
+  theme: Theme,
+  left: number,
+  top: number,
+  wraps: boolean,
+): void {
   ctx.font = `400 11px ${theme.sans}`
   ctx.textAlign = 'left'
   ctx.textBaseline = 'middle'
-  let x = left + 3
+  let [x, y] = [left + 3, top]
   for (const [text, dot] of [
     ['on its way or kept', 'pending'],
     ['came later', 'late'],
@@ -139,6 +149,7 @@ function paintKey(ctx: CanvasRenderingContext2D, theme: Theme, left: number, y: 
     ctx.fillStyle = theme.color['ink-2']
     ctx.fillText(text, x + 7, y + 0.5)
     x += ctx.measureText(text).width + 24
+    if (wraps && dot === 'pending') [x, y] = [left + 3, top + KEY - 4]
   }
 }
 

@@ -11,14 +11,15 @@ const line = (parts: OtherPart[], letters = 80): string =>
 test('few nodes in other partitions are named', () => {
   const b = { root: 1, names: ['b'] }
   expect(line([])).toBe('')
-  expect(line([b])).toBe('Other partition: b')
-  expect(line([{ root: 0, names: ['a', 'c'] }, b])).toBe('Other partitions: a + c, b')
+  expect(line([b])).toBe('Other partition: node b')
+  expect(line([{ root: 0, names: ['a', 'c'] }, b])).toBe('Other partitions: nodes a + c, b')
 })
 
 test('larger partitions are listed by size, as far as there is room', () => {
   const parts = sized(76, 9, 5, 2, 1)
   expect(line(parts)).toBe('Other partitions: 76, 9, 5, 2, 1 nodes')
-  expect(line(parts, 35)).toBe('Other partitions: 76, 9, 5 … nodes')
+  expect(line(parts, 36)).toBe('5 other partitions: 76, 9, 5 … nodes')
+  expect(line(parts, 32)).toBe('5 other partitions')
   expect(line(parts, 20)).toBe('5 other partitions')
   expect(line(parts, 5)).toBe('')
 })

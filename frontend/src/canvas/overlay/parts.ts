@@ -39,21 +39,23 @@ export function describeParts(
   if (connecting)
     return [plain(`${plural(nodes, 'node')} not connected yet`)].filter(({ text }) => fits(text))
   const noun = parts.length > 1 ? 'partitions' : 'partition'
-  const line = (texts: string[], end: string): Piece[] => [
-    plain(`Other ${noun}: `),
+  const unit = nodes > 1 ? 'nodes' : 'node'
+  const line = (start: string, texts: string[], end = ''): Piece[] => [
+    plain(start),
     ...texts.flatMap((text, i) => [plain(i ? ', ' : ''), { text, root: parts[i]!.root }]),
     plain(end),
   ]
   const wordings: Piece[][] = []
   if (nodes <= MOST_NAMES) {
     const named = parts.map(({ names }) => names.join(' + '))
-    wordings.push(line(named, ''))
+    wordings.push(line(`Other ${noun}: ${unit} `, named))
   }
   if (nodes === parts.length && nodes > 1)
     wordings.push([{ text: `${count(nodes)} other nodes are isolated`, root: parts[0]!.root }])
   const sizes = parts.slice(0, MOST_SIZES).map(({ names }) => count(names.length))
-  for (let n = sizes.length; n > 0; n--)
-    wordings.push(line(sizes.slice(0, n), `${n < parts.length ? ' …' : ''} ${nodes > 1 ? 'nodes' : 'node'}`))
+  if (sizes.length === parts.length) wordings.push(line(`Other ${noun}: `, sizes, ` ${unit}`))
+  for (let n = Math.min(sizes.length, parts.length - 1); n > 1; n--)
+    wordings.push(line(`${count(parts.length)} other ${noun}: `, sizes.slice(0, n), ` … ${unit}`))
   wordings.push([{ text: `${count(parts.length)} other ${noun}`, root: parts[0]!.root }])
   return wordings.find((pieces) => fits(pieces.map(({ text }) => text).join(''))) ?? []
 }

@@ -1,7 +1,7 @@
 /**
  * The virtual ring. Where its positions have no room for names, each has a spoke, as long as its node is deep in the tree.
  */
-import { count } from '../../util/format'
+import { count, plural } from '../../util/format'
 import { hasFailed, isAlive, linkBetween } from '../failures'
 import { LinkKind, linkKind } from '../tree'
 import type { Point } from '../types'
@@ -22,6 +22,8 @@ const SAMPLE = 90
 /** Up to so many positions, subscriptions that travel over the tree are drawn too. */
 export const MOST_POSITIONS = 64
 
+/** The label of a node inside the ring reaches this far beyond its mark, towards the middle, px. */
+const LABEL = 28
 /** A picture that is smaller has no room for numbers, px. */
 const NUMBERED = 160
 
@@ -187,7 +189,12 @@ function paintGround(
   if (scene.font) paintNumbers(ctx, scene)
   const waiting = scene.nodes.filter((v) => scene.state.flags[v]! & scene.wrongMask).length
   if (scene.state.healing.since > 0 && waiting)
-    paintMiddle(ctx, scene, count(waiting), waiting === 1 ? 'waits for its number' : 'wait for a number')
+    paintMiddle(
+      ctx,
+      scene,
+      plural(waiting, 'node'),
+      waiting === 1 ? 'waits for its number' : 'wait for a number',
+    )
   else if (ring.placed < ring.members && ring.members > 1)
     paintMiddle(ctx, scene, `${count(ring.placed)} of ${count(ring.members)}`, 'nodes have positions')
 }
@@ -273,18 +280,20 @@ function paintNumbers(ctx: CanvasRenderingContext2D, { g, theme, foot, hop, ring
   }
 }
 
-/** Whether a node at this point would cover the text in the middle of the ring. */
-function coversMiddle(scene: Spokes, { x, y }: Point): boolean {
+/** Whether a node at this point, or what reaches `more` px above and below it, would cover the text in the middle of the ring. */
+function coversMiddle(scene: Spokes, { x, y }: Point, more = 0): boolean {
   const { g, theme } = scene
   const k = g.radius > 140 ? theme.scale : 1
   const mark = 9 * scaleOf(scene)
-  return g.radius > 55 && Math.abs(x - g.cx) < 66 * k + mark && Math.abs(y - g.cy - 3 * k) < 20 * k + mark
+  return (
+    g.radius > 55 && Math.abs(x - g.cx) < 66 * k + mark && Math.abs(y - g.cy - 3 * k) < 20 * k + mark + more
+  )
 }
 
 /** A number and what it counts, in the middle of the ring, unless nodes need that room. */
 function paintMiddle(ctx: CanvasRenderingContext2D, scene: Spokes, figure: string, what: string): void {
   const { g, theme, inside } = scene
-  if (inside.some((seat) => coversMiddle(scene, seat))) return
+  if (inside.some((seat) => coversMiddle(scene, seat, LABEL * theme.scale))) return
   const write = (text: string, font: string, y: number, color: string): void => {
     ctx.font = font
     ctx.strokeText(text, g.cx, y)
