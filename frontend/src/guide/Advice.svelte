@@ -47,7 +47,7 @@
       <button class="link" onclick={() => (ui.placing = null)}>Cancel</button>
     </p>
   {:else if notice}
-    <div class="message" data-testid="notice">
+    <div class={['message', notice.describes && 'whole']} data-testid="notice">
       <div class="text">
         <b>{notice.title}{notice.text && !/[.!?…:]$/.test(notice.title) ? '.' : ''}</b>
         {notice.text}

@@ -37,7 +37,7 @@
   })
   // Later reports do not replace the one that the caption is about.
   $effect(() => {
-    if (chapter !== 'detour') return
+    if (!introduction.showsReport) return
     run.shownPublication = introduction.after?.publication.number ?? null
     return () => (run.shownPublication = null)
   })

@@ -68,7 +68,7 @@
 </script>
 
 {#if verdict && !run.changed && !dismissed}
-  <div class="message" role="status" data-testid="verdict">
+  <div class="message whole" role="status" data-testid="verdict">
     <p class="text">
       <b>{verdict.should}</b>
       {#if isShown}<span class={verdict.fails ? 'fails' : 'good'}>{verdict.happened}</span>{/if}

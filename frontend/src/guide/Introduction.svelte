@@ -49,7 +49,7 @@
   })
 </script>
 
-<aside class="message" aria-label="What you see">
+<aside class="message whole" aria-label="What you see">
   <p class="text" id={uid} aria-live="polite" aria-atomic="true" aria-busy={caption.busy}>
     <b>{caption.title}</b>
     {caption.text}

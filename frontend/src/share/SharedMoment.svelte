@@ -8,7 +8,7 @@
 
 {#if session.moment}
   {const { t, from_s, question } = $derived(session.moment)}
-  <aside class="message moment" aria-label="The shared moment" data-testid="shared-moment">
+  <aside class="message moment whole" aria-label="The shared moment" data-testid="shared-moment">
     <p class="text"><b>{question || 'Watch this moment:'}</b> {momentText(t)}</p>
     {#if session.owner}
       <button class="outline" onclick={() => replayFrom(from_s)}><Icon name="back" />Again</button>

@@ -3,6 +3,8 @@
 
   The stage reserves its height (`--reserved`), so the pictures stay in place when a caption comes or goes. A longer
   caption makes the row grow, but not while the pointer aims at a picture: until the pointer leaves, the caption scrolls.
+  Captions that introduce a run or a step have the class `whole`. They always get their height, because the pointer may
+  have come to lie on a picture only when a menu closed or a button moved.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
@@ -49,7 +51,7 @@
     flex-direction: column;
   }
   @media (hover: hover) {
-    :global(.tracks:hover + .below) > .captions {
+    :global(.tracks:hover + .below) > .captions:not(:has(:global(.whole))) {
       --tallest-caption: var(--kept);
     }
   }

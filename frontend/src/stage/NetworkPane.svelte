@@ -86,7 +86,7 @@
     if (host && view) describePicture(host, shown === run ? 'network' : shown.session, label, `${uid}-text`)
   })
   $effect(() => view?.setPadding(padding()))
-  $effect(() => view?.setQuiet(introduction.chapter === 'detour' || introduction.chapter === 'layers'))
+  $effect(() => view?.setQuiet(introduction.showsReport))
   $effect(() => view?.setTint(tinting.now?.of(shown) ?? null))
 
   const text = $derived.by(() => {

@@ -6,6 +6,7 @@
  *     ringcast.node('R9')            its flags in words, parent, depth, positions, and where it is on the screen
  *     ringcast.nodes()               all ids
  *     ringcast.drawnNodes()          every node or ring position in a visible picture, in viewport pixels
+ *     ringcast.pictures              the mounted pictures; each can `draw` itself on another context
  *     ringcast.timeX(83)             where the timeline shows a virtual time
  */
 import type { Picture } from '../canvas/picture'
@@ -33,7 +34,7 @@ function screenOf(node: number): { x: number; y: number } | null {
 }
 
 /** The mounted pictures, each with its run. */
-export const pictures = new Map<Pick<Picture, 'element' | 'spots'>, Run>()
+export const pictures = new Map<Pick<Picture, 'element' | 'spots' | 'draw' | 'kinds'>, Run>()
 
 let timeX: ((t: number) => number) | null = null
 
@@ -132,6 +133,9 @@ const view = {
   /** Where the timeline shows a virtual time, px from the left. */
   timeX: (t: number) => timeX?.(t) ?? null,
   nodes: () => run.world.ids.filter((_, v) => !run.world.removed?.has(v)),
+  get pictures() {
+    return [...pictures.keys()]
+  },
   drawnNodes: () =>
     [...pictures].flatMap(([picture, { world }]) => {
       const { element } = picture

@@ -62,6 +62,11 @@ class Introduction {
     saveText(inBrowser, KEY, '1')
   }
 
+  /** In these steps the map shows the visitor's report and no other publication. */
+  get showsReport(): boolean {
+    return this.chapter === 'detour' || this.chapter === 'layers'
+  }
+
   /** Whether the page has got so far. */
   shows(chapter: Chapter): boolean {
     return this.chapter === null || CHAPTERS.indexOf(this.chapter) >= CHAPTERS.indexOf(chapter)

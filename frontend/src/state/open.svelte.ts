@@ -216,7 +216,11 @@ class Opening {
   /** Starts the first example anew, with nodes that know nothing of each other. */
   async growFromNothing(): Promise<void> {
     introduction.end()
-    await this.replace({ example: FIRST_VISIT, from_s: 0 })
+    if (!(await this.replace({ example: FIRST_VISIT, from_s: 0 }))) return
+    notices.describeRun('The routers have just been switched on', 'They now find each other.', {
+      label: 'Back to the introduction',
+      run: () => void this.introduce(),
+    })
   }
 
   /** Opens the run of a link. A link from another engine version asks first. */

@@ -43,10 +43,11 @@ export function describePicture(host: HTMLElement, id: string, label: string, te
   surface.setAttribute('aria-describedby', text)
 }
 
-/** In the first minute and for a projector, only publications are drawn in flight. */
+/** In the first minute and for a projector, only publications are drawn in flight, and none once the visitor's report has arrived. */
 function shownKinds({ kinds }: Run): MessageKind[] {
   const calm = ui.presenting || introduction.chapter !== null
-  return kinds.map((kind) => ({ ...kind, hidden: calm && kind.shape !== 'publication' }))
+  const arrived = introduction.showsReport && introduction.after?.publication.final === true
+  return kinds.map((kind) => ({ ...kind, hidden: arrived || (calm && kind.shape !== 'publication') }))
 }
 
 /** Paints a track on `view` until the returned function is called. */
