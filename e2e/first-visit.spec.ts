@@ -193,6 +193,8 @@ test.describe('the first minute', () => {
       `${(2 * (nodes - 1)).toLocaleString('en-GB')} positions`,
     )
     for (const layer of await page.evaluate(() => window.ringcast.layers)) expect(layer.wrong).toBe(0)
+    await page.getByRole('button', { name: 'Back to the introduction' }).click()
+    await expect(page.getByRole('button', { name: 'Switch this router off.' })).toBeEnabled()
   })
 })
 

@@ -121,6 +121,10 @@ for (const [width, height, tag] of [
         unexplained.filter((term) => term.test(text)),
         step.caption,
       ).toEqual([])
+      // Another publication may be in flight when the run pauses, and must not be drawn over the report's route.
+      const drawsMessages = (): Promise<boolean> =>
+        page.evaluate(() => window.ringcast.pictures.some(({ kinds }) => kinds.some(({ hidden }) => !hidden)))
+      await expect.poll(drawsMessages).toBe(k !== 2 && k !== 3)
       if (k === 2) {
         await rested(page)
         await expect(page.getByTestId('route-label')).toHaveText(['new route', 'old route'])

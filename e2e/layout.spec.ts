@@ -49,6 +49,15 @@ async function selectLink(page: Page, a: string, b: string): Promise<void> {
   await expect(page.getByRole('menu', { name: `Actions on ${a} – ${b}` })).toBeVisible()
 }
 
+async function compareWith(page: Page, protocols: RegExp[]): Promise<void> {
+  for (const [k, name] of protocols.entries()) {
+    await button(page, 'Compare').click()
+    await page.getByRole('dialog').getByRole('button', { name }).first().click()
+    await expect(page.getByTestId('compared')).toHaveCount(k + 2)
+  }
+  await expect(page.getByText('catching up')).toHaveCount(0)
+}
+
 /** Checks a view with the map on the main stage, and then with the structure. */
 async function expectBothUncovered(page: Page, view: string): Promise<void> {
   await expectUncovered(page, view)
@@ -120,6 +129,11 @@ test('the check finds planted faults, and allows scrolling and opened menus', as
     [css('[data-picture=network] { translate: -600px; }'), /^node r of network is cut off/],
     [css('header.top { translate: 40px; }'), /"Share" is cut off/],
     [css('header.top { min-width: 2000px; }'), /^the page scrolls sideways/],
+    [
+      '<h2 style="position: fixed; top: 99px; width: 30px; overflow-wrap: anywhere">Flooding</h2>',
+      /is broken/,
+    ],
+    ['<p aria-label="What you see" style="height: 5px; overflow: auto">A step</p>', /must be scrolled/],
     [css('select { width: 30px; }'), /^<select.* is cut off/],
   ]
   for (const [html, found] of planted) {
@@ -136,7 +150,7 @@ test('the check finds planted faults, and allows scrolling and opened menus', as
 })
 
 test.describe('a newcomer', () => {
-  test.use({ newcomer: true })
+  test.use({ newcomer: true, viewport: { width: 1024, height: 768 } })
 
   test('sees every step of the introduction uncovered @slow', async ({ page }) => {
     await page.goto('/')
@@ -148,9 +162,16 @@ test.describe('a newcomer', () => {
     const next = caption.getByRole('button').last()
     for (let step = 2; await button(page, 'Skip introduction').isVisible(); step++) {
       await expect(next).toBeEnabled({ timeout: 60_000 })
+      // Resizing lays the caption out afresh, so it is first checked as it has appeared.
+      await expect
+        .configure({ soft: true, timeout: 5_000 })
+        .poll(() => coveredOrCut(page))
+        .toEqual([])
       await expectUncovered(page, `step ${step} of the introduction`)
       const label = await caption.locator('b').first().innerText()
-      await next.click()
+      // A button that moves can leave the pointer on the picture.
+      await page.mouse.move(4, 200)
+      await next.press('Enter')
       await expect(caption.filter({ hasText: label })).toBeHidden()
     }
   })
@@ -260,6 +281,45 @@ test('comparisons of two and four runs are uncovered @slow', async ({ page }) =>
   await expect(page.getByTestId('figures').getByRole('row').last()).toBeInViewport({ ratio: 0.99 })
   await page.keyboard.press('t')
   await expectUncovered(page, 'Present with a comparison')
+})
+
+test('four runs with mobile nodes are uncovered, with their brokers and their routes @slow', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await page.goto('/')
+  await live(page)
+  await page
+    .getByRole('button', { name: /^Leipzig/ })
+    .first()
+    .click()
+  await newRun(page, () => page.getByRole('button', { name: /^A passenger from/ }).click())
+  await speed(page, 10)
+  await until(page, () => window.ringcast.t > 84.9)
+  await button(page, 'Pause').click()
+  await compareWith(page, [/^Simple Routing/, /^MFT/, /^AODV/])
+  await expectBothUncovered(page, 'four mobile runs')
+
+  await page.getByTestId('compared').first().getByRole('button', { name: 'Why?' }).click()
+  const xOf = async (id: string): Promise<number> =>
+    Number(await page.getByTestId('why').locator(`[data-node=${id}]`).getAttribute('cx'))
+  expect(await xOf('s1')).toBeGreaterThan(await xOf('b7'))
+})
+
+test('the ring of one of four runs is legible beside the code @slow', async ({ page }) => {
+  await openFigure(page)
+  await compareWith(page, [/^Flooding/, /^RingPS/, /^Shen/])
+  await page.getByTestId('swap').click()
+  await page.keyboard.press('v')
+  await expect(page.locator('.cm-editor')).toBeVisible()
+  await expectUncovered(page, 'four runs with the code')
+  const ring = page.getByRole('application', { name: /^Virtual ring of PSVR/ })
+  for (const [width, height] of SIZES.slice(0, 3)) {
+    await page.setViewportSize({ width, height })
+    await expect
+      .poll(() => ring.evaluate((one) => Math.min(one.clientWidth, one.clientHeight)))
+      .toBeGreaterThanOrEqual(190)
+  }
 })
 
 test('a lesson is uncovered, also with its code @slow', async ({ page }) => {

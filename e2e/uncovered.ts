@@ -4,6 +4,9 @@
  * Everything that paints is compared with every control, line of text and node that it overlaps, and the browser's hit
  * test tells which of the two is on top. Content that can be scrolled into view is not cut off. A dialog may cover the
  * page, because the user opened it.
+ *
+ * Text in the pictures is found by letting each picture draw itself again. The introduction's caption may not scroll, and
+ * a heading may not break inside a word.
  */
 import type { Page } from '@playwright/test'
 import { expect } from './fixtures.ts'
@@ -156,6 +159,44 @@ function findProblems(): string[] {
     const box = { left: x - r, top: y - r, right: x + r, bottom: y + r }
     if (element) parts.push({ element, box, kind: 'node', name: `node ${id} of ${picture}` })
   }
+
+  /** In a dense network names cannot avoid all nodes. */
+  const FEW_NODES = 12
+  for (const picture of window.ringcast.pictures) {
+    const { clientWidth: width, clientHeight: height, dataset } = picture.element
+    if (!width || !height || !isShown(picture.element)) continue
+    const pen = document.createElement('canvas').getContext('2d')
+    if (!pen) throw new Error('no canvas')
+    const spots = picture.spots()
+    const fillText = (text: string, x: number, y: number): void => {
+      const size = pen.measureText(text)
+      const at = pen.getTransform().transformPoint({ x, y })
+      const [left, right] = [at.x - size.actualBoundingBoxLeft, at.x + size.actualBoundingBoxRight]
+      const [top, bottom] = [at.y - size.actualBoundingBoxAscent, at.y + size.actualBoundingBoxDescent]
+      const name = `drawn text "${text.trim()}"`
+      if (left < -SLACK || top < -SLACK || right > width + SLACK || bottom > height + SLACK)
+        problems.add(`${name} is cut off by the picture ${dataset['picture']}`)
+      // A centred text is the name inside a node.
+      if (spots.length > FEW_NODES || pen.textAlign === 'center') return
+      for (const spot of spots)
+        if (spot.x > left && spot.x < right && spot.y > top && spot.y < bottom)
+          problems.add(`node number ${spot.node} is covered by ${name}`)
+    }
+    // For a vector drawing, the map writes its names instead of copying bitmaps.
+    picture.draw(Object.assign(pen, { isVector: true, fillText }))
+  }
+
+  for (const caption of document.querySelectorAll('[aria-label="What you see"]'))
+    if (caption.scrollHeight > caption.clientHeight + SLACK)
+      problems.add(`${nameOf(caption)} must be scrolled`)
+  for (const heading of [...document.querySelectorAll('h1, h2, h3')].filter(isShown))
+    for (const text of [...heading.childNodes].filter((child) => child instanceof Text))
+      for (const { 0: word, index } of text.data.matchAll(/\p{L}+/gu)) {
+        const range = new Range()
+        range.setStart(text, index)
+        range.setEnd(text, index + word.length)
+        if (range.getClientRects().length > 1) problems.add(`the word "${word}" of a heading is broken`)
+      }
 
   const placed = parts.map((part) => Object.assign(part, clip(part)))
   const targets = placed.filter(({ kind }) => kind !== 'surface')
