@@ -123,7 +123,9 @@ for (const [width, height, tag] of [
       ).toEqual([])
       // Another publication may be in flight when the run pauses, and must not be drawn over the report's route.
       const drawsMessages = (): Promise<boolean> =>
-        page.evaluate(() => window.ringcast.pictures.some(({ kinds }) => kinds.some(({ hidden }) => !hidden)))
+        page.evaluate(() =>
+          window.ringcast.pictures.some(({ kinds }) => kinds?.some(({ hidden }) => !hidden)),
+        )
       await expect.poll(drawsMessages).toBe(k !== 2 && k !== 3)
       if (k === 2) {
         await rested(page)

@@ -34,7 +34,10 @@ function screenOf(node: number): { x: number; y: number } | null {
 }
 
 /** The mounted pictures, each with its run. */
-export const pictures = new Map<Pick<Picture, 'element' | 'spots' | 'draw' | 'kinds'>, Run>()
+export const pictures = new Map<
+  Pick<Picture, 'element' | 'spots' | 'draw'> & Partial<Pick<Picture, 'kinds'>>,
+  Run
+>()
 
 let timeX: ((t: number) => number) | null = null
 
